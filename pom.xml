@@ -34,24 +34,24 @@
 
 	<!-- of those that could be built next, Maven takes the first: the longest way is from the driver to the sample -->
 	<modules>
-		<module>dqlite-bom</module>
-		<module>dqlite-test-support</module>
-		<module>dqlite-jdbc</module>
-		<module>dqlite-native</module>
-		<module>dqlite-node</module>
-		<module>dqlite-versions</module>
-		<module>dqlite-development-node</module>
-		<module>dqlite-hibernate</module>
-		<module>dqlite-flyway</module>
-		<module>dqlite-liquibase</module>
+		<module>modules/dqlite-bom</module>
+		<module>tests/dqlite-test-support</module>
+		<module>modules/dqlite-jdbc</module>
+		<module>modules/dqlite-native</module>
+		<module>modules/dqlite-node</module>
+		<module>modules/dqlite-versions</module>
+		<module>modules/dqlite-development-node</module>
+		<module>modules/dqlite-hibernate</module>
+		<module>modules/dqlite-flyway</module>
+		<module>modules/dqlite-liquibase</module>
 		<module>dqlite-spring-boot-autoconfigure</module>
 		<module>dqlite-spring-boot-starter</module>
 		<module>sample-app</module>
-		<module>dqlite-integration-tests</module>
-		<module>library-tests</module>
-		<module>dqlite-tool</module>
-		<module>chaos</module>
-		<module>benchmarks</module>
+		<module>tests/dqlite-integration-tests</module>
+		<module>tests/library-tests</module>
+		<module>modules/dqlite-tool</module>
+		<module>tests/chaos</module>
+		<module>tests/benchmarks</module>
 	</modules>
 
 	<properties>

@@ -4,7 +4,7 @@
 # usage: build/release-check.sh [option of Maven ...]
 set -eu
 cd "$(dirname "$0")/.."
-version=$(sed -n 's:^	<version>\(.*\)</version>:\1:p' dqlite-bom/pom.xml)
+version=$(sed -n 's:^	<version>\(.*\)</version>:\1:p' modules/dqlite-bom/pom.xml)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 

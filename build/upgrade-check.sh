@@ -5,7 +5,7 @@
 set -eu
 cd "$(dirname "$0")/.."
 previous=42fc9f2
-work=$PWD/dqlite-integration-tests/target/previous-version
+work=$PWD/tests/dqlite-integration-tests/target/previous-version
 
 if [ ! -d "$work/lib" ]; then
 	rm -rf "$work"
@@ -14,5 +14,5 @@ if [ ! -d "$work/lib" ]; then
 	(cd "$work/source" && mvn -q package -pl dqlite-tool -am -DskipTests "$@")
 	(cd "$work" && jar -xf source/dqlite-tool/target/dqlite-tool-*.jar BOOT-INF/lib && mv BOOT-INF/lib lib)
 fi
-exec mvn verify -pl dqlite-integration-tests -am -Dtest=UpgradeCheck -Dsurefire.failIfNoSpecifiedTests=false \
+exec mvn verify -pl :dqlite-integration-tests -am -Dtest=UpgradeCheck -Dsurefire.failIfNoSpecifiedTests=false \
 	"-Ddqlite.test.previous=$work/lib" "$@"

@@ -1,12 +1,12 @@
 # A stand-alone node, and the tool, from the jar that the build has made:
-#   mvn -q package -pl dqlite-tool -am -DskipTests && docker build -f deploy/Dockerfile -t dqlite4j/dqlite .
+#   mvn -q package -pl :dqlite-tool -am -DskipTests && docker build -f deploy/Dockerfile -t dqlite4j/dqlite .
 #   docker run -v dqlite:/var/lib/dqlite -p 9001:9001 dqlite4j/dqlite server --data-dir /var/lib/dqlite --address HOST:9001
 # The bundled engine requires glibc 2.34 or later.
 FROM eclipse-temurin:17-jre-jammy
 
 RUN useradd --system --uid 10001 --home-dir /var/lib/dqlite --create-home dqlite
 
-COPY dqlite-tool/target/dqlite-tool-*.jar /opt/dqlite/dqlite.jar
+COPY modules/dqlite-tool/target/dqlite-tool-*.jar /opt/dqlite/dqlite.jar
 COPY --chmod=755 deploy/dqlite /usr/local/bin/dqlite
 
 USER 10001

@@ -1,0 +1,68 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+		 xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+	<modelVersion>4.0.0</modelVersion>
+
+	<parent>
+		<groupId>io.github.dqlite4j</groupId>
+		<artifactId>dqlite4j</artifactId>
+		<version>0.1.0-SNAPSHOT</version>
+		<relativePath>../../pom.xml</relativePath>
+	</parent>
+
+	<artifactId>dqlite-flyway</artifactId>
+	<name>dqlite-flyway</name>
+	<description>Flyway support for dqlite</description>
+
+	<properties>
+		<!-- many of the tests wait for nodes, which two can do side by side -->
+		<forkCount>2</forkCount>
+	</properties>
+
+	<dependencies>
+		<dependency>
+			<groupId>io.github.dqlite4j</groupId>
+			<artifactId>dqlite-jdbc</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>org.flywaydb</groupId>
+			<artifactId>flyway-core</artifactId>
+			<scope>provided</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.github.dqlite4j</groupId>
+			<artifactId>dqlite-node</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.github.dqlite4j</groupId>
+			<artifactId>dqlite-test-support</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.junit.jupiter</groupId>
+			<artifactId>junit-jupiter</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.assertj</groupId>
+			<artifactId>assertj-core</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>ch.qos.logback</groupId>
+			<artifactId>logback-classic</artifactId>
+			<scope>test</scope>
+		</dependency>
+	</dependencies>
+
+	<profiles>
+		<profile>
+			<!-- longer runs: the leader dies 20 times in the middle of migrations -->
+			<id>soak</id>
+			<properties>
+				<argLine>-Ddqlite.test.repetitions=10</argLine>
+			</properties>
+		</profile>
+	</profiles>
+</project>
