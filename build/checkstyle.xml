@@ -10,7 +10,7 @@
 	<module name="SuppressionSingleFilter">
 		<!-- A facade of JDBC is as long as its interface. -->
 		<property name="checks" value="FileLength"/>
-		<property name="files" value="Dqlite(ResultSet|Connection|Statement|PreparedStatement)\.java$"/>
+		<property name="files" value="Dqlite(ResultSet|Connection|Statement|PreparedStatement|DatabaseMetaData)\.java$"/>
 	</module>
 	<module name="JavadocPackage"/>
 	<module name="RegexpSingleline">
