@@ -463,7 +463,7 @@ final class DqliteConnection implements CatalogConnection, ConnectionAdapter, Dq
 	@Override
 	public DatabaseMetaData getMetaData() throws SQLException {
 		requireOpen();
-		return FixedMetaData.of(this);
+		return new DqliteDatabaseMetaData(this);
 	}
 
 	@Override

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Queries the columns of tables, and the columns that identify a row.
  */
-public interface CatalogColumns extends DatabaseMetaData {
+public final class CatalogColumns {
 
 	/**
 	 * Selects the declared columns. {@code hidden} is 1 for columns of virtual tables
@@ -20,7 +20,7 @@ public interface CatalogColumns extends DatabaseMetaData {
 	 * no index: {@code INTEGER
 	 * PRIMARY KEY DESC} and {@code WITHOUT ROWID} tables have one.
 	 */
-	String DECLARED = CatalogQuery.OBJECTS
+	private static final String DECLARED = CatalogQuery.OBJECTS
 			+ """
 					, declared as (
 						select o.name as table_name, o.schema as schema, o.kind as kind, x.cid as cid, x.name as name, trim(x.type) as type,
@@ -31,7 +31,7 @@ public interface CatalogColumns extends DatabaseMetaData {
 						from objects o cross join pragma_table_xinfo(o.name, o.schema) x
 						where o.readable and x.hidden <> 1""";
 
-	String TYPED = """
+	private static final String TYPED = """
 			), split as (
 				select *, iif(open, rtrim(substr(type, 1, open - 1)), type) as type_name,
 					iif(open, rtrim(substr(type, open + 1), ') '), '') as arguments
@@ -46,15 +46,15 @@ public interface CatalogColumns extends DatabaseMetaData {
 			)
 			""".formatted(CatalogType.BIGINT.jdbcType(), CatalogType.numberSql());
 
-	String SIZE = "iif(size is null or "
+	private static final String SIZE = "iif(size is null or "
 			+ CatalogType.anySql((type) -> !type.isExact() && !type.isCharacter() && !type.isBinary()) + ", "
 			+ CatalogType.precisionSql() + ", size)";
 
-	String DIGITS = "case when " + CatalogType.anySql(CatalogType::isInteger) + " then 0 when "
+	private static final String DIGITS = "case when " + CatalogType.anySql(CatalogType::isInteger) + " then 0 when "
 			+ CatalogType.anySql(CatalogType::isExact) + " then iif(size is null, null, ifnull(scale, 0)) when "
 			+ CatalogType.anySql(CatalogType::isTimeOfDay) + " then ifnull(size, 6) end";
 
-	String COLUMNS = """
+	private static final String COLUMNS = """
 			select null as TABLE_CAT, null as TABLE_SCHEM, table_name as TABLE_NAME, name as COLUMN_NAME,
 				jdbc_type as DATA_TYPE, ifnull(nullif(type_name, ''), 'ANY') as TYPE_NAME, %1$s as COLUMN_SIZE,
 				null as BUFFER_LENGTH,
@@ -68,14 +68,14 @@ public interface CatalogColumns extends DatabaseMetaData {
 			CatalogType.anySql(CatalogType::isNumeric),
 			CatalogType.anySql((type) -> type.isCharacter() || type.isBinary()));
 
-	String DESCRIPTION = """
+	private static final String DESCRIPTION = """
 			select table_name, name, jdbc_type, type_name, %s, %s, not (not_null or is_rowid), is_rowid, hidden"""
 		.formatted(SIZE, DIGITS);
 
-	String ORIGINS = " from json_each(dqlite_columns(?1)) c left join typed on schema = c.value ->> 0 "
+	private static final String ORIGINS = " from json_each(dqlite_columns(?1)) c left join typed on schema = c.value ->> 0 "
 			+ "and table_name = c.value ->> 1 and name = c.value ->> 2 order by c.key";
 
-	String ROW_IDENTIFIER = """
+	private static final String ROW_IDENTIFIER = """
 			, keyed as (
 				select name as column_name, jdbc_type, type_name, %1$s as column_size, %2$s as digits, %3$d as pseudo,
 					not_null or is_rowid as not_null, pk as position
@@ -84,17 +84,19 @@ public interface CatalogColumns extends DatabaseMetaData {
 				select 'rowid', -5, 'INTEGER', 19, 0, %4$d, 1, 0 from objects o
 				where o.kind <> 'view' and not o.without_rowid and not exists (
 					select 1 from pragma_table_info(o.name, o.schema) i where i.pk > 0)""".formatted(SIZE, DIGITS,
-			bestRowNotPseudo, bestRowPseudo);
+			DatabaseMetaData.bestRowNotPseudo, DatabaseMetaData.bestRowPseudo);
 
-	@Override
-	default ResultSet getColumns(@Nullable String catalog, @Nullable String schemaPattern,
+	private CatalogColumns() {
+	}
+
+	public static ResultSet columns(Connection connection, @Nullable String catalog, @Nullable String schemaPattern,
 			@Nullable String tablePattern, @Nullable String columnPattern) throws SQLException {
 		return new CatalogQuery(DECLARED).inSchema("o", catalog, schemaPattern)
 			.like("o.name", tablePattern)
 			.like("x.name", columnPattern)
 			.append(TYPED)
 			.append(COLUMNS)
-			.execute(getConnection());
+			.execute(connection);
 	}
 
 	/**
@@ -102,7 +104,7 @@ public interface CatalogColumns extends DatabaseMetaData {
 	 * @param connection the connection to use
 	 * @param table the unqualified name of a table or view
 	 */
-	static List<CatalogColumn> described(Connection connection, String table) throws SQLException {
+	public static List<CatalogColumn> described(Connection connection, String table) throws SQLException {
 		return new CatalogQuery(DECLARED).named("o.name", table)
 			.append(TYPED)
 			.append(DESCRIPTION)
@@ -115,7 +117,7 @@ public interface CatalogColumns extends DatabaseMetaData {
 	 * @param connection the connection to use
 	 * @param table the unqualified name of a table
 	 */
-	static boolean hasRowid(Connection connection, String table) throws SQLException {
+	public static boolean hasRowid(Connection connection, String table) throws SQLException {
 		return !new CatalogQuery(
 				CatalogQuery.OBJECTS + "select 1 from objects o where kind = 'table' and not without_rowid")
 			.named("o.name", table)
@@ -131,7 +133,7 @@ public interface CatalogColumns extends DatabaseMetaData {
 	 * @throws SQLException if the engine does not support it, because it was not built by
 	 * this project
 	 */
-	static List<@Nullable CatalogColumn> origins(Connection connection, String sql) throws SQLException {
+	public static List<@Nullable CatalogColumn> origins(Connection connection, String sql) throws SQLException {
 		return new CatalogQuery(DECLARED)
 			.append(" and o.name in (select value ->> 1 from json_each(dqlite_columns(?1)))")
 			.parameter(sql)
@@ -145,9 +147,8 @@ public interface CatalogColumns extends DatabaseMetaData {
 	 * Return the primary key, or the rowid if there is none. Unlike a key, a rowid can
 	 * change when the database is rebuilt.
 	 */
-	@Override
-	default ResultSet getBestRowIdentifier(@Nullable String catalog, @Nullable String schema, String table, int scope,
-			boolean nullable) throws SQLException {
+	public static ResultSet rowIdentifier(Connection connection, @Nullable String catalog, @Nullable String schema,
+			String table, int scope, boolean nullable) throws SQLException {
 		return new CatalogQuery(DECLARED).inSchema("o", catalog, schema)
 			.named("o.name", table)
 			.append(TYPED)
@@ -162,7 +163,7 @@ public interface CatalogColumns extends DatabaseMetaData {
 					from keyed where (? or not_null) and iif(pseudo = 2, 1, 2) >= ? order by SCOPE, position""")
 			.parameter(nullable ? 1 : 0)
 			.parameter(scope)
-			.execute(getConnection());
+			.execute(connection);
 	}
 
 }

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.metadata;
 
+import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -17,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Queries the indexes of tables, including those of constraints, which have the name of
  * their constraint if there is one. The column name of an expression is its text.
  */
-public interface CatalogIndexes extends DatabaseMetaData {
+public final class CatalogIndexes {
 
-	String INDEXES = CatalogQuery.OBJECTS + """
+	private static final String INDEXES = CatalogQuery.OBJECTS + """
 			, texts as (
 				select type, name, sql, 'main' as schema from sqlite_schema union all
 				select type, name, sql, 'temp' from sqlite_temp_schema
@@ -32,21 +33,23 @@ public interface CatalogIndexes extends DatabaseMetaData {
 				cross join pragma_index_xinfo(i.name, o.schema) x
 			where o.kind <> 'view' and x.key""";
 
-	@Override
-	default ResultSet getIndexInfo(@Nullable String catalog, @Nullable String schema, @Nullable String table,
-			boolean uniqueOnly, boolean approximate) throws SQLException {
+	private CatalogIndexes() {
+	}
+
+	public static ResultSet indexes(Connection connection, @Nullable String catalog, @Nullable String schema,
+			@Nullable String table, boolean uniqueOnly) throws SQLException {
 		Map<String, List<Term>> indexes = new CatalogQuery(INDEXES).inSchema("o", catalog, schema)
 			.named("o.name", table)
 			.append(uniqueOnly ? " and i.\"unique\"" : "")
 			.append(" order by x.seqno")
-			.list(getConnection(), Term::read)
+			.list(connection, Term::read)
 			.stream()
 			.collect(Collectors.groupingBy((term) -> term.table() + '\n' + term.index()));
 		CatalogRows rows = new CatalogRows("TABLE_CAT", "TABLE_SCHEM", "TABLE_NAME", "NON_UNIQUE", "INDEX_QUALIFIER",
 				"INDEX_NAME", "TYPE", "ORDINAL_POSITION", "COLUMN_NAME", "ASC_OR_DESC", "CARDINALITY", "PAGES",
 				"FILTER_CONDITION");
 		indexes.values().forEach((terms) -> add(rows, terms));
-		return rows.toResultSet(getConnection(), "NON_UNIQUE", "INDEX_NAME", "ORDINAL_POSITION");
+		return rows.toResultSet(connection, "NON_UNIQUE", "INDEX_NAME", "ORDINAL_POSITION");
 	}
 
 	private static void add(CatalogRows rows, List<Term> terms) {
@@ -63,7 +66,7 @@ public interface CatalogIndexes extends DatabaseMetaData {
 		}
 		for (int i = 0; i < terms.size(); i++) {
 			Term term = terms.get(i);
-			rows.add(null, null, term.table(), !term.unique(), null, name, tableIndexOther, i + 1,
+			rows.add(null, null, term.table(), !term.unique(), null, name, DatabaseMetaData.tableIndexOther, i + 1,
 					Objects.requireNonNullElse(term.column(), columns.get(i)), term.descending() ? "D" : "A", null,
 					null, condition);
 		}
@@ -102,7 +105,7 @@ public interface CatalogIndexes extends DatabaseMetaData {
 	/**
 	 * One term of an index: a column, or {@code null} for an expression.
 	 */
-	record Term(String table, String index, boolean unique, boolean declared, @Nullable String column,
+	private record Term(String table, String index, boolean unique, boolean declared, @Nullable String column,
 			boolean descending, String sql) {
 
 		static Term read(ResultSet row) throws SQLException {

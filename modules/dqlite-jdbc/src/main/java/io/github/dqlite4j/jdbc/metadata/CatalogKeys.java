@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.metadata;
 
+import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -21,20 +22,20 @@ import org.jspecify.annotations.Nullable;
  * deferrability come from the text of the table, in which the engine numbers the foreign
  * keys from last to first.
  */
-public interface CatalogKeys extends DatabaseMetaData {
+public final class CatalogKeys {
 
-	String TABLES = CatalogQuery.OBJECTS + """
+	private static final String TABLES = CatalogQuery.OBJECTS + """
 			, texts as (
 				select name, sql, 'main' as schema from sqlite_schema where type = 'table' union all
 				select name, sql, 'temp' from sqlite_temp_schema where type = 'table'
 			)""";
 
-	String PRIMARY_KEYS = TABLES + """
+	private static final String PRIMARY_KEYS = TABLES + """
 			select o.name, x.name, x.pk, t.sql
 			from objects o cross join texts t cross join pragma_table_info(o.name, o.schema) x
 			where t.name = o.name and t.schema = o.schema and o.kind <> 'view' and x.pk > 0""";
 
-	String FOREIGN_KEYS = TABLES + """
+	private static final String FOREIGN_KEYS = TABLES + """
 			select o.name, f.id, f."from", coalesce(p.name, f."table"),
 				coalesce(f."to", (select x.name from pragma_table_info(f."table", o.schema) x where x.pk = f.seq + 1)),
 				f.on_update, f.on_delete, c.sql, t.sql
@@ -45,12 +46,14 @@ public interface CatalogKeys extends DatabaseMetaData {
 				left join texts t on t.name = p.name and t.schema = p.schema
 			where c.name = o.name and c.schema = o.schema and o.kind = 'table'""";
 
-	@Override
-	default ResultSet getPrimaryKeys(@Nullable String catalog, @Nullable String schema, @Nullable String table)
-			throws SQLException {
+	private CatalogKeys() {
+	}
+
+	public static ResultSet primaryKeys(Connection connection, @Nullable String catalog, @Nullable String schema,
+			@Nullable String table) throws SQLException {
 		Map<String, List<KeyColumn>> keys = new CatalogQuery(PRIMARY_KEYS).inSchema("o", catalog, schema)
 			.named("o.name", table)
-			.list(getConnection(),
+			.list(connection,
 					(row) -> new KeyColumn(row.getString(1), row.getString(2), row.getInt(3), row.getString(4)))
 			.stream()
 			.collect(Collectors.groupingBy(KeyColumn::table));
@@ -61,36 +64,36 @@ public interface CatalogKeys extends DatabaseMetaData {
 				.keyName(key.stream().map(KeyColumn::column).toList());
 			key.forEach((column) -> rows.add(null, null, name, column.column(), column.position(), keyName));
 		});
-		return rows.toResultSet(getConnection(), "TABLE_NAME", "COLUMN_NAME");
+		return rows.toResultSet(connection, "TABLE_NAME", "COLUMN_NAME");
 	}
 
-	@Override
-	default ResultSet getImportedKeys(@Nullable String catalog, @Nullable String schema, @Nullable String table)
-			throws SQLException {
-		return foreign(new CatalogQuery(FOREIGN_KEYS).inSchema("o", catalog, schema).named("o.name", table),
+	public static ResultSet importedKeys(Connection connection, @Nullable String catalog, @Nullable String schema,
+			@Nullable String table) throws SQLException {
+		return foreign(connection, new CatalogQuery(FOREIGN_KEYS).inSchema("o", catalog, schema).named("o.name", table),
 				"PKTABLE_NAME");
 	}
 
-	@Override
-	default ResultSet getExportedKeys(@Nullable String catalog, @Nullable String schema, @Nullable String table)
-			throws SQLException {
-		return foreign(new CatalogQuery(FOREIGN_KEYS).inSchema("o", catalog, schema).named("f.\"table\"", table),
+	public static ResultSet exportedKeys(Connection connection, @Nullable String catalog, @Nullable String schema,
+			@Nullable String table) throws SQLException {
+		return foreign(connection,
+				new CatalogQuery(FOREIGN_KEYS).inSchema("o", catalog, schema).named("f.\"table\"", table),
 				"FKTABLE_NAME");
 	}
 
-	@Override
-	default ResultSet getCrossReference(@Nullable String parentCatalog, @Nullable String parentSchema,
-			@Nullable String parent, @Nullable String childCatalog, @Nullable String childSchema,
-			@Nullable String child) throws SQLException {
-		return foreign(new CatalogQuery(FOREIGN_KEYS).inSchema("o", parentCatalog, parentSchema)
-			.inSchema("o", childCatalog, childSchema)
-			.named("f.\"table\"", parent)
-			.named("o.name", child), "FKTABLE_NAME");
+	public static ResultSet crossReference(Connection connection, @Nullable String parentCatalog,
+			@Nullable String parentSchema, @Nullable String parent, @Nullable String childCatalog,
+			@Nullable String childSchema, @Nullable String child) throws SQLException {
+		return foreign(connection,
+				new CatalogQuery(FOREIGN_KEYS).inSchema("o", parentCatalog, parentSchema)
+					.inSchema("o", childCatalog, childSchema)
+					.named("f.\"table\"", parent)
+					.named("o.name", child),
+				"FKTABLE_NAME");
 	}
 
-	private ResultSet foreign(CatalogQuery query, String order) throws SQLException {
+	private static ResultSet foreign(Connection connection, CatalogQuery query, String order) throws SQLException {
 		Collection<List<Reference>> keys = query.append(" order by o.name, f.id desc, f.seq")
-			.list(getConnection(), Reference::read)
+			.list(connection, Reference::read)
 			.stream()
 			.collect(Collectors.groupingBy((column) -> column.child() + '\n' + column.id(), LinkedHashMap::new,
 					Collectors.toList()))
@@ -110,7 +113,7 @@ public interface CatalogKeys extends DatabaseMetaData {
 						parentKey, deferrability(declared));
 			}
 		}
-		return rows.toResultSet(getConnection(), order, "FK_NAME", "KEY_SEQ");
+		return rows.toResultSet(connection, order, "FK_NAME", "KEY_SEQ");
 	}
 
 	/**
@@ -134,22 +137,23 @@ public interface CatalogKeys extends DatabaseMetaData {
 
 	private static int deferrability(TableDefinition.ForeignKey key) {
 		if (!key.deferrable()) {
-			return importedKeyNotDeferrable;
+			return DatabaseMetaData.importedKeyNotDeferrable;
 		}
-		return key.deferred() ? importedKeyInitiallyDeferred : importedKeyInitiallyImmediate;
+		return key.deferred() ? DatabaseMetaData.importedKeyInitiallyDeferred
+				: DatabaseMetaData.importedKeyInitiallyImmediate;
 	}
 
 	private static int rule(String action) {
 		return switch (action.toUpperCase(Locale.ROOT)) {
-			case "CASCADE" -> importedKeyCascade;
-			case "RESTRICT" -> importedKeyRestrict;
-			case "SET NULL" -> importedKeySetNull;
-			case "SET DEFAULT" -> importedKeySetDefault;
-			default -> importedKeyNoAction;
+			case "CASCADE" -> DatabaseMetaData.importedKeyCascade;
+			case "RESTRICT" -> DatabaseMetaData.importedKeyRestrict;
+			case "SET NULL" -> DatabaseMetaData.importedKeySetNull;
+			case "SET DEFAULT" -> DatabaseMetaData.importedKeySetDefault;
+			default -> DatabaseMetaData.importedKeyNoAction;
 		};
 	}
 
-	record KeyColumn(String table, String column, int position, String sql) {
+	private record KeyColumn(String table, String column, int position, String sql) {
 
 	}
 
@@ -157,7 +161,7 @@ public interface CatalogKeys extends DatabaseMetaData {
 	 * One column of a foreign key. The parent's column is {@code null} if the parent does
 	 * not exist.
 	 */
-	record Reference(String child, int id, String childColumn, String parent, @Nullable String parentColumn,
+	private record Reference(String child, int id, String childColumn, String parent, @Nullable String parentColumn,
 			String onUpdate, String onDelete, String childSql, @Nullable String parentSql) {
 
 		static Reference read(ResultSet row) throws SQLException {
