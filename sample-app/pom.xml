@@ -18,6 +18,7 @@
 		<forkCount>2</forkCount>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<spring-boot.run.skip>false</spring-boot.run.skip>
+		<spring-boot.run.jvmArguments></spring-boot.run.jvmArguments>
 	</properties>
 
 	<dependencies>
@@ -78,6 +79,14 @@
 				<!-- packaged before the tests, of which one runs the executable jar beside the others -->
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-jar-plugin</artifactId>
+				<configuration>
+					<archive>
+						<manifestEntries>
+							<!-- the engine is native code, about which Java 24 and later would warn -->
+							<Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+						</manifestEntries>
+					</archive>
+				</configuration>
 				<executions>
 					<execution>
 						<id>default-jar</id>
@@ -98,6 +107,7 @@
 				<artifactId>spring-boot-maven-plugin</artifactId>
 				<configuration>
 					<workingDirectory>${session.executionRootDirectory}</workingDirectory>
+					<jvmArguments>--enable-native-access=ALL-UNNAMED ${spring-boot.run.jvmArguments}</jvmArguments>
 				</configuration>
 				<executions>
 					<execution>

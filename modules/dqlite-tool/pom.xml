@@ -118,6 +118,10 @@
 							<!-- the version that the tool prints -->
 							<addDefaultImplementationEntries>true</addDefaultImplementationEntries>
 						</manifest>
+						<manifestEntries>
+							<!-- the engine and SQLite are native code, about which Java 24 and later would warn -->
+							<Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+						</manifestEntries>
 					</archive>
 				</configuration>
 			</plugin>
