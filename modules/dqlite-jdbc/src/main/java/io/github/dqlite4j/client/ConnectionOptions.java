@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * not executed
  * @param readTimeout how long to wait for a response; zero means no limit
  * @param busyTimeout how long a write waits for other writers; zero means not at all
+ * @param transactionMode when a transaction takes the write lock
  * @param statementCacheSize the number of prepared statements per connection; 0 disables
  * them
  * @param maxMessageSize the largest message to send or accept, in bytes; at most 1 GiB
@@ -42,9 +43,10 @@ import org.jspecify.annotations.Nullable;
  * @param tls the TLS options, or {@code null} for plain text
  */
 public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
-		Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, int statementCacheSize, int maxMessageSize,
-		int maxBufferedResult, boolean declaredTypeGuard, boolean rewriteBatchedInserts, boolean groupCommit,
-		@Nullable List<NodeAddress> allowedNodes, @Nullable DataVersion dataVersion, @Nullable TlsOptions tls) {
+		Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
+		int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
+		boolean rewriteBatchedInserts, boolean groupCommit, @Nullable List<NodeAddress> allowedNodes,
+		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls) {
 
 	private static final Duration MAX_DURATION = Duration.ofDays(1);
 
@@ -84,6 +86,21 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 			throw new IllegalArgumentException("maxBufferedResult is " + maxBufferedResult + ": use "
 					+ MIN_BUFFERED_RESULT + " to " + Integer.MAX_VALUE + " bytes");
 		}
+	}
+
+	/**
+	 * Create options whose transactions follow their isolation level.
+	 * @deprecated use {@link #builder()}
+	 */
+	@Deprecated
+	public ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
+			Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, int statementCacheSize,
+			int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard, boolean rewriteBatchedInserts,
+			boolean groupCommit, @Nullable List<NodeAddress> allowedNodes, @Nullable DataVersion dataVersion,
+			@Nullable TlsOptions tls) {
+		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, TransactionMode.ISOLATION,
+				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
+				groupCommit, allowedNodes, dataVersion, tls);
 	}
 
 	private static void check(String name, Duration value, Duration minimum) {
@@ -207,9 +224,10 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 					|| Boolean.TRUE.equals(get(OptionKey.VERSIONS));
 			return new ConnectionOptions(this.nodes, new DatabaseName(this.database), get(OptionKey.CONNECT_TIMEOUT),
 					get(OptionKey.LEADER_TIMEOUT), get(OptionKey.READ_TIMEOUT), get(OptionKey.BUSY_TIMEOUT),
-					get(OptionKey.STATEMENT_CACHE_SIZE), get(OptionKey.MAX_MESSAGE_SIZE),
-					get(OptionKey.MAX_BUFFERED_RESULT), get(OptionKey.DECLARED_TYPE_GUARD),
-					get(OptionKey.REWRITE_BATCHED_INSERTS), get(OptionKey.GROUP_COMMIT), get(OptionKey.ALLOWED_NODES),
+					get(OptionKey.TRANSACTION_MODE), get(OptionKey.STATEMENT_CACHE_SIZE),
+					get(OptionKey.MAX_MESSAGE_SIZE), get(OptionKey.MAX_BUFFERED_RESULT),
+					get(OptionKey.DECLARED_TYPE_GUARD), get(OptionKey.REWRITE_BATCHED_INSERTS),
+					get(OptionKey.GROUP_COMMIT), get(OptionKey.ALLOWED_NODES),
 					versions ? new DataVersion(get(OptionKey.BRANCH), get(OptionKey.AT)) : null, tls());
 		}
 

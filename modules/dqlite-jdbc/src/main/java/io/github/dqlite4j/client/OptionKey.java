@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -32,6 +33,11 @@ public enum OptionKey {
 
 	BUSY_TIMEOUT("busyTimeout", "How long a write waits for other writers, such as 5s; 0 means not at all",
 			OptionKey::duration, Duration.ofSeconds(5), ConnectionOptions::busyTimeout),
+
+	TRANSACTION_MODE("transactionMode",
+			"When a transaction takes the write lock: isolation, as its isolation level requires; immediate or "
+					+ "exclusive, with the first statement; deferred, with the first write",
+			OptionKey::mode, TransactionMode.ISOLATION, ConnectionOptions::transactionMode),
 
 	STATEMENT_CACHE_SIZE("statementCacheSize", "The number of prepared statements per connection; 0 disables them",
 			OptionKey::number, 64, ConnectionOptions::statementCacheSize),
@@ -194,6 +200,9 @@ public enum OptionKey {
 		if (value instanceof List<?> nodes) {
 			return nodes.stream().map(Object::toString).collect(Collectors.joining(","));
 		}
+		if (value instanceof TransactionMode mode) {
+			return mode.name().toLowerCase(Locale.ROOT);
+		}
 		return (value != null) ? value.toString() : null;
 	}
 
@@ -210,6 +219,15 @@ public enum OptionKey {
 			case "h" -> Duration.ofHours(amount);
 			default -> Duration.ofMillis(amount);
 		};
+	}
+
+	private static TransactionMode mode(String value) {
+		for (TransactionMode mode : TransactionMode.values()) {
+			if (mode.name().equalsIgnoreCase(value)) {
+				return mode;
+			}
+		}
+		throw new IllegalArgumentException("use immediate, deferred, exclusive or isolation");
 	}
 
 	private static boolean flag(String value) {

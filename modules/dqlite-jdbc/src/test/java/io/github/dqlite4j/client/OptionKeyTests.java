@@ -71,6 +71,7 @@ class OptionKeyTests {
 		assertThat(OptionKey.all()).contains(key.key());
 		assertThat(key.description()).isNotBlank();
 		String value = switch (key) {
+			case TRANSACTION_MODE -> "deferred";
 			case STATEMENT_CACHE_SIZE -> "3";
 			case MAX_MESSAGE_SIZE, MAX_BUFFERED_RESULT -> "700000";
 			case DECLARED_TYPE_GUARD, GROUP_COMMIT, REWRITE_BATCHED_INSERTS -> "false";

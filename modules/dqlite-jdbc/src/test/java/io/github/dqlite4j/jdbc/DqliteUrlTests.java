@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
  */
 class DqliteUrlTests {
 
-	private static final String KEYS = "connectTimeout, leaderTimeout, readTimeout, busyTimeout, "
+	private static final String KEYS = "connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode, "
 			+ "statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts, "
 			+ "groupCommit, allowedNodes, versions, branch, at, ssl, "
 			+ "sslRootCert, sslCert, sslKey, sslKeyPassword, sslVerifyHostName";
@@ -96,6 +96,7 @@ class DqliteUrlTests {
 					jdbc:dqlite://db1/app?readTimeout=1s& | '' does not have the form key=value
 					jdbc:dqlite://db1/app?readTimeout=soon | readTimeout=soon is not valid: use a number with the unit ms, s, m or h; without a unit it is milliseconds
 					jdbc:dqlite://db1/app?allowedNodes=a,,b | allowedNodes=a,,b is not valid: the node address '' is not valid: the host '' is not valid: use a host name, an IPv4 address or an IPv6 address in brackets
+					jdbc:dqlite://db1/app?transactionMode=lazy | transactionMode=lazy is not valid: use immediate, deferred, exclusive or isolation
 					jdbc:dqlite://db1/app?connectTimeout=0 | connectTimeout is 0 ms: use 1 to 86400000
 					jdbc:dqlite://db1,db1:9001/app   | duplicate node in [db1:9001, db1:9001]
 					""")

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.Session;
+import io.github.dqlite4j.client.TransactionMode;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.sql.DeclaredTypeGuard;
@@ -86,7 +87,11 @@ public final class StatementExecutor {
 	 * @return a constant of {@link Connection}
 	 */
 	public int isolation() {
-		return this.isolation;
+		return (mode() == TransactionMode.ISOLATION) ? this.isolation : Connection.TRANSACTION_SERIALIZABLE;
+	}
+
+	private TransactionMode mode() {
+		return this.sessions.cluster().options().transactionMode();
 	}
 
 	public void setIsolation(int isolation) {
@@ -348,8 +353,13 @@ public final class StatementExecutor {
 	}
 
 	private void open(boolean snapshot, boolean locks, Deadline deadline) throws SQLException {
-		this.transaction.open(snapshot || this.isolation == Connection.TRANSACTION_REPEATABLE_READ);
-		if (!snapshot && (locks || this.isolation == Connection.TRANSACTION_SERIALIZABLE)) {
+		int level = switch (mode()) {
+			case ISOLATION -> this.isolation;
+			case DEFERRED -> Connection.TRANSACTION_REPEATABLE_READ;
+			case IMMEDIATE, EXCLUSIVE -> Connection.TRANSACTION_SERIALIZABLE;
+		};
+		this.transaction.open(snapshot || level == Connection.TRANSACTION_REPEATABLE_READ);
+		if (!snapshot && (locks || level == Connection.TRANSACTION_SERIALIZABLE)) {
 			lock(deadline);
 		}
 	}
