@@ -67,7 +67,7 @@ public enum OptionKey {
 	ALLOWED_NODES("allowedNodes",
 			"The nodes to connect to besides those in the URL, separated by commas; empty allows none; "
 					+ "by default all are allowed",
-			OptionKey::nodes, null, ConnectionOptions::allowedNodes),
+			NodeAddress::parseList, null, ConnectionOptions::allowedNodes),
 
 	VERSIONS("versions", "Whether the data has versions, which needs dqlite-versions on the class path: true or false",
 			OptionKey::flag, false, (options) -> options.dataVersion() != null),
@@ -122,11 +122,11 @@ public enum OptionKey {
 
 	/**
 	 * Find the option with a key.
-	 * @param key the key as in a URL
+	 * @param key the key as in a URL, in any letter case
 	 * @return the option, if there is one
 	 */
 	public static Optional<OptionKey> of(String key) {
-		return Arrays.stream(values()).filter((candidate) -> candidate.key.equals(key)).findFirst();
+		return Arrays.stream(values()).filter((candidate) -> candidate.key.equalsIgnoreCase(key.strip())).findFirst();
 	}
 
 	/**
@@ -207,7 +207,7 @@ public enum OptionKey {
 	}
 
 	private static Duration duration(String value) {
-		Matcher matcher = DURATION.matcher(value);
+		Matcher matcher = DURATION.matcher(value.toLowerCase(Locale.ROOT));
 		if (!matcher.matches()) {
 			throw new IllegalArgumentException(
 					"use a number with the unit ms, s, m or h; without a unit it is milliseconds");
@@ -231,7 +231,7 @@ public enum OptionKey {
 	}
 
 	private static boolean flag(String value) {
-		return switch (value) {
+		return switch (value.toLowerCase(Locale.ROOT)) {
 			case "true" -> true;
 			case "false" -> false;
 			default -> throw new IllegalArgumentException("use true or false");
@@ -248,10 +248,6 @@ public enum OptionKey {
 	private static <T> Function<ConnectionOptions, @Nullable Object> part(Function<ConnectionOptions, @Nullable T> part,
 			Function<T, @Nullable Object> getter) {
 		return (options) -> Optional.ofNullable(part.apply(options)).map(getter).orElse(null);
-	}
-
-	private static List<NodeAddress> nodes(String value) {
-		return value.isBlank() ? List.of() : Arrays.stream(value.split(",", -1)).map(NodeAddress::parse).toList();
 	}
 
 	private static int number(String value) {

@@ -3,9 +3,9 @@ package io.github.dqlite4j.jdbc;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Properties;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -19,7 +19,8 @@ import io.github.dqlite4j.client.net.NodeAddress;
  * Parses and formats {@code
  * jdbc:dqlite://host[:port][,host[:port]]…/database[?key=value[&…]]}. Unknown, repeated
  * and malformed options are errors. Values are percent-encoded; {@code &}, {@code #} and
- * {@code %} must be encoded.
+ * {@code %} must be encoded. The letter case of keys does not matter. Trailing separators
+ * are ignored, and so are spaces around all parts but passwords.
  */
 public final class DqliteUrl {
 
@@ -45,9 +46,9 @@ public final class DqliteUrl {
 	 * A key that looks like a password, even if misspelled, and everything up to the next
 	 * known key, because a password may contain an unencoded ampersand.
 	 */
-	private static final Pattern SECRET = Pattern.compile(
-			"([?&][a-z0-9]*(?:passw|pwd|secret)[a-z]*)[^a-z&].*?(?=&(?:" + OptionKey.all().replace(", ", "|") + ")=|$)",
-			Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+	private static final Pattern SECRET = Pattern
+		.compile("([?&]\\s*[a-z0-9]*(?:passw|pwd|secret)[a-z]*)[^a-z&].*?(?=&\\s*(?:"
+				+ OptionKey.all().replace(", ", "|") + ")\\s*=|$)", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
 	private DqliteUrl() {
 	}
@@ -58,7 +59,7 @@ public final class DqliteUrl {
 	 * @return whether it starts with {@value #PREFIX}
 	 */
 	public static boolean accepts(String url) {
-		return url.startsWith(PREFIX);
+		return url.stripLeading().startsWith(PREFIX);
 	}
 
 	/**
@@ -84,7 +85,7 @@ public final class DqliteUrl {
 	 */
 	public static ConnectionOptions parse(String url, Properties properties) {
 		try {
-			return build(url, properties);
+			return build(url.stripLeading(), properties);
 		}
 		catch (IllegalArgumentException ex) {
 			throw new IllegalArgumentException("The JDBC URL '" + redact(url) + "' can't be used: " + ex.getMessage(),
@@ -104,13 +105,17 @@ public final class DqliteUrl {
 		String query = (question >= 0) ? rest.substring(question + 1) : "";
 		String location = (question >= 0) ? rest.substring(0, question) : rest;
 		int slash = location.indexOf('/');
-		if (slash < 0 || slash == location.length() - 1) {
+		String database = (slash >= 0) ? location.substring(slash + 1).strip() : "";
+		if (database.endsWith("/")) {
+			database = database.substring(0, database.length() - 1).strip();
+		}
+		if (database.isEmpty()) {
 			throw new IllegalArgumentException("the database name is missing: use the form " + FORM);
 		}
 		ConnectionOptions.Builder builder = ConnectionOptions.builder();
 		builder.nodes(parseNodes(location.substring(0, slash)));
-		builder.database(location.substring(slash + 1));
-		Set<String> keys = setOptions(builder, query);
+		builder.database(database);
+		Set<OptionKey> keys = setOptions(builder, query);
 		setProperties(builder, properties, keys);
 		ConnectionOptions options = builder.build();
 		if (options.database().isReserved()) {
@@ -124,39 +129,46 @@ public final class DqliteUrl {
 		if (hosts.indexOf('@') >= 0) {
 			throw new IllegalArgumentException("it has a user or password: remove them, because dqlite has no users");
 		}
-		List<NodeAddress> nodes = new ArrayList<>();
-		for (String host : hosts.split(",", -1)) {
-			nodes.add(NodeAddress.parse(host));
-		}
-		return nodes;
+		return NodeAddress.parseList(hosts);
 	}
 
-	private static Set<String> setOptions(ConnectionOptions.Builder builder, String query) {
-		Set<String> keys = new HashSet<>();
-		if (query.isEmpty()) {
-			return keys;
-		}
+	private static Set<OptionKey> setOptions(ConnectionOptions.Builder builder, String query) {
+		Set<OptionKey> keys = EnumSet.noneOf(OptionKey.class);
 		boolean afterSecret = false;
 		for (String pair : query.split("&", -1)) {
 			int equals = pair.indexOf('=');
-			OptionKey option = OptionKey.of(pair.substring(0, Math.max(equals, 0))).orElse(null);
-			if (option == null && afterSecret) {
+			String key = pair.substring(0, Math.max(equals, 0)).strip();
+			if (afterSecret && OptionKey.of(key).isEmpty()) {
 				// the text may be a part of the password and must not be shown
 				throw new IllegalArgumentException("the text after a password is not a known key: use %26 for an & and "
 						+ "%25 for a % in the password");
 			}
-			if (equals <= 0) {
+			if (pair.isBlank()) {
+				continue;
+			}
+			if (key.isEmpty()) {
 				throw new IllegalArgumentException(
-						"'" + pair.replaceFirst("[^A-Za-z0-9].*", "…") + "' does not have the form key=value");
+						"'" + pair.strip().replaceFirst("[^A-Za-z0-9].*", "…") + "' does not have the form key=value");
 			}
-			String key = pair.substring(0, equals);
-			if (!keys.add(key)) {
-				throw new IllegalArgumentException("the key " + key + " is set twice");
-			}
-			builder.set(option(key), decode(key, pair.substring(equals + 1)));
-			afterSecret = option(key).isSecret();
+			OptionKey option = option(key);
+			addOnce(keys, option);
+			builder.set(option, decode(option.key(), strip(option, pair.substring(equals + 1))));
+			afterSecret = option.isSecret();
 		}
 		return keys;
+	}
+
+	private static void addOnce(Set<OptionKey> keys, OptionKey option) {
+		if (!keys.add(option)) {
+			throw new IllegalArgumentException("the key " + option.key() + " is set twice");
+		}
+	}
+
+	/**
+	 * Remove the spaces around a value. Those of a password are a part of it.
+	 */
+	private static String strip(OptionKey option, String value) {
+		return option.isSecret() ? value : value.strip();
 	}
 
 	/**
@@ -183,16 +195,19 @@ public final class DqliteUrl {
 			.replaceAll((unsafe) -> URLEncoder.encode(unsafe.group(), StandardCharsets.UTF_8).replace("+", "%20"));
 	}
 
-	private static void setProperties(ConnectionOptions.Builder builder, Properties properties, Set<String> keys) {
+	private static void setProperties(ConnectionOptions.Builder builder, Properties properties, Set<OptionKey> inUrl) {
+		Set<OptionKey> keys = EnumSet.noneOf(OptionKey.class);
 		for (String key : properties.stringPropertyNames()) {
-			if (CREDENTIALS.contains(key)) {
+			if (CREDENTIALS.contains(key.strip().toLowerCase(Locale.ROOT))) {
 				continue;
 			}
-			if (keys.contains(key)) {
+			OptionKey option = option(key);
+			if (inUrl.contains(option)) {
 				throw new IllegalArgumentException(
-						"the key " + key + " is set both in the URL and as a property: remove one of them");
+						"the key " + option.key() + " is set both in the URL and as a property: remove one of them");
 			}
-			builder.set(option(key), properties.getProperty(key));
+			addOnce(keys, option);
+			builder.set(option, strip(option, properties.getProperty(key)));
 		}
 	}
 

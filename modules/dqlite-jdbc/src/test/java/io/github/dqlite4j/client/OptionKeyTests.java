@@ -22,7 +22,8 @@ class OptionKeyTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "250,250", "250ms,250", "5s,5000", "2m,120000", "1h,3600000", "0001s,1000", "999999999ms,999999999" })
+	@CsvSource({ "250,250", "250ms,250", "5s,5000", "5S,5000", "2m,120000", "1h,3600000", "0001s,1000",
+			"999999999ms,999999999" })
 	void durations(String value, long millis) {
 		ConnectionOptions.Builder builder = builder();
 		if (millis > Duration.ofDays(1).toMillis()) {
@@ -38,7 +39,7 @@ class OptionKeyTests {
 
 	@ParameterizedTest
 	@CsvSource(quoteCharacter = '"',
-			value = { "\"\"", "s", "-1s", "+1s", "1 s", "1.5s", "1d", "1S", "1sec", "٥s", "1234567890" })
+			value = { "\"\"", "s", "-1s", "+1s", "1 s", "1.5s", "1d", "1sec", "٥s", "1234567890" })
 	void invalidDurationsAreRejected(String value) {
 		assertThatIllegalArgumentException().isThrownBy(() -> builder().set(OptionKey.READ_TIMEOUT, value))
 			.withMessage("readTimeout=" + value
@@ -90,8 +91,8 @@ class OptionKeyTests {
 	}
 
 	@Test
-	void keysAreCaseSensitive() {
-		assertThat(OptionKey.of("readtimeout")).isEmpty();
+	void keysAreFoundInAnyLetterCase() {
+		assertThat(OptionKey.of("readtimeout")).contains(OptionKey.READ_TIMEOUT);
 		assertThat(OptionKey.of("")).isEmpty();
 	}
 

@@ -88,12 +88,12 @@ class DqliteUrlTests {
 					jdbc:dqlite://db1/?readTimeout=1s | the database name is missing: use the form %FORM
 					jdbc:dqlite://db1?x=/app         | the database name is missing: use the form %FORM
 					jdbc:dqlite://db1/app#x          | it has a fragment (#): use %23 for a # in a value
-					jdbc:dqlite://db1/app?readtimeout=1s | the key readtimeout is unknown; the keys are %KEYS
+					jdbc:dqlite://db1/app?readTimeot=1s | the key readTimeot is unknown; the keys are %KEYS
 					jdbc:dqlite://db1/app?user=me    | the key user is unknown; the keys are %KEYS
 					jdbc:dqlite://db1/app?readTimeout=1s&readTimeout=1s | the key readTimeout is set twice
 					jdbc:dqlite://db1/app?readTimeout | 'readTimeout' does not have the form key=value
 					jdbc:dqlite://db1/app?=1s        | '…' does not have the form key=value
-					jdbc:dqlite://db1/app?readTimeout=1s& | '' does not have the form key=value
+					jdbc:dqlite:///app               | no node is set: add at least one as host:port
 					jdbc:dqlite://db1/app?readTimeout=soon | readTimeout=soon is not valid: use a number with the unit ms, s, m or h; without a unit it is milliseconds
 					jdbc:dqlite://db1/app?allowedNodes=a,,b | allowedNodes=a,,b is not valid: the node address '' is not valid: the host '' is not valid: use a host name, an IPv4 address or an IPv6 address in brackets
 					jdbc:dqlite://db1/app?transactionMode=lazy | transactionMode=lazy is not valid: use immediate, deferred, exclusive or isolation
@@ -113,15 +113,15 @@ class DqliteUrlTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "jdbc:dqlite:///app", "jdbc:dqlite://db1,/app", "jdbc:dqlite://,db1/app",
-			"jdbc:dqlite://db1:x/app", "jdbc:dqlite://::1/app", "jdbc:dqlite://db1 /app" })
+	@ValueSource(strings = { "jdbc:dqlite://db1,,/app", "jdbc:dqlite://,db1/app", "jdbc:dqlite://db1:x/app",
+			"jdbc:dqlite://::1/app", "jdbc:dqlite://db 1/app" })
 	void invalidNodeIsRejected(String url) {
 		assertThatIllegalArgumentException().isThrownBy(() -> DqliteUrl.parse(url))
 			.withMessageStartingWith("The JDBC URL '" + url + "' can't be used: the node address '");
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { ":memory:", "file:x", "a/b", "../app", "app%20x", " app" })
+	@ValueSource(strings = { ":memory:", "file:x", "a/b", "../app", "app%20x", "my app" })
 	void invalidDatabaseNameIsRejected(String database) {
 		assertThatIllegalArgumentException().isThrownBy(() -> DqliteUrl.parse("jdbc:dqlite://db1/" + database))
 			.withMessageContaining("the database name '" + database + "' is not valid");

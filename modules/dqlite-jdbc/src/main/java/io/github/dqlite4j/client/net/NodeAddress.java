@@ -1,5 +1,7 @@
 package io.github.dqlite4j.client.net;
 
+import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,12 +48,13 @@ public record NodeAddress(String host, int port) {
 
 	/**
 	 * Parse {@code host}, {@code host:port}, {@code [ipv6]} or {@code [ipv6]:port}.
+	 * Spaces around it are ignored.
 	 * @param text the text
 	 * @return the address
 	 * @throws IllegalArgumentException if the text is not valid; the message names it
 	 */
 	public static NodeAddress parse(String text) {
-		Matcher matcher = TEXT.matcher(text);
+		Matcher matcher = TEXT.matcher(text.strip());
 		if (!matcher.matches()) {
 			throw new IllegalArgumentException(
 					"the node address '" + text + "' is not valid: use host:port, and brackets around an IPv6 address");
@@ -67,6 +70,28 @@ public record NodeAddress(String host, int port) {
 		catch (IllegalArgumentException ex) {
 			throw new IllegalArgumentException("the node address '" + text + "' is not valid: " + ex.getMessage(), ex);
 		}
+	}
+
+	/**
+	 * Parse addresses that are separated by commas. Spaces around them and a comma after
+	 * the last one are ignored.
+	 * @param text the text
+	 * @return the addresses; none if the text is blank
+	 * @throws IllegalArgumentException if an address is not valid; the message names it
+	 */
+	public static List<NodeAddress> parseList(String text) {
+		return split(text).stream().map(NodeAddress::parse).toList();
+	}
+
+	/**
+	 * Split a list like {@link #parseList(String)}, without parsing its entries.
+	 * @param text the text
+	 * @return the entries without spaces around them; none if the text is blank
+	 */
+	public static List<String> split(String text) {
+		List<String> entries = Arrays.stream(text.split(",", -1)).map(String::strip).toList();
+		int last = entries.size() - 1;
+		return entries.get(last).isEmpty() ? entries.subList(0, last) : entries;
 	}
 
 	private static int parsePort(String text) {

@@ -85,7 +85,10 @@ public final class ClusterOptions {
 		try {
 			ConnectionOptions parsed = DqliteUrl.parse(url(defaultDatabase), properties);
 			String chosen = this.database;
-			boolean patient = this.options.containsKey("leaderTimeout");
+			boolean patient = this.options.keySet()
+				.stream()
+				.flatMap((key) -> OptionKey.of(key).stream())
+				.anyMatch(OptionKey.LEADER_TIMEOUT::equals);
 			ConnectionOptions.Builder builder = parsed.toBuilder();
 			if (chosen != null) {
 				builder.database(chosen);
