@@ -76,6 +76,10 @@
 		<!-- the newest that runs on Java 17 -->
 		<checkstyle.version>12.3.1</checkstyle.version>
 		<spring-javaformat.version>0.0.48</spring-javaformat.version>
+		<!-- the newest that runs on Java 17 -->
+		<error-prone.version>2.42.0</error-prone.version>
+		<!-- later ones refuse their JSpecify mode on JDK 17.0.15 -->
+		<nullaway.version>0.12.10</nullaway.version>
 	</properties>
 
 	<dependencyManagement>
@@ -249,6 +253,25 @@
 				</executions>
 			</plugin>
 			<plugin>
+				<groupId>org.codehaus.mojo</groupId>
+				<artifactId>properties-maven-plugin</artifactId>
+				<version>1.3.1</version>
+				<executions>
+					<execution>
+						<id>read-old-files</id>
+						<phase>validate</phase>
+						<goals>
+							<goal>read-project-properties</goal>
+						</goals>
+						<configuration>
+							<files>
+								<file>${maven.multiModuleProjectDirectory}/build/old-files.properties</file>
+							</files>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
+			<plugin>
 				<groupId>io.spring.javaformat</groupId>
 				<artifactId>spring-javaformat-maven-plugin</artifactId>
 				<version>${spring-javaformat.version}</version>
@@ -282,6 +305,7 @@
 						<configuration>
 							<configLocation>${maven.multiModuleProjectDirectory}/build/checkstyle.xml</configLocation>
 							<suppressionsLocation>${maven.multiModuleProjectDirectory}/build/checkstyle-suppressions.xml</suppressionsLocation>
+							<propertiesLocation>${maven.multiModuleProjectDirectory}/build/old-files.properties</propertiesLocation>
 							<includeTestSourceDirectory>true</includeTestSourceDirectory>
 							<violationSeverity>warning</violationSeverity>
 							<consoleOutput>true</consoleOutput>
@@ -300,6 +324,48 @@
 	</build>
 
 	<profiles>
+		<profile>
+			<!-- Error Prone uses the compiler's internals (.mvn/jvm.config opens them), so it is left out on JDKs that it does not know -->
+			<id>nullaway</id>
+			<activation>
+				<jdk>[17,26)</jdk>
+				<property>
+					<name>!nullaway.skip</name>
+				</property>
+			</activation>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-compiler-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>default-compile</id>
+								<configuration>
+									<compilerArgs combine.children="append">
+										<arg>-XDcompilePolicy=simple</arg>
+										<arg>--should-stop=ifError=FLOW</arg>
+										<arg>-Xplugin:ErrorProne -XepDisableAllChecks -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.github.dqlite4j -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:CustomContractAnnotations=org.springframework.lang.Contract -XepExcludedPaths:.*/(${old-files})[.]java</arg>
+									</compilerArgs>
+									<annotationProcessorPaths combine.children="append">
+										<path>
+											<groupId>com.google.errorprone</groupId>
+											<artifactId>error_prone_core</artifactId>
+											<version>${error-prone.version}</version>
+										</path>
+										<path>
+											<groupId>com.uber.nullaway</groupId>
+											<artifactId>nullaway</artifactId>
+											<version>${nullaway.version}</version>
+										</path>
+									</annotationProcessorPaths>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
 		<profile>
 			<!-- mvn deploy -Prelease -DskipTests: docs/releasing.md -->
 			<id>release</id>

@@ -12,6 +12,24 @@
 		<property name="checks" value="FileLength"/>
 		<property name="files" value="Dqlite(ResultSet|Connection|Statement|PreparedStatement|DatabaseMetaData)\.java$"/>
 	</module>
+	<!-- What the files in old-files.properties are excused from -->
+	<module name="SuppressionSingleFilter">
+		<property name="id" value="newCode"/>
+		<property name="files" value="[\\/](${old-files})\.java$"/>
+	</module>
+	<module name="SuppressionSingleFilter">
+		<property name="id" value="newTests"/>
+		<property name="files" value="[\\/](${old-files})\.java$"/>
+	</module>
+	<module name="SuppressionSingleFilter">
+		<property name="id" value="noSynchronized"/>
+		<property name="files" value="[\\/](?=[\w-]+.src.test.java.)(${old-files})\.java$"/>
+	</module>
+	<module name="SuppressionSingleFilter">
+		<!-- public for the neighbouring packages only: documented where the name does not say it -->
+		<property name="checks" value="MissingJavadoc(Type|Method)"/>
+		<property name="files" value="[\\/](?=dqlite-(node|jdbc).src.main.java.io.github.dqlite4j.(node.(directory|engine|membership|tls|transport)|client.(net|leader)|jdbc.(execution|metadata|sql|type))[\\/])(${old-files})\.java$"/>
+	</module>
 	<module name="JavadocPackage"/>
 	<module name="RegexpSingleline">
 		<property name="id" value="noUnfinishedMarks"/>
@@ -59,6 +77,56 @@
 			<property name="format" value="\.to(Upper|Lower)Case\(\)"/>
 			<property name="ignoreComments" value="true"/>
 			<property name="message" value="Name the locale."/>
+		</module>
+
+		<!-- For files that are not in old-files.properties -->
+		<module name="CovariantEquals">
+			<property name="id" value="newCode"/>
+		</module>
+		<module name="EmptyStatement">
+			<property name="id" value="newCode"/>
+		</module>
+		<module name="UnusedLocalVariable">
+			<property name="id" value="newCode"/>
+		</module>
+		<module name="MissingDeprecated">
+			<property name="id" value="newCode"/>
+		</module>
+		<module name="InvalidJavadocPosition">
+			<property name="id" value="newCode"/>
+		</module>
+		<!-- JUnit 4, whose tests would not run, and annotations of nullness other than those of JSpecify -->
+		<module name="IllegalImport">
+			<property name="id" value="newCode"/>
+			<property name="regexp" value="true"/>
+			<property name="illegalClasses" value="org\.junit\.[A-Z].*, (?!org\.jspecify\.).*\.(Nullable|NonNull|Nonnull)"/>
+		</module>
+		<module name="MatchXpath">
+			<property name="id" value="newCode"/>
+			<property name="query" value="//SLIST/EXPR/LITERAL_NEW/IDENT[ends-with(@text, 'Exception') or ends-with(@text, 'Error')]"/>
+			<message key="matchxpath.match" value="The exception is not thrown."/>
+		</module>
+		<module name="MatchXpath">
+			<property name="id" value="newCode"/>
+			<property name="query" value="//LITERAL_FINALLY//LITERAL_RETURN[not(ancestor::LAMBDA[ancestor::LITERAL_FINALLY])]"/>
+			<message key="matchxpath.match" value="A return in finally discards the exception."/>
+		</module>
+		<module name="RegexpSinglelineJava">
+			<property name="id" value="newCode"/>
+			<property name="format" value="\.getBytes\(\)|new File(Reader|Writer)\([\w.]+\)|new (InputStreamReader|OutputStreamWriter)\([\w.]+(\(\))?\)"/>
+			<property name="ignoreComments" value="true"/>
+			<property name="message" value="Name the charset: on Java 17 the default depends on the machine."/>
+		</module>
+		<module name="MatchXpath">
+			<property name="id" value="newTests"/>
+			<property name="query" value="//SLIST/EXPR/METHOD_CALL/IDENT[@text = ('assertThat', 'assertThatCode', 'assertThatExceptionOfType')]"/>
+			<message key="matchxpath.match" value="This asserts nothing: say what is expected."/>
+		</module>
+		<module name="RegexpSinglelineJava">
+			<property name="id" value="newTests"/>
+			<property name="format" value="\b(Thread|[A-Z]+SECONDS|SECONDS)\.sleep\("/>
+			<property name="ignoreComments" value="true"/>
+			<property name="message" value="Wait for a condition with Awaitility."/>
 		</module>
 	</module>
 </module>
