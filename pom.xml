@@ -61,6 +61,8 @@
 		<!-- modules that are not released set this to true -->
 		<maven.deploy.skip>false</maven.deploy.skip>
 		<spring-boot.run.skip>true</spring-boot.run.skip>
+		<!-- choices among the warnings that JDK 17 does not know -->
+		<newer-lint/>
 		<!-- tests are over before the optimizing compiler pays, and verifying classes is a tenth of starting Spring;
 			profiles replace this by what they need -->
 		<argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
@@ -206,7 +208,7 @@
 						<parameters>true</parameters>
 						<showWarnings>true</showWarnings>
 						<compilerArgs>
-							<arg>-Xlint:all,-processing,-classfile,-try</arg>
+							<arg>-Xlint:all,-processing,-classfile,-try${newer-lint}</arg>
 							<arg>-Werror</arg>
 						</compilerArgs>
 					</configuration>
@@ -324,6 +326,16 @@
 	</build>
 
 	<profiles>
+		<profile>
+			<id>newer-lint</id>
+			<activation>
+				<jdk>[21,)</jdk>
+			</activation>
+			<properties>
+				<!-- dialects of Hibernate and Liquibase are set up by calling their own methods -->
+				<newer-lint>,-this-escape</newer-lint>
+			</properties>
+		</profile>
 		<profile>
 			<!-- Error Prone uses the compiler's internals (.mvn/jvm.config opens them), so it is left out on JDKs that it does not know -->
 			<id>nullaway</id>
