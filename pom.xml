@@ -60,6 +60,8 @@
 		<project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 		<!-- modules that are not released set this to true -->
 		<maven.deploy.skip>false</maven.deploy.skip>
+		<!-- released modules set this; an empty name is left out of the manifest -->
+		<automatic-module-name/>
 		<spring-boot.run.skip>true</spring-boot.run.skip>
 		<!-- choices among the warnings that JDK 17 does not know -->
 		<newer-lint/>
@@ -179,6 +181,13 @@
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-jar-plugin</artifactId>
 					<version>3.5.1</version>
+					<configuration>
+						<archive>
+							<manifestEntries>
+								<Automatic-Module-Name>${automatic-module-name}</Automatic-Module-Name>
+							</manifestEntries>
+						</archive>
+					</configuration>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
@@ -411,6 +420,8 @@
 								</goals>
 								<configuration>
 									<skip>${maven.deploy.skip}</skip>
+									<!-- the jars name a module, but are built on the class path -->
+									<legacyMode>true</legacyMode>
 									<doclint>all,-missing</doclint>
 									<!-- links would depend on the network -->
 									<detectJavaApiLink>false</detectJavaApiLink>

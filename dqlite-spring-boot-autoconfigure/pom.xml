@@ -14,6 +14,7 @@
 	<description>Auto-configuration of Spring Boot for dqlite</description>
 
 	<properties>
+		<automatic-module-name>io.github.dqlite4j.spring.boot.autoconfigure</automatic-module-name>
 		<!-- many tests wait for nodes, so two processes are faster -->
 		<forkCount>2</forkCount>
 	</properties>

@@ -13,6 +13,10 @@
 	<name>dqlite-spring-boot-starter</name>
 	<description>Starter for Spring Boot applications whose database is dqlite</description>
 
+	<properties>
+		<automatic-module-name>io.github.dqlite4j.spring.boot.starter</automatic-module-name>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>io.github.dqlite4j</groupId>

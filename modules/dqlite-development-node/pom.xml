@@ -14,6 +14,10 @@
 	<name>dqlite-development-node</name>
 	<description>A stand-in for a dqlite node where the engine cannot run</description>
 
+	<properties>
+		<automatic-module-name>io.github.dqlite4j.development</automatic-module-name>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>io.github.dqlite4j</groupId>

@@ -15,6 +15,7 @@
 	<description>Flyway support for dqlite</description>
 
 	<properties>
+		<automatic-module-name>io.github.dqlite4j.flyway</automatic-module-name>
 		<!-- many of the tests wait for nodes, which two can do side by side -->
 		<forkCount>2</forkCount>
 	</properties>

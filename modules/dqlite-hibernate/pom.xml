@@ -15,6 +15,7 @@
 	<description>Hibernate dialect for dqlite</description>
 
 	<properties>
+		<automatic-module-name>io.github.dqlite4j.hibernate</automatic-module-name>
 		<!-- one class takes half of the time, so two processes are faster -->
 		<forkCount>2</forkCount>
 	</properties>

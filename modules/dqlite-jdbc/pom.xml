@@ -15,6 +15,7 @@
 	<description>JDBC driver for dqlite</description>
 
 	<properties>
+		<automatic-module-name>io.github.dqlite4j.jdbc</automatic-module-name>
 		<!-- most of the tests wait for timeouts, and nothing else can be built meanwhile -->
 		<forkCount>4</forkCount>
 	</properties>

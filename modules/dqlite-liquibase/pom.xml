@@ -14,6 +14,10 @@
 	<name>dqlite-liquibase</name>
 	<description>Liquibase support for dqlite</description>
 
+	<properties>
+		<automatic-module-name>io.github.dqlite4j.liquibase</automatic-module-name>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>io.github.dqlite4j</groupId>

@@ -15,6 +15,7 @@
 	<description>An embedded dqlite node</description>
 
 	<properties>
+		<automatic-module-name>io.github.dqlite4j.node</automatic-module-name>
 		<!-- most of the tests wait for elections, and little else can be built meanwhile -->
 		<forkCount>3</forkCount>
 	</properties>

@@ -15,6 +15,7 @@
 	<description>A stand-alone node, an SQL shell and the tools of the person on call, in one runnable jar</description>
 
 	<properties>
+		<automatic-module-name>io.github.dqlite4j.tool</automatic-module-name>
 		<!-- many tests wait for nodes, so two processes are faster -->
 		<forkCount>2</forkCount>
 	</properties>

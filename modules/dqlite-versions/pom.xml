@@ -15,6 +15,7 @@
 	<description>Commits, branches, diffs and merges for the data of dqlite</description>
 
 	<properties>
+		<automatic-module-name>io.github.dqlite4j.versions</automatic-module-name>
 		<!-- random histories on one node, everything else on another one -->
 		<forkCount>2</forkCount>
 	</properties>
