@@ -88,9 +88,9 @@
 							<executable>${java.home}/bin/java</executable>
 							<arguments>
 								<argument>${project.basedir}/src/build/JdbcAdapters.java</argument>
-								<argument>${project.build.directory}/generated-sources/jdbc</argument>
+								<argument>${project.build.directory}/generated-sources/adapters</argument>
 							</arguments>
-							<sourceRoot>${project.build.directory}/generated-sources/jdbc</sourceRoot>
+							<sourceRoot>${project.build.directory}/generated-sources/adapters</sourceRoot>
 						</configuration>
 					</execution>
 				</executions>

@@ -2,14 +2,24 @@ package io.github.dqlite4j.jdbc;
 
 import java.io.InputStream;
 import java.io.Reader;
+import java.math.BigDecimal;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.sql.Array;
+import java.sql.Blob;
+import java.sql.Clob;
 import java.sql.Date;
 import java.sql.JDBCType;
+import java.sql.NClob;
 import java.sql.ParameterMetaData;
+import java.sql.PreparedStatement;
+import java.sql.Ref;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
+import java.sql.RowId;
 import java.sql.SQLException;
 import java.sql.SQLType;
+import java.sql.SQLXML;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.util.ArrayList;
@@ -29,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * A statement with parameters. The first execution sends the SQL text. The statement is
  * prepared on the server for the second one.
  */
-final class DqlitePreparedStatement extends DqliteStatement implements PreparedStatementAdapter {
+public final class DqlitePreparedStatement extends DqliteStatement implements PreparedStatement {
 
 	private static final Object UNSET = new Object();
 
@@ -181,6 +191,21 @@ final class DqlitePreparedStatement extends DqliteStatement implements PreparedS
 	}
 
 	@Override
+	public void setBoolean(int parameter, boolean value) throws SQLException {
+		set(parameter, value ? 1L : 0L);
+	}
+
+	@Override
+	public void setByte(int parameter, byte value) throws SQLException {
+		set(parameter, (long) value);
+	}
+
+	@Override
+	public void setShort(int parameter, short value) throws SQLException {
+		set(parameter, (long) value);
+	}
+
+	@Override
 	public void setInt(int parameter, int value) throws SQLException {
 		set(parameter, (long) value);
 	}
@@ -191,8 +216,28 @@ final class DqlitePreparedStatement extends DqliteStatement implements PreparedS
 	}
 
 	@Override
+	public void setFloat(int parameter, float value) throws SQLException {
+		setObject(parameter, value);
+	}
+
+	@Override
+	public void setDouble(int parameter, double value) throws SQLException {
+		setObject(parameter, value);
+	}
+
+	@Override
+	public void setBigDecimal(int parameter, @Nullable BigDecimal value) throws SQLException {
+		setObject(parameter, value);
+	}
+
+	@Override
 	public void setString(int parameter, @Nullable String value) throws SQLException {
 		set(parameter, value);
+	}
+
+	@Override
+	public void setNString(int parameter, @Nullable String value) throws SQLException {
+		setString(parameter, value);
 	}
 
 	@Override
@@ -206,14 +251,29 @@ final class DqlitePreparedStatement extends DqliteStatement implements PreparedS
 	}
 
 	@Override
+	public void setDate(int parameter, @Nullable Date value) throws SQLException {
+		setObject(parameter, value);
+	}
+
+	@Override
 	public void setTime(int parameter, @Nullable Time value, @Nullable Calendar calendar) throws SQLException {
 		set(parameter, (value != null) ? ParameterConverter.convertDate(value, calendar) : null);
+	}
+
+	@Override
+	public void setTime(int parameter, @Nullable Time value) throws SQLException {
+		setObject(parameter, value);
 	}
 
 	@Override
 	public void setTimestamp(int parameter, @Nullable Timestamp value, @Nullable Calendar calendar)
 			throws SQLException {
 		set(parameter, (value != null) ? ParameterConverter.convertDate(value, calendar) : null);
+	}
+
+	@Override
+	public void setTimestamp(int parameter, @Nullable Timestamp value) throws SQLException {
+		setObject(parameter, value);
 	}
 
 	@Override
@@ -254,6 +314,16 @@ final class DqlitePreparedStatement extends DqliteStatement implements PreparedS
 	}
 
 	@Override
+	public void setBinaryStream(int parameter, @Nullable InputStream value, int length) throws SQLException {
+		setBinaryStream(parameter, value, (long) length);
+	}
+
+	@Override
+	public void setBinaryStream(int parameter, @Nullable InputStream value) throws SQLException {
+		setObject(parameter, value);
+	}
+
+	@Override
 	public void setAsciiStream(int parameter, @Nullable InputStream value) throws SQLException {
 		setAsciiStream(parameter, value, -1L);
 	}
@@ -265,8 +335,109 @@ final class DqlitePreparedStatement extends DqliteStatement implements PreparedS
 	}
 
 	@Override
+	public void setAsciiStream(int parameter, @Nullable InputStream value, int length) throws SQLException {
+		setAsciiStream(parameter, value, (long) length);
+	}
+
+	@Override
 	public void setCharacterStream(int parameter, @Nullable Reader value, long length) throws SQLException {
 		set(parameter, (value != null) ? ParameterConverter.readText(value, length) : null);
+	}
+
+	@Override
+	public void setCharacterStream(int parameter, @Nullable Reader value, int length) throws SQLException {
+		setCharacterStream(parameter, value, (long) length);
+	}
+
+	@Override
+	public void setCharacterStream(int parameter, @Nullable Reader value) throws SQLException {
+		setObject(parameter, value);
+	}
+
+	@Override
+	public void setNCharacterStream(int parameter, @Nullable Reader value, long length) throws SQLException {
+		setCharacterStream(parameter, value, length);
+	}
+
+	@Override
+	public void setNCharacterStream(int parameter, @Nullable Reader value) throws SQLException {
+		setObject(parameter, value);
+	}
+
+	@Override
+	public void setBlob(int parameter, @Nullable Blob value) throws SQLException {
+		setObject(parameter, value);
+	}
+
+	@Override
+	public void setBlob(int parameter, @Nullable InputStream value) throws SQLException {
+		setObject(parameter, value);
+	}
+
+	@Override
+	public void setBlob(int parameter, @Nullable InputStream value, long length) throws SQLException {
+		setBinaryStream(parameter, value, length);
+	}
+
+	@Override
+	public void setClob(int parameter, @Nullable Clob value) throws SQLException {
+		setObject(parameter, value);
+	}
+
+	@Override
+	public void setClob(int parameter, @Nullable Reader value) throws SQLException {
+		setObject(parameter, value);
+	}
+
+	@Override
+	public void setClob(int parameter, @Nullable Reader value, long length) throws SQLException {
+		setCharacterStream(parameter, value, length);
+	}
+
+	@Override
+	public void setNClob(int parameter, @Nullable NClob value) throws SQLException {
+		setObject(parameter, value);
+	}
+
+	@Override
+	public void setNClob(int parameter, @Nullable Reader value) throws SQLException {
+		setObject(parameter, value);
+	}
+
+	@Override
+	public void setNClob(int parameter, @Nullable Reader value, long length) throws SQLException {
+		setCharacterStream(parameter, value, length);
+	}
+
+	@Override
+	public void setArray(int parameter, @Nullable Array value) throws SQLException {
+		setObject(parameter, value);
+	}
+
+	@Override
+	public void setRef(int parameter, @Nullable Ref value) throws SQLException {
+		setObject(parameter, value);
+	}
+
+	@Override
+	public void setRowId(int parameter, @Nullable RowId value) throws SQLException {
+		setObject(parameter, value);
+	}
+
+	@Override
+	public void setSQLXML(int parameter, @Nullable SQLXML value) throws SQLException {
+		setObject(parameter, value);
+	}
+
+	@Override
+	public void setURL(int parameter, @Nullable URL value) throws SQLException {
+		setObject(parameter, value);
+	}
+
+	@Override
+	@Deprecated
+	public void setUnicodeStream(int parameter, @Nullable InputStream value, int length) throws SQLException {
+		throw SqlExceptions.unsupported("setUnicodeStream");
 	}
 
 }

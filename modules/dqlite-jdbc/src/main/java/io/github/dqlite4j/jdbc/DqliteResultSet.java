@@ -5,12 +5,19 @@ import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringReader;
 import java.math.BigDecimal;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
+import java.sql.Array;
 import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.Date;
+import java.sql.NClob;
+import java.sql.Ref;
 import java.sql.ResultSetMetaData;
+import java.sql.RowId;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.sql.SQLXML;
 import java.sql.Statement;
 import java.sql.Time;
 import java.sql.Timestamp;
@@ -34,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rows of a query. The type of a value can differ between the rows of a column.
  */
-public final class DqliteResultSet implements ResultSetAdapter, DqliteWrapper {
+public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWrapper {
 
 	private final ResultCursor cursor;
 
@@ -192,6 +199,12 @@ public final class DqliteResultSet implements ResultSetAdapter, DqliteWrapper {
 	}
 
 	@Override
+	@Deprecated
+	public @Nullable BigDecimal getBigDecimal(int column, int scale) throws SQLException {
+		throw SqlExceptions.unsupported("getBigDecimal");
+	}
+
+	@Override
 	public byte @Nullable [] getBytes(int column) throws SQLException {
 		return ColumnReader.getBytes(value(column), column - 1);
 	}
@@ -202,13 +215,28 @@ public final class DqliteResultSet implements ResultSetAdapter, DqliteWrapper {
 	}
 
 	@Override
+	public @Nullable Date getDate(int column) throws SQLException {
+		return getDate(column, null);
+	}
+
+	@Override
 	public @Nullable Time getTime(int column, @Nullable Calendar calendar) throws SQLException {
 		return TemporalReader.getTime(value(column), column - 1, calendar);
 	}
 
 	@Override
+	public @Nullable Time getTime(int column) throws SQLException {
+		return getTime(column, null);
+	}
+
+	@Override
 	public @Nullable Timestamp getTimestamp(int column, @Nullable Calendar calendar) throws SQLException {
 		return TemporalReader.getTimestamp(value(column), column - 1, calendar);
+	}
+
+	@Override
+	public @Nullable Timestamp getTimestamp(int column) throws SQLException {
+		return getTimestamp(column, null);
 	}
 
 	@Override
@@ -270,6 +298,11 @@ public final class DqliteResultSet implements ResultSetAdapter, DqliteWrapper {
 
 	@Override
 	public @Nullable Clob getClob(int column) throws SQLException {
+		return getNClob(column);
+	}
+
+	@Override
+	public @Nullable NClob getNClob(int column) throws SQLException {
 		String text = getString(column);
 		return (text != null) ? new DqliteClob(text) : null;
 	}
@@ -290,6 +323,157 @@ public final class DqliteResultSet implements ResultSetAdapter, DqliteWrapper {
 	public @Nullable Reader getCharacterStream(int column) throws SQLException {
 		String text = getString(column);
 		return (text != null) ? new StringReader(text) : null;
+	}
+
+	@Override
+	public @Nullable Reader getNCharacterStream(int column) throws SQLException {
+		return getCharacterStream(column);
+	}
+
+	@Override
+	public @Nullable String getNString(int column) throws SQLException {
+		return getString(column);
+	}
+
+	@Override
+	public @Nullable String getString(String label) throws SQLException {
+		return getString(findColumn(label));
+	}
+
+	@Override
+	public @Nullable String getNString(String label) throws SQLException {
+		return getNString(findColumn(label));
+	}
+
+	@Override
+	public boolean getBoolean(String label) throws SQLException {
+		return getBoolean(findColumn(label));
+	}
+
+	@Override
+	public byte getByte(String label) throws SQLException {
+		return getByte(findColumn(label));
+	}
+
+	@Override
+	public short getShort(String label) throws SQLException {
+		return getShort(findColumn(label));
+	}
+
+	@Override
+	public int getInt(String label) throws SQLException {
+		return getInt(findColumn(label));
+	}
+
+	@Override
+	public long getLong(String label) throws SQLException {
+		return getLong(findColumn(label));
+	}
+
+	@Override
+	public float getFloat(String label) throws SQLException {
+		return getFloat(findColumn(label));
+	}
+
+	@Override
+	public double getDouble(String label) throws SQLException {
+		return getDouble(findColumn(label));
+	}
+
+	@Override
+	public @Nullable BigDecimal getBigDecimal(String label) throws SQLException {
+		return getBigDecimal(findColumn(label));
+	}
+
+	@Override
+	@Deprecated
+	public @Nullable BigDecimal getBigDecimal(String label, int scale) throws SQLException {
+		return getBigDecimal(findColumn(label), scale);
+	}
+
+	@Override
+	public byte @Nullable [] getBytes(String label) throws SQLException {
+		return getBytes(findColumn(label));
+	}
+
+	@Override
+	public @Nullable Date getDate(String label) throws SQLException {
+		return getDate(findColumn(label));
+	}
+
+	@Override
+	public @Nullable Date getDate(String label, @Nullable Calendar calendar) throws SQLException {
+		return getDate(findColumn(label), calendar);
+	}
+
+	@Override
+	public @Nullable Time getTime(String label) throws SQLException {
+		return getTime(findColumn(label));
+	}
+
+	@Override
+	public @Nullable Time getTime(String label, @Nullable Calendar calendar) throws SQLException {
+		return getTime(findColumn(label), calendar);
+	}
+
+	@Override
+	public @Nullable Timestamp getTimestamp(String label) throws SQLException {
+		return getTimestamp(findColumn(label));
+	}
+
+	@Override
+	public @Nullable Timestamp getTimestamp(String label, @Nullable Calendar calendar) throws SQLException {
+		return getTimestamp(findColumn(label), calendar);
+	}
+
+	@Override
+	public @Nullable Object getObject(String label) throws SQLException {
+		return getObject(findColumn(label));
+	}
+
+	@Override
+	public <T> @Nullable T getObject(String label, Class<T> type) throws SQLException {
+		return getObject(findColumn(label), type);
+	}
+
+	@Override
+	public @Nullable Object getObject(String label, @Nullable Map<String, Class<?>> map) throws SQLException {
+		return getObject(findColumn(label), map);
+	}
+
+	@Override
+	public @Nullable Blob getBlob(String label) throws SQLException {
+		return getBlob(findColumn(label));
+	}
+
+	@Override
+	public @Nullable Clob getClob(String label) throws SQLException {
+		return getClob(findColumn(label));
+	}
+
+	@Override
+	public @Nullable NClob getNClob(String label) throws SQLException {
+		return getNClob(findColumn(label));
+	}
+
+	@Override
+	public @Nullable InputStream getBinaryStream(String label) throws SQLException {
+		return getBinaryStream(findColumn(label));
+	}
+
+	@Override
+	public @Nullable InputStream getAsciiStream(String label) throws SQLException {
+		return getAsciiStream(findColumn(label));
+	}
+
+	@Override
+	public @Nullable Reader getCharacterStream(String label) throws SQLException {
+		return getCharacterStream(findColumn(label));
+	}
+
+	@Override
+	public @Nullable Reader getNCharacterStream(String label) throws SQLException {
+		return getNCharacterStream(findColumn(label));
 	}
 
 	@Override
@@ -390,6 +574,83 @@ public final class DqliteResultSet implements ResultSetAdapter, DqliteWrapper {
 	@Override
 	public int getHoldability() throws SQLException {
 		return HOLD_CURSORS_OVER_COMMIT;
+	}
+
+	@Override
+	public @Nullable SQLWarning getWarnings() throws SQLException {
+		return null;
+	}
+
+	@Override
+	public void clearWarnings() throws SQLException {
+		// there are no warnings
+	}
+
+	@Override
+	public Array getArray(int column) throws SQLException {
+		throw SqlExceptions.unsupported("getArray");
+	}
+
+	@Override
+	public Array getArray(String label) throws SQLException {
+		return getArray(findColumn(label));
+	}
+
+	@Override
+	public Ref getRef(int column) throws SQLException {
+		throw SqlExceptions.unsupported("getRef");
+	}
+
+	@Override
+	public Ref getRef(String label) throws SQLException {
+		return getRef(findColumn(label));
+	}
+
+	@Override
+	public RowId getRowId(int column) throws SQLException {
+		throw SqlExceptions.unsupported("getRowId");
+	}
+
+	@Override
+	public RowId getRowId(String label) throws SQLException {
+		return getRowId(findColumn(label));
+	}
+
+	@Override
+	public SQLXML getSQLXML(int column) throws SQLException {
+		throw SqlExceptions.unsupported("getSQLXML");
+	}
+
+	@Override
+	public SQLXML getSQLXML(String label) throws SQLException {
+		return getSQLXML(findColumn(label));
+	}
+
+	@Override
+	public URL getURL(int column) throws SQLException {
+		throw SqlExceptions.unsupported("getURL");
+	}
+
+	@Override
+	public URL getURL(String label) throws SQLException {
+		return getURL(findColumn(label));
+	}
+
+	@Override
+	@Deprecated
+	public InputStream getUnicodeStream(int column) throws SQLException {
+		throw SqlExceptions.unsupported("getUnicodeStream");
+	}
+
+	@Override
+	@Deprecated
+	public InputStream getUnicodeStream(String label) throws SQLException {
+		return getUnicodeStream(findColumn(label));
+	}
+
+	@Override
+	public String getCursorName() throws SQLException {
+		throw SqlExceptions.unsupported("getCursorName");
 	}
 
 }

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.sql.Blob;
 import java.sql.SQLException;
 import java.util.Arrays;
 
@@ -11,7 +12,7 @@ import java.util.Arrays;
  * A BLOB in memory. Changes only reach the database when the BLOB is bound to a
  * statement.
  */
-public final class DqliteBlob implements BlobAdapter {
+public final class DqliteBlob implements Blob {
 
 	private byte[] bytes;
 
@@ -65,6 +66,16 @@ public final class DqliteBlob implements BlobAdapter {
 	}
 
 	@Override
+	public long position(byte[] pattern, long start) throws SQLException {
+		throw SqlExceptions.unsupported("position");
+	}
+
+	@Override
+	public long position(Blob pattern, long start) throws SQLException {
+		throw SqlExceptions.unsupported("position");
+	}
+
+	@Override
 	public int setBytes(long position, byte[] values) throws SQLException {
 		return setBytes(position, values, 0, values.length);
 	}
@@ -95,6 +106,11 @@ public final class DqliteBlob implements BlobAdapter {
 			}
 
 		};
+	}
+
+	@Override
+	public void truncate(long length) throws SQLException {
+		throw SqlExceptions.unsupported("truncate");
 	}
 
 	@Override

@@ -2,11 +2,13 @@ package io.github.dqlite4j.jdbc.type;
 
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.Reader;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.sql.Clob;
 import java.sql.NClob;
 import java.sql.SQLException;
 
@@ -14,7 +16,7 @@ import java.sql.SQLException;
  * A CLOB in memory. Changes only reach the database when the CLOB is bound to a
  * statement.
  */
-public final class DqliteClob implements ClobAdapter, NClob {
+public final class DqliteClob implements NClob {
 
 	private final StringBuilder text;
 
@@ -64,6 +66,16 @@ public final class DqliteClob implements ClobAdapter, NClob {
 	}
 
 	@Override
+	public long position(String pattern, long start) throws SQLException {
+		throw SqlExceptions.unsupported("position");
+	}
+
+	@Override
+	public long position(Clob pattern, long start) throws SQLException {
+		throw SqlExceptions.unsupported("position");
+	}
+
+	@Override
 	public int setString(long position, String value) throws SQLException {
 		return setString(position, value, 0, value.length());
 	}
@@ -87,6 +99,16 @@ public final class DqliteClob implements ClobAdapter, NClob {
 			}
 
 		};
+	}
+
+	@Override
+	public OutputStream setAsciiStream(long position) throws SQLException {
+		throw SqlExceptions.unsupported("setAsciiStream");
+	}
+
+	@Override
+	public void truncate(long length) throws SQLException {
+		throw SqlExceptions.unsupported("truncate");
 	}
 
 	private void overwrite(int start, String value) {
