@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringReader;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.sql.Array;
@@ -201,7 +202,8 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 	@Override
 	@Deprecated
 	public @Nullable BigDecimal getBigDecimal(int column, int scale) throws SQLException {
-		throw SqlExceptions.unsupported("getBigDecimal");
+		BigDecimal value = getBigDecimal(column);
+		return (value != null) ? value.setScale(scale, RoundingMode.HALF_UP) : null;
 	}
 
 	@Override
@@ -539,6 +541,11 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 	public void setFetchDirection(int direction) throws SQLException {
 		if (direction != FETCH_FORWARD) {
 			scrollable();
+			if (direction != FETCH_REVERSE && direction != FETCH_UNKNOWN) {
+				throw SqlExceptions.state(
+						"setFetchDirection accepts FETCH_FORWARD, FETCH_REVERSE or FETCH_UNKNOWN, but not " + direction,
+						"HY024");
+			}
 		}
 		this.fetchDirection = direction;
 	}

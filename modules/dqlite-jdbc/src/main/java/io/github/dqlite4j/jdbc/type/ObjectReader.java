@@ -13,17 +13,25 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.MonthDay;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
+import java.time.Year;
+import java.time.YearMonth;
 import java.time.ZonedDateTime;
+import java.util.Arrays;
+import java.util.Calendar;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
 
 import io.github.dqlite4j.protocol.RowBatch;
 import io.github.dqlite4j.protocol.ValueType;
@@ -72,6 +80,14 @@ public final class ObjectReader {
 		READERS.put(InputStream.class, (results, row, column) -> results.getBinaryStream(column));
 		READERS.put(java.io.Reader.class, (results, row, column) -> results.getCharacterStream(column));
 		READERS.put(UUID.class, (results, row, column) -> uuid(row, column - 1));
+		READERS.put(CharSequence.class, (results, row, column) -> results.getString(column));
+		READERS.put(Character.class, (results, row, column) -> character(results.getString(column)));
+		READERS.put(Calendar.class, (results, row, column) -> calendar(results.getTimestamp(column)));
+		READERS.put(Year.class, (results, row, column) -> year(row, column - 1));
+		READERS.put(YearMonth.class, (results, row, column) -> parse(results.getString(column), ObjectReader::yearMonth,
+				"a month such as 2026-11"));
+		READERS.put(MonthDay.class,
+				(results, row, column) -> parse(results.getString(column), MonthDay::parse, "a day such as --11-21"));
 	}
 
 	private ObjectReader() {
@@ -89,11 +105,14 @@ public final class ObjectReader {
 	@SuppressWarnings("unchecked")
 	public static <T> @Nullable T read(ResultSet results, RowBatch row, int column, Class<T> type) throws SQLException {
 		Reader reader = READERS.get(MethodType.methodType(type).wrap().returnType());
-		if (reader == null) {
+		if (reader == null && !type.isEnum()) {
 			throw SqlExceptions.unsupported("Reading a value as " + type.getName());
 		}
 		if (ColumnReader.isNull(row, column - 1)) {
 			return null;
+		}
+		if (reader == null) {
+			return constant(results.getString(column), type);
 		}
 		// Class.cast does not support primitive types
 		return (T) reader.read(results, row, column);
@@ -118,6 +137,53 @@ public final class ObjectReader {
 		}
 		catch (IllegalArgumentException ex) {
 			throw SqlExceptions.data("The text '" + ColumnReader.shorten(text) + "' is not a UUID", "22018");
+		}
+	}
+
+	private static <T> T constant(String name, Class<T> type) throws SQLException {
+		T[] constants = type.getEnumConstants();
+		for (T constant : constants) {
+			if (((Enum<?>) constant).name().equals(name)) {
+				return constant;
+			}
+		}
+		List<String> names = Arrays.stream(constants).map((constant) -> ((Enum<?>) constant).name()).toList();
+		throw SqlExceptions.data("The text '" + ColumnReader.shorten(name) + "' is not a constant of " + type.getName()
+				+ ", which has " + names, "22018");
+	}
+
+	private static char character(String text) throws SQLException {
+		if (text.length() != 1) {
+			throw SqlExceptions.data(
+					"The text '" + ColumnReader.shorten(text) + "' is not one character: read it as a String", "22018");
+		}
+		return text.charAt(0);
+	}
+
+	private static Calendar calendar(Timestamp time) {
+		Calendar calendar = Calendar.getInstance();
+		calendar.setTime(time);
+		return calendar;
+	}
+
+	private static Year year(RowBatch row, int column) throws SQLException {
+		return Year.of((int) ColumnReader.getInteger(row, column, Year.MIN_VALUE, Year.MAX_VALUE, "a year"));
+	}
+
+	/**
+	 * Parse a month. A year after 9999 is written without the sign that the parser wants.
+	 */
+	private static YearMonth yearMonth(String text) {
+		boolean needsSign = text.indexOf('-') > 4 && !text.startsWith("+");
+		return YearMonth.parse(needsSign ? "+" + text : text);
+	}
+
+	private static Object parse(String text, Function<String, Object> parser, String expected) throws SQLException {
+		try {
+			return parser.apply(text);
+		}
+		catch (DateTimeException ex) {
+			throw SqlExceptions.data("The text '" + ColumnReader.shorten(text) + "' is not " + expected, "22007");
 		}
 	}
 
