@@ -38,6 +38,23 @@ public final class DqliteBlob implements Blob {
 		return (int) (position - 1);
 	}
 
+	/**
+	 * Convert the start of a search to an index. A start after the end finds nothing.
+	 */
+	static int searchIndex(long start, int length) throws SQLException {
+		return index(Math.min(start, length + 1L), length);
+	}
+
+	/**
+	 * Check the length to which an object is truncated.
+	 */
+	static int truncated(long length, int current) throws SQLException {
+		if (length < 0 || length > current) {
+			throw SqlExceptions.data("The length " + length + " is not between 0 and " + current, "22011");
+		}
+		return (int) length;
+	}
+
 	@Override
 	public long length() throws SQLException {
 		requireUsable();
@@ -67,12 +84,18 @@ public final class DqliteBlob implements Blob {
 
 	@Override
 	public long position(byte[] pattern, long start) throws SQLException {
-		throw SqlExceptions.unsupported("position");
+		requireUsable();
+		for (int at = searchIndex(start, this.bytes.length); at <= this.bytes.length - pattern.length; at++) {
+			if (Arrays.equals(this.bytes, at, at + pattern.length, pattern, 0, pattern.length)) {
+				return at + 1L;
+			}
+		}
+		return -1;
 	}
 
 	@Override
 	public long position(Blob pattern, long start) throws SQLException {
-		throw SqlExceptions.unsupported("position");
+		return position(pattern.getBytes(1, (int) Math.min(pattern.length(), Integer.MAX_VALUE)), start);
 	}
 
 	@Override
@@ -100,9 +123,20 @@ public final class DqliteBlob implements Blob {
 		int start = index(position, this.bytes.length);
 		return new ByteArrayOutputStream() {
 
+			private int next = start;
+
+			@Override
+			public void flush() {
+				if (this.count > 0) {
+					overwrite(this.next, this.buf, 0, this.count);
+					this.next += this.count;
+					reset();
+				}
+			}
+
 			@Override
 			public void close() {
-				overwrite(start, this.buf, 0, this.count);
+				flush();
 			}
 
 		};
@@ -110,7 +144,8 @@ public final class DqliteBlob implements Blob {
 
 	@Override
 	public void truncate(long length) throws SQLException {
-		throw SqlExceptions.unsupported("truncate");
+		requireUsable();
+		this.bytes = Arrays.copyOf(this.bytes, truncated(length, this.bytes.length));
 	}
 
 	@Override

@@ -1,11 +1,11 @@
 package io.github.dqlite4j.jdbc.type;
 
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.Reader;
 import java.io.StringReader;
-import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Clob;
@@ -67,12 +67,14 @@ public final class DqliteClob implements NClob {
 
 	@Override
 	public long position(String pattern, long start) throws SQLException {
-		throw SqlExceptions.unsupported("position");
+		requireUsable();
+		int index = this.text.indexOf(pattern, DqliteBlob.searchIndex(start, this.text.length()));
+		return (index >= 0) ? index + 1L : -1;
 	}
 
 	@Override
 	public long position(Clob pattern, long start) throws SQLException {
-		throw SqlExceptions.unsupported("position");
+		return position(pattern.getSubString(1, (int) Math.min(pattern.length(), Integer.MAX_VALUE)), start);
 	}
 
 	@Override
@@ -91,11 +93,28 @@ public final class DqliteClob implements NClob {
 	public Writer setCharacterStream(long position) throws SQLException {
 		requireUsable();
 		int start = DqliteBlob.index(position, this.text.length());
-		return new StringWriter() {
+		return new Writer() {
+
+			private long next = start + 1L;
+
+			@Override
+			public void write(char[] characters, int offset, int length) throws IOException {
+				try {
+					this.next += setString(this.next, new String(characters, offset, length));
+				}
+				catch (SQLException ex) {
+					throw new IOException(ex.getMessage(), ex);
+				}
+			}
+
+			@Override
+			public void flush() {
+				// nothing is buffered
+			}
 
 			@Override
 			public void close() {
-				overwrite(start, toString());
+				// nothing is buffered
 			}
 
 		};
@@ -103,12 +122,25 @@ public final class DqliteClob implements NClob {
 
 	@Override
 	public OutputStream setAsciiStream(long position) throws SQLException {
-		throw SqlExceptions.unsupported("setAsciiStream");
+		Writer writer = setCharacterStream(position);
+		return new OutputStream() {
+
+			@Override
+			public void write(int value) throws IOException {
+				int code = value & 0xFF;
+				if (code > 0x7F) {
+					throw new IOException("The byte " + code + " is not ASCII: use setCharacterStream");
+				}
+				writer.write(code);
+			}
+
+		};
 	}
 
 	@Override
 	public void truncate(long length) throws SQLException {
-		throw SqlExceptions.unsupported("truncate");
+		requireUsable();
+		this.text.setLength(DqliteBlob.truncated(length, this.text.length()));
 	}
 
 	private void overwrite(int start, String value) {
