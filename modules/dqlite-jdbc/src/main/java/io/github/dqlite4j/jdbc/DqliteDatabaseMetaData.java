@@ -137,8 +137,8 @@ final class DqliteDatabaseMetaData implements DatabaseMetaData, DqliteWrapper {
 	@Override
 	public ResultSet getPseudoColumns(@Nullable String catalog, @Nullable String schemaPattern,
 			@Nullable String tableNamePattern, @Nullable String columnNamePattern) throws SQLException {
-		return noRows("TABLE_CAT", "TABLE_SCHEM", "TABLE_NAME", "COLUMN_NAME", "DATA_TYPE", "COLUMN_SIZE",
-				"DECIMAL_DIGITS", "NUM_PREC_RADIX", "COLUMN_USAGE", "REMARKS", "CHAR_OCTET_LENGTH", "IS_NULLABLE");
+		return CatalogColumns.pseudoColumns(this.connection, catalog, schemaPattern, tableNamePattern,
+				columnNamePattern);
 	}
 
 	@Override

@@ -145,4 +145,14 @@ class MetadataColumnsTests extends AbstractMetadataTests {
 		return rows(this.metadata.getColumns(null, null, table, "%"), labels);
 	}
 
+	@Test
+	void listsTheRowidAsAPseudoColumn() throws SQLException {
+		execute("create table p_plain(a)", "create table p_keyed(k text primary key) without rowid",
+				"create table p_own(RowId text)", "create view p_view as select 1");
+		assertThat(rows(this.metadata.getPseudoColumns(null, null, "p%", "%"), "TABLE_NAME", "COLUMN_NAME", "DATA_TYPE",
+				"IS_NULLABLE"))
+			.containsExactly("p_plain|rowid|" + Types.BIGINT + "|NO");
+		assertThat(rows(this.metadata.getPseudoColumns(null, null, "p_plain", "ctid"), "TABLE_NAME")).isEmpty();
+	}
+
 }

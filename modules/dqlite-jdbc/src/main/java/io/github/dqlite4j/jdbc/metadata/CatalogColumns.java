@@ -86,6 +86,14 @@ public final class CatalogColumns {
 					select 1 from pragma_table_info(o.name, o.schema) i where i.pk > 0)""".formatted(SIZE, DIGITS,
 			DatabaseMetaData.bestRowNotPseudo, DatabaseMetaData.bestRowPseudo);
 
+	private static final String ROWIDS = CatalogQuery.OBJECTS + """
+			select null as TABLE_CAT, null as TABLE_SCHEM, o.name as TABLE_NAME, 'rowid' as COLUMN_NAME,
+				-5 as DATA_TYPE, 19 as COLUMN_SIZE, 0 as DECIMAL_DIGITS, 10 as NUM_PREC_RADIX,
+				'NO_USAGE_RESTRICTIONS' as COLUMN_USAGE, null as REMARKS, null as CHAR_OCTET_LENGTH, 'NO' as IS_NULLABLE
+			from objects o
+			where o.kind <> 'view' and o.readable and not o.without_rowid and not exists (
+				select 1 from pragma_table_xinfo(o.name, o.schema) x where x.name = 'rowid' collate nocase)""";
+
 	private CatalogColumns() {
 	}
 
@@ -96,6 +104,19 @@ public final class CatalogColumns {
 			.like("x.name", columnPattern)
 			.append(TYPED)
 			.append(COLUMNS)
+			.execute(connection);
+	}
+
+	/**
+	 * Return the rowid of each table that has one, unless a column takes its name.
+	 */
+	public static ResultSet pseudoColumns(Connection connection, @Nullable String catalog,
+			@Nullable String schemaPattern, @Nullable String tablePattern, @Nullable String columnPattern)
+			throws SQLException {
+		return new CatalogQuery(ROWIDS).inSchema("o", catalog, schemaPattern)
+			.like("o.name", tablePattern)
+			.like("'rowid'", columnPattern)
+			.append(" order by TABLE_NAME")
 			.execute(connection);
 	}
 
