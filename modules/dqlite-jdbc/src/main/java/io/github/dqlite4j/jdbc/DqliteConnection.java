@@ -302,7 +302,7 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 
 	@Override
 	public PreparedStatement prepareStatement(String sql, int[] columnIndexes) throws SQLException {
-		throw SqlExceptions.unsupported("prepareStatement");
+		return prepare(sql, false, GeneratedKeys.of(columnIndexes));
 	}
 
 	private <S extends DqliteStatement> S opened(S statement) {

@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.github.dqlite4j.testing.InProcessNode;
+import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 class GeneratedKeysTests {
 
@@ -124,6 +126,80 @@ class GeneratedKeysTests {
 			assertThat(statement.executeBatch()).containsExactly(1, 1, 1);
 			assertThat(keys(statement)).containsExactly("id=6 code=c1", "id=7 code=c1", "id=8 code=c1");
 		}
+	}
+
+	@Test
+	void returnsColumnsByIndex() throws SQLException {
+		try (Statement statement = this.connection.createStatement()) {
+			assertThat(statement.executeUpdate("insert into t (name) values ('a')", new int[] { 1 })).isEqualTo(1);
+			assertThat(keys(statement)).containsExactly("id=1");
+			assertThat(statement.execute("insert into T (name) values ('b'), ('c')", new int[] { 3, 1 })).isFalse();
+			assertThat(keys(statement)).containsExactly("code=c1 id=2", "code=c1 id=3");
+			assertThat(statement.executeLargeUpdate("insert into u (name) values ('d')", new int[] { 1 })).isEqualTo(1);
+			assertThat(keys(statement)).containsExactly("id=0000");
+			statement.executeUpdate("insert into t (name) values ('e')", new int[0]);
+			assertThat(keys(statement)).isEmpty();
+		}
+	}
+
+	@Test
+	void returnsColumnsOfABatchByIndex() throws SQLException {
+		try (PreparedStatement statement = this.connection.prepareStatement("insert into t (name) values (?)",
+				new int[] { 2, 1 })) {
+			for (String name : List.of("c", "a", "b")) {
+				statement.setString(1, name);
+				statement.addBatch();
+			}
+			assertThat(statement.executeBatch()).containsExactly(1, 1, 1);
+			assertThat(keys(statement)).containsExactly("name=c id=1", "name=a id=2", "name=b id=3");
+		}
+	}
+
+	@Test
+	void indexFollowsAChangeOfTheTable() throws SQLException {
+		Sql.execute(this.connection, "create table v (a default 'a', b default 'b')");
+		try (PreparedStatement statement = this.connection.prepareStatement("insert into v default values",
+				new int[] { 1 })) {
+			statement.executeUpdate();
+			assertThat(keys(statement)).containsExactly("a=a");
+			Sql.execute(node.connect(), "alter table v drop column a");
+			statement.executeUpdate();
+			assertThat(keys(statement)).containsExactly("b=b");
+		}
+	}
+
+	@Test
+	void indexCountsInTheTableThatIsWritten() throws SQLException {
+		Sql.execute(this.connection, "create temp table t (name text, id integer primary key)");
+		try (Statement statement = this.connection.createStatement()) {
+			statement.executeUpdate("insert into t (name) values ('a')", new int[] { 1 });
+			assertThat(keys(statement)).containsExactly("name=a");
+			statement.executeUpdate("insert into main.t (name) values ('b')", new int[] { 1 });
+			assertThat(keys(statement)).containsExactly("id=1");
+		}
+		try (PreparedStatement batch = this.connection.prepareStatement("insert into main.t (name) values ('c')",
+				new int[] { 2 })) {
+			batch.addBatch();
+			batch.executeBatch();
+			assertThat(keys(batch)).containsExactly("name=c");
+		}
+	}
+
+	@Test
+	void wrongIndexIsRejectedBeforeTheInsert() throws SQLException {
+		try (Statement statement = this.connection.createStatement()) {
+			for (int index : new int[] { 0, 4 }) {
+				assertThatExceptionOfType(SQLException.class)
+					.isThrownBy(() -> statement.executeUpdate("insert into t (name) values ('a')", new int[] { index }))
+					.withMessage("There is no column " + index + " to return as a generated key: the table t has "
+							+ "the columns 1 to 3")
+					.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("42703"));
+			}
+			assertThatExceptionOfType(SQLException.class)
+				.isThrownBy(() -> statement.executeUpdate("insert into missing values (1)", new int[] { 1 }))
+				.withMessageContaining("no such table: missing");
+		}
+		assertThat(Sql.number(this.connection, "select count(*) from t")).isZero();
 	}
 
 }

@@ -134,6 +134,21 @@ public final class CatalogColumns {
 	}
 
 	/**
+	 * Return the names of the columns of a table in order.
+	 * @param connection the connection to use
+	 * @param schema {@code main}, {@code temp}, or {@code null} for an unqualified name
+	 * @param table the name of a table or view
+	 * @return the names; empty if there is no such table
+	 */
+	public static List<String> names(Connection connection, @Nullable String schema, String table) throws SQLException {
+		CatalogQuery query = new CatalogQuery("select name from pragma_table_xinfo(?").parameter(table);
+		if (schema != null) {
+			query.append(", ?").parameter(schema);
+		}
+		return query.append(") where hidden <> 1 order by cid").list(connection, (row) -> row.getString(1));
+	}
+
+	/**
 	 * Return whether the rows of a table have a rowid.
 	 * @param connection the connection to use
 	 * @param table the unqualified name of a table

@@ -7,11 +7,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The target of an INSERT or REPLACE.
  *
+ * @param schema the schema before the name, or {@code null}
  * @param table the name of the table, without quotes and schema
  * @param singleRow whether the statement inserts at most one row and never updates one,
  * so that the rowid of the last insert is that of its row
  */
-public record Insertion(String table, boolean singleRow) {
+public record Insertion(@Nullable String schema, String table, boolean singleRow) {
 
 	private static final Set<String> INTO = Set.of("INTO");
 
@@ -33,11 +34,16 @@ public record Insertion(String table, boolean singleRow) {
 		SqlTokens tokens = new SqlTokens(statement.sql());
 		tokens.skipTo(INTO);
 		tokens.skipOne();
-		String table = tokens.takeQualifiedName();
+		String schema = null;
+		String table = tokens.takeName();
+		if (tokens.skip('.')) {
+			schema = table;
+			table = tokens.takeName();
+		}
 		while (!tokens.isAtEndOfItem() && !tokens.isAny(OTHERS)) {
 			tokens.skipOne();
 		}
-		return new Insertion(table, tokens.isAtEnd());
+		return new Insertion(schema, table, tokens.isAtEnd());
 	}
 
 }
