@@ -326,7 +326,7 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 	@Override
 	public String nativeSQL(String sql) throws SQLException {
 		requireOpen();
-		return JdbcEscapes.replace(sql);
+		return JdbcEscapes.replace(sql, options().database());
 	}
 
 	@Override

@@ -14,6 +14,7 @@ import io.github.dqlite4j.jdbc.metadata.CatalogKeys;
 import io.github.dqlite4j.jdbc.metadata.CatalogQuery;
 import io.github.dqlite4j.jdbc.metadata.CatalogRows;
 import io.github.dqlite4j.jdbc.metadata.CatalogType;
+import io.github.dqlite4j.jdbc.sql.JdbcEscapes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -770,23 +771,22 @@ final class DqliteDatabaseMetaData implements DatabaseMetaData, DqliteWrapper {
 
 	@Override
 	public String getNumericFunctions() {
-		return "ABS,ACOS,ASIN,ATAN,ATAN2,CEILING,COS,DEGREES,EXP,FLOOR,LOG,LOG10,PI,POWER,"
-				+ "RADIANS,ROUND,SIGN,SIN,SQRT,TAN";
+		return JdbcEscapes.numericFunctions();
 	}
 
 	@Override
 	public String getStringFunctions() {
-		return "ASCII,CHAR,CHAR_LENGTH,LCASE,LTRIM,OCTET_LENGTH,REPLACE,RTRIM,SOUNDEX,SUBSTRING,UCASE";
+		return JdbcEscapes.stringFunctions();
 	}
 
 	@Override
 	public String getSystemFunctions() {
-		return "IFNULL";
+		return JdbcEscapes.systemFunctions();
 	}
 
 	@Override
 	public String getTimeDateFunctions() {
-		return "CURDATE,CURTIME,NOW";
+		return JdbcEscapes.timeDateFunctions();
 	}
 
 	@Override

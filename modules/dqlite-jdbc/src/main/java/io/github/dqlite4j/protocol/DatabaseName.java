@@ -39,7 +39,14 @@ public record DatabaseName(String value) {
 	 * @return the name, or this name if it already is one
 	 */
 	public DatabaseName ofSequences() {
-		return new DatabaseName(SEQUENCES + OWN_PREFIX.matcher(this.value).replaceFirst(""));
+		return new DatabaseName(SEQUENCES + withoutPrefix());
+	}
+
+	/**
+	 * Return the name that the application uses, without a prefix of the driver.
+	 */
+	public String withoutPrefix() {
+		return OWN_PREFIX.matcher(this.value).replaceFirst("");
 	}
 
 	/**
