@@ -1,19 +1,25 @@
 package io.github.dqlite4j.jdbc;
 
+import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.SequenceDefinition;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The counters of a database's sequences. They are in a separate database of the same
@@ -27,11 +33,37 @@ import org.jspecify.annotations.Nullable;
  */
 final class SequenceCounters {
 
+	private static final Logger logger = LoggerFactory.getLogger(SequenceCounters.class);
+
+	/**
+	 * Takes a value, or changes no row at the end. The parameters are the first value,
+	 * the increment, the bound at the beginning, the bound at the end, the last value
+	 * that has a next one, whether to cycle, and the last value that has a next one in 64
+	 * bits. Only a version of the driver that ignores bounds takes a counter past its
+	 * end. The application depends on that by now, so such a counter continues.
+	 */
+	private static final String ADVANCE = """
+			INSERT OR REPLACE INTO counter_# (value, one) SELECT taken, 1 FROM (SELECT CASE
+				WHEN value IS NULL THEN ?1
+				WHEN value %1$s ?5 THEN %2$s(value + ?2, ?3)
+				WHEN ?6 THEN ?3
+				WHEN NOT value %1$s ?4 AND value %1$s ?7 THEN value + ?2
+			END AS taken FROM (SELECT max(value) AS value FROM counter_#)) WHERE taken IS NOT NULL""";
+
+	private static final String ASCEND = ADVANCE.formatted("<=", "max");
+
+	private static final String DESCEND = ADVANCE.formatted(">=", "min");
+
 	private static final Map<ConnectionOptions, SequenceCounters> shared = new ConcurrentHashMap<>();
 
 	private final ConnectionOptions options;
 
 	private final ReentrantLock lock = new ReentrantLock();
+
+	/**
+	 * The counters that were reported as past their end.
+	 */
+	private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
 	private @Nullable DqliteConnection connection;
 
@@ -85,43 +117,101 @@ final class SequenceCounters {
 	}
 
 	/**
-	 * Take the next value.
+	 * Set the last value of a new counter.
 	 * @param name the name of the counter
-	 * @param first the value if none was taken yet
-	 * @param increment the difference to the last value
+	 * @param last the value
 	 * @param deadline when to give up
-	 * @return a value that this counter returns only once
-	 * @throws SQLException if no value can be taken
+	 * @throws SQLException if it can't be set
 	 */
-	long next(String name, long first, long increment, Deadline deadline) throws SQLException {
-		return execute(
-				"INSERT OR REPLACE INTO counter_" + name
-						+ " (value, one) SELECT coalesce(max(value) + ?, ?), 1 FROM counter_" + name,
-				Parameters.of(increment, first), deadline)
-			.lastInsertId();
+	void set(String name, long last, Deadline deadline) throws SQLException {
+		execute("INSERT OR REPLACE INTO counter_" + name + " (value, one) VALUES (?, 1)", Parameters.of(last),
+				deadline);
 	}
 
 	/**
-	 * Run a statement that can always be repeated, and is therefore treated like a read.
+	 * Take the next value.
+	 * @param sequence the definition
+	 * @param deadline when to give up
+	 * @return a value that the counter returns only once, unless the sequence cycles
+	 * @throws SQLException if no value can be taken; 2200H at the end of the sequence
 	 */
-	private Response.Result execute(String sql, Parameters parameters, Deadline deadline) throws SQLException {
-		awaitTurn(deadline.earlier(Deadline.after(this.options.leaderTimeout())));
+	long next(SequenceDefinition sequence, Deadline deadline) throws SQLException {
+		long increment = sequence.increment();
+		boolean up = increment > 0;
+		long end = up ? sequence.maximum() : sequence.minimum();
+		Response.Result result = execute((up ? ASCEND : DESCEND).replace("#", sequence.generation()),
+				Parameters.of(sequence.firstValue(), increment, up ? sequence.minimum() : sequence.maximum(), end,
+						stepBefore(end, increment), sequence.cycles() ? 1L : 0L,
+						stepBefore(up ? Long.MAX_VALUE : Long.MIN_VALUE, increment)),
+				deadline);
+		if (result.rowsAffected() == 0) {
+			throw SqlExceptions.data("The sequence \"" + sequence.name() + "\" has reached its "
+					+ (up ? "maximum of " : "minimum of ") + end + ": use ALTER SEQUENCE with another "
+					+ (up ? "MAXVALUE" : "MINVALUE") + ", with RESTART or with CYCLE", "2200H");
+		}
+		long value = result.lastInsertId();
+		if (sequence.isPastItsEnd(value) && this.reported.add(sequence.generation())) {
+			logger.warn(
+					"The sequence \"{}\" is at {}, because an earlier version of the driver ignored its bound of {}. "
+							+ "It continues without a bound until you set a new one with ALTER SEQUENCE.",
+					sequence.name(), value, end);
+		}
+		return value;
+	}
+
+	/**
+	 * Return the value one step before another, or {@code null} if it exceeds 64 bits.
+	 * The engine would round it.
+	 */
+	private static @Nullable Long stepBefore(long value, long increment) {
+		BigInteger before = BigInteger.valueOf(value).subtract(BigInteger.valueOf(increment));
+		return (before.bitLength() < Long.SIZE) ? before.longValue() : null;
+	}
+
+	/**
+	 * Return the value that any connection took last.
+	 * @param name the name of the counter
+	 * @param deadline when to give up
+	 * @return the value, or {@code null} if none was taken
+	 * @throws SQLException if it can't be read
+	 */
+	@Nullable Long last(String name, Deadline deadline) throws SQLException {
+		awaitTurn(deadline);
 		try {
-			DqliteConnection current = this.connection;
-			if (current == null) {
-				current = DqliteConnection.open(this.options);
-				this.connection = current;
-			}
-			return current.executor().execute(SqlStatement.ofCatalog(sql, parameters.count()), parameters, deadline);
+			return executor().first(SqlStatement.ofCatalog("SELECT value FROM counter_" + name, 0), Parameters.NONE,
+					deadline, (row) -> row.getLong(0));
 		}
 		finally {
 			this.lock.unlock();
 		}
 	}
 
-	private void awaitTurn(Deadline deadline) throws SQLException {
+	/**
+	 * Run a statement that can always be repeated, and is therefore treated like a read.
+	 */
+	private Response.Result execute(String sql, Parameters parameters, Deadline deadline) throws SQLException {
+		awaitTurn(deadline);
 		try {
-			if (!this.lock.tryLock(deadline.remainingMillis(), TimeUnit.MILLISECONDS)) {
+			return executor().execute(SqlStatement.ofCatalog(sql, parameters.count()), parameters, deadline);
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	private StatementExecutor executor() throws SQLException {
+		DqliteConnection current = this.connection;
+		if (current == null) {
+			current = DqliteConnection.open(this.options);
+			this.connection = current;
+		}
+		return current.executor();
+	}
+
+	private void awaitTurn(Deadline deadline) throws SQLException {
+		Deadline end = deadline.earlier(Deadline.after(this.options.leaderTimeout()));
+		try {
+			if (!this.lock.tryLock(end.remainingMillis(), TimeUnit.MILLISECONDS)) {
 				throw SqlExceptions.timedOut("Timed out while taking the next value of a sequence",
 						new TimeoutException("other threads of this process are using the counters"));
 			}

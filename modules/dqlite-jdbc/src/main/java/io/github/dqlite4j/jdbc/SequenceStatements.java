@@ -1,22 +1,23 @@
 package io.github.dqlite4j.jdbc;
 
+import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.UUID;
+import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.RowStream;
+import io.github.dqlite4j.client.SequenceDefinition;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.SequenceCommand.Clause;
+import io.github.dqlite4j.jdbc.SequenceCommand.Verb;
 import io.github.dqlite4j.jdbc.sql.NextValue;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
-import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -33,34 +34,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class SequenceStatements {
 
-	/**
-	 * The last three columns are for nodes of an earlier version, which read them during
-	 * an upgrade.
-	 */
-	private static final String CREATE_TABLE = """
-			CREATE TABLE IF NOT EXISTS main.dqlite_sequence (
-				name TEXT NOT NULL PRIMARY KEY COLLATE NOCASE,
-				generation TEXT NOT NULL,
-				start_value INTEGER NOT NULL,
-				first_value INTEGER NOT NULL,
-				increment_by INTEGER NOT NULL,
-				minimum_value INTEGER NOT NULL,
-				maximum_value INTEGER NOT NULL,
-				cycles INTEGER NOT NULL)""";
-
-	private static final SqlStatement FIND = SqlStatement
-		.ofCatalog("SELECT name, generation, start_value, first_value, increment_by FROM main.dqlite_sequence "
-				+ "WHERE name = ?", 1);
-
-	private static final Set<String> OPTIONS = Set.of("START", "INCREMENT", "RESTART");
-
-	/**
-	 * Options of other databases that have no effect.
-	 */
-	private static final Set<String> IGNORED = Set.of("AS", "MINVALUE", "MAXVALUE", "CACHE", "NO", "CASCADE",
-			"RESTRICT");
+	private static final SqlStatement FIND = SqlStatement.ofCatalog(SequenceDefinition.SELECT + " WHERE name = ?", 1);
 
 	private final DqliteConnection connection;
+
+	/**
+	 * The values that this connection took last, by generation.
+	 */
+	private final Map<String, Long> taken = new HashMap<>();
 
 	private @Nullable SequenceCounters counters;
 
@@ -69,13 +50,14 @@ final class SequenceStatements {
 	}
 
 	/**
-	 * Take the next value of a sequence.
+	 * Take the next value of a sequence, or repeat the one that this connection took
+	 * last.
 	 * @param statement a statement of the kind {@link StatementKind#SEQUENCE_QUERY}
 	 * @param parameters the parameter values
 	 * @param deadline when to give up
 	 * @return a result with one row
-	 * @throws SQLException if the sequence does not exist (42P01), or its counter is
-	 * missing (55000)
+	 * @throws SQLException if the sequence does not exist (42P01), has reached its end
+	 * (2200H), or has no counter or no value to repeat (55000)
 	 */
 	RowStream query(SqlStatement statement, Parameters parameters, Deadline deadline) throws SQLException {
 		NextValue query = NextValue.parse(statement.sql());
@@ -83,19 +65,35 @@ final class SequenceStatements {
 			throw new IllegalStateException(statement.sql());
 		}
 		String text = (query.sequence() != null) ? query.sequence() : String.valueOf(parameters.value(0));
-		String name = new SqlTokens(text).takeQualifiedName();
-		Definition sequence = find(name, deadline);
+		SqlTokens tokens = new SqlTokens(text);
+		String name = tokens.takeQualifiedName();
+		if (name.isEmpty() || !tokens.isAtEnd()) {
+			throw SqlExceptions.syntax("'" + text + "' is not the name of a sequence: put it in double quotes if it "
+					+ "has other characters than letters, digits and underscores", "42602");
+		}
+		SequenceDefinition sequence = find(name, deadline);
 		if (sequence == null) {
 			throw missing(name);
 		}
 		List<@Nullable Object[]> rows = new ArrayList<>();
-		rows.add(new Object[] { next(sequence, deadline) });
+		rows.add(new Object[] { query.repeats() ? current(sequence) : next(sequence, deadline) });
 		return RowStream.of(RowsEncoder.encode(List.of(query.label()), rows));
 	}
 
-	private long next(Definition sequence, Deadline deadline) throws SQLException {
+	private long current(SequenceDefinition sequence) throws SQLException {
+		Long value = this.taken.get(sequence.generation());
+		if (value == null) {
+			throw SqlExceptions.state("This connection has not taken a value of the sequence \"" + sequence.name()
+					+ "\" yet: call nextval before currval, on the same connection", "55000");
+		}
+		return value;
+	}
+
+	private long next(SequenceDefinition sequence, Deadline deadline) throws SQLException {
 		try {
-			return counters().next(sequence.generation(), sequence.first(), sequence.increment(), deadline);
+			long value = counters().next(sequence, deadline);
+			this.taken.put(sequence.generation(), value);
+			return value;
 		}
 		catch (SQLSyntaxErrorException ex) {
 			throw SqlExceptions.state(
@@ -125,113 +123,149 @@ final class SequenceStatements {
 	 */
 	void define(SqlStatement statement, Parameters parameters, Deadline deadline) throws SQLException {
 		this.connection.executor().requireWritable(statement);
-		SqlTokens tokens = new SqlTokens(statement.sql());
-		boolean create = tokens.skip("CREATE", "SEQUENCE");
-		boolean drop = tokens.skip("DROP", "SEQUENCE");
-		tokens.skip("ALTER", "SEQUENCE");
-		boolean conditional = tokens.skip("IF", "NOT", "EXISTS") || tokens.skip("IF", "EXISTS");
-		String name = tokens.takeQualifiedName();
-		if (name.isEmpty()) {
-			throw SqlExceptions.syntax("The name of the sequence is missing", "42601");
-		}
+		SequenceCommand command = SequenceCommand.parse(statement.sql());
 		this.connection.atomically(() -> {
-			Map<String, @Nullable Long> options = options(statement.sql(), tokens, parameters, deadline);
-			Definition existing = find(name, deadline);
-			if (create != (existing == null)) {
-				if (!conditional) {
-					throw create ? SqlExceptions.syntax("The sequence \"" + name + "\" already exists", "42P07")
-							: missing(name);
-				}
-			}
-			else if (drop) {
-				execute("DELETE FROM main.dqlite_sequence WHERE name = ?", Parameters.of(name), deadline);
-			}
-			else {
-				write(name, existing, options, deadline);
+			// take the write lock first, so that the definition can't change meanwhile
+			this.connection.executor().prepareContext(statement, deadline);
+			SequenceDefinition existing = find(command.name(), deadline);
+			boolean applies = (command.verb() == Verb.CREATE) == (existing == null);
+			if (applies || !command.conditional()) {
+				run(command, existing, evaluate(command.clauses(), parameters, deadline), deadline);
 			}
 			return true;
 		});
 	}
 
-	private void write(String name, @Nullable Definition existing, Map<String, @Nullable Long> options,
+	private void run(SequenceCommand command, @Nullable SequenceDefinition existing, SequenceChange change,
 			Deadline deadline) throws SQLException {
-		Definition old = (existing != null) ? existing : new Definition(name, "", 1, 1, 1);
-		long increment = Objects.requireNonNullElse(options.get("INCREMENT"), old.increment());
-		long start = Objects.requireNonNullElse(options.get("START"), old.start());
-		if (increment == 0) {
-			throw SqlExceptions.syntax("The increment of a sequence must not be 0", "22023");
+		String newName = command.newName();
+		if (command.verb() == Verb.CREATE) {
+			if (existing != null) {
+				throw exists(command.name());
+			}
+			restart(change.create(command.name()), change.lastValue(), deadline);
 		}
-		String generation = old.generation();
-		long first = old.first();
-		if (existing == null || options.containsKey("RESTART")) {
-			// create the counter first: a definition without one means that a backup was
-			// restored
-			generation = UUID.randomUUID().toString().replace("-", "");
-			first = Objects.requireNonNullElse(options.get("RESTART"), start);
-			counters().create(generation, deadline);
+		else if (existing == null) {
+			throw missing(command.name());
 		}
-		execute(CREATE_TABLE, Parameters.NONE, deadline);
-		execute("INSERT OR REPLACE INTO main.dqlite_sequence VALUES (?, ?, ?, ?, ?, ?, ?, 0)",
-				Parameters.of(old.name(), generation, start, first, increment, Long.MIN_VALUE, Long.MAX_VALUE),
+		else if (command.verb() == Verb.DROP) {
+			execute("DELETE FROM main.dqlite_sequence WHERE name = ?", Parameters.of(existing.name()), deadline);
+		}
+		else if (newName != null) {
+			rename(existing, newName, deadline);
+		}
+		else {
+			alter(existing, change, deadline);
+		}
+	}
+
+	private void rename(SequenceDefinition sequence, String name, Deadline deadline) throws SQLException {
+		SequenceDefinition other = find(name, deadline);
+		if (other != null && !other.equals(sequence)) {
+			throw exists(name);
+		}
+		execute("UPDATE main.dqlite_sequence SET name = ? WHERE name = ?", Parameters.of(name, sequence.name()),
+				deadline);
+	}
+
+	private void alter(SequenceDefinition old, SequenceChange change, Deadline deadline) throws SQLException {
+		SequenceDefinition sequence = change.alter(old);
+		if (!sequence.generation().equals(old.generation())) {
+			restart(sequence, change.lastValue(), deadline);
+			return;
+		}
+		boolean sameEnd = sequence.minimum() == old.minimum() && sequence.maximum() == old.maximum()
+				&& sequence.cycles() == old.cycles()
+				&& Long.signum(sequence.increment()) == Long.signum(old.increment());
+		if (!sameEnd) {
+			SequenceChange.requireNotPastItsEnd(sequence, last(sequence, deadline));
+		}
+		write(sequence, deadline);
+	}
+
+	private @Nullable Long last(SequenceDefinition sequence, Deadline deadline) throws SQLException {
+		try {
+			return counters().last(sequence.generation(), deadline);
+		}
+		catch (SQLSyntaxErrorException ex) {
+			// without a counter, the sequence returns no value until it is restarted
+			return null;
+		}
+	}
+
+	/**
+	 * Create the counter first: a definition without one means that a backup was
+	 * restored.
+	 */
+	private void restart(SequenceDefinition sequence, @Nullable Long last, Deadline deadline) throws SQLException {
+		SequenceChange.requireNotPastItsEnd(sequence, last);
+		counters().create(sequence.generation(), deadline);
+		if (last != null) {
+			counters().set(sequence.generation(), last, deadline);
+		}
+		execute(SequenceDefinition.CREATE_TABLE, Parameters.NONE, deadline);
+		write(sequence, deadline);
+	}
+
+	private void write(SequenceDefinition sequence, Deadline deadline) throws SQLException {
+		execute("INSERT OR REPLACE INTO main.dqlite_sequence VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
+				Parameters.of(sequence.name(), sequence.generation(), sequence.startValue(), sequence.firstValue(),
+						sequence.increment(), sequence.minimum(), sequence.maximum(), sequence.cycles() ? 1L : 0L),
 				deadline);
 	}
 
 	/**
-	 * Parse the options after the name of a sequence. RESTART may have no value.
+	 * Let the engine evaluate the values of the options. They are in one query and in
+	 * their order, so that each gets its parameters.
 	 */
-	private Map<String, @Nullable Long> options(String sql, SqlTokens tokens, Parameters parameters, Deadline deadline)
+	private SequenceChange evaluate(List<Clause> clauses, Parameters parameters, Deadline deadline)
 			throws SQLException {
-		Map<String, @Nullable Long> options = new HashMap<>();
-		while (!tokens.isAtEnd()) {
-			String option = tokens.text().toUpperCase(Locale.ROOT);
-			boolean ignored = tokens.isAny(IGNORED);
-			if (!ignored && !tokens.isAny(OPTIONS)) {
-				throw SqlExceptions.syntax("Unknown sequence option '" + tokens.text()
-						+ "': use START WITH, INCREMENT BY or, in ALTER SEQUENCE, RESTART WITH", "42601");
-			}
-			tokens.skipOne();
-			boolean hasValue = tokens.skip("WITH") || tokens.skip("BY") || tokens.type() != SqlToken.Type.WORD;
-			int start = tokens.start();
-			if (ignored || hasValue && !tokens.isAtEnd()) {
-				tokens.skip('-');
-				tokens.skipOne();
-			}
-			if (!ignored) {
-				String value = sql.substring(start, Math.max(start, tokens.previousEnd()));
-				boolean alone = value.isEmpty() && option.equals("RESTART");
-				options.put(option, alone ? null : compute(value, parameters, deadline));
-			}
+		SequenceChange change = new SequenceChange();
+		if (clauses.isEmpty()) {
+			return change;
 		}
-		return options;
+		String sql = clauses.stream()
+			.map((clause) -> "CAST(" + Objects.requireNonNullElse(clause.value(), "NULL") + " AS TEXT)")
+			.collect(Collectors.joining(", ", "SELECT ", ""));
+		List<@Nullable BigDecimal> numbers = new ArrayList<>();
+		this.connection.executor()
+			.first(SqlStatement.ofCatalog(sql, parameters.count()), parameters, deadline, (row) -> {
+				for (int i = 0; i < clauses.size(); i++) {
+					numbers.add((row.type(i) == ValueType.TEXT) ? number(row.getText(i)) : null);
+				}
+				return numbers;
+			});
+		for (int i = 0; i < clauses.size(); i++) {
+			change.add(clauses.get(i), numbers.get(i));
+		}
+		return change;
 	}
 
-	/**
-	 * Let the engine evaluate a value: a number, a parameter or a query in parentheses.
-	 */
-	private Long compute(String value, Parameters parameters, Deadline deadline) throws SQLException {
-		SqlStatement query = SqlStatement.ofCatalog("SELECT " + value, parameters.count());
-		Long number = this.connection.executor()
-			.first(query, parameters, deadline, (row) -> (row.type(0) == ValueType.INTEGER) ? row.getLong(0) : null);
-		if (number == null) {
-			throw SqlExceptions.syntax("A sequence needs a 64-bit integer, not " + value, "42601");
+	private static @Nullable BigDecimal number(String text) {
+		try {
+			return new BigDecimal(text.strip());
 		}
-		return number;
+		catch (NumberFormatException ex) {
+			return null;
+		}
 	}
 
 	private void execute(String sql, Parameters parameters, Deadline deadline) throws SQLException {
 		this.connection.executor().execute(SqlParser.parse(sql).get(0), parameters, deadline);
 	}
 
-	private @Nullable Definition find(String name, Deadline deadline) throws SQLException {
+	private @Nullable SequenceDefinition find(String name, Deadline deadline) throws SQLException {
 		try {
-			return this.connection.executor()
-				.first(FIND, Parameters.of(name), deadline, (row) -> new Definition(row.getText(0), row.getText(1),
-						row.getLong(2), row.getLong(3), row.getLong(4)));
+			return this.connection.executor().first(FIND, Parameters.of(name), deadline, SequenceDefinition::read);
 		}
 		catch (SQLSyntaxErrorException ex) {
 			// the table is created with the first sequence
 			return null;
 		}
+	}
+
+	private static SQLException exists(String name) {
+		return SqlExceptions.syntax("The sequence \"" + name + "\" already exists", "42P07");
 	}
 
 	private static SQLException missing(String name) {
@@ -247,19 +281,6 @@ final class SequenceStatements {
 			this.counters.release();
 			this.counters = null;
 		}
-	}
-
-	/**
-	 * The definition of a sequence.
-	 *
-	 * @param name its name
-	 * @param generation the name of its counter
-	 * @param start the value after a restart without a value
-	 * @param first the first value of the counter
-	 * @param increment the difference between two values
-	 */
-	private record Definition(String name, String generation, long start, long first, long increment) {
-
 	}
 
 }

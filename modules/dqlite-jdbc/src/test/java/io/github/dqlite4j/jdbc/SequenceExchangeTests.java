@@ -34,7 +34,8 @@ class SequenceExchangeTests extends ScriptedTests {
 
 	private ScriptedServer serverWithSequence() throws Exception {
 		ScriptedServer server = server();
-		server.always(DEFINITION, Answer.of(Reply.row("s", GENERATION, 1L, 1L, 1L)));
+		server.always(DEFINITION,
+				Answer.of(Reply.row("s", GENERATION, 1L, 1L, 1L, Long.MIN_VALUE, Long.MAX_VALUE, 0L)));
 		return server;
 	}
 
@@ -116,7 +117,8 @@ class SequenceExchangeTests extends ScriptedTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "select nextval('s')", "select next value for s", "values next value for s",
-			"values (nextval('s'))", "select nextval(?)", "select /* a */ NEXTVAL('\"s\"') as x from dual" })
+			"values (nextval('s'))", "select nextval(?)", "select /* a */ NEXTVAL('\"s\"') as x from dual",
+			"select currval('s')", "select current value for s" })
 	void sequenceQueriesAreRecognized(String sql) {
 		assertThat(SqlParser.parse(sql)).extracting(SqlStatement::kind).containsExactly(StatementKind.SEQUENCE_QUERY);
 	}
@@ -124,7 +126,7 @@ class SequenceExchangeTests extends ScriptedTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "select nextval", "select nextval('s') + 1", "select nextval('s'), nextval('s')",
 			"select nextval('s') from t", "select nextval from t", "select next value from t", "select nextval(s)",
-			"values (nextval('s')), (2)", "select (select nextval('s')) x, 1", "select currval('s')" })
+			"values (nextval('s')), (2)", "select (select nextval('s')) x, 1", "select current value from t" })
 	void otherStatementsAreSentToTheEngine(String sql) {
 		assertThat(SqlParser.parse(sql)).extracting(SqlStatement::kind).containsExactly(StatementKind.QUERY);
 	}

@@ -204,6 +204,49 @@ class SequenceTests {
 	}
 
 	@Test
+	void takesEachValueFromItsParameter() throws SQLException {
+		execute(this.connection, "create sequence s");
+		try (PreparedStatement alter = this.connection.prepareStatement("alter sequence s start with ? increment by (? + 1) restart with ?")) {
+			alter.setLong(1, 5);
+			alter.setLong(2, 9);
+			alter.setString(3, "70");
+			alter.executeUpdate();
+		}
+		assertThat(next(this.connection, "s", 2)).containsExactly(70L, 80L);
+		execute(this.connection, "alter sequence s restart");
+		assertThat(next(this.connection, "s")).isEqualTo(5);
+	}
+
+	@Test
+	void canBeRenamed() throws SQLException {
+		execute(this.connection, "create sequence s", "create sequence t");
+		next(this.connection, "s", 3);
+		execute(this.connection, "alter sequence s rename to \"new name\"", "alter sequence t rename to T", "alter sequence if exists s rename to t");
+		assertThat(next(this.connection, "\"new name\"")).isEqualTo(4);
+		assertMissing("s");
+		assertFails("42P07", "alter sequence t rename to \"NEW name\"");
+	}
+
+	@Test
+	void doesNotMistakeTheBeginningOfANameForTheName() throws SQLException {
+		execute(this.connection, "create sequence s");
+		assertFails("42602", "select nextval('s-2')");
+	}
+
+	@Test
+	void currvalIsTheLastValueOfTheConnection() throws SQLException {
+		execute(this.connection, "create sequence s");
+		assertFails("55000", "select currval('s')");
+		assertFails("42P01", "select currval('other')");
+		next(this.connection, "s", 3);
+		try (Connection other = DriverManager.getConnection(this.url)) {
+			assertThat(next(other, "s")).isEqualTo(4);
+		}
+		assertThat(number(this.connection, "select currval('s')")).isEqualTo(3);
+		assertThat(number(this.connection, "values current value for s")).isEqualTo(3);
+	}
+
+	@Test
 	void supportsIfExists() throws SQLException {
 		execute(this.connection, "drop sequence if exists s", "alter sequence if exists s restart",
 				"create sequence s start 3", "create sequence if not exists S start 9");
@@ -215,18 +258,18 @@ class SequenceTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "create sequence", "create sequence s start with 'x'", "create sequence s owned by t.id",
-			"create sequence s cycle", "drop sequence s, t", "create sequence s start with 99999999999999999999",
-			"alter sequence s restart with (select null)", "alter sequence s rename to t" })
+			"create sequence s maxvalue", "create sequence s start with x", "create sequence s start with 1.5", "drop sequence s, t", "create sequence s start with 99999999999999999999",
+			"alter sequence s restart with (select null)", "alter sequence s rename to t cycle" })
 	void rejectsInvalidDefinitions(String sql) {
 		assertFails("42601", sql);
 	}
 
 	@Test
-	void ignoresOptionsWithoutEffect() throws SQLException {
+	void acceptsTheOptionsOfOtherDatabases() throws SQLException {
 		execute(this.connection,
 				"create sequence public.s as integer start with 5 increment by 1 no minvalue no maxvalue "
 						+ "cache 1 no cycle",
-				"create sequence t minvalue -7 maxvalue 99 start 9");
+				"create sequence t minvalue -7 maxvalue 9999999999999999999999999999 start +9 nocache nocycle no order");
 		assertThat(next(this.connection, "s", 2)).containsExactly(5L, 6L);
 		assertThat(next(this.connection, "t")).isEqualTo(9);
 		assertFails("22023", "create sequence u increment by 0");

@@ -192,7 +192,7 @@ public final class SqlParser {
 			if (word.equals("TRIGGER") && CREATE_TRIGGER.matcher(String.join(" ", this.words)).matches()) {
 				this.trigger = true;
 			}
-			this.mentionsSequence |= word.startsWith("NEXT");
+			this.mentionsSequence |= word.startsWith("NEXT") || word.startsWith("CURR");
 			this.hasClauses |= CLAUSES.contains(word);
 			if (this.depth != 0) {
 				return;

@@ -43,7 +43,7 @@ public enum StatementKind {
 	SEQUENCE_DEFINITION(false, true),
 
 	/**
-	 * Takes the next value of a sequence. Implemented by the driver.
+	 * Takes or repeats a value of a sequence. Implemented by the driver.
 	 */
 	SEQUENCE_QUERY(true, false),
 
