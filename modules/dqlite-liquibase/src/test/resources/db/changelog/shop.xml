@@ -48,6 +48,7 @@
 			<column name="price" descending="true"/>
 		</createIndex>
 		<createSequence sequenceName="invoice_seq" startValue="100" incrementBy="50"/>
+		<createSequence sequenceName="ticket_seq" minValue="10" maxValue="99" cycle="true"/>
 		<createView viewName="cheap">SELECT id, name FROM product WHERE price &lt; 10</createView>
 	</changeSet>
 

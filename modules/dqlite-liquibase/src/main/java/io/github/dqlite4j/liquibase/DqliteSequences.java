@@ -18,6 +18,12 @@ import liquibase.structure.core.Schema;
 @SuppressWarnings({ "rawtypes", "unchecked" })
 public class DqliteSequences extends SequenceSnapshotGenerator {
 
+	private static final String SELECT = """
+			SELECT name AS SEQUENCE_NAME, start_value AS START_VALUE, increment_by AS INCREMENT_BY,
+				nullif(minimum_value, -9223372036854775808) AS MIN_VALUE,
+				nullif(maximum_value, 9223372036854775807) AS MAX_VALUE, iif(cycles, 'Y', NULL) AS WILL_CYCLE
+			FROM dqlite_sequence""";
+
 	@Override
 	public int getPriority(Class<? extends DatabaseObject> objectType, Database database) {
 		return (database instanceof DqliteDatabase) ? super.getPriority(objectType, database) : PRIORITY_NONE;
@@ -33,9 +39,7 @@ public class DqliteSequences extends SequenceSnapshotGenerator {
 		try {
 			boolean any = new TableRebuild(((DqliteDatabase) database).connection(), "dqlite_sequence")
 				.definition() != null;
-			return new RawParameterizedSqlStatement(any
-					? "SELECT name AS SEQUENCE_NAME, start_value AS START_VALUE, increment_by AS INCREMENT_BY FROM dqlite_sequence"
-					: "SELECT NULL AS SEQUENCE_NAME WHERE 0");
+			return new RawParameterizedSqlStatement(any ? SELECT : "SELECT NULL AS SEQUENCE_NAME WHERE 0");
 		}
 		catch (SQLException | DatabaseException ex) {
 			throw new UnexpectedLiquibaseException("The sequences can't be read", ex);

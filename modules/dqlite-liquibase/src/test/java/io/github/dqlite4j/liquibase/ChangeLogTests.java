@@ -68,6 +68,8 @@ class ChangeLogTests {
 			.addArgumentValue("changelogFile", file.toString())
 			.execute());
 		copy.update();
+		assertThat(copy.query("select minimum_value, maximum_value, cycles from dqlite_sequence order by name"))
+			.containsExactly(Long.MIN_VALUE + "|" + Long.MAX_VALUE + "|0", "10|99|1");
 		for (String details : List.of("name, \"notnull\", pk from pragma_table_info('product')",
 				"\"table\", \"from\", \"to\", on_delete from pragma_foreign_key_list('product') order by 1",
 				"name, \"unique\" from pragma_index_list('product') order by 1")) {

@@ -25,7 +25,9 @@ public final class DqliteSequenceInformationExtractor implements SequenceInforma
 
 	private static final String TABLE = "select 1 from sqlite_schema where name = 'dqlite_sequence'";
 
-	private static final String SEQUENCES = "select name, start_value, increment_by from main.dqlite_sequence order by name";
+	private static final String SEQUENCES = """
+			select name, start_value, minimum_value, maximum_value, increment_by
+			from main.dqlite_sequence order by name""";
 
 	private DqliteSequenceInformationExtractor() {
 	}
@@ -41,7 +43,8 @@ public final class DqliteSequenceInformationExtractor implements SequenceInforma
 		while (rows.next()) {
 			QualifiedSequenceName name = new QualifiedSequenceName(null, null,
 					Identifier.toIdentifier(rows.getString(1)));
-			sequences.add(new SequenceInformationImpl(name, rows.getLong(2), null, null, rows.getLong(3)));
+			sequences.add(new SequenceInformationImpl(name, rows.getLong(2), rows.getLong(3), rows.getLong(4),
+					rows.getLong(5)));
 		}
 		return sequences;
 	}

@@ -23,6 +23,11 @@ public final class DqliteSequenceSupport implements SequenceSupport {
 	}
 
 	@Override
+	public String getSelectSequencePreviousValString(String sequenceName) {
+		return "current value for " + sequenceName;
+	}
+
+	@Override
 	public String getDropSequenceString(String sequenceName) {
 		return "drop sequence if exists " + sequenceName;
 	}

@@ -38,12 +38,18 @@ final class ForeignSchema {
 	private static final String VIEWS = """
 			SELECT table_name, view_definition FROM information_schema.views WHERE table_schema = ? ORDER BY table_name""";
 
-	private static final Map<String, String> SEQUENCES = Map.of("PostgreSQL", """
-			SELECT sequencename, coalesce(last_value + increment_by, start_value), increment_by FROM pg_sequences
-			WHERE schemaname = ? AND NOT EXISTS (SELECT 1 FROM pg_depend
-			WHERE objid = format('%I.%I', schemaname, sequencename)::regclass AND deptype = 'i')""", "H2", """
-			SELECT sequence_name, base_value, increment FROM information_schema.sequences
-			WHERE sequence_schema = ? AND sequence_name NOT LIKE 'SYSTEM_SEQUENCE_%'""");
+	private static final Map<String, String> SEQUENCES = Map.of("PostgreSQL",
+			"""
+					SELECT sequencename, start_value, increment_by, min_value, max_value, CASE WHEN cycle THEN 'CYCLE' ELSE '' END,
+					coalesce('RESTART AFTER ' || last_value, '') FROM pg_sequences
+					WHERE schemaname = ? AND NOT EXISTS (SELECT 1 FROM pg_depend
+					WHERE objid = format('%I.%I', schemaname, sequencename)::regclass AND deptype = 'i')""",
+			"H2", """
+					SELECT sequence_name, start_value, increment, minimum_value, maximum_value,
+					CASE cycle_option WHEN 'YES' THEN 'CYCLE' ELSE '' END, coalesce('RESTART WITH ' || base_value,
+					'RESTART AFTER ' || CASE WHEN increment > 0 THEN maximum_value ELSE minimum_value END)
+					FROM information_schema.sequences
+					WHERE sequence_schema = ? AND sequence_name NOT LIKE 'SYSTEM_SEQUENCE_%'""");
 
 	private static final Pattern CAST = Pattern.compile("::(character varying|double precision|bit varying"
 			+ "|time(stamp)?(\\(\\d\\))? with(out)? time zone|\"?\\w+\"?)(\\([0-9, ]+\\))?(\\[\\])?");
@@ -179,15 +185,14 @@ final class ForeignSchema {
 	}
 
 	/**
-	 * Return the statements that create the sequences with their next values.
+	 * Return the statements that create the sequences with their bounds and next values.
 	 */
 	List<String> sequences() throws SQLException {
 		String sql = SEQUENCES.get(this.metaData.getDatabaseProductName());
-		return (sql == null) ? List.of()
-				: query(sql).stream()
-					.map((row) -> "CREATE SEQUENCE " + ForeignTable.quote(row[0]) + " START WITH " + row[1]
-							+ " INCREMENT BY " + row[2])
-					.toList();
+		return (sql == null) ? List.of() : query(sql).stream()
+			.map((row) -> "CREATE SEQUENCE " + ForeignTable.quote(row[0]) + " START WITH " + row[1] + " INCREMENT BY "
+					+ row[2] + " MINVALUE " + row[3] + " MAXVALUE " + row[4] + " " + row[5] + " " + row[6])
+			.toList();
 	}
 
 	String selectSql(ForeignTable table) throws SQLException {

@@ -8,7 +8,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
+import io.github.dqlite4j.client.SequenceDefinition;
+import io.github.dqlite4j.client.SequenceState;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
 
 /**
@@ -41,17 +44,19 @@ final class SequencesRestore {
 		List<String> statements = new ArrayList<>();
 		try (SourceFile file = SourceFile.open(counters);
 				Statement statement = source.connection().createStatement();
-				ResultSet rows = statement
-					.executeQuery("SELECT name, generation, increment_by, first_value FROM dqlite_sequence")) {
+				ResultSet rows = statement.executeQuery(SequenceDefinition.SELECT)) {
 			while (rows.next()) {
 				String table = "counter_" + rows.getString(2);
 				if (!file.hasTable(table)) {
 					throw new IOException("The file " + counters + " has no counter for the sequence '"
 							+ rows.getString(1) + "': it does not belong to " + source.path() + ".");
 				}
-				long next = file.number(
-						"SELECT coalesce(max(value) + " + rows.getLong(3) + ", " + rows.getLong(4) + ") FROM " + table);
-				statements.add("ALTER SEQUENCE " + SchemaObject.quote(rows.getString(1)) + " RESTART WITH " + next);
+				SequenceDefinition sequence = new SequenceDefinition(rows.getString(1), rows.getString(2),
+						rows.getLong(3), rows.getLong(4), rows.getLong(5), rows.getLong(6), rows.getLong(7),
+						rows.getBoolean(8));
+				OptionalLong last = (file.number("SELECT count(*) FROM " + table) == 0) ? OptionalLong.empty()
+						: OptionalLong.of(file.number("SELECT max(value) FROM " + table));
+				statements.add(new SequenceState(sequence, last).restartStatement());
 			}
 		}
 		return statements;

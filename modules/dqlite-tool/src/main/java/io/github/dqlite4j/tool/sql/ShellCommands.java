@@ -18,6 +18,13 @@ import java.util.stream.Collectors;
  */
 final class ShellCommands {
 
+	private static final String SEQUENCES = """
+			SELECT printf('CREATE SEQUENCE "%w" START WITH %d INCREMENT BY %d', name, start_value, increment_by)
+				|| iif(minimum_value > -9223372036854775808, ' MINVALUE ' || minimum_value, '')
+				|| iif(maximum_value < 9223372036854775807, ' MAXVALUE ' || maximum_value, '')
+				|| iif(cycles, ' CYCLE', '')
+			FROM dqlite_sequence WHERE ?1 COLLATE NOCASE IN ('', name)""";
+
 	private static final Map<String, String> SHORT = Map.of("q", "quit", "exit", "quit", "dt", "tables", "d", "schema",
 			"i", "read", "timing", "timer", "h", "help", "?", "help");
 
@@ -97,9 +104,7 @@ final class ShellCommands {
 					+ " AND name <> 'dqlite_sequence' AND name NOT IN (SELECT name FROM pragma_table_list WHERE type = 'shadow')"
 					+ " AND ?1 COLLATE NOCASE IN ('', name, tbl_name) ORDER BY rowid", name);
 		if (!this.runner.texts("SELECT name FROM sqlite_schema WHERE name = 'dqlite_sequence'").isEmpty()) {
-			statements.addAll(this.runner.texts("SELECT printf('CREATE SEQUENCE \"%w\" START WITH %d INCREMENT BY %d',"
-					+ " name, start_value, increment_by) FROM dqlite_sequence WHERE ?1 COLLATE NOCASE IN ('', name)",
-					name));
+			statements.addAll(this.runner.texts(SEQUENCES, name));
 		}
 		if (statements.isEmpty() && !name.isEmpty()) {
 			throw new IllegalArgumentException(

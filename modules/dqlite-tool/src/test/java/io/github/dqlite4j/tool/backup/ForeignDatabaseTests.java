@@ -18,6 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
@@ -59,7 +60,9 @@ class ForeignDatabaseTests {
 				"create table invoice (customer bigint references customer on delete cascade, number int,"
 						+ " primary key (customer, number))",
 				"create view rich as select name from customer where credit > 1",
-				"create sequence invoice_seq start with 51 increment by 50",
+				"create sequence invoice_seq start with 51 increment by 50", "create sequence ring maxvalue 2 cycle",
+				"select next value for ring", "create sequence ended start with 2 maxvalue 2",
+				"select next value for ended",
 				"insert into customer values (7, 'Ada', 1.5, true, timestamp with time zone '2026-11-21 14:30:00+01:00',"
 						+ " '123e4567-e89b-12d3-a456-426614174000', array['a', 'b'], x'00ff', 12345678901234567890.5,"
 						+ " date '1815-12-10', timestamp '2026-11-21 14:30:00')",
@@ -77,6 +80,11 @@ class ForeignDatabaseTests {
 				.asString()
 				.contains("REFERENCES \"customer\" (\"id\") ON DELETE CASCADE");
 			assertThat(Content.query(connection, "select next value for invoice_seq")).containsExactly("51");
+			assertThat(Content.query(connection, "select next value for ring")).containsExactly("2");
+			assertThat(Content.query(connection, "select next value for ring")).containsExactly("1");
+			assertThatExceptionOfType(SQLException.class)
+				.isThrownBy(() -> Content.query(connection, "select next value for ended"))
+				.withMessageContaining("maximum of 2");
 			assertThat(Content.query(connection, "select name from rich")).containsExactly("Ada");
 			assertThat(Content.query(connection, "insert into customer (name) values ('Bob') returning id"))
 				.containsExactly("8");

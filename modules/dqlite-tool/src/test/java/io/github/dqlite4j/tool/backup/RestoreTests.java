@@ -259,6 +259,26 @@ class RestoreTests {
 	}
 
 	@Test
+	void sequencesKeepTheirBounds(TestInfo test) throws Exception {
+		Path file = this.directory.resolve("app.db");
+		try (Connection connection = connect(test)) {
+			Sql.execute(connection, "CREATE SEQUENCE ended START WITH 2 MAXVALUE 2",
+					"CREATE SEQUENCE ring START WITH 2 MAXVALUE 2 CYCLE");
+			Content.query(connection, "SELECT NEXT VALUE FOR ended");
+			Content.query(connection, "SELECT NEXT VALUE FOR ring");
+		}
+		run(test, "backup", file).ok();
+		run(test, "restore", file, "--force").ok();
+		try (Connection connection = connect(test)) {
+			assertThat(Content.query(connection, "SELECT NEXT VALUE FOR ring")).containsExactly("1");
+		}
+		String url = node.url(test.getTestMethod().orElseThrow().getName());
+		Tool.run("sql", "--url", url, "-c", "SELECT NEXT VALUE FOR ended").failed(ExitStatus.FAILED, "maximum of 2");
+		assertThat(Tool.run("sql", "--url", url, "-c", ".schema ring").ok().out())
+			.contains("CREATE SEQUENCE \"ring\" START WITH 2 INCREMENT BY 1 MINVALUE 1 MAXVALUE 2 CYCLE;");
+	}
+
+	@Test
 	void convertsDatesOfSqliteJdbc(TestInfo test) throws SQLException {
 		Path file = this.directory.resolve("dates.db");
 		Content.create(file, "CREATE TABLE visit (at TIMESTAMP, day DATE, number INTEGER)");
