@@ -5,7 +5,6 @@ import java.io.InterruptedIOException;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -98,21 +97,19 @@ public final class Cluster {
 	 */
 	public Cluster(ConnectionOptions options) {
 		this.options = options;
-		TlsOptions tls = options.tls();
-		this.connector = new NodeConnector(options.maxMessageSize(), (tls != null) ? new ClientTls(tls) : null,
-				allowedNodes(options));
+		this.connector = createConnector(options);
 		this.probe = new LeaderProbe(options.connectTimeout(), this.connector);
 		this.leaderWatch = new LeaderWatch(this, this.probe);
 		this.groupingRules = new GroupingRules(options.groupCommit());
 	}
 
-	private static @Nullable Set<NodeAddress> allowedNodes(ConnectionOptions options) {
-		if (options.allowedNodes() == null) {
-			return null;
-		}
-		Set<NodeAddress> allowed = new HashSet<>(options.nodes());
-		allowed.addAll(options.allowedNodes());
-		return allowed;
+	private static NodeConnector createConnector(ConnectionOptions options) {
+		TlsOptions tlsOptions = options.tls();
+		ClientTls tls = (tlsOptions != null) ? new ClientTls(tlsOptions) : null;
+		AllowedNodes allowed = options.allowList();
+		return (allowed != null)
+				? new NodeConnector(options.maxMessageSize(), tls, Set.copyOf(options.nodes()), allowed::resolve)
+				: new NodeConnector(options.maxMessageSize(), tls, null);
 	}
 
 	/**

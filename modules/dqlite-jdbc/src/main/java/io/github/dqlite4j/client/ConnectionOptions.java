@@ -36,8 +36,7 @@ import org.jspecify.annotations.Nullable;
  * incorrectly when a table is created
  * @param rewriteBatchedInserts whether to insert batches with multi-row statements
  * @param groupCommit whether waiting writes of several connections commit together
- * @param allowedNodes the nodes to connect to besides {@code nodes}, or {@code null} for
- * all
+ * @param allowList the nodes to connect to besides {@code nodes}, or {@code null} for all
  * @param dataVersion the version of the data, or {@code null} for a database without
  * versions
  * @param tls the TLS options, or {@code null} for plain text
@@ -45,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
 		Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
 		int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
-		boolean rewriteBatchedInserts, boolean groupCommit, @Nullable List<NodeAddress> allowedNodes,
+		boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
 		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls) {
 
 	private static final Duration MAX_DURATION = Duration.ofDays(1);
@@ -100,7 +99,9 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 			@Nullable TlsOptions tls) {
 		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, TransactionMode.ISOLATION,
 				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
-				groupCommit, allowedNodes, dataVersion, tls);
+				groupCommit, (allowedNodes != null)
+						? AllowedNodes.parse(allowedNodes.stream().map(NodeAddress::toString).toList()) : null,
+				dataVersion, tls);
 	}
 
 	private static void check(String name, Duration value, Duration minimum) {
@@ -108,6 +109,15 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 			throw new IllegalArgumentException(name + " is " + value.toMillis() + " ms: use " + minimum.toMillis()
 					+ " to " + MAX_DURATION.toMillis());
 		}
+	}
+
+	/**
+	 * Return the hosts of {@link #allowList()}, with the default port if they have none.
+	 * Networks are left out.
+	 * @return the hosts, or {@code null} if all nodes are allowed
+	 */
+	public @Nullable List<NodeAddress> allowedNodes() {
+		return (this.allowList != null) ? this.allowList.hosts() : null;
 	}
 
 	/**

@@ -3,7 +3,6 @@ package io.github.dqlite4j.client;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -65,9 +64,9 @@ public enum OptionKey {
 			OptionKey::flag, true, ConnectionOptions::groupCommit),
 
 	ALLOWED_NODES("allowedNodes",
-			"The nodes to connect to besides those in the URL, separated by commas; empty allows none; "
-					+ "by default all are allowed",
-			NodeAddress::parseList, null, ConnectionOptions::allowedNodes),
+			"The hosts (db1, db1:9001) and networks (10.0.0.0/8) to connect to besides the nodes in the URL, "
+					+ "separated by commas; empty allows none; by default all are allowed",
+			(value) -> AllowedNodes.parse(NodeAddress.split(value)), null, ConnectionOptions::allowList),
 
 	VERSIONS("versions", "Whether the data has versions, which needs dqlite-versions on the class path: true or false",
 			OptionKey::flag, false, (options) -> options.dataVersion() != null),
@@ -196,9 +195,6 @@ public enum OptionKey {
 		}
 		if (value instanceof Password password) {
 			return password.value();
-		}
-		if (value instanceof List<?> nodes) {
-			return nodes.stream().map(Object::toString).collect(Collectors.joining(","));
 		}
 		if (value instanceof TransactionMode mode) {
 			return mode.name().toLowerCase(Locale.ROOT);

@@ -15,13 +15,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests that the driver does not connect to nodes outside of
- * {@link ConnectionOptions#allowedNodes()}, and reports them at once.
+ * {@link ConnectionOptions#allowList()}, and reports them at once.
  */
 @Timeout(60)
 class RedirectPolicyTests {
@@ -43,10 +45,11 @@ class RedirectPolicyTests {
 	}
 
 	private Cluster cluster(NodeAddress... allowed) {
-		return new Cluster(TestClusters.options(this.given.address())
-			.set(OptionKey.ALLOWED_NODES,
-					Arrays.stream(allowed).map(NodeAddress::toString).collect(Collectors.joining(",")))
-			.build());
+		return cluster(Arrays.stream(allowed).map(NodeAddress::toString).collect(Collectors.joining(",")));
+	}
+
+	private Cluster cluster(String allowed) {
+		return new Cluster(TestClusters.options(this.given.address()).set(OptionKey.ALLOWED_NODES, allowed).build());
 	}
 
 	private String refusal() {
@@ -71,6 +74,34 @@ class RedirectPolicyTests {
 		try (Session session = cluster(this.other.address()).openSession(Deadline.NEVER)) {
 			assertThat(session.node()).isEqualTo(this.other.address());
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "127.0.0.1", "127.0.0.0/8", "db1, 127.0.0.0/31," })
+	void redirectToAnAllowedHostOrNetworkIsFollowedOnAnyPort(String allowed) throws IOException {
+		this.given.follow(this.other.address().toString());
+		try (Session session = cluster(allowed).openSession(Deadline.NEVER)) {
+			assertThat(session.node()).isEqualTo(this.other.address());
+		}
+	}
+
+	@Test
+	void redirectToANameInAnAllowedNetworkIsFollowed() throws IOException {
+		NodeAddress named = new NodeAddress("localhost", this.other.address().port());
+		this.given.follow(named.toString());
+		try (Session session = cluster("127.0.0.0/8").openSession(Deadline.NEVER)) {
+			assertThat(session.node().port()).isEqualTo(named.port());
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "127.0.0.1:1", "127.0.0.2", "127.0.0.2/31", "::/0" })
+	void redirectToAnotherPortHostOrNetworkFails(String allowed) {
+		this.given.follow(this.other.address().toString());
+		assertThatExceptionOfType(NoLeaderException.class)
+			.isThrownBy(() -> cluster(allowed).openSession(Deadline.NEVER))
+			.withMessageContaining(refusal());
+		assertThat(this.other.accepted()).isZero();
 	}
 
 	@Test

@@ -55,14 +55,14 @@ class DqliteUrlTests {
 			.set(OptionKey.STATEMENT_CACHE_SIZE, "5")
 			.set(OptionKey.MAX_MESSAGE_SIZE, "600000")
 			.set(OptionKey.MAX_BUFFERED_RESULT, "67000")
-			.set(OptionKey.ALLOWED_NODES, "db2:9001,db3:9001")
+			.set(OptionKey.ALLOWED_NODES, "db2:9001,db3")
 			.build());
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "jdbc:dqlite://db1:9001/app", "jdbc:dqlite://db1:9001,[::1]:9002/app.db",
 			"jdbc:dqlite://db1:9001/app?readTimeout=1ms&busyTimeout=0ms", "jdbc:dqlite://db1:9001/app?allowedNodes=",
-			"jdbc:dqlite://db1:9001/app?allowedNodes=db2:9001,[fd00::1]:9001",
+			"jdbc:dqlite://db1:9001/app?allowedNodes=db2:9001,[fd00::1]:9001,db3,10.0.0.0/8,fd00::/8",
 			"jdbc:dqlite://db1:9001/app?connectTimeout=1ms&leaderTimeout=2ms&readTimeout=3ms&busyTimeout=4ms&"
 					+ "statementCacheSize=0&maxMessageSize=524288" })
 	void formattedOptionsAreParsedToTheSame(String url) {

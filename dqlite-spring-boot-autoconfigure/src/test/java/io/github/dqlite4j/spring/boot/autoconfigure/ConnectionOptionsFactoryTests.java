@@ -187,7 +187,7 @@ class ConnectionOptionsFactoryTests {
 			.set(OptionKey.BUSY_TIMEOUT, "4s")
 			.set(OptionKey.STATEMENT_CACHE_SIZE, "7")
 			.set(OptionKey.DECLARED_TYPE_GUARD, "false")
-			.set(OptionKey.ALLOWED_NODES, "10.0.0.2:9001,db1:9001")
+			.set(OptionKey.ALLOWED_NODES, "10.0.0.2,db1")
 			.set(OptionKey.REWRITE_BATCHED_INSERTS, "false")
 			.set(OptionKey.GROUP_COMMIT, "false")
 			.set(OptionKey.MAX_MESSAGE_SIZE, "1048576")

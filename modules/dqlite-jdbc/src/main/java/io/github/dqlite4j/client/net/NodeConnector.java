@@ -6,6 +6,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.StandardSocketOptions;
+import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Set;
 
 import io.github.dqlite4j.client.tls.ClientTls;
@@ -23,6 +25,8 @@ public final class NodeConnector {
 
 	private final @Nullable Set<NodeAddress> allowed;
 
+	private final Resolver others;
+
 	/**
 	 * Create a connector.
 	 * @param maxMessageSize the largest message to send or accept, in bytes
@@ -30,9 +34,22 @@ public final class NodeConnector {
 	 * @param allowed the nodes to connect to, or {@code null} for all
 	 */
 	public NodeConnector(int maxMessageSize, @Nullable ClientTls tls, @Nullable Set<NodeAddress> allowed) {
+		this(maxMessageSize, tls, allowed, (node) -> List.of());
+	}
+
+	/**
+	 * Create a connector that decides about further nodes by their IP addresses.
+	 * @param maxMessageSize the largest message to send or accept, in bytes
+	 * @param tls encrypts the connections, or {@code null} for plain text
+	 * @param allowed the nodes to connect to, or {@code null} for all
+	 * @param others finds the allowed IP addresses of all other nodes
+	 */
+	public NodeConnector(int maxMessageSize, @Nullable ClientTls tls, @Nullable Set<NodeAddress> allowed,
+			Resolver others) {
 		this.maxMessageSize = maxMessageSize;
 		this.tls = tls;
 		this.allowed = allowed;
+		this.others = others;
 	}
 
 	/**
@@ -57,13 +74,15 @@ public final class NodeConnector {
 	 * @throws IOException if no address of the host accepts a connection in time
 	 */
 	public NodeConnection connect(NodeAddress address, Deadline deadline) throws IOException {
-		if (this.allowed != null && !this.allowed.contains(address)) {
+		List<InetAddress> candidates = (this.allowed == null || this.allowed.contains(address))
+				? List.of(InetAddress.getAllByName(address.host())) : this.others.resolve(address);
+		if (candidates.isEmpty()) {
 			throw new RefusedNodeException(
 					"the address " + address + " is refused: add it to allowedNodes if it belongs to the cluster");
 		}
 		IOException failure = new SocketTimeoutException("no time left to connect to " + address);
 		boolean anyReached = false;
-		for (InetAddress candidate : InetAddress.getAllByName(address.host())) {
+		for (InetAddress candidate : candidates) {
 			if (deadline.isOver()) {
 				break;
 			}
@@ -102,6 +121,22 @@ public final class NodeConnector {
 				this.maxMessageSize);
 		connection.secure(deadline);
 		return connection;
+	}
+
+	/**
+	 * Finds the IP addresses at which a node may be contacted.
+	 */
+	@FunctionalInterface
+	public interface Resolver {
+
+		/**
+		 * Resolve the host of a node.
+		 * @param node the node
+		 * @return the addresses; none if the node is not allowed
+		 * @throws UnknownHostException if the host has no address
+		 */
+		List<InetAddress> resolve(NodeAddress node) throws UnknownHostException;
+
 	}
 
 }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import io.github.dqlite4j.client.ConnectionOptions;
 
 /**
- * Thrown when a node is not in {@link ConnectionOptions#allowedNodes()}. A retry does not
+ * Thrown when a node is not in {@link ConnectionOptions#allowList()}. A retry does not
  * help.
  */
 public final class RefusedNodeException extends IOException {
