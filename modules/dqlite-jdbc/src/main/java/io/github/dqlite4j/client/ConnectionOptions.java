@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param transactionMode when a transaction takes the write lock
  * @param statementCacheSize the number of prepared statements per connection; 0 disables
  * them
- * @param maxMessageSize the largest message to send or accept, in bytes; at most 1 GiB
+ * @param maxMessageSize the largest message to send or accept, in bytes; 64 KiB to 1 GiB.
+ * Responses of up to 512 KiB are always accepted
  * @param maxBufferedResult the largest part of a result to keep in memory, in bytes
  * @param declaredTypeGuard whether to replace declared column types that the engine reads
  * incorrectly when a table is created
@@ -49,10 +50,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 
 	private static final Duration MAX_DURATION = Duration.ofDays(1);
 
-	/**
-	 * The engine sends the rows of a result in messages of 256 KiB and one row.
-	 */
-	private static final int MIN_MESSAGE_SIZE = 512 * 1024;
+	private static final int MIN_MESSAGE_SIZE = 64 * 1024;
 
 	private static final int MIN_BUFFERED_RESULT = 64 * 1024;
 

@@ -69,7 +69,7 @@ class ConnectionOptionsTests {
 			.set(OptionKey.READ_TIMEOUT, "0")
 			.set(OptionKey.BUSY_TIMEOUT, "0")
 			.set(OptionKey.STATEMENT_CACHE_SIZE, "0")
-			.set(OptionKey.MAX_MESSAGE_SIZE, "524288")
+			.set(OptionKey.MAX_MESSAGE_SIZE, "65536")
 			.build();
 		assertThat(options.connectTimeout()).isEqualTo(Duration.ofMillis(1));
 		assertThat(builder().set(OptionKey.MAX_MESSAGE_SIZE, "1073741824").build().maxMessageSize()).isEqualTo(1 << 30);
@@ -96,10 +96,10 @@ class ConnectionOptionsTests {
 		assertRefused(builder().set(OptionKey.STATEMENT_CACHE_SIZE, "-1"), "statementCacheSize is -1: use 0 or more");
 		assertRefused(builder().set(OptionKey.MAX_BUFFERED_RESULT, "65535"),
 				"maxBufferedResult is 65535: use 65536 to 2147483647 bytes");
-		assertRefused(builder().set(OptionKey.MAX_MESSAGE_SIZE, "524287"),
-				"maxMessageSize is 524287: use 524288 to 1073741824 bytes");
+		assertRefused(builder().set(OptionKey.MAX_MESSAGE_SIZE, "65535"),
+				"maxMessageSize is 65535: use 65536 to 1073741824 bytes");
 		assertRefused(builder().set(OptionKey.MAX_MESSAGE_SIZE, "2147483647"),
-				"maxMessageSize is 2147483647: use 524288 to 1073741824 bytes");
+				"maxMessageSize is 2147483647: use 65536 to 1073741824 bytes");
 	}
 
 	@ParameterizedTest

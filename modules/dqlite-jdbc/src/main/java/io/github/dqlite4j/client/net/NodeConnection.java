@@ -30,6 +30,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeConnection implements Closeable {
 
+	/**
+	 * The engine sends the rows of a result in messages of 256 KiB and one row, however
+	 * small the rows are.
+	 */
+	private static final int MIN_RESPONSE_LIMIT = 512 * 1024;
+
 	private static final long IDLE = 0;
 
 	private static final long OVERDUE = -1;
@@ -93,7 +99,7 @@ public final class NodeConnection implements Closeable {
 		this.in = new ResponseInputStream(used.getInputStream(), socket, tls != null);
 		this.out = used.getOutputStream();
 		this.writer = new FrameWriter(maxMessageSize);
-		this.reader = new FrameReader(maxMessageSize);
+		this.reader = new FrameReader(Math.max(maxMessageSize, MIN_RESPONSE_LIMIT));
 		this.writer.appendHandshake();
 		ExchangeWatchdog.instance().add(this);
 	}

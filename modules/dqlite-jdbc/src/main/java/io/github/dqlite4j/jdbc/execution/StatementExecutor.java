@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.execution;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -35,6 +36,11 @@ import org.jspecify.annotations.Nullable;
 public final class StatementExecutor {
 
 	private static final Set<String> LOCKING_MODES = Set.of("IMMEDIATE", "EXCLUSIVE");
+
+	/**
+	 * More than the bytes of a request besides its SQL text.
+	 */
+	private static final int MESSAGE_OVERHEAD = 64;
 
 	private final SessionHolder sessions;
 
@@ -275,8 +281,13 @@ public final class StatementExecutor {
 			prepareContext(statement, deadline);
 			texts.add(text(statement));
 		}
+		String script = String.join(";\n", texts);
+		if (script.getBytes(StandardCharsets.UTF_8).length
+				+ MESSAGE_OVERHEAD > this.sessions.cluster().options().maxMessageSize()) {
+			return false;
+		}
 		this.retry.run(false, deadline, (session) -> {
-			session.define(String.join(";\n", texts), this.sessions.exchangeDeadline(deadline));
+			session.define(script, this.sessions.exchangeDeadline(deadline));
 			return true;
 		});
 		return true;
