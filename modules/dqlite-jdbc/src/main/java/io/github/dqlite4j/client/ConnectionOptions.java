@@ -1,17 +1,21 @@
 package io.github.dqlite4j.client;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import javax.net.ssl.SSLContext;
 
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.Password;
 import io.github.dqlite4j.client.tls.TlsOptions;
+import io.github.dqlite4j.client.tls.TlsOptionsBuilder;
 import io.github.dqlite4j.protocol.DatabaseName;
 import org.jspecify.annotations.Nullable;
 
@@ -139,11 +143,11 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		Builder builder = builder().nodes(this.nodes).database(this.database.value());
 		for (OptionKey key : OptionKey.values()) {
 			Object value = key.value(this);
-			if (value != null && !value.equals(key.defaultValue())) {
+			if (value != null && !key.isTls() && !value.equals(key.defaultValue())) {
 				builder.values.put(key, value);
 			}
 		}
-		builder.sslContext = (this.tls != null) ? this.tls.sslContext() : null;
+		builder.tls = (this.tls != null) ? this.tls.toBuilder() : null;
 		return builder;
 	}
 
@@ -161,7 +165,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 	public static final class Builder {
 
 		/**
-		 * The options that were set.
+		 * The options that were set, except for those of TLS.
 		 */
 		private final Map<OptionKey, Object> values = new EnumMap<>(OptionKey.class);
 
@@ -169,7 +173,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 
 		private String database = "";
 
-		private @Nullable Supplier<SSLContext> sslContext;
+		private @Nullable TlsOptionsBuilder tls;
 
 		private Builder() {
 		}
@@ -203,7 +207,38 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		 * the key and the value
 		 */
 		public Builder set(OptionKey key, String value) {
-			this.values.put(key, key.parse(value));
+			Object parsed = key.parse(value);
+			return switch (key) {
+				case SSL -> tls((tls) -> tls.enabled((Boolean) parsed));
+				case SSL_ROOT_CERT -> tls((tls) -> tls.rootCert((Path) parsed));
+				case SSL_TRUST_STORE -> tls((tls) -> tls.trustStore((Path) parsed));
+				case SSL_TRUST_STORE_PASSWORD -> tls((tls) -> tls.trustStorePassword((Password) parsed));
+				case SSL_CERT -> tls((tls) -> tls.cert((Path) parsed));
+				case SSL_KEY -> tls((tls) -> tls.key((Path) parsed));
+				case SSL_KEY_STORE -> tls((tls) -> tls.keyStore((Path) parsed));
+				case SSL_KEY_STORE_PASSWORD -> tls((tls) -> tls.keyStorePassword((Password) parsed));
+				case SSL_KEY_PASSWORD -> tls((tls) -> tls.keyPassword((Password) parsed));
+				case SSL_VERIFY_HOST_NAME -> tls((tls) -> tls.verifyHostName((Boolean) parsed));
+				default -> put(key, parsed);
+			};
+		}
+
+		private Builder put(OptionKey key, Object value) {
+			this.values.put(key, value);
+			return this;
+		}
+
+		/**
+		 * Encrypt connections. May be called several times, to set one option after the
+		 * other.
+		 * @param setter sets TLS options
+		 * @return this
+		 */
+		public Builder tls(Consumer<TlsOptionsBuilder> setter) {
+			if (this.tls == null) {
+				this.tls = TlsOptions.builder();
+			}
+			setter.accept(this.tls);
 			return this;
 		}
 
@@ -213,8 +248,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		 * @return this
 		 */
 		public Builder sslContext(Supplier<SSLContext> sslContext) {
-			this.sslContext = sslContext;
-			return this;
+			return tls((tls) -> tls.sslContext(sslContext));
 		}
 
 		@SuppressWarnings("unchecked")
@@ -236,22 +270,8 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 					get(OptionKey.MAX_MESSAGE_SIZE), get(OptionKey.MAX_BUFFERED_RESULT),
 					get(OptionKey.DECLARED_TYPE_GUARD), get(OptionKey.REWRITE_BATCHED_INSERTS),
 					get(OptionKey.GROUP_COMMIT), get(OptionKey.ALLOWED_NODES),
-					versions ? new DataVersion(get(OptionKey.BRANCH), get(OptionKey.AT)) : null, tls());
-		}
-
-		/**
-		 * Return the TLS options. Any of them enables TLS.
-		 */
-		private @Nullable TlsOptions tls() {
-			boolean configured = this.sslContext != null
-					|| this.values.keySet().stream().anyMatch((key) -> key.compareTo(OptionKey.SSL) > 0);
-			if (configured && Boolean.FALSE.equals(this.values.get(OptionKey.SSL))) {
-				throw new IllegalArgumentException(
-						"ssl=false is set together with other ssl options: remove it or them");
-			}
-			return (configured || Boolean.TRUE.equals(get(OptionKey.SSL))) ? new TlsOptions(this.sslContext,
-					get(OptionKey.SSL_ROOT_CERT), get(OptionKey.SSL_CERT), get(OptionKey.SSL_KEY),
-					get(OptionKey.SSL_KEY_PASSWORD), get(OptionKey.SSL_VERIFY_HOST_NAME)) : null;
+					versions ? new DataVersion(get(OptionKey.BRANCH), get(OptionKey.AT)) : null,
+					(this.tls != null) ? this.tls.build() : null);
 		}
 
 	}

@@ -84,14 +84,28 @@ public enum OptionKey {
 			"PEM file with the certificates of trusted authorities; by default those of the JVM are trusted",
 			OptionKey::file, null, part(ConnectionOptions::tls, TlsOptions::rootCert)),
 
+	SSL_TRUST_STORE("sslTrustStore", "Key store with the certificates of trusted authorities, instead of sslRootCert",
+			OptionKey::file, null, part(ConnectionOptions::tls, TlsOptions::trustStore)),
+
+	SSL_TRUST_STORE_PASSWORD("sslTrustStorePassword", "Password of sslTrustStore", Password::new, null,
+			part(ConnectionOptions::tls, TlsOptions::trustStorePassword)),
+
 	SSL_CERT("sslCert", "PEM file with the certificate of this client and its intermediate certificates",
 			OptionKey::file, null, part(ConnectionOptions::tls, TlsOptions::cert)),
 
 	SSL_KEY("sslKey", "PEM file with the PKCS#8 private key of sslCert", OptionKey::file, null,
 			part(ConnectionOptions::tls, TlsOptions::key)),
 
-	SSL_KEY_PASSWORD("sslKeyPassword", "Password of the private key in sslKey", Password::new, null,
-			part(ConnectionOptions::tls, TlsOptions::keyPassword)),
+	SSL_KEY_STORE("sslKeyStore",
+			"Key store with the certificate and private key of this client, instead of sslCert and sslKey",
+			OptionKey::file, null, part(ConnectionOptions::tls, TlsOptions::keyStore)),
+
+	SSL_KEY_STORE_PASSWORD("sslKeyStorePassword", "Password of sslKeyStore", Password::new, null,
+			part(ConnectionOptions::tls, TlsOptions::keyStorePassword)),
+
+	SSL_KEY_PASSWORD("sslKeyPassword",
+			"Password of the private key in sslKey, or in sslKeyStore if it differs from that of the store",
+			Password::new, null, part(ConnectionOptions::tls, TlsOptions::keyPassword)),
 
 	SSL_VERIFY_HOST_NAME("sslVerifyHostName",
 			"Whether the certificate of a node must contain the host name used to connect; if not, every holder of a "
@@ -157,7 +171,11 @@ public enum OptionKey {
 	 * @return {@code true} for a password
 	 */
 	public boolean isSecret() {
-		return this == SSL_KEY_PASSWORD;
+		return this == SSL_KEY_PASSWORD || this == SSL_KEY_STORE_PASSWORD || this == SSL_TRUST_STORE_PASSWORD;
+	}
+
+	boolean isTls() {
+		return compareTo(SSL) >= 0;
 	}
 
 	@Nullable Object defaultValue() {

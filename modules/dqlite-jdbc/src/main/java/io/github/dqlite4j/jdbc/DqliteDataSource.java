@@ -5,7 +5,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLNonTransientConnectionException;
-import java.util.function.Supplier;
 import java.util.logging.Logger;
 
 import javax.net.ssl.SSLContext;
@@ -68,7 +67,7 @@ public final class DqliteDataSource implements DataSource, DqliteWrapper {
 	}
 
 	private static ConnectionOptions withContext(ConnectionOptions options, @Nullable SSLContext sslContext) {
-		return (sslContext != null) ? options.toBuilder().sslContext(new FixedContext(sslContext)).build() : options;
+		return (sslContext != null) ? options.toBuilder().tls((tls) -> tls.sslContext(sslContext)).build() : options;
 	}
 
 	/**
@@ -126,12 +125,6 @@ public final class DqliteDataSource implements DataSource, DqliteWrapper {
 	@Override
 	public Logger getParentLogger() throws SQLFeatureNotSupportedException {
 		throw new SQLFeatureNotSupportedException("The dqlite driver uses SLF4J for logging");
-	}
-
-	/**
-	 * Makes options with the same context equal, so that they share a cluster.
-	 */
-	private record FixedContext(SSLContext get) implements Supplier<SSLContext> {
 	}
 
 }

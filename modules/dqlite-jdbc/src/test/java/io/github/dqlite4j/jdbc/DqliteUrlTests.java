@@ -23,7 +23,8 @@ class DqliteUrlTests {
 	private static final String KEYS = "connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode, "
 			+ "statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts, "
 			+ "groupCommit, allowedNodes, versions, branch, at, ssl, "
-			+ "sslRootCert, sslCert, sslKey, sslKeyPassword, sslVerifyHostName";
+			+ "sslRootCert, sslTrustStore, sslTrustStorePassword, sslCert, sslKey, sslKeyStore, sslKeyStorePassword, "
+			+ "sslKeyPassword, sslVerifyHostName";
 
 	private static final String FORM = "jdbc:dqlite://host:port,host:port/database?key=value";
 

@@ -107,11 +107,31 @@ class DqliteUrlTlsTests {
 			"busyTimeout=x&sslKeyPassword=geheim", "sslkeyPassword=geheim", "sslKeyPassword=ge&heim",
 			"sslKeyPassword=geheim&geheim=geheim", "sslKeyPassword:geheim", "sslKeyPassword=geheim%x",
 			"password=geheim", "SSLKEYPASSWORD=geheim&ssl=true", "sslKeyPassword=geheim#geheim",
-			"sslKeyPassword=geheim&sslKeyPassword=geheim", "sslPassword=geheim" })
+			"sslKeyPassword=geheim&sslKeyPassword=geheim", "sslPassword=geheim", "sslKeyStorePassword=geheim",
+			"sslTrustStorePassword=ge&heim", " SslTrustStorePassword = geheim" })
 	void messagesContainNoPassword(String query) {
 		Throwable failure = catchThrowable(() -> new DqliteDriver().connect(BASE + "?" + query, new Properties()));
 		assertThat(failure).isInstanceOf(SQLException.class);
 		assertThat(everythingAbout(failure)).doesNotContain("geheim", "heim");
+	}
+
+	@Test
+	void passwordsOfKeyStoresAreOnlyAmongTheSecrets() throws SQLException {
+		String stores = BASE + "?ssl=true&sslTrustStore=trust.p12&sslKeyStore=keys.p12";
+		String url = stores + "&sslTrustStorePassword=geheim1&sslKeyStorePassword=geheim2&sslKeyPassword=geheim3";
+		ConnectionOptions options = DqliteUrl.parse(url);
+		assertThat(DqliteUrl.format(options)).isEqualTo(stores);
+		assertThat(DqliteUrl.secrets(options)).containsOnly(Map.entry("sslTrustStorePassword", "geheim1"),
+				Map.entry("sslKeyStorePassword", "geheim2"), Map.entry("sslKeyPassword", "geheim3"));
+		assertThat(options.toBuilder().build()).isEqualTo(options).asString().doesNotContain(SECRET);
+		assertThat(DqliteUrl.redact(url)).doesNotContain(SECRET);
+		assertThat(new DqliteDriver().getPropertyInfo(url, null))
+			.noneMatch((info) -> String.valueOf(info.value).contains(SECRET));
+	}
+
+	@Test
+	void defaultOfAnSslOptionDoesNotContradictPlainText() {
+		assertThat(DqliteUrl.parse(BASE + "?ssl=false&sslVerifyHostName=true").tls()).isNull();
 	}
 
 	@Test

@@ -72,9 +72,16 @@ public record KeyMaterial(@Nullable PrivateKey key, List<X509Certificate> chain,
 	}
 
 	SSLContext toContext() throws TlsException {
+		return toContext((this.key != null) ? new KeyManager[] { new OwnKey(this) } : null);
+	}
+
+	/**
+	 * Create a context that trusts the authorities and takes its keys from elsewhere.
+	 */
+	SSLContext toContext(KeyManager @Nullable [] keys) throws TlsException {
 		try {
 			SSLContext context = SSLContext.getInstance("TLS");
-			context.init((this.key != null) ? new KeyManager[] { new OwnKey(this) } : null, trustManagers(), null);
+			context.init(keys, trustManagers(), null);
 			return context;
 		}
 		catch (GeneralSecurityException | IOException ex) {

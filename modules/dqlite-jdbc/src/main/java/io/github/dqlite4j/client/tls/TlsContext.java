@@ -1,8 +1,6 @@
 package io.github.dqlite4j.client.tls;
 
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 import javax.net.ssl.SSLContext;
 
@@ -40,10 +38,7 @@ public final class TlsContext {
 		if (this.options.sslContext() != null) {
 			return this.options.sslContext().get();
 		}
-		List<Long> times = Stream.of(this.options.rootCert(), this.options.cert(), this.options.key())
-			.filter(Objects::nonNull)
-			.map((file) -> file.toFile().lastModified())
-			.toList();
+		List<Long> times = this.options.files().stream().map((file) -> file.toFile().lastModified()).toList();
 		Loaded current = this.loaded;
 		if (current == null || !current.times().equals(times)) {
 			current = new Loaded(times, load(current));

@@ -5,7 +5,9 @@ import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import javax.net.ssl.SSLContext;
 
@@ -24,12 +26,19 @@ import org.jspecify.annotations.Nullable;
  * @param key a PEM file with the private key of that certificate in PKCS#8, or
  * {@code null}
  * @param keyPassword the password of the private key, or {@code null} if it is not
- * encrypted
+ * encrypted or has the password of its key store
  * @param verifyHostName whether the certificate of a node must contain the host name used
  * to connect. If not, every holder of a trusted certificate can impersonate a node
+ * @param trustStore a key store with the certificates of trusted authorities, instead of
+ * {@code rootCert}, or {@code null}
+ * @param trustStorePassword the password of the trust store, or {@code null}
+ * @param keyStore a key store with the own certificate and private key, instead of
+ * {@code cert} and {@code key}, or {@code null}
+ * @param keyStorePassword the password of the key store, or {@code null}
  */
 public record TlsOptions(@Nullable Supplier<SSLContext> sslContext, @Nullable Path rootCert, @Nullable Path cert,
-		@Nullable Path key, @Nullable Password keyPassword, boolean verifyHostName) {
+		@Nullable Path key, @Nullable Password keyPassword, boolean verifyHostName, @Nullable Path trustStore,
+		@Nullable Password trustStorePassword, @Nullable Path keyStore, @Nullable Password keyStorePassword) {
 
 	/**
 	 * Create options.
@@ -37,10 +46,39 @@ public record TlsOptions(@Nullable Supplier<SSLContext> sslContext, @Nullable Pa
 	 * names them and the remedy
 	 */
 	public TlsOptions {
+		refuse(rootCert != null && trustStore != null,
+				"sslRootCert and sslTrustStore are both set: remove one of them");
+		refuse(cert != null && keyStore != null, "sslCert and sslKeyStore are both set: remove one of them");
 		refuse((cert == null) != (key == null), "sslCert and sslKey belong together: set both of them or none");
-		refuse(keyPassword != null && key == null, "sslKeyPassword is set without sslKey: add the key");
-		refuse(sslContext != null && (rootCert != null || cert != null),
+		refuse(keyPassword != null && key == null && keyStore == null,
+				"sslKeyPassword is set without sslKey or sslKeyStore: add the key");
+		refuse(trustStorePassword != null && trustStore == null,
+				"sslTrustStorePassword is set without sslTrustStore: add the store");
+		refuse(keyStorePassword != null && keyStore == null,
+				"sslKeyStorePassword is set without sslKeyStore: add the store");
+		refuse(sslContext != null && (rootCert != null || trustStore != null || cert != null || keyStore != null),
 				"an SSLContext and certificate files are both set: remove one of them");
+	}
+
+	/**
+	 * Create options without key stores.
+	 * @throws IllegalArgumentException if options contradict each other
+	 */
+	public TlsOptions(@Nullable Supplier<SSLContext> sslContext, @Nullable Path rootCert, @Nullable Path cert,
+			@Nullable Path key, @Nullable Password keyPassword, boolean verifyHostName) {
+		this(sslContext, rootCert, cert, key, keyPassword, verifyHostName, null, null, null, null);
+	}
+
+	/**
+	 * Create options with a fixed context or with files.
+	 * @deprecated use {@link #builder()}
+	 */
+	@Deprecated
+	public TlsOptions(@Nullable SSLContext sslContext, @Nullable Path rootCert, @Nullable Path trustStore,
+			@Nullable Password trustStorePassword, @Nullable Path cert, @Nullable Path key, @Nullable Path keyStore,
+			@Nullable Password keyStorePassword, @Nullable Password keyPassword, boolean verifyHostName) {
+		this((sslContext != null) ? new FixedContext(sslContext) : null, rootCert, cert, key, keyPassword,
+				verifyHostName, trustStore, trustStorePassword, keyStore, keyStorePassword);
 	}
 
 	private static void refuse(boolean contradiction, String message) {
@@ -49,13 +87,37 @@ public record TlsOptions(@Nullable Supplier<SSLContext> sslContext, @Nullable Pa
 		}
 	}
 
+	/**
+	 * Return whether the options name files with certificates.
+	 * @return whether there is a PEM file or a key store
+	 */
+	public boolean hasFiles() {
+		return !files().isEmpty();
+	}
+
+	List<Path> files() {
+		return Stream.of(this.rootCert, this.trustStore, this.cert, this.key, this.keyStore)
+			.filter(Objects::nonNull)
+			.toList();
+	}
+
+	private List<X509Certificate> authorities() throws TlsException {
+		if (this.trustStore != null) {
+			return new KeyStoreFile("sslTrustStore", this.trustStore, this.trustStorePassword).authorities();
+		}
+		return (this.rootCert != null) ? Pem.read("sslRootCert", this.rootCert).certificates() : List.of();
+	}
+
 	SSLContext load() throws TlsException {
 		try {
-			if (this.rootCert == null && this.cert == null) {
+			if (!hasFiles()) {
 				return SSLContext.getDefault();
 			}
-			List<X509Certificate> authorities = (this.rootCert != null)
-					? Pem.read("sslRootCert", this.rootCert).certificates() : List.of();
+			List<X509Certificate> authorities = authorities();
+			if (this.keyStore != null) {
+				KeyStoreFile store = new KeyStoreFile("sslKeyStore", this.keyStore, this.keyStorePassword);
+				return new KeyMaterial(null, List.of(), authorities).toContext(store.keyManagers(this.keyPassword));
+			}
 			if (this.cert == null || this.key == null) {
 				return new KeyMaterial(null, List.of(), authorities).toContext();
 			}
@@ -83,6 +145,15 @@ public record TlsOptions(@Nullable Supplier<SSLContext> sslContext, @Nullable Pa
 	}
 
 	/**
+	 * Return options that use the certificates of one context and verify host names.
+	 * @param context the context for all connections
+	 * @return the options
+	 */
+	public static TlsOptions of(SSLContext context) {
+		return of(new FixedContext(context));
+	}
+
+	/**
 	 * Return options that use PEM files and verify host names.
 	 * @param rootCert the certificates of trusted authorities
 	 * @param cert the own certificate, followed by its intermediate certificates
@@ -91,6 +162,22 @@ public record TlsOptions(@Nullable Supplier<SSLContext> sslContext, @Nullable Pa
 	 */
 	public static TlsOptions of(Path rootCert, Path cert, Path key) {
 		return new TlsOptions(null, rootCert, cert, key, null, true);
+	}
+
+	/**
+	 * Return a builder with the defaults.
+	 * @return a new builder
+	 */
+	public static TlsOptionsBuilder builder() {
+		return new TlsOptionsBuilder();
+	}
+
+	/**
+	 * Return a builder with these options.
+	 * @return a new builder
+	 */
+	public TlsOptionsBuilder toBuilder() {
+		return new TlsOptionsBuilder(this);
 	}
 
 }

@@ -40,6 +40,46 @@ class TlsOptionsTests {
 	}
 
 	@Test
+	void rejectsKeyStoresThatContradictOtherOptions() throws NoSuchAlgorithmException {
+		Password password = new Password("secret");
+		assertRefused(TlsOptions.builder().rootCert(this.file).trustStore(this.file)::build,
+				"sslRootCert and sslTrustStore");
+		assertRefused(TlsOptions.builder().cert(this.file).key(this.file).keyStore(this.file)::build,
+				"sslCert and sslKeyStore");
+		assertRefused(TlsOptions.builder().trustStorePassword(password)::build, "without sslTrustStore");
+		assertRefused(TlsOptions.builder().keyStorePassword(password)::build, "without sslKeyStore");
+		assertRefused(TlsOptions.builder().sslContext(SSLContext.getDefault()).keyStore(this.file)::build,
+				"an SSLContext");
+	}
+
+	@Test
+	void builderAndFactoriesCreateEqualOptions() throws NoSuchAlgorithmException {
+		Path cert = Path.of("cert.pem");
+		Path key = Path.of("key.pem");
+		assertThat(TlsOptions.builder().cert(cert).key(key).rootCert(this.file).build())
+			.isEqualTo(TlsOptions.of(this.file, cert, key));
+		SSLContext context = SSLContext.getDefault();
+		assertThat(TlsOptions.builder().sslContext(context).build()).isEqualTo(TlsOptions.of(context));
+		assertThat(TlsOptions.of(context).sslContext().get()).isSameAs(context);
+	}
+
+	@Test
+	@SuppressWarnings("deprecation")
+	void deprecatedConstructorKeepsTheOrderOfItsArguments() {
+		Path keys = Path.of("keys.p12");
+		assertThat(new TlsOptions(null, null, this.file, new Password("1"), null, null, keys, new Password("2"),
+				new Password("3"), false))
+			.isEqualTo(TlsOptions.builder()
+				.trustStore(this.file)
+				.trustStorePassword(new Password("1"))
+				.keyStore(keys)
+				.keyStorePassword(new Password("2"))
+				.keyPassword(new Password("3"))
+				.verifyHostName(false)
+				.build());
+	}
+
+	@Test
 	void hidesPassword() {
 		assertThat(new TlsOptions(null, null, this.file, this.file, new Password("three"), false)).asString()
 			.contains("key=" + this.file, "keyPassword=***")

@@ -24,9 +24,11 @@ final class ServerTls {
 	 * web certificate
 	 */
 	ServerTls(TlsOptions options) {
-		if (options.sslContext() == null && (options.cert() == null || options.rootCert() == null)) {
+		boolean hasCertificate = options.cert() != null || options.keyStore() != null;
+		boolean hasAuthority = options.rootCert() != null || options.trustStore() != null;
+		if (options.sslContext() == null && !(hasCertificate && hasAuthority)) {
 			throw new IllegalArgumentException("A node with TLS needs a certificate and a trusted authority for the "
-					+ "certificates of its clients: set sslCert, sslKey and sslRootCert");
+					+ "certificates of its clients: set sslCert, sslKey and sslRootCert, or sslKeyStore and sslTrustStore");
 		}
 		this.context = new TlsContext(options);
 	}
