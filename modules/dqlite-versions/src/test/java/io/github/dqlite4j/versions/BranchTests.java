@@ -35,6 +35,14 @@ class BranchTests {
 	}
 
 	@Test
+	void branchesAreReadWithoutTheirWriteLockInEveryTransactionMode() throws SQLException {
+		this.branch.setAutoCommit(false);
+		run(this.branch, "INSERT INTO line VALUES ('open')");
+		Connection immediate = node.connect("?versions=true&transactionMode=immediate&busyTimeout=0");
+		assertThat(query(immediate, "SELECT name FROM dolt_branches")).containsExactlyInAnyOrder("main", "branch0");
+	}
+
+	@Test
 	void branchesCanMergeEachOtherAgainAndAgain() throws SQLException {
 		for (int i = 0; i < 3; i++) {
 			run(this.main, "UPDATE person SET name = 'name" + i + "'", "INSERT INTO line VALUES ('main" + i + "')",

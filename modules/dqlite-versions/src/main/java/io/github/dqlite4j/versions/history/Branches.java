@@ -122,8 +122,9 @@ final class Branches {
 	<T extends @Nullable Object> T read(String branch, SqlFunction<Repository, T> use) throws SQLException {
 		try (Connection connection = connect(branch)) {
 			Repository repository = repository(branch, connection);
-			connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
 			connection.setAutoCommit(false);
+			// one snapshot and no lock, whatever the transactionMode of the URL is
+			repository.database().run("BEGIN DEFERRED");
 			return use.apply(repository);
 		}
 	}
