@@ -65,7 +65,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 	 * @throws IllegalArgumentException if an option is not valid; the message names it
 	 */
 	public ConnectionOptions {
-		nodes = List.copyOf(nodes);
+		nodes = copyOf(nodes);
 		if (nodes.isEmpty()) {
 			throw new IllegalArgumentException("no node is set: add at least one as host:port");
 		}
@@ -104,6 +104,34 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 				groupCommit, (allowedNodes != null)
 						? AllowedNodes.parse(allowedNodes.stream().map(NodeAddress::toString).toList()) : null,
 				dataVersion, tls);
+	}
+
+	/**
+	 * Create options for a database without versions.
+	 * @deprecated use {@link #builder()}
+	 */
+	@Deprecated
+	public ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
+			Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
+			int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
+			boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowedNodes,
+			@Nullable TlsOptions tls) {
+		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode,
+				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
+				groupCommit, allowedNodes, null, tls);
+	}
+
+	/**
+	 * Copy a list of nodes. Programs that were compiled against the first release pass
+	 * the former class of addresses in it.
+	 */
+	@SuppressWarnings("deprecation")
+	private static List<NodeAddress> copyOf(List<?> nodes) {
+		return List.copyOf(nodes)
+			.stream()
+			.map((node) -> (node instanceof io.github.dqlite4j.client.NodeAddress former) ? former.moved()
+					: (NodeAddress) node)
+			.toList();
 	}
 
 	private static void check(String name, Duration value, Duration minimum) {
@@ -199,6 +227,114 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		}
 
 		/**
+		 * Set how long a node may take to accept a connection and name the leader.
+		 * @param connectTimeout the time limit; default 5 s
+		 * @return this
+		 */
+		public Builder connectTimeout(Duration connectTimeout) {
+			return put(OptionKey.CONNECT_TIMEOUT, connectTimeout);
+		}
+
+		/**
+		 * Set how long to search for a leader.
+		 * @param leaderTimeout the time limit; default 15 s
+		 * @return this
+		 */
+		public Builder leaderTimeout(Duration leaderTimeout) {
+			return put(OptionKey.LEADER_TIMEOUT, leaderTimeout);
+		}
+
+		/**
+		 * Set how long to wait for a response.
+		 * @param readTimeout the time limit, or zero for none; default 30 s
+		 * @return this
+		 */
+		public Builder readTimeout(Duration readTimeout) {
+			return put(OptionKey.READ_TIMEOUT, readTimeout);
+		}
+
+		/**
+		 * Set how long a write waits for other writers.
+		 * @param busyTimeout the time limit, or zero not to wait; default 5 s
+		 * @return this
+		 */
+		public Builder busyTimeout(Duration busyTimeout) {
+			return put(OptionKey.BUSY_TIMEOUT, busyTimeout);
+		}
+
+		/**
+		 * Set when a transaction takes the write lock.
+		 * @param transactionMode the mode; default {@link TransactionMode#ISOLATION}
+		 * @return this
+		 */
+		public Builder transactionMode(TransactionMode transactionMode) {
+			return put(OptionKey.TRANSACTION_MODE, transactionMode);
+		}
+
+		/**
+		 * Set the number of prepared statements per connection.
+		 * @param statementCacheSize the number, or 0 for none; default 64
+		 * @return this
+		 */
+		public Builder statementCacheSize(int statementCacheSize) {
+			return put(OptionKey.STATEMENT_CACHE_SIZE, statementCacheSize);
+		}
+
+		/**
+		 * Set the largest message to send or accept.
+		 * @param maxMessageSize the size in bytes; default 64 MiB
+		 * @return this
+		 */
+		public Builder maxMessageSize(int maxMessageSize) {
+			return put(OptionKey.MAX_MESSAGE_SIZE, maxMessageSize);
+		}
+
+		/**
+		 * Set the largest part of a result to keep in memory.
+		 * @param maxBufferedResult the size in bytes; default 256 MiB
+		 * @return this
+		 */
+		public Builder maxBufferedResult(int maxBufferedResult) {
+			return put(OptionKey.MAX_BUFFERED_RESULT, maxBufferedResult);
+		}
+
+		/**
+		 * Set whether to replace declared column types that the engine reads incorrectly.
+		 * @param declaredTypeGuard whether to replace them; default {@code true}
+		 * @return this
+		 */
+		public Builder declaredTypeGuard(boolean declaredTypeGuard) {
+			return put(OptionKey.DECLARED_TYPE_GUARD, declaredTypeGuard);
+		}
+
+		/**
+		 * Set whether to insert batches with multi-row statements.
+		 * @param rewriteBatchedInserts whether to use them; default {@code true}
+		 * @return this
+		 */
+		public Builder rewriteBatchedInserts(boolean rewriteBatchedInserts) {
+			return put(OptionKey.REWRITE_BATCHED_INSERTS, rewriteBatchedInserts);
+		}
+
+		/**
+		 * Set whether waiting writes of several connections commit together.
+		 * @param groupCommit whether they do; default {@code true}
+		 * @return this
+		 */
+		public Builder groupCommit(boolean groupCommit) {
+			return put(OptionKey.GROUP_COMMIT, groupCommit);
+		}
+
+		/**
+		 * Set the nodes to connect to besides those of {@link #nodes(List)}.
+		 * @param allowedNodes the nodes, or {@code null} for all, which is the default
+		 * @return this
+		 */
+		public Builder allowedNodes(@Nullable AllowedNodes allowedNodes) {
+			return put(OptionKey.ALLOWED_NODES, allowedNodes);
+		}
+
+		/**
 		 * Set an option.
 		 * @param key the key
 		 * @param value the value, as in a URL but not encoded
@@ -223,8 +359,13 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 			};
 		}
 
-		private Builder put(OptionKey key, Object value) {
-			this.values.put(key, value);
+		private Builder put(OptionKey key, @Nullable Object value) {
+			if (value != null) {
+				this.values.put(key, value);
+			}
+			else {
+				this.values.remove(key);
+			}
 			return this;
 		}
 
