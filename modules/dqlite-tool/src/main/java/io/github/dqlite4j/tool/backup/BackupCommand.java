@@ -66,6 +66,11 @@ public final class BackupCommand implements Callable<Integer> {
 		Map<String, Object> row = new LinkedHashMap<>();
 		row.put("file", result.file().toString());
 		row.put("bytes", result.size());
+		if (this.output.isJson()) {
+			// scripts read the field; the engine now merges its log before it sends a
+			// copy
+			row.put("pages_from_log", 0);
+		}
 		row.put("sequences", (result.sequences() != null) ? result.sequences().toString() : null);
 		row.put("node", result.node().toString());
 		row.put("checked", !this.unchecked);

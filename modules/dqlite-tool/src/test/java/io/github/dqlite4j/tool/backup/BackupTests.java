@@ -124,8 +124,9 @@ class BackupTests {
 			}
 		}
 		Path file = this.directory.resolve("large.db");
-		Tool run = backup("large", file, "-o", "maxMessageSize=524288").ok();
+		Tool run = backup("large", file, "-o", "maxMessageSize=65536").ok();
 		assertThat(run.json().get("bytes").asLong()).isEqualTo(Files.size(file)).isGreaterThan(6_000_000);
+		assertThat(run.json().get("pages_from_log")).hasToString("0");
 		assertThat(Content.query(file, "SELECT sum(length(x)) FROM t")).containsExactly("6000000");
 	}
 
