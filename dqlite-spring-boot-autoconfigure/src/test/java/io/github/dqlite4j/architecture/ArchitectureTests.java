@@ -125,7 +125,13 @@ class ArchitectureTests {
 
 	@Test
 	void packagesHaveNoCycles() {
-		check(slices().matching(BASE + "(**)").should().beFreeOfCycles());
+		// exceptions that have moved down extend their former classes, which programs
+		// catch
+		check(slices().matching(BASE + "(**)")
+			.should()
+			.beFreeOfCycles()
+			.ignoreDependency(BASE + "node.failure.NodeStartException", BASE + "node.NodeStartException")
+			.ignoreDependency(BASE + "client.leader.NoLeaderException", BASE + "client.NoLeaderException"));
 	}
 
 	@Test

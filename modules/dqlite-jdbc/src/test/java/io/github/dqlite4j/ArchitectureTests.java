@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
@@ -13,6 +14,9 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -30,6 +34,12 @@ class ArchitectureTests {
 	private static final String BASE = "io.github.dqlite4j";
 
 	private static final int MOST_CLASSES = 35;
+
+	/**
+	 * An exception that has moved down extends its former class, which programs catch.
+	 */
+	private static final DescribedPredicate<JavaClass> FORMER_NAME = describe("the former NoLeaderException",
+			(type) -> type.getName().equals(BASE + ".client.NoLeaderException"));
 
 	/**
 	 * The packages and those that each may use.
@@ -53,7 +63,8 @@ class ArchitectureTests {
 			noClasses().that()
 				.resideInAPackage(BASE + "." + name)
 				.should()
-				.dependOnClassesThat(resideInAPackage(BASE + "..").and(resideOutsideOfPackages(allowed)))
+				.dependOnClassesThat(
+						resideInAPackage(BASE + "..").and(resideOutsideOfPackages(allowed)).and(not(FORMER_NAME)))
 				.check(classes);
 		});
 	}
@@ -69,7 +80,10 @@ class ArchitectureTests {
 	}
 
 	@ArchTest
-	static final ArchRule packagesHaveNoCycles = slices().matching("io.github.dqlite4j.(**)").should().beFreeOfCycles();
+	static final ArchRule packagesHaveNoCycles = slices().matching("io.github.dqlite4j.(**)")
+		.should()
+		.beFreeOfCycles()
+		.ignoreDependency(alwaysTrue(), FORMER_NAME);
 
 	@ArchTest
 	static final ArchRule protocolUsesNoSockets = noClasses().that()

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -12,6 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -26,6 +30,12 @@ class ArchitectureTests {
 	private static final String NODE = "io.github.dqlite4j.node";
 
 	private static final int MOST_CLASSES = 35;
+
+	/**
+	 * An exception that has moved down extends its former class, which programs catch.
+	 */
+	private static final DescribedPredicate<JavaClass> FORMER_NAME = describe("the former NodeStartException",
+			(type) -> type.getName().equals(NODE + ".NodeStartException"));
 
 	private static final JavaClasses production = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -44,7 +54,8 @@ class ArchitectureTests {
 		noClasses().that()
 			.resideInAPackage(NODE + "." + name)
 			.should()
-			.dependOnClassesThat(resideInAPackage(NODE + "..").and(resideOutsideOfPackages(allowed)))
+			.dependOnClassesThat(
+					resideInAPackage(NODE + "..").and(resideOutsideOfPackages(allowed)).and(not(FORMER_NAME)))
 			.check(production);
 	}
 
@@ -70,7 +81,11 @@ class ArchitectureTests {
 
 	@Test
 	void packagesHaveNoCycles() {
-		slices().matching("io.github.dqlite4j.(**)").should().beFreeOfCycles().check(production);
+		slices().matching("io.github.dqlite4j.(**)")
+			.should()
+			.beFreeOfCycles()
+			.ignoreDependency(alwaysTrue(), FORMER_NAME)
+			.check(production);
 	}
 
 	@Test

@@ -1,13 +1,13 @@
 package io.github.dqlite4j.client.leader;
 
-import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
  * Thrown when no leader was found in time. Nothing was executed.
  */
-public class NoLeaderException extends IOException {
+@SuppressWarnings("deprecation")
+public class NoLeaderException extends io.github.dqlite4j.client.NoLeaderException {
 
 	private static final long serialVersionUID = 1L;
 
@@ -47,6 +47,7 @@ public class NoLeaderException extends IOException {
 	/**
 	 * Return whether a setting or certificate must be changed before a retry can succeed.
 	 */
+	@Override
 	public boolean isPermanent() {
 		return this.permanent;
 	}
@@ -61,6 +62,7 @@ public class NoLeaderException extends IOException {
 	 * Return the failure of each node.
 	 * @return the reasons by address
 	 */
+	@Override
 	public Map<String, String> reasons() {
 		return (this.reasons != null) ? this.reasons : Map.of();
 	}

@@ -1,6 +1,5 @@
 package io.github.dqlite4j.node.failure;
 
-import java.io.IOException;
 import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
@@ -10,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * lock, and no new file. The message consists of the {@linkplain #problem() problem} and
  * the {@linkplain #remedy() remedy}.
  */
-public final class NodeStartException extends IOException {
+@SuppressWarnings("deprecation")
+public final class NodeStartException extends io.github.dqlite4j.node.NodeStartException {
 
 	private static final long serialVersionUID = 1L;
 
@@ -56,6 +56,7 @@ public final class NodeStartException extends IOException {
 	 * Return what is wrong.
 	 * @return one or more sentences
 	 */
+	@Override
 	public String problem() {
 		return this.problem;
 	}
@@ -64,6 +65,7 @@ public final class NodeStartException extends IOException {
 	 * Return what the user can do.
 	 * @return one or more sentences
 	 */
+	@Override
 	public String remedy() {
 		return this.remedy;
 	}
