@@ -516,9 +516,6 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 			throw SqlExceptions.state("The isolation level " + level + " is unknown", "HY024");
 		}
 		locked(() -> {
-			if (this.executor.transaction().isActive() && level != this.executor.isolation()) {
-				throw SqlExceptions.state("setTransactionIsolation is not allowed inside a transaction", "25001");
-			}
 			this.executor.setIsolation(level);
 			return true;
 		});

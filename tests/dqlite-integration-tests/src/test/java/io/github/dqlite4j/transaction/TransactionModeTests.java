@@ -104,6 +104,7 @@ class TransactionModeTests {
 		connection.setTransactionIsolation(level);
 		assertThat(connection.getTransactionIsolation()).isEqualTo(Connection.TRANSACTION_SERIALIZABLE);
 		assertThat(number(connection, READ)).isZero();
+		connection.setTransactionIsolation(Connection.TRANSACTION_READ_UNCOMMITTED);
 		assertLocked();
 		connection.commit();
 		execute(this.other, ADD_TEN);

@@ -100,7 +100,15 @@ public final class StatementExecutor {
 		return this.sessions.cluster().options().transactionMode();
 	}
 
-	public void setIsolation(int isolation) {
+	/**
+	 * Set the isolation level. It has no effect if the URL sets a transaction mode.
+	 * @param isolation a constant of {@link Connection}
+	 * @throws SQLException if that would change the level of an open transaction
+	 */
+	public void setIsolation(int isolation) throws SQLException {
+		if (this.transaction.isActive() && mode() == TransactionMode.ISOLATION && isolation != this.isolation) {
+			throw SqlExceptions.state("setTransactionIsolation is not allowed inside a transaction", "25001");
+		}
 		this.isolation = isolation;
 	}
 
