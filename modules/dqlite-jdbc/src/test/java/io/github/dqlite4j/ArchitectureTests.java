@@ -47,7 +47,7 @@ class ArchitectureTests {
 	private static final Map<String, String> ARROWS = Map.ofEntries(Map.entry("protocol", ""),
 			Map.entry("client.tls", ""), Map.entry("client.net", "protocol client.tls"),
 			Map.entry("client.leader", "protocol client.tls client.net"),
-			Map.entry("client", "protocol client.tls client.net client.leader"),
+			Map.entry("client", "protocol client.tls client.net client.leader"), Map.entry("client.internal", ""),
 			Map.entry("client.backup", "protocol client.net client"),
 			Map.entry("jdbc.type", "protocol client.tls client.net client.leader"),
 			Map.entry("jdbc.sql", "protocol jdbc.type"), Map.entry("jdbc.metadata", "protocol jdbc.sql"),

@@ -26,9 +26,9 @@ record AdvertisedAddress(NodeAddress address, TcpAddress bind) {
 	 * @return the address, or {@code null} if none is configured
 	 * @throws NodeStartException if it is malformed or cannot be resolved
 	 */
-	static @Nullable AdvertisedAddress configured(NodeSettings settings) throws NodeStartException {
-		String address = settings.address();
-		String bind = settings.bind();
+	static @Nullable AdvertisedAddress configured(NodeOptions settings) throws NodeStartException {
+		String address = settings.text(NodeKey.ADDRESS);
+		String bind = settings.text(NodeKey.BIND);
 		if (address == null) {
 			if (bind != null) {
 				throw new NodeStartException(Reason.ADDRESS_NOT_USABLE,

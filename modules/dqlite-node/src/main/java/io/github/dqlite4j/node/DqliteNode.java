@@ -90,11 +90,23 @@ public final class DqliteNode implements RunningNode {
 	}
 
 	/**
+	 * Create a builder with existing options.
+	 * @param options the options
+	 * @return a builder with these options
+	 * @throws IllegalArgumentException if one of them is out of range
+	 */
+	public static Builder builder(NodeOptions options) {
+		return new Builder(options.dataDirectory()).apply(options);
+	}
+
+	/**
 	 * Create a builder with existing settings.
 	 * @param settings the settings
 	 * @return a builder with these settings
 	 * @throws IllegalArgumentException if one of them is out of range
+	 * @deprecated use {@link #builder(NodeOptions)}
 	 */
+	@Deprecated
 	public static Builder builder(NodeSettings settings) {
 		return new Builder(settings.dataDirectory()).apply(settings);
 	}
@@ -355,7 +367,7 @@ public final class DqliteNode implements RunningNode {
 		 * @throws NodeStartException if it cannot be started
 		 */
 		DqliteNode start(DiskSpace.Finder disks) throws NodeStartException {
-			DqliteNode node = NodeStartup.run(settings(), this.tls, disks);
+			DqliteNode node = NodeStartup.run(options(), this.tls, disks);
 			if (this.stopAtExit) {
 				node.exitHook.register();
 			}

@@ -2,8 +2,6 @@ package io.github.dqlite4j.node;
 
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.client.internal.SettingText;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.protocol.DatabaseName;
@@ -26,7 +25,9 @@ public final class DqliteNodeMain {
 
 	private static final int WRONG_ARGUMENTS = 2;
 
-	private static final long MEBIBYTE = 1024L * 1024;
+	private static final String DATA_DIR = "--data-dir";
+
+	private static final String DATABASE = "--database";
 
 	private static final String SSL_CERT = "--ssl-cert";
 
@@ -36,28 +37,22 @@ public final class DqliteNodeMain {
 
 	private static final String USAGE = """
 			usage: java -cp ... io.github.dqlite4j.node.DqliteNodeMain --data-dir DIRECTORY [options]
-			  --data-dir DIRECTORY    where the node keeps its data; created if necessary
-			  --address HOST:PORT     the node's address; default: a free port on the loopback interface
-			  --bind HOST:PORT        where to listen; default: what the address resolves to
-			  --join HOST:PORT,...    other nodes of the cluster; default: found a new cluster
-			  --database NAME,...     databases whose writes are held back while the node stops
-			  --latency MILLISECONDS  expected network latency between the nodes; default: 30
-			  --voters NUMBER         number of voters, which must be odd; default: 3
-			  --standbys NUMBER       number of standbys; default: 3
-			  --failure-domain NAME   rack or zone of the node
-			  --weight NUMBER         nodes with a lower weight get roles first; default: 0
-			  --roles-interval MILLISECONDS
-			                          how often the leader checks the members; default: 30000
-			  --disk-reserve MEGABYTES
-			                          disk space to reserve, 0 for none; default: 64
-			  --ssl-cert FILE         PEM file with the node's certificate, for TLS with other nodes and with clients
-			  --ssl-key FILE          PEM file with its private key, in PKCS#8 and not encrypted
-			  --ssl-root-cert FILE    PEM file with the trusted certificate authorities
+			  --data-dir DIRECTORY
+			      Data directory of the node. Created when missing.
+			  --database NAME,...
+			      Databases whose writes are held back while the node stops.
+			  --ssl-cert FILE
+			      PEM file with the node's certificate, for TLS with other nodes and with clients.
+			  --ssl-key FILE
+			      PEM file with its private key, in PKCS#8 and not encrypted.
+			  --ssl-root-cert FILE
+			      PEM file with the trusted certificate authorities.
 			""";
 
-	private static final Set<String> OPTIONS = Set.of("--data-dir", "--address", "--bind", "--join", "--database",
-			"--latency", "--voters", "--standbys", "--failure-domain", "--weight", "--roles-interval", "--disk-reserve",
-			SSL_CERT, SSL_KEY, SSL_ROOT_CERT);
+	/**
+	 * The options that are not in the table of {@link NodeKey}.
+	 */
+	private static final Set<String> OWN_OPTIONS = Set.of(DATA_DIR, DATABASE, SSL_CERT, SSL_KEY, SSL_ROOT_CERT);
 
 	private DqliteNodeMain() {
 	}
@@ -92,6 +87,9 @@ public final class DqliteNodeMain {
 		catch (IllegalArgumentException ex) {
 			err.println(ex.getMessage());
 			err.print(USAGE);
+			for (NodeKey key : NodeKey.values()) {
+				err.printf("  %s %s%n      %s%n", String.join(", ", key.flags()), key.label(), key.description());
+			}
 			return WRONG_ARGUMENTS;
 		}
 		try {
@@ -109,31 +107,28 @@ public final class DqliteNodeMain {
 
 	private static Arguments parse(String[] args) {
 		Map<String, String> options = options(args);
-		String dataDirectory = options.get("--data-dir");
+		String dataDirectory = options.get(DATA_DIR);
 		if (dataDirectory == null) {
 			throw new IllegalArgumentException("The option --data-dir is missing.");
 		}
-		DqliteNode.Builder builder = DqliteNode.builder(Path.of(dataDirectory));
-		List<DatabaseName> databases = new ArrayList<>();
-		options.forEach((option, value) -> {
-			switch (option) {
-				case "--address" -> builder.address(value);
-				case "--bind" -> builder.bind(value);
-				case "--join" -> builder.join(List.of(value.split(",")));
-				case "--database" -> Stream.of(value.split(",")).map(DatabaseName::new).forEach(databases::add);
-				case "--latency" -> builder.networkLatency(Duration.ofMillis(number(option, value)));
-				case "--voters" -> builder.voters(number(option, value));
-				case "--standbys" -> builder.standbys(number(option, value));
-				case "--failure-domain" -> builder.failureDomain(value);
-				case "--weight" -> builder.weight(number(option, value));
-				case "--roles-interval" -> builder.rolesInterval(Duration.ofMillis(number(option, value)));
-				case "--disk-reserve" -> builder.diskReserve(number(option, value) * MEBIBYTE);
-				default -> {
-					// --data-dir and the TLS options are handled elsewhere
-				}
+		NodeOptions node = NodeOptions.of(path(dataDirectory));
+		for (Map.Entry<String, String> option : options.entrySet()) {
+			NodeKey key = keyOf(option.getKey());
+			if (key != null) {
+				node = node.with(key, option.getValue());
 			}
-		});
-		return new Arguments(builder.tls(tls(options)), databases);
+		}
+		List<String> databases = SettingText.entries(List.of(options.getOrDefault(DATABASE, "")));
+		return new Arguments(DqliteNode.builder(node).tls(tls(options)),
+				databases.stream().map(DatabaseName::new).toList());
+	}
+
+	private static @Nullable NodeKey keyOf(String option) {
+		return Stream.of(NodeKey.values()).filter((key) -> key.flags().contains(option)).findFirst().orElse(null);
+	}
+
+	private static Path path(String text) {
+		return Path.of(SettingText.path(text));
 	}
 
 	private static @Nullable TlsOptions tls(Map<String, String> options) {
@@ -147,13 +142,13 @@ public final class DqliteNodeMain {
 			throw new IllegalArgumentException(
 					"TLS needs all of " + SSL_CERT + ", " + SSL_KEY + " and " + SSL_ROOT_CERT + ".");
 		}
-		return TlsOptions.of(Path.of(rootCert), Path.of(cert), Path.of(key));
+		return TlsOptions.of(path(rootCert), path(cert), path(key));
 	}
 
 	private static Map<String, String> options(String[] args) {
 		Map<String, String> options = new LinkedHashMap<>();
 		for (int i = 0; i < args.length; i += 2) {
-			if (!OPTIONS.contains(args[i])) {
+			if (!OWN_OPTIONS.contains(args[i]) && keyOf(args[i]) == null) {
 				throw new IllegalArgumentException("Unknown option " + args[i] + ".");
 			}
 			if (i + 1 == args.length) {
@@ -162,15 +157,6 @@ public final class DqliteNodeMain {
 			options.put(args[i], args[i + 1]);
 		}
 		return options;
-	}
-
-	private static int number(String option, String text) {
-		try {
-			return Integer.parseInt(text);
-		}
-		catch (NumberFormatException ex) {
-			throw new IllegalArgumentException("The option " + option + " needs a number, but is '" + text + "'.", ex);
-		}
 	}
 
 	/**

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
-import io.github.dqlite4j.node.directory.DiskReserve;
+import io.github.dqlite4j.node.ValueType.Entries;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,48 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
-	private static final Duration MAX_LATENCY = Duration.ofHours(1);
-
-	private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
-
-	private static final int MIN_TRAILING = 4;
-
-	private final Path dataDirectory;
-
-	private @Nullable String address;
-
-	private @Nullable String bind;
-
-	private List<String> join = List.of();
-
-	private Duration joinTimeout = Duration.ofMinutes(1);
-
-	private Duration networkLatency = Duration.ofMillis(30);
-
-	private int snapshotThreshold = 512;
-
-	private int snapshotTrailing = 1024;
-
-	private int voters = 3;
-
-	private int standbys = 3;
-
-	private @Nullable String failureDomain;
-
-	private long weight;
-
-	private Duration rolesInterval = Duration.ofSeconds(30);
-
-	private long diskReserve = DiskReserve.DEFAULT;
-
-	private @Nullable Path library;
+	private NodeOptions options;
 
 	/**
 	 * Create a builder with default settings.
 	 * @param dataDirectory the directory that holds the node's data
 	 */
 	protected NodeBuilder(Path dataDirectory) {
-		this.dataDirectory = Objects.requireNonNull(dataDirectory, "dataDirectory");
+		this.options = NodeOptions.of(dataDirectory);
 	}
 
 	/**
@@ -75,8 +41,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 	 * @return this builder
 	 */
 	public B address(@Nullable String address) {
-		this.address = address;
-		return self();
+		return text(NodeKey.ADDRESS, address);
 	}
 
 	/**
@@ -87,8 +52,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 	 * @return this builder
 	 */
 	public B bind(@Nullable String bind) {
-		this.bind = bind;
-		return self();
+		return text(NodeKey.BIND, bind);
 	}
 
 	/**
@@ -100,8 +64,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 	 * @return this builder
 	 */
 	public B join(List<String> addresses) {
-		this.join = List.copyOf(addresses);
-		return self();
+		return set(NodeKey.JOIN, addresses.isEmpty() ? null : Entries.of(addresses));
 	}
 
 	/**
@@ -110,11 +73,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 	 * @return this builder
 	 */
 	public B joinTimeout(Duration timeout) {
-		if (timeout.toMillis() < 1) {
-			throw new IllegalArgumentException("The join timeout must be at least 1 ms, but is " + timeout);
-		}
-		this.joinTimeout = timeout;
-		return self();
+		return set(NodeKey.JOIN_TIMEOUT, Objects.requireNonNull(timeout));
 	}
 
 	/**
@@ -126,12 +85,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 	 * @return this builder
 	 */
 	public B networkLatency(Duration latency) {
-		if (latency.toMillis() < 1 || latency.compareTo(MAX_LATENCY) > 0) {
-			throw new IllegalArgumentException(
-					"The network latency must be between 1 ms and 1 hour, but is " + latency);
-		}
-		this.networkLatency = latency;
-		return self();
+		return set(NodeKey.NETWORK_LATENCY, Objects.requireNonNull(latency));
 	}
 
 	/**
@@ -144,13 +98,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 	 * @return this builder
 	 */
 	public B snapshots(int threshold, int trailing) {
-		if (threshold < 1 || trailing < Math.max(threshold, MIN_TRAILING)) {
-			throw new IllegalArgumentException("The snapshot threshold must be positive and the trailing entries at"
-					+ " least that and " + MIN_TRAILING + ", but they are " + threshold + " and " + trailing);
-		}
-		this.snapshotThreshold = threshold;
-		this.snapshotTrailing = trailing;
-		return self();
+		return apply(this.options.withValue(NodeKey.SNAPSHOT_THRESHOLD, threshold)
+			.withValue(NodeKey.SNAPSHOT_TRAILING, trailing));
 	}
 
 	/**
@@ -161,11 +110,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 	 * @return this builder
 	 */
 	public B voters(int count) {
-		if (count < 1 || count % 2 == 0) {
-			throw new IllegalArgumentException("The number of voters must be odd and positive, but is " + count);
-		}
-		this.voters = count;
-		return self();
+		return set(NodeKey.VOTERS, count);
 	}
 
 	/**
@@ -176,11 +121,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 	 * @return this builder
 	 */
 	public B standbys(int count) {
-		if (count < 0) {
-			throw new IllegalArgumentException("The number of standbys must not be negative, but is " + count);
-		}
-		this.standbys = count;
-		return self();
+		return set(NodeKey.STANDBYS, count);
 	}
 
 	/**
@@ -191,8 +132,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 	 * @return this builder
 	 */
 	public B failureDomain(@Nullable String domain) {
-		this.failureDomain = domain;
-		return self();
+		return text(NodeKey.FAILURE_DOMAIN, domain);
 	}
 
 	/**
@@ -202,11 +142,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 	 * @return this builder
 	 */
 	public B weight(long weight) {
-		if (weight < 0) {
-			throw new IllegalArgumentException("The weight must not be negative, but is " + weight);
-		}
-		this.weight = weight;
-		return self();
+		return set(NodeKey.WEIGHT, weight);
 	}
 
 	/**
@@ -216,11 +152,7 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 	 * @return this builder
 	 */
 	public B rolesInterval(Duration interval) {
-		if (interval.compareTo(MIN_INTERVAL) < 0) {
-			throw new IllegalArgumentException("The roles interval must be at least 100 ms, but is " + interval);
-		}
-		this.rolesInterval = interval;
-		return self();
+		return set(NodeKey.ROLES_INTERVAL, Objects.requireNonNull(interval));
 	}
 
 	/**
@@ -228,16 +160,12 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 	 * less than half of this size is free, the node deletes the file and stops in an
 	 * orderly way, because a full disk can crash the engine and damage its files. The
 	 * node restarts by itself when twice this size is free.
-	 * @param bytes 0 for none, or at least 32 MiB; 64 MiB by default
+	 * @param bytes 0 for none, or at least 32 MiB, to which sizes from 16 MiB are raised;
+	 * 64 MiB by default
 	 * @return this builder
 	 */
 	public B diskReserve(long bytes) {
-		if (bytes != 0 && bytes < DiskReserve.SMALLEST) {
-			throw new IllegalArgumentException("The disk reserve must be 0 or at least "
-					+ DiskReserve.megabytes(DiskReserve.SMALLEST) + ", but is " + bytes + " bytes");
-		}
-		this.diskReserve = bytes;
-		return self();
+		return set(NodeKey.DISK_RESERVE, bytes);
 	}
 
 	/**
@@ -247,8 +175,34 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 	 * operating system
 	 */
 	public B library(@Nullable Path file) {
-		this.library = file;
+		return set(NodeKey.LIBRARY, file);
+	}
+
+	private B text(NodeKey key, @Nullable String text) {
+		return (text != null) ? apply(this.options.with(key, text)) : set(key, null);
+	}
+
+	private B set(NodeKey key, @Nullable Object value) {
+		return apply(this.options.withValue(key, value));
+	}
+
+	/**
+	 * Apply all options except the data directory.
+	 * @param options the options
+	 * @return this builder
+	 * @throws IllegalArgumentException if a setting is out of range
+	 */
+	protected final B apply(NodeOptions options) {
+		this.options = options.checked().in(this.options.dataDirectory());
 		return self();
+	}
+
+	/**
+	 * Return the options.
+	 * @return the options
+	 */
+	protected final NodeOptions options() {
+		return this.options;
 	}
 
 	/**
@@ -256,7 +210,9 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 	 * @param settings the settings
 	 * @return this builder
 	 * @throws IllegalArgumentException if a setting is out of range
+	 * @deprecated use {@link #apply(NodeOptions)}
 	 */
+	@Deprecated
 	protected final B apply(NodeSettings settings) {
 		return address(settings.address()).bind(settings.bind())
 			.join(settings.join())
@@ -275,11 +231,16 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 	/**
 	 * Return the settings.
 	 * @return the settings
+	 * @deprecated use {@link #options()}
 	 */
+	@Deprecated
 	protected final NodeSettings settings() {
-		return new NodeSettings(this.dataDirectory, this.address, this.bind, this.join, this.joinTimeout,
-				this.networkLatency, this.snapshotThreshold, this.snapshotTrailing, this.voters, this.standbys,
-				this.failureDomain, this.weight, this.rolesInterval, this.diskReserve, this.library);
+		NodeOptions all = this.options;
+		return new NodeSettings(all.dataDirectory(), all.text(NodeKey.ADDRESS), all.text(NodeKey.BIND),
+				all.list(NodeKey.JOIN), all.time(NodeKey.JOIN_TIMEOUT), all.time(NodeKey.NETWORK_LATENCY),
+				all.count(NodeKey.SNAPSHOT_THRESHOLD), all.count(NodeKey.SNAPSHOT_TRAILING), all.count(NodeKey.VOTERS),
+				all.count(NodeKey.STANDBYS), all.text(NodeKey.FAILURE_DOMAIN), all.number(NodeKey.WEIGHT),
+				all.time(NodeKey.ROLES_INTERVAL), all.number(NodeKey.DISK_RESERVE), all.file(NodeKey.LIBRARY));
 	}
 
 }

@@ -27,11 +27,11 @@ final class NodeLauncher {
 
 	private final Engine engine;
 
-	private final NodeSettings settings;
+	private final NodeOptions settings;
 
 	private final Transport transport;
 
-	NodeLauncher(Engine engine, NodeSettings settings, Transport transport) {
+	NodeLauncher(Engine engine, NodeOptions settings, Transport transport) {
 		this.engine = engine;
 		this.settings = settings;
 		this.transport = transport;
@@ -54,8 +54,9 @@ final class NodeLauncher {
 			NativeNode node = NativeNode.create(this.engine, identity.id(), identity.address(), directory);
 			boolean running = false;
 			try {
-				node.setNetworkLatency(this.settings.networkLatency());
-				node.setSnapshotParameters(this.settings.snapshotThreshold(), this.settings.snapshotTrailing());
+				node.setNetworkLatency(this.settings.time(NodeKey.NETWORK_LATENCY));
+				node.setSnapshotParameters(this.settings.count(NodeKey.SNAPSHOT_THRESHOLD),
+						this.settings.count(NodeKey.SNAPSHOT_TRAILING));
 				node.setBusyTimeout(BUSY_TIMEOUT);
 				node.refuseDamagedFiles();
 				node.setFailureDomain(this.settings.failureDomainNumber());

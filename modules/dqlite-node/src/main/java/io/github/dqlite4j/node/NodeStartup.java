@@ -50,7 +50,7 @@ final class NodeStartup {
 
 	private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
 
-	private final NodeSettings settings;
+	private final NodeOptions settings;
 
 	private final @Nullable TlsOptions tls;
 
@@ -58,7 +58,7 @@ final class NodeStartup {
 
 	private final DataDirectory directory;
 
-	private NodeStartup(NodeSettings settings, @Nullable TlsOptions tls, Engine engine, DataDirectory directory) {
+	private NodeStartup(NodeOptions settings, @Nullable TlsOptions tls, Engine engine, DataDirectory directory) {
 		this.settings = settings;
 		this.tls = tls;
 		this.engine = engine;
@@ -73,16 +73,17 @@ final class NodeStartup {
 	 * @return the running node
 	 * @throws NodeStartException if it cannot be started; nothing is left behind
 	 */
-	static DqliteNode run(NodeSettings settings, @Nullable TlsOptions tls, DiskSpace.Finder disks)
+	static DqliteNode run(NodeOptions settings, @Nullable TlsOptions tls, DiskSpace.Finder disks)
 			throws NodeStartException {
-		Engine engine = EngineLoader.shared().load(settings.library());
+		Engine engine = EngineLoader.shared().load(settings.file(NodeKey.LIBRARY));
 		DataDirectory directory = DataDirectory.open(settings.dataDirectory());
 		boolean started = false;
 		try {
-			DiskReserve reserve = directory.reserve(settings.diskReserve(), disks);
+			DiskReserve reserve = directory.reserve(DiskReserve.sizeFor(settings.number(NodeKey.DISK_RESERVE)), disks);
 			NodeService service = new NodeStartup(settings, tls, engine, directory).start();
 			started = true;
-			NodeStartup again = new NodeStartup(settings.at(service.identity().address()), tls, engine, directory);
+			NodeStartup again = new NodeStartup(settings.with(NodeKey.ADDRESS, service.identity().address()), tls,
+					engine, directory);
 			return new DqliteNode(directory, engine, service, reserve, again);
 		}
 		finally {
@@ -113,9 +114,9 @@ final class NodeStartup {
 	}
 
 	private NodeService start(Transport transport) throws NodeStartException {
-		Deadline deadline = Deadline.within(this.settings.joinTimeout());
+		Deadline deadline = Deadline.within(this.settings.time(NodeKey.JOIN_TIMEOUT));
 		AdvertisedAddress configured = AdvertisedAddress.configured(this.settings);
-		List<NodeAddress> join = parse(this.settings.join());
+		List<NodeAddress> join = parse(this.settings.list(NodeKey.JOIN));
 		NodeIdentity stored = this.directory.readIdentity();
 		if (stored != null) {
 			requireStartable(stored);
@@ -182,7 +183,7 @@ final class NodeStartup {
 		if (stored == null || isUndecided && !peers.isEmpty()) {
 			boolean founds = peers.isEmpty()
 					|| isConfigured && new Formation(address.address(), peers, launcher.transport()).isFounder(deadline,
-							this.settings.joinTimeout());
+							this.settings.time(NodeKey.JOIN_TIMEOUT));
 			NodeIdentity identity = new NodeIdentity(founds ? NodeIdentity.FOUNDER : newId(), address.toString(),
 					!isConfigured, State.CREATED);
 			this.directory.writeIdentity(identity);
@@ -213,7 +214,7 @@ final class NodeStartup {
 		RoleKeeper roles = new RoleKeeper(identity.id(), this.settings.rolePolicy(),
 				new NodeClient(own, ASSIGN_TIMEOUT), transport);
 		NodeAgent agent = new NodeAgent(identity, own, () -> NodeMemory.of(this.directory.path()).problem(), membership,
-				takeover, roles, this.settings.rolesInterval());
+				takeover, roles, this.settings.time(NodeKey.ROLES_INTERVAL));
 		agent.start();
 		logger.info("Started dqlite node {} at {} in {}", identity.displayId(), identity.address(),
 				this.directory.path());
@@ -222,7 +223,7 @@ final class NodeStartup {
 
 	private void setWeight(NodeIdentity identity, NodeEndpoint own) throws NodeStartException {
 		try {
-			new NodeClient(own, ANSWER_TIMEOUT).setWeight(this.settings.weight());
+			new NodeClient(own, ANSWER_TIMEOUT).setWeight(this.settings.number(NodeKey.WEIGHT));
 		}
 		catch (IOException ex) {
 			throw new NodeStartException(Reason.ENGINE_FAILED, "The dqlite node " + identity.displayId()
@@ -242,7 +243,7 @@ final class NodeStartup {
 			}
 			ClusterJoin join = new ClusterJoin(identity, peers, this.settings.rolePolicy(), transport);
 			try {
-				membership.update(join.run(deadline, this.settings.joinTimeout()));
+				membership.update(join.run(deadline, this.settings.time(NodeKey.JOIN_TIMEOUT)));
 			}
 			finally {
 				if (join.mayHaveAdded()) {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
+import io.github.dqlite4j.node.directory.DiskReserve;
 import io.github.dqlite4j.node.transport.NodeClient;
 import io.github.dqlite4j.node.transport.TcpAddress;
 import io.github.dqlite4j.protocol.Response;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -51,28 +53,53 @@ class DqliteNodeMainTests {
 		}
 	}
 
+	@ParameterizedTest
+	@EnumSource
+	void hasAnOptionForEverySetting(NodeKey key) {
+		String flag = "--" + key.key();
+		ByteArrayOutputStream err = new ByteArrayOutputStream();
+		DqliteNodeMain.start(new String[] { flag, NodeOptionsTests.otherThanDefault(key) }, new PrintStream(err),
+				new PrintStream(err));
+		assertThat(err.toString(StandardCharsets.UTF_8)).startsWith("The option --data-dir is missing.")
+			.contains("  " + flag, key.description());
+	}
+
+	@Test
+	void emptyJoinFoundsNoCluster() {
+		Path data = this.directory.resolve("data");
+		ByteArrayOutputStream err = new ByteArrayOutputStream();
+		String[] arguments = { "--data-dir", data.toString(), "--join", " ,", "--disk-reserve", "0" };
+		assertThat(DqliteNodeMain.start(arguments, new PrintStream(err), new PrintStream(err))).isEqualTo(1);
+		assertThat(err.toString(StandardCharsets.UTF_8)).contains("of a member to join is malformed");
+		assertThat(data).doesNotExist();
+	}
+
 	@Test
 	void publishesItsFailureDomainAndWeight() throws Exception {
 		TcpAddress listen = TcpAddress.resolve(FreePort.address());
 		try (JavaProcess process = JavaProcess.start(DqliteNodeMain.class, "--data-dir",
-				this.directory.resolve("data").toString(), "--address", "app-0.example.invalid:" + listen.port(),
-				"--bind", listen.toString(), "--failure-domain", "7", "--weight", "5", "--voters", "1", "--standbys",
-				"0", "--roles-interval", "1000")) {
+				this.directory.resolve("data") + " ", "--address", " App-0.example.invalid:" + listen.port() + " ",
+				"--bind", listen.toString(), "--failure-domain", "7", "--weight", "5 ", "--voters", "1", "--standbys",
+				"0", "--roles-interval", "1S", "--database", "a, b,", "--disk-reserve", "16")) {
 			assertThat(process.awaitLine("ready ")).isEqualTo("app-0.example.invalid:" + listen.port());
 			assertThat(new NodeClient(listen, Duration.ofSeconds(10)).describe())
 				.isEqualTo(new Response.Metadata(7, 5));
+			assertThat(this.directory.resolve("data"))
+				.isDirectoryContaining((file) -> file.toFile().length() == DiskReserve.SMALLEST);
 		}
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = ';',
-			value = { "--address 127.0.0.1:9001; The option --data-dir is missing.", "--data; Unknown option --data.",
-					"--data-dir; The option --data-dir needs a value.", "--data-dir x --latency fast; but is 'fast'.",
-					"--data-dir x --latency 0; between 1 ms and 1 hour", "--data-dir x --voters 2; odd and positive",
-					"--data-dir x --standbys -1; must not be negative", "--data-dir x --weight much; but is 'much'.",
-					"--data-dir x --roles-interval 1; at least 100 ms",
-					"--data-dir x --disk-reserve 31; 0 or at least 32 MB, but is 32505856 bytes",
-					"--data-dir x --ssl-cert y; TLS needs all of --ssl-cert, --ssl-key and --ssl-root-cert." })
+	@CsvSource(delimiter = ';', value = { "--address 127.0.0.1:9001; The option --data-dir is missing.",
+			"--data; Unknown option --data.", "--data-dir; The option --data-dir needs a value.",
+			"--data-dir x --latency fast; The value 'fast' of network-latency is not valid: use a number with ms",
+			"--data-dir x --latency 0; between 1 ms and 1 hour", "--data-dir x --voters 2; odd and positive",
+			"--data-dir x --standbys -1; must not be negative",
+			"--data-dir x --weight much; The value 'much' of weight is not valid: use a whole number",
+			"--data-dir x --roles-interval 1; at least 100 ms",
+			"--data-dir x --disk-reserve 15; 0 or at least 32 MB, but is 15MB",
+			"--data-dir x --snapshot-threshold 2000; but they are 2000 and 1024",
+			"--data-dir x --ssl-cert y; TLS needs all of --ssl-cert, --ssl-key and --ssl-root-cert." })
 	void reportsInvalidArguments(String arguments, String message) {
 		ByteArrayOutputStream out = new ByteArrayOutputStream();
 		ByteArrayOutputStream err = new ByteArrayOutputStream();

@@ -121,8 +121,7 @@ class FormationTests {
 	void founderWaitsForEveryNode() throws Exception {
 		List<String> addresses = addresses();
 		Path waiting = Files.createDirectory(this.directory.resolve("waiting"));
-		NodeSettings settings = new NodeSettings(waiting, addresses.get(1), null, List.of(), Duration.ofSeconds(1),
-				Duration.ofMillis(50), 512, 1024, 3, 0, null, 0, Duration.ofSeconds(30), 0, null);
+		NodeOptions settings = NodeOptions.of(waiting).with(NodeKey.NETWORK_LATENCY, "50ms");
 		NodeIdentity identity = new NodeIdentity(4711, addresses.get(1), false, NodeIdentity.State.CREATED);
 		try (NativeNode fresh = new NodeLauncher(EngineLoader.shared().load(null), settings, new PlainTransport())
 			.launch(waiting, identity, TcpAddress.resolve(addresses.get(1)))) {

@@ -1,7 +1,9 @@
 package io.github.dqlite4j.tool;
 
+import java.nio.file.Path;
 import java.util.List;
 
+import io.github.dqlite4j.client.internal.SettingText;
 import io.github.dqlite4j.tool.backup.BackupCommand;
 import io.github.dqlite4j.tool.backup.RestoreCommand;
 import io.github.dqlite4j.tool.cli.FailureReporter;
@@ -63,6 +65,7 @@ public final class DqliteTool implements Runnable {
 			.forEach(commandLine::addSubcommand);
 		commandLine.setExecutionExceptionHandler(new FailureReporter());
 		commandLine.setCaseInsensitiveEnumValuesAllowed(true);
+		commandLine.registerConverter(Path.class, (text) -> Path.of(SettingText.path(text)));
 		return commandLine;
 	}
 

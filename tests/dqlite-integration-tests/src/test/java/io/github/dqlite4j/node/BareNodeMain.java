@@ -2,7 +2,6 @@ package io.github.dqlite4j.node;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
@@ -35,9 +34,7 @@ public final class BareNodeMain {
 		Path directory = Files.createDirectories(Path.of(value(arguments, "--data-dir")));
 		long id = Long.parseLong(value(arguments, "--id"));
 		NodeIdentity identity = new NodeIdentity(id, value(arguments, "--address"), false, State.MEMBER);
-		NodeSettings settings = new NodeSettings(directory, identity.address(), null, List.of(), Duration.ofMinutes(1),
-				Duration.ofMillis(Long.parseLong(value(arguments, "--latency"))), 512, 1024, 3, 3, null, 0,
-				Duration.ofSeconds(30), 0, null);
+		NodeOptions settings = NodeOptions.of(directory).with(NodeKey.NETWORK_LATENCY, value(arguments, "--latency"));
 		NativeNode node = new NodeLauncher(EngineLoader.shared().load(null), settings, new PlainTransport())
 			.launch(directory, identity, TcpAddress.resolve(value(arguments, "--listen")));
 		Runtime.getRuntime().addShutdownHook(new Thread(node::close));

@@ -1,9 +1,10 @@
 package io.github.dqlite4j.spring.boot.autoconfigure;
 
 import io.github.dqlite4j.development.DevelopmentNode;
-import io.github.dqlite4j.node.NodeSettings;
+import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.ClassUtils;
@@ -54,7 +55,7 @@ final class DevelopmentNodeStart {
 	 */
 	boolean isFor(NodeStartException failure) {
 		return this.settings.engine() == null && (failure.reason() == Reason.UNSUPPORTED_PLATFORM
-				|| failure.reason() == Reason.ENGINE_NOT_AVAILABLE && this.settings.node().library() == null);
+				|| failure.reason() == Reason.ENGINE_NOT_AVAILABLE && setting(NodeKey.LIBRARY) == null);
 	}
 
 	/**
@@ -88,20 +89,24 @@ final class DevelopmentNodeStart {
 	}
 
 	private boolean isMember() {
-		return !this.settings.node().join().isEmpty() || this.settings.tls() != null;
+		return setting(NodeKey.JOIN) != null || this.settings.tls() != null;
 	}
 
 	private String asksForMore() {
 		return (this.settings.tls() != null)
 				? DatabaseSelection.NODE_SSL_BUNDLE + " is set, and a development node does not support TLS."
-				: DatabaseSelection.NODE_JOIN + " is " + String.join(",", this.settings.node().join())
+				: DatabaseSelection.NODE_JOIN + " is " + setting(NodeKey.JOIN)
 						+ ", and a development node can't join a cluster.";
 	}
 
+	private @Nullable String setting(NodeKey key) {
+		String value = this.settings.node().get(key);
+		return value.isEmpty() ? null : value;
+	}
+
 	private StartedNode start() throws NodeStartException {
-		NodeSettings node = this.settings.node();
-		return new StartedNode(DevelopmentNode.start(node.dataDirectory(), node.address(), node.bind()),
-				() -> "in this process, a development node without replication");
+		return new StartedNode(DevelopmentNode.start(this.settings.node().dataDirectory(), setting(NodeKey.ADDRESS),
+				setting(NodeKey.BIND)), () -> "in this process, a development node without replication");
 	}
 
 }

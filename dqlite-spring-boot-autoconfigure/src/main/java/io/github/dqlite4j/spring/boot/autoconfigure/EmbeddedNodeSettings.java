@@ -3,10 +3,11 @@ package io.github.dqlite4j.spring.boot.autoconfigure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Objects;
 
 import io.github.dqlite4j.node.DqliteNode;
-import io.github.dqlite4j.node.NodeSettings;
+import io.github.dqlite4j.node.NodeKey;
+import io.github.dqlite4j.node.NodeOptions;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.supervisor.SupervisedNode;
 import io.github.dqlite4j.node.supervisor.SupervisedNodeBuilder;
@@ -22,18 +23,37 @@ import org.springframework.util.StringUtils;
  * @param isolation whether the node runs in a separate process
  * @param tls the TLS settings, or {@code null} for plain text
  */
-record EmbeddedNodeSettings(NodeSettings node, @Nullable NodeEngine engine, NodeIsolation isolation,
+record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeIsolation isolation,
 		@Nullable BundleTls tls) {
 
 	static EmbeddedNodeSettings of(DqliteNodeProperties properties, @Nullable BundleTls tls) {
-		NodeSettings node = new NodeSettings(realPath(dataDirectory(properties.getDataDir())),
-				text(properties.getAddress()), text(properties.getBind()), List.copyOf(properties.getJoin()),
-				properties.getJoinTimeout(), properties.getNetworkLatency(), properties.getSnapshotThreshold(),
-				properties.getSnapshotTrailing(), properties.getVoters(), properties.getStandbys(),
-				text(properties.getFailureDomain()), properties.getWeight(), properties.getRolesInterval(),
-				properties.getDiskReserve().toBytes(),
-				StringUtils.hasText(properties.getLibrary()) ? Path.of(properties.getLibrary()) : null);
+		NodeOptions node = NodeOptions.of(realPath(dataDirectory(properties.getDataDir())));
+		for (NodeKey key : NodeKey.values()) {
+			String value = Objects.toString(property(properties, key), "");
+			if (StringUtils.hasText(value)) {
+				node = node.with(key, value);
+			}
+		}
 		return new EmbeddedNodeSettings(node, properties.getEngine(), properties.getIsolation(), tls);
+	}
+
+	private static @Nullable Object property(DqliteNodeProperties properties, NodeKey key) {
+		return switch (key) {
+			case ADDRESS -> properties.getAddress();
+			case BIND -> properties.getBind();
+			case JOIN -> String.join(",", properties.getJoin());
+			case JOIN_TIMEOUT -> properties.getJoinTimeout();
+			case NETWORK_LATENCY -> properties.getNetworkLatency();
+			case SNAPSHOT_THRESHOLD -> properties.getSnapshotThreshold();
+			case SNAPSHOT_TRAILING -> properties.getSnapshotTrailing();
+			case VOTERS -> properties.getVoters();
+			case STANDBYS -> properties.getStandbys();
+			case FAILURE_DOMAIN -> properties.getFailureDomain();
+			case WEIGHT -> properties.getWeight();
+			case ROLES_INTERVAL -> properties.getRolesInterval();
+			case DISK_RESERVE -> properties.getDiskReserve();
+			case LIBRARY -> properties.getLibrary();
+		};
 	}
 
 	/**
@@ -49,10 +69,6 @@ record EmbeddedNodeSettings(NodeSettings node, @Nullable NodeEngine engine, Node
 					remedy);
 		}
 		return Path.of(StringUtils.hasText(value) ? value : DqliteNodeProperties.DEFAULT_DATA_DIR);
-	}
-
-	private static @Nullable String text(@Nullable String value) {
-		return StringUtils.hasText(value) ? value : null;
 	}
 
 	/**
@@ -81,18 +97,8 @@ record EmbeddedNodeSettings(NodeSettings node, @Nullable NodeEngine engine, Node
 	 * @return a text for messages
 	 */
 	String describe() {
-		return "[address: " + ((this.node.address() != null) ? this.node.address() : "any") + ", bind: "
-				+ ((this.node.bind() != null) ? this.node.bind() : "same as address") + ", join: " + this.node.join()
-				+ ", join-timeout: " + this.node.joinTimeout().toMillis() + "ms, network-latency: "
-				+ this.node.networkLatency().toMillis() + "ms, snapshot-threshold: " + this.node.snapshotThreshold()
-				+ ", snapshot-trailing: " + this.node.snapshotTrailing() + ", voters: " + this.node.voters()
-				+ ", standbys: " + this.node.standbys() + ", failure-domain: "
-				+ ((this.node.failureDomain() != null) ? this.node.failureDomain() : "none") + ", weight: "
-				+ this.node.weight() + ", roles-interval: " + this.node.rolesInterval().toMillis()
-				+ "ms, disk-reserve: " + this.node.diskReserve() + "B, library: "
-				+ ((this.node.library() != null) ? this.node.library() : "default") + ", engine: "
-				+ ((this.engine != null) ? this.engine : "default") + ", isolation: " + this.isolation
-				+ ", ssl.bundle: " + ((this.tls != null) ? this.tls.bundle() : "none") + "]";
+		return "[" + this.node + ", engine: " + ((this.engine != null) ? this.engine : "default") + ", isolation: "
+				+ this.isolation + ", ssl.bundle: " + ((this.tls != null) ? this.tls.bundle() : "none") + "]";
 	}
 
 	/**

@@ -1,8 +1,9 @@
 package io.github.dqlite4j.spring.boot.autoconfigure;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -12,10 +13,12 @@ import java.util.Properties;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.jdbc.DqliteDriver;
-import io.github.dqlite4j.node.NodeSettings;
+import io.github.dqlite4j.node.NodeKey;
+import io.github.dqlite4j.node.NodeOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
@@ -63,30 +66,39 @@ class DqlitePropertiesTests {
 				Map.of("node.bind", "0.0.0.0:9001", "node.voters", "5", "node.standbys", "1", "node.failure-domain",
 						"zone-a", "node.weight", "7", "node.roles-interval", "10s", "node.disk-reserve", "32MB"))
 			.getNode();
-		assertThat(node.getBind()).isEqualTo("0.0.0.0:9001");
-		NodeSettings settings = EmbeddedNodeSettings.of(node, null).node();
-		assertThat(settings.bind()).isEqualTo("0.0.0.0:9001");
-		assertThat(settings.voters()).isEqualTo(5);
-		assertThat(settings.standbys()).isEqualTo(1);
-		assertThat(settings.failureDomain()).isEqualTo("zone-a");
-		assertThat(settings.weight()).isEqualTo(7);
-		assertThat(settings.rolesInterval()).isEqualTo(Duration.ofSeconds(10));
-		assertThat(settings.diskReserve()).isEqualTo(32 * 1024 * 1024);
+		assertThat(EmbeddedNodeSettings.of(node, null).describe()).contains("bind: 0.0.0.0:9001", "voters: 5",
+				"standbys: 1", "failure-domain: zone-a", "weight: 7", "roles-interval: 10000ms", "disk-reserve: 32MB");
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void everySettingOfANodeHasAProperty(NodeKey key) {
+		String value = switch (key.label()) {
+			case "TIME" -> "7777ms";
+			case "SIZE" -> "77MB";
+			default -> "777";
+		};
+		NodeOptions options = EmbeddedNodeSettings.of(bind(Map.of("node." + key.key(), value)).getNode(), null).node();
+		assertThat(options).isEqualTo(NodeOptions.of(options.dataDirectory()).with(key, value));
 	}
 
 	@Test
-	void diskReserveDefaultsToThatOfTheNode() {
-		assertThat(EmbeddedNodeSettings.of(new DqliteNodeProperties(), null).node().diskReserve())
-			.isEqualTo(64 * 1024 * 1024);
-		assertThat(EmbeddedNodeSettings.of(bind(Map.of("node.disk-reserve", "0")).getNode(), null).node().diskReserve())
-			.isZero();
+	void defaultsAreThoseOfTheNode() {
+		NodeOptions options = EmbeddedNodeSettings.of(new DqliteNodeProperties(), null).node();
+		assertThat(options).isEqualTo(NodeOptions.of(options.dataDirectory()));
+	}
+
+	@Test
+	void diskReserveCanBeDisabled() {
+		assertThat(EmbeddedNodeSettings.of(bind(Map.of("node.disk-reserve", "0")).getNode(), null).describe())
+			.contains("disk-reserve: 0MB");
 	}
 
 	@Test
 	void emptyFailureDomainAndBindAddressAreIgnored() {
 		DqliteNodeProperties node = bind(Map.of("node.bind", "", "node.failure-domain", "")).getNode();
-		assertThat(EmbeddedNodeSettings.of(node, null).node().bind()).isNull();
-		assertThat(EmbeddedNodeSettings.of(node, null).node().failureDomain()).isNull();
+		assertThat(EmbeddedNodeSettings.of(node, null))
+			.isEqualTo(EmbeddedNodeSettings.of(new DqliteNodeProperties(), null));
 	}
 
 	@ParameterizedTest
@@ -131,18 +143,15 @@ class DqlitePropertiesTests {
 	}
 
 	@Test
-	void everyPropertyIsDocumented() {
+	void everyPropertyIsDocumented() throws IOException {
 		ConfigurationMetadata metadata = ConfigurationMetadata.load();
-		assertThat(metadata.descriptions().keySet())
-			.containsExactlyInAnyOrderElementsOf(List.of("nodes", "database", "connect-timeout", "leader-timeout",
-					"read-timeout", "busy-timeout", "statement-cache-size", "max-message-size", "max-buffered-result",
-					"rewrite-batched-inserts", "group-commit", "declared-type-guard", "allowed-nodes",
-					"monitor-interval", "backup.directory", "backup.schedule", "backup.keep", "backup.check",
-					"node.address", "node.join", "node.join-timeout", "node.data-dir", "node.network-latency",
-					"node.snapshot-threshold", "node.snapshot-trailing", "node.library", "node.bind", "node.voters",
-					"node.standbys", "node.failure-domain", "node.weight", "node.roles-interval", "node.disk-reserve",
-					"node.engine", "node.isolation", "node.ssl.bundle", "ssl.bundle", "versions.enabled",
-					"versions.author", "versions.branch-header", "versions.branch-parameter"));
+		assertThat(metadata.descriptions().keySet()).contains("nodes", "node.data-dir", "versions.enabled");
+		assertThat(Files.readString(Path.of("..", "docs", "spring-boot.md")).lines())
+			.filteredOn(
+					(line) -> line.startsWith("| `" + DqliteProperties.PREFIX + ".") && line.split(" \\| ").length == 3)
+			.map((line) -> line.split("`")[1].substring(DqliteProperties.PREFIX.length() + 1))
+			.filteredOn((name) -> !name.endsWith("*"))
+			.containsExactlyInAnyOrderElementsOf(metadata.descriptions().keySet());
 		assertThat(metadata.descriptions().values()).allSatisfy(
 				(description) -> assertThat(description).endsWith(".").doesNotStartWith("The ").doesNotStartWith("A "));
 	}

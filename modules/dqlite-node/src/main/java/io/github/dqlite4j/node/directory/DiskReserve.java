@@ -8,6 +8,8 @@ import com.sun.jna.Native;
 import io.github.dqlite4j.node.engine.LibC;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A file in the data directory that reserves disk space. It is deleted when the disk is
@@ -28,7 +30,12 @@ public final class DiskReserve {
 	 */
 	public static final long SMALLEST = 32L * 1024 * 1024;
 
-	public static final long DEFAULT = 64L * 1024 * 1024;
+	/**
+	 * The smallest size that can be configured. It is raised to {@link #SMALLEST}.
+	 */
+	public static final long SMALLEST_SETTING = 16L * 1024 * 1024;
+
+	private static final Logger logger = LoggerFactory.getLogger(DiskReserve.class);
 
 	private static final long MEBIBYTE = 1024L * 1024;
 
@@ -173,6 +180,20 @@ public final class DiskReserve {
 	 */
 	long highWater() {
 		return 2 * this.size;
+	}
+
+	/**
+	 * Return the size of the reserve for a configured size.
+	 * @param configured the configured number of bytes, or 0 for none
+	 * @return 0 or at least {@link #SMALLEST}
+	 */
+	public static long sizeFor(long configured) {
+		if (configured == 0 || configured >= SMALLEST) {
+			return configured;
+		}
+		logger.warn("The disk-reserve of {} is too small to protect the node, which reserves {} instead",
+				megabytes(configured), megabytes(SMALLEST));
+		return SMALLEST;
 	}
 
 	/**

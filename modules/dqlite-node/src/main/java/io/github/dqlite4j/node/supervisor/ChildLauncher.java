@@ -5,7 +5,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
+import io.github.dqlite4j.client.internal.SettingText;
 import io.github.dqlite4j.client.tls.RenewableSslContext;
+import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +92,8 @@ final class ChildLauncher implements AutoCloseable {
 	private Message answer(ChildProcess child) throws NodeStartException, InterruptedException {
 		boolean ready = false;
 		try {
-			Optional<Message> answer = child.awaitAnswer(this.settings.node().joinTimeout().plus(START_TIMEOUT));
+			Duration joinTimeout = SettingText.time(this.settings.node().get(NodeKey.JOIN_TIMEOUT));
+			Optional<Message> answer = child.awaitAnswer(joinTimeout.plus(START_TIMEOUT));
 			if (answer.isEmpty()) {
 				child.kill();
 				child.awaitEnd();

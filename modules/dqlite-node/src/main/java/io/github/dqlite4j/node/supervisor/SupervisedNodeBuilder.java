@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import io.github.dqlite4j.client.tls.RenewableSslContext;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.node.NodeBuilder;
+import io.github.dqlite4j.node.NodeOptions;
 import io.github.dqlite4j.node.NodeSettings;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
@@ -29,6 +30,12 @@ public final class SupervisedNodeBuilder extends NodeBuilder<SupervisedNodeBuild
 		super(dataDirectory.toAbsolutePath());
 	}
 
+	SupervisedNodeBuilder(NodeOptions options) {
+		this(options.dataDirectory());
+		apply(options);
+	}
+
+	@Deprecated
 	SupervisedNodeBuilder(NodeSettings settings) {
 		this(settings.dataDirectory());
 		apply(settings);
@@ -71,7 +78,7 @@ public final class SupervisedNodeBuilder extends NodeBuilder<SupervisedNodeBuild
 	 * @throws NodeStartException if it cannot be started; nothing is left behind
 	 */
 	public SupervisedNode start() throws NodeStartException {
-		ChildSettings settings = new ChildSettings(settings(), this.tls);
+		ChildSettings settings = new ChildSettings(options(), this.tls);
 		requireMessage(settings);
 		ChildClassPath classPath = classPath();
 		ChildLauncher launcher = new ChildLauncher(this.java, classPath, settings);
@@ -84,7 +91,7 @@ public final class SupervisedNodeBuilder extends NodeBuilder<SupervisedNodeBuild
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 			throw new NodeStartException(Reason.ENGINE_FAILED,
-					"The start of the dqlite node in " + settings().dataDirectory() + " was interrupted.",
+					"The start of the dqlite node in " + options().dataDirectory() + " was interrupted.",
 					"Start it again.", ex);
 		}
 		finally {
@@ -122,7 +129,7 @@ public final class SupervisedNodeBuilder extends NodeBuilder<SupervisedNodeBuild
 		}
 		catch (IOException ex) {
 			throw new NodeStartException(Reason.ENGINE_FAILED,
-					"The libraries for the process of the dqlite node in " + settings().dataDirectory()
+					"The libraries for the process of the dqlite node in " + options().dataDirectory()
 							+ " can't be found or copied: " + ex.getMessage() + ".",
 					"Run the node in the application's process, or start the application from jars, from classes or"
 							+ " from an executable Spring Boot jar. Make sure that there is space in the temporary"

@@ -80,10 +80,10 @@ class DiskReserveTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { -1, 1, SIZE - 1 })
+	@ValueSource(longs = { -1, 1, DiskReserve.SMALLEST_SETTING - 1 })
 	void rejectsInvalidSizes(long bytes) {
 		assertThatIllegalArgumentException().isThrownBy(() -> DqliteNode.builder(this.directory).diskReserve(bytes))
-			.withMessage("The disk reserve must be 0 or at least 32 MB, but is " + bytes + " bytes");
+			.withMessage("The disk reserve must be 0 or at least 32 MB, but is " + bytes + "B");
 	}
 
 	private DiskReserve reserve(long size) {

@@ -1,10 +1,10 @@
 package io.github.dqlite4j.node.supervisor;
 
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 
-import io.github.dqlite4j.node.NodeSettings;
+import io.github.dqlite4j.node.NodeKey;
+import io.github.dqlite4j.node.NodeOptions;
+import io.github.dqlite4j.node.NodeOptionsTests;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,12 +33,12 @@ class MessageTests {
 
 	@Test
 	void encodesSettings() throws Exception {
-		ChildSettings all = new ChildSettings(new NodeSettings(Path.of("/a b/c"), "[::1]:9001", "[::]:9001",
-				List.of("a:1", "b:2"), Duration.ofMillis(1), Duration.ofSeconds(2), 3, 4, 5, 6, "zone a", 7,
-				Duration.ofSeconds(8), 9, Path.of("/lib so")), null);
-		ChildSettings few = new ChildSettings(new NodeSettings(Path.of("/a"), null, null, List.of(),
-				Duration.ofMillis(1), Duration.ofSeconds(2), 3, 4, 5, 6, null, 7, Duration.ofSeconds(8), 0, null),
-				null);
+		NodeOptions options = NodeOptions.of(Path.of("/a b/c"));
+		for (NodeKey key : NodeKey.values()) {
+			options = options.with(key, NodeOptionsTests.otherThanDefault(key));
+		}
+		ChildSettings all = new ChildSettings(options.with(NodeKey.FAILURE_DOMAIN, "zone a"), null);
+		ChildSettings few = new ChildSettings(NodeOptions.of(Path.of("/a")), null);
 		assertThat(ChildSettings.of(all.message())).isEqualTo(all);
 		assertThat(ChildSettings.of(few.message())).isEqualTo(few);
 	}

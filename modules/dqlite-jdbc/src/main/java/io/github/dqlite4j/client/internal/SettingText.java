@@ -1,0 +1,125 @@
+package io.github.dqlite4j.client.internal;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the values of properties and flags as people type them: spaces around a value,
+ * extra commas in a list and the letter case of a unit make no difference.
+ */
+public final class SettingText {
+
+	private static final Logger logger = LoggerFactory.getLogger(SettingText.class);
+
+	private static final Pattern TIME = Pattern.compile("([+-]?[0-9]{1,14})(ms|s|m|h|d|)");
+
+	private static final Pattern SIZE = Pattern.compile("([+-]?[0-9]{1,19})(b|kb|mb|gb|tb|)");
+
+	private SettingText() {
+	}
+
+	/**
+	 * Read a list.
+	 * @param texts its parts, each with one entry or several that commas separate
+	 * @return the entries, without spaces around them and without empty ones
+	 */
+	public static List<String> entries(List<String> texts) {
+		return texts.stream()
+			.flatMap((text) -> Stream.of(text.split(",")))
+			.map(String::strip)
+			.filter((entry) -> !entry.isEmpty())
+			.toList();
+	}
+
+	/**
+	 * Read a path. The spaces around it are kept if a file of exactly this name exists,
+	 * because it may hold data.
+	 * @param text the path
+	 * @return the path to use
+	 */
+	public static String path(String text) {
+		String stripped = text.strip();
+		if (stripped.isEmpty() || stripped.equals(text)) {
+			return text;
+		}
+		if (exists(text)) {
+			logger.warn("The path '{}' is used with the spaces around it, because it exists."
+					+ " To do without them, rename it to '{}'.", text, stripped);
+			return text;
+		}
+		return stripped;
+	}
+
+	private static boolean exists(String path) {
+		try {
+			return Files.exists(Path.of(path));
+		}
+		catch (IllegalArgumentException ex) {
+			// Windows allows no space at the end of a name
+			return false;
+		}
+	}
+
+	/**
+	 * Read a time.
+	 * @param text a number with ms, s, m, h or d, a number of milliseconds, or ISO 8601
+	 * @return the time
+	 * @throws IllegalArgumentException if it is not valid; the message says what to write
+	 */
+	public static Duration time(String text) {
+		Matcher matcher = TIME.matcher(text.strip().toLowerCase(Locale.ROOT));
+		if (matcher.matches()) {
+			long amount = Long.parseLong(matcher.group(1));
+			return switch (matcher.group(2)) {
+				case "s" -> Duration.ofSeconds(amount);
+				case "m" -> Duration.ofMinutes(amount);
+				case "h" -> Duration.ofHours(amount);
+				case "d" -> Duration.ofDays(amount);
+				default -> Duration.ofMillis(amount);
+			};
+		}
+		try {
+			return Duration.parse(text.strip());
+		}
+		catch (DateTimeParseException ex) {
+			throw new IllegalArgumentException("use a number with ms, s, m or h", ex);
+		}
+	}
+
+	/**
+	 * Read a size. A kilobyte has 1024 bytes.
+	 * @param text a number with B, KB, MB, GB or TB, or a number of megabytes
+	 * @return the number of bytes
+	 * @throws IllegalArgumentException if it is not valid; the message says what to write
+	 */
+	public static long size(String text) {
+		Matcher matcher = SIZE.matcher(text.strip().toLowerCase(Locale.ROOT));
+		if (!matcher.matches()) {
+			throw new IllegalArgumentException("use a number with KB, MB or GB");
+		}
+		long unit = switch (matcher.group(2)) {
+			case "b" -> 1;
+			case "kb" -> 1L << 10;
+			case "gb" -> 1L << 30;
+			case "tb" -> 1L << 40;
+			default -> 1L << 20;
+		};
+		try {
+			return Math.multiplyExact(Long.parseLong(matcher.group(1)), unit);
+		}
+		catch (ArithmeticException | NumberFormatException ex) {
+			throw new IllegalArgumentException("use a smaller size", ex);
+		}
+	}
+
+}

@@ -1,0 +1,139 @@
+package io.github.dqlite4j.node;
+
+import java.time.Duration;
+import java.util.List;
+
+import io.github.dqlite4j.node.directory.DiskReserve;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of a node, each with its name, kind of value, default and meaning.
+ * Builders, the flags of {@link DqliteNodeMain} and of the tool, the process of a
+ * supervised node and the starter all follow this table.
+ */
+public enum NodeKey {
+
+	ADDRESS("address", ValueType.text("HOST:PORT"), null,
+			"Address at which others reach the node. Default: a free port on the loopback interface."),
+
+	BIND("bind", ValueType.text("HOST:PORT"), null,
+			"Address where the node listens, if different, such as 0.0.0.0:9001."),
+
+	JOIN("join", ValueType.list("HOST:PORT,..."), null,
+			"Addresses of the other nodes; may include the node itself. The node joins their cluster. If none of"
+					+ " them has data and all are running, the one with the lowest address creates the cluster."
+					+ " Default: the node creates a cluster of its own."),
+
+	JOIN_TIMEOUT("join-timeout",
+			ValueType.time((timeout) -> timeout.compareTo(Duration.ofMillis(1)) >= 0,
+					"The join timeout must be at least 1 ms"),
+			"1m", "Time limit to join the cluster."),
+
+	NETWORK_LATENCY("network-latency", ValueType.time(
+			(latency) -> latency.compareTo(Duration.ofMillis(1)) >= 0 && latency.compareTo(Duration.ofHours(1)) <= 0,
+			"The network latency must be between 1 ms and 1 hour"), "30ms",
+			"Expected network latency, the same for all nodes. An election takes at least 15 times as long."),
+
+	SNAPSHOT_THRESHOLD("snapshot-threshold",
+			ValueType.count((entries) -> entries > 0, "The snapshot threshold must be positive"), "512",
+			"Number of log entries after which the node takes a snapshot."),
+
+	SNAPSHOT_TRAILING("snapshot-trailing",
+			ValueType.count((entries) -> entries >= 4, "The trailing entries of a snapshot must be at least 4"), "1024",
+			"Number of log entries to keep after a snapshot, for nodes that have fallen behind; at least the"
+					+ " threshold."),
+
+	VOTERS("voters",
+			ValueType.count((count) -> count > 0 && count % 2 == 1, "The number of voters must be odd and positive"),
+			"3", "Number of voters, odd and the same for all nodes."),
+
+	STANDBYS("standbys", ValueType.count((count) -> count >= 0, "The number of standbys must not be negative"), "3",
+			"Number of standbys, which have all data but do not vote; the same for all nodes."),
+
+	FAILURE_DOMAIN("failure-domain", ValueType.text("NAME"), null,
+			"Failure domain of the node, such as a rack. Voters are spread over failure domains."),
+
+	WEIGHT("weight", ValueType.number((weight) -> weight >= 0, "The weight must not be negative"), "0",
+			"Nodes with a lower weight are preferred as voters."),
+
+	ROLES_INTERVAL("roles-interval",
+			ValueType.time((interval) -> interval.compareTo(Duration.ofMillis(100)) >= 0,
+					"The roles interval must be at least 100 ms"),
+			"30s", "How often the leader checks for failed and returned nodes."),
+
+	DISK_RESERVE("disk-reserve",
+			ValueType.size((bytes) -> bytes == 0 || bytes >= DiskReserve.SMALLEST_SETTING,
+					"The disk reserve must be 0 or at least " + DiskReserve.megabytes(DiskReserve.SMALLEST)),
+			"64MB",
+			"Disk space to reserve, 0 for none. When the remaining free space falls below half of this size,"
+					+ " the node stops until twice this size is free."),
+
+	LIBRARY("library", ValueType.file(), null,
+			"Path of libdqlite. Default: the bundled library, or else the one of the system.");
+
+	private final String key;
+
+	private final ValueType<?> type;
+
+	private final @Nullable String defaultValue;
+
+	private final String description;
+
+	NodeKey(String key, ValueType<?> type, @Nullable String defaultValue, String description) {
+		this.key = key;
+		this.type = type;
+		this.defaultValue = defaultValue;
+		this.description = description;
+	}
+
+	/**
+	 * Return the name of the setting.
+	 * @return the name as in a property, such as {@code roles-interval}
+	 */
+	public String key() {
+		return this.key;
+	}
+
+	/**
+	 * Return the names of the setting on a command line.
+	 * @return the flags, such as {@code --roles-interval}
+	 */
+	public List<String> flags() {
+		String flag = "--" + this.key;
+		return (this == NETWORK_LATENCY) ? List.of(flag, "--latency") : List.of(flag);
+	}
+
+	/**
+	 * Return what stands for the value in a help text.
+	 * @return a word such as {@code TIME}
+	 */
+	public String label() {
+		return this.type.label();
+	}
+
+	/**
+	 * Return whether the value is a list.
+	 * @return {@code true} if it has entries that commas separate
+	 */
+	public boolean isList() {
+		return this.type.javaType() == ValueType.Entries.class;
+	}
+
+	/**
+	 * Return the description of the setting.
+	 * @return sentences for users, with the default
+	 */
+	public String description() {
+		return (this.defaultValue != null) ? this.description + " Default: " + this.defaultValue + "."
+				: this.description;
+	}
+
+	ValueType<?> type() {
+		return this.type;
+	}
+
+	@Nullable String defaultValue() {
+		return this.defaultValue;
+	}
+
+}

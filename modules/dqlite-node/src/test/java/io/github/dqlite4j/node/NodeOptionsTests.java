@@ -1,0 +1,97 @@
+package io.github.dqlite4j.node;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+/**
+ * Tests for {@link NodeOptions}, {@link NodeKey} and the builder's use of them.
+ */
+public class NodeOptionsTests {
+
+	private static final Path DIRECTORY = Path.of("data");
+
+	private static final NodeOptions DEFAULTS = NodeOptions.of(DIRECTORY);
+
+	/**
+	 * Return a value that is allowed for a setting.
+	 */
+	public static String otherThanDefault(NodeKey key) {
+		return switch (key.label()) {
+			case "TIME" -> "7777ms";
+			case "SIZE" -> "77777777B";
+			case "NUMBER" -> "777";
+			default -> key.isList() ? "a:1,b:2" : "a:1";
+		};
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void builderTakesEverySetting(NodeKey key) {
+		String value = otherThanDefault(key);
+		NodeOptions options = DqliteNode.builder(DEFAULTS.with(key, value)).options();
+		assertThat(options).isNotEqualTo(DEFAULTS);
+		assertThat(options.get(key)).isEqualTo(value);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void spacesAroundAValueAreIgnored(NodeKey key) {
+		String value = otherThanDefault(key);
+		assertThat(DEFAULTS.with(key, " \t" + value + " \r\n")).isEqualTo(DEFAULTS.with(key, value));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "JOIN, 'a:1 , b:2,', 'a:1,b:2'", "JOIN, ',a:1,,', a:1", "JOIN_TIMEOUT, 10S, 10000ms",
+			"JOIN_TIMEOUT, 2M, 120000ms", "JOIN_TIMEOUT, pt1h, 3600000ms", "NETWORK_LATENCY, 20, 20ms",
+			"NETWORK_LATENCY, 20Ms, 20ms", "NETWORK_LATENCY, PT0.0015S, PT0.0015S", "DISK_RESERVE, 128, 128MB",
+			"DISK_RESERVE, 1gb, 1024MB", "DISK_RESERVE, 65536Kb, 64MB", "WEIGHT, 9000000000, 9000000000" })
+	void readsValuesAsTheyAreTyped(NodeKey key, String typed, String value) {
+		assertThat(DEFAULTS.with(key, typed).get(key)).isEqualTo(value);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "VOTERS, three, use a whole number", "VOTERS, 4294967299, at most 2147483647",
+			"ROLES_INTERVAL, 1 0s, 'with ms, s, m or h'", "ROLES_INTERVAL, '', 'with ms, s, m or h'",
+			"DISK_RESERVE, 1.5GB, 'with KB, MB or GB'", "DISK_RESERVE, 17592186044480, use a smaller size" })
+	void namesTheSettingAndTheValueThatIsNotValid(NodeKey key, String value, String remedy) {
+		assertThatIllegalArgumentException().isThrownBy(() -> DEFAULTS.with(key, value))
+			.withMessageContainingAll("'" + value + "' of " + key.key(), remedy);
+	}
+
+	@Test
+	void snapshotSettingsCanBeGivenInAnyOrder() {
+		NodeOptions options = DEFAULTS.with(NodeKey.SNAPSHOT_THRESHOLD, "4096").with(NodeKey.SNAPSHOT_TRAILING, "8192");
+		assertThat(DqliteNode.builder(options).options())
+			.isEqualTo(DqliteNode.builder(DIRECTORY).snapshots(4096, 8192).options());
+	}
+
+	@Test
+	void builderKeepsItsSettingsIfOneIsRefused() {
+		DqliteNode.Builder builder = DqliteNode.builder(DIRECTORY);
+		assertThatIllegalArgumentException().isThrownBy(() -> builder.voters(2));
+		assertThat(builder.options()).isEqualTo(DEFAULTS);
+	}
+
+	@Test
+	@SuppressWarnings("deprecation")
+	void recordOfSettingsStillWorks() {
+		NodeSettings settings = new NodeSettings(DIRECTORY, "a:1", "b:2", List.of("c:3", "d:4"), Duration.ofSeconds(1),
+				Duration.ofSeconds(2), 3, 4, 5, 6, "zone", 7, Duration.ofSeconds(8), 99 << 20, Path.of("lib"));
+		DqliteNode.Builder builder = DqliteNode.builder(settings);
+		assertThat(builder.settings()).isEqualTo(settings);
+		assertThat(builder.options().toString()).contains("address: a:1", "bind: b:2", "join: c:3,d:4",
+				"join-timeout: 1000ms", "network-latency: 2000ms", "snapshot-threshold: 3", "snapshot-trailing: 4",
+				"voters: 5", "standbys: 6", "failure-domain: zone", "weight: 7", "roles-interval: 8000ms",
+				"disk-reserve: 99MB", "library: lib");
+	}
+
+}

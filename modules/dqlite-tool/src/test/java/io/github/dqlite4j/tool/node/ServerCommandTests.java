@@ -1,0 +1,72 @@
+package io.github.dqlite4j.tool.node;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.node.NodeKey;
+import io.github.dqlite4j.node.NodeOptions;
+import io.github.dqlite4j.tool.DqliteTool;
+import io.github.dqlite4j.tool.cli.ExitStatus;
+import io.github.dqlite4j.tool.testing.Tool;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for the options of {@link ServerCommand}.
+ */
+class ServerCommandTests {
+
+	private static final NodeOptions DEFAULTS = NodeOptions.of(Path.of("x"));
+
+	@TempDir
+	private Path directory;
+
+	@ParameterizedTest
+	@EnumSource
+	void hasAnOptionForEverySetting(NodeKey key) {
+		assertThat(parse("x", "--" + key.key(), " 777 ")).isEqualTo(DEFAULTS.with(key, "777")).isNotEqualTo(DEFAULTS);
+	}
+
+	@Test
+	void helpAndGuideNameEverySetting() throws Exception {
+		String[] flags = Stream.of(NodeKey.values()).flatMap((key) -> key.flags().stream()).toArray(String[]::new);
+		assertThat(Tool.run("server", "--help").ok().out()).contains(flags);
+		assertThat(Files.readString(Path.of("..", "..", "docs", "tool.md"))).contains(flags);
+	}
+
+	@Test
+	void readsValuesAsTheyAreTyped() {
+		assertThat(parse("x ", "--latency=2S", "--disk-reserve", "128", "--join", "a:1, b:2,", "--join", "c:3"))
+			.isEqualTo(DEFAULTS.with(NodeKey.NETWORK_LATENCY, "2000ms")
+				.with(NodeKey.DISK_RESERVE, "128MB")
+				.with(NodeKey.JOIN, "a:1,b:2,c:3"));
+	}
+
+	@Test
+	void directoryWithASpaceStaysInUseIfItExists() throws Exception {
+		Path existing = Files.createDirectory(this.directory.resolve("data "));
+		assertThat(parse(existing.toString()).dataDirectory()).isEqualTo(existing);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "--voters, 2, odd and positive", "--snapshot-trailing, many, 'many'' of snapshot-trailing'",
+			"--snapshot-threshold, 2000, they are 2000 and 1024", "--database, a b, the database name" })
+	void invalidValueStartsNothing(String flag, String value, String message) {
+		Tool.run("server", "--data-dir", this.directory.toString(), flag, value).failed(ExitStatus.USAGE, message);
+		assertThat(this.directory).isEmptyDirectory();
+	}
+
+	private static NodeOptions parse(String dataDirectory, String... options) {
+		String[] arguments = Stream.concat(Stream.of("server", "--data-dir", dataDirectory), Stream.of(options))
+			.toArray(String[]::new);
+		return ((ServerCommand) DqliteTool.commandLine().parseArgs(arguments).subcommand().commandSpec().userObject())
+			.options();
+	}
+
+}
