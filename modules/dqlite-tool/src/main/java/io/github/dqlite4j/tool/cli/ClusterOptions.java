@@ -91,7 +91,7 @@ public final class ClusterOptions {
 				.anyMatch(OptionKey.LEADER_TIMEOUT::equals);
 			ConnectionOptions.Builder builder = parsed.toBuilder();
 			if (chosen != null) {
-				builder.database(chosen);
+				builder.database(chosen.strip());
 			}
 			return (patient ? builder : builder.set(OptionKey.LEADER_TIMEOUT, this.timeout.toMillis() + "ms")).build();
 		}

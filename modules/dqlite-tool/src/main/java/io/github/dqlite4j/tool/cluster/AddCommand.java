@@ -40,7 +40,7 @@ public final class AddCommand implements Callable<Integer> {
 		long number;
 		NodeAddress node;
 		try {
-			number = Long.parseUnsignedLong(this.id);
+			number = Long.parseUnsignedLong(this.id.strip());
 			node = NodeAddress.parse(this.address);
 		}
 		catch (IllegalArgumentException ex) {
@@ -51,7 +51,7 @@ public final class AddCommand implements Callable<Integer> {
 		this.output
 			.say("Added node " + node + " as a spare. To give it another role, run: dqlite assign " + node + " voter");
 		if (this.output.isJson()) {
-			this.output.row(Map.of("id", this.id, "address", node.toString(), "role", "spare"));
+			this.output.row(Map.of("id", this.id.strip(), "address", node.toString(), "role", "spare"));
 		}
 		return ExitStatus.OK;
 	}

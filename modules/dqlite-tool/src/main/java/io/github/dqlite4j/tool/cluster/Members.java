@@ -36,8 +36,9 @@ final class Members {
 	 * @throws CommandFailure if there is no such member; the message lists the members
 	 */
 	NodeInfo find(String text) {
+		String wanted = text.strip().toLowerCase(Locale.ROOT);
 		return this.members.stream()
-			.filter((member) -> member.address().equals(text.toLowerCase(Locale.ROOT)) || id(member).equals(text))
+			.filter((member) -> member.address().equals(wanted) || id(member).equals(wanted))
 			.findFirst()
 			.orElseThrow(() -> new CommandFailure(
 					"There is no member with the address or ID '" + text + "'. The members are "
