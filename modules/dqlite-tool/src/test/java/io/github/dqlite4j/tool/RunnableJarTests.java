@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.jar.JarFile;
 
 import io.github.dqlite4j.testing.JavaProcess;
 import io.github.dqlite4j.tool.cli.ExitStatus;
@@ -43,6 +44,13 @@ class RunnableJarTests {
 			process.destroyForcibly();
 		}
 		return new Result(process.exitValue(), Files.readString(out), Files.readString(err));
+	}
+
+	@Test
+	void jarAllowsNativeAccess() throws Exception {
+		try (JarFile jar = new JarFile(JAR)) {
+			assertThat(jar.getManifest().getMainAttributes().getValue("Enable-Native-Access")).isEqualTo("ALL-UNNAMED");
+		}
 	}
 
 	@Test
