@@ -91,8 +91,8 @@ public class DqliteProperties {
 	private @Nullable DataSize maxMessageSize;
 
 	/**
-	 * Maximum memory for one scrollable result. Forward-only results are not kept in
-	 * memory.
+	 * Maximum memory for one result that must be kept in memory, because it is scrollable
+	 * or another statement runs before its last row was read.
 	 */
 	private @Nullable DataSize maxBufferedResult;
 

@@ -87,8 +87,8 @@ final class PoolConnectionsBeanPostProcessor implements BeanPostProcessor, Prior
 		}
 		if (!(source instanceof DqliteDataSource || source instanceof AbstractDriverBasedDataSource)) {
 			logger.warn("The data source is a {}, which is not supported by the auto-configuration. After a change of "
-					+ "leader, the first request on each of its connections fails. Let the pool validate connections "
-					+ "when they are borrowed (Connection.isValid), or use {}.", type, REMEDY);
+					+ "leader, its connections are not replaced: each has to find the new leader with its next request. "
+					+ "To have them replaced at once, use {}.", type, REMEDY);
 		}
 	}
 
