@@ -6,8 +6,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.TransactionMode;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.jdbc.DqliteUrl;
@@ -187,6 +189,7 @@ final class ConnectionOptionsFactory {
 	/**
 	 * The settings that a URL can contain as well, by their keys in the URL.
 	 */
+	@SuppressWarnings("deprecation")
 	private Properties settings() {
 		Properties settings = new Properties();
 		PropertyMapper map = PropertyMapper.get();
@@ -202,6 +205,9 @@ final class ConnectionOptionsFactory {
 		map.from(this.properties::getBusyTimeout)
 			.as(ConnectionOptionsFactory::millis)
 			.to((value) -> settings.setProperty("busyTimeout", value));
+		map.from(this.properties::getTransactionMode)
+			.as(TransactionMode::name)
+			.to((value) -> settings.setProperty("transactionMode", value));
 		map.from(this.properties::getStatementCacheSize)
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("statementCacheSize", value));

@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.dqlite4j.client.TransactionMode;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.DeprecatedConfigurationProperty;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
 import org.springframework.util.unit.DataSize;
 
@@ -60,6 +62,12 @@ public class DqliteProperties {
 	 * Maximum time a write waits for other writers before it fails.
 	 */
 	private @Nullable Duration busyTimeout;
+
+	/**
+	 * When transactions take the write lock. "immediate", "exclusive" and "deferred" make
+	 * every transaction serializable, whatever isolation level is requested.
+	 */
+	private @Nullable TransactionMode transactionMode;
 
 	/**
 	 * Maximum number of prepared statements that a connection caches.
@@ -168,6 +176,29 @@ public class DqliteProperties {
 
 	public void setBusyTimeout(@Nullable Duration busyTimeout) {
 		this.busyTimeout = busyTimeout;
+	}
+
+	/**
+	 * Return when transactions take the write lock.
+	 * @return the mode, or {@code null} to follow the isolation level
+	 * @deprecated set the isolation level instead
+	 */
+	@Deprecated
+	@DeprecatedConfigurationProperty(replacement = "spring.datasource.hikari.transaction-isolation",
+			reason = "Set the isolation level: TRANSACTION_SERIALIZABLE for immediate and exclusive,"
+					+ " TRANSACTION_REPEATABLE_READ for deferred.")
+	public @Nullable TransactionMode getTransactionMode() {
+		return this.transactionMode;
+	}
+
+	/**
+	 * Set when transactions take the write lock.
+	 * @param transactionMode the mode, or {@code null} to follow the isolation level
+	 * @deprecated set the isolation level instead
+	 */
+	@Deprecated
+	public void setTransactionMode(@Nullable TransactionMode transactionMode) {
+		this.transactionMode = transactionMode;
 	}
 
 	public @Nullable Integer getStatementCacheSize() {
