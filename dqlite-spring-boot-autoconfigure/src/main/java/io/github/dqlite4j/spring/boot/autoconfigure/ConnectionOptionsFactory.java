@@ -27,6 +27,10 @@ final class ConnectionOptionsFactory {
 
 	static final String DEFAULT_DATABASE = "app";
 
+	private static final Pattern WITHOUT_SSL = Pattern.compile("(?i)[?&]\\s*ssl\\s*=\\s*false");
+
+	private static final Pattern BRANCH = Pattern.compile("(?i)[?&]\\s*branch\\s*=");
+
 	private final DqliteProperties properties;
 
 	ConnectionOptionsFactory(DqliteProperties properties) {
@@ -50,7 +54,7 @@ final class ConnectionOptionsFactory {
 			return encrypt(forNodes(addresses(DatabaseSelection.NODES, nodes)), tls);
 		}
 		ConnectionOptions options = forUrl(url.trim(), nodes);
-		if (tls != null && (hasFiles(options.tls()) || url.contains("ssl=false"))) {
+		if (tls != null && (hasFiles(options.tls()) || WITHOUT_SSL.matcher(url).find())) {
 			throw new DqliteConfigurationException(
 					DatabaseSelection.URL + " is " + DqliteUrl.redact(url) + " and " + DatabaseSelection.SSL_BUNDLE
 							+ " is " + tls.bundle() + ", but only one of them can configure TLS.",
@@ -73,7 +77,7 @@ final class ConnectionOptionsFactory {
 		}
 		ConnectionOptions options;
 		Properties settings = settings();
-		if (url.contains("branch=")) {
+		if (BRANCH.matcher(url).find()) {
 			settings.remove("branch");
 		}
 		try {
