@@ -70,7 +70,9 @@ record DatabaseSelection(Kind kind, String reason) {
 	}
 
 	private static boolean isListed(Binder binder, String name) {
-		return binder.bind(name, Bindable.listOf(String.class)).map((values) -> !values.isEmpty()).orElse(false);
+		return binder.bind(name, Bindable.listOf(String.class))
+			.map((values) -> StringUtils.hasText(String.join(",", values)))
+			.orElse(false);
 	}
 
 	private static boolean isBound(Binder binder, String name) {

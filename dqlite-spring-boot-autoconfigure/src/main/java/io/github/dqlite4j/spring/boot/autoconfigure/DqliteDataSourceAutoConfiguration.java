@@ -2,11 +2,14 @@ package io.github.dqlite4j.spring.boot.autoconfigure;
 
 import javax.sql.DataSource;
 
+import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.jdbc.DqliteDriver;
 import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.node.directory.DataDirectory;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.spring.boot.autoconfigure.BundleTls.Use;
 import io.github.dqlite4j.spring.boot.autoconfigure.DatabaseSelection.Kind;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.TypedValuesBindHandler;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
@@ -18,6 +21,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceProperties;
@@ -30,6 +34,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Primary;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
 /**
@@ -47,6 +52,19 @@ import org.springframework.core.env.Environment;
 @ConditionalOnClass({ DqliteDriver.class, DataSource.class, JdbcConnectionDetails.class })
 @EnableConfigurationProperties({ DqliteProperties.class, DataSourceProperties.class })
 public final class DqliteDataSourceAutoConfiguration {
+
+	@Bean
+	static ConfigurationPropertiesBindHandlerAdvisor dqliteTypedValuesAdvisor() {
+		return (handler) -> new TypedValuesBindHandler(handler, DqliteProperties.PREFIX);
+	}
+
+	/**
+	 * Follows the binding of the properties, which reports unknown keys in files.
+	 */
+	@Bean
+	StrayPropertiesCheck dqliteStrayPropertiesCheck(DqliteProperties properties, ConfigurableEnvironment environment) {
+		return new StrayPropertiesCheck(environment);
+	}
 
 	@Bean
 	static DriverClassBeanPostProcessor dqliteDriverClassBeanPostProcessor(ConfigurableListableBeanFactory beans) {
@@ -92,12 +110,13 @@ public final class DqliteDataSourceAutoConfiguration {
 		@Primary
 		DqliteConnectionDetails dqliteConnectionDetails(DqliteProperties properties,
 				DataSourceProperties dataSourceProperties, ObjectProvider<SslBundles> sslBundles,
-				Environment environment) {
+				Environment environment, StrayPropertiesCheck strays) {
 			CompiledSelection.require(environment, Kind.CLUSTER);
 			BundleTls tls = BundleTls.of(Use.CONNECTIONS, properties.getSsl(), sslBundles);
-			return PropertiesDqliteConnectionDetails.of(
-					new ConnectionOptionsFactory(properties).forCluster(dataSourceProperties.getUrl(), tls),
-					dataSourceProperties);
+			ConnectionOptions options = new ConnectionOptionsFactory(properties)
+				.forCluster(dataSourceProperties.getUrl(), tls);
+			strays.beforeConnecting(options);
+			return PropertiesDqliteConnectionDetails.of(options, dataSourceProperties);
 		}
 
 	}
@@ -111,12 +130,16 @@ public final class DqliteDataSourceAutoConfiguration {
 		@Bean
 		@Lazy
 		EmbeddedNode dqliteEmbeddedNode(DqliteProperties properties, ObjectProvider<SslBundles> sslBundles,
-				Environment environment) throws NodeStartException {
+				Environment environment, StrayPropertiesCheck strays) throws NodeStartException {
 			CompiledSelection.require(environment, Kind.CONFIGURED_NODE, Kind.DEFAULT_NODE);
 			ConnectionOptionsFactory options = new ConnectionOptionsFactory(properties);
 			options.validateForEmbeddedNode();
 			BundleTls tls = BundleTls.of(Use.NODE, properties.getNode().getSsl(), sslBundles);
-			EmbeddedNode node = EmbeddedNodeRegistry.SHARED.acquire(EmbeddedNodeSettings.of(properties.getNode(), tls));
+			EmbeddedNodeSettings settings = EmbeddedNodeSettings.of(properties.getNode(), tls);
+			if (!DataDirectory.holdsNode(settings.node().dataDirectory())) {
+				strays.beforeNewNode(settings.node().dataDirectory());
+			}
+			EmbeddedNode node = EmbeddedNodeRegistry.SHARED.acquire(settings);
 			node.holdBackWritersOf(options.forEmbeddedNode(node.address(), node.tls()).database().value());
 			return node;
 		}

@@ -78,6 +78,24 @@ public final class DataDirectory implements AutoCloseable {
 	}
 
 	/**
+	 * Return whether a directory belongs to a node that has founded or joined a cluster,
+	 * or to a development node. Changes nothing.
+	 * @param directory the directory, which need not exist
+	 * @return {@code false} if a start in it may found a cluster
+	 */
+	public static boolean holdsNode(Path directory) {
+		try {
+			NodeIdentity identity = new IdentityFile(directory).read();
+			return (identity != null) ? identity.state() != NodeIdentity.State.CREATED
+					: Files.exists(directory.resolve(DEVELOPMENT_NODE));
+		}
+		catch (IOException ex) {
+			// a start reports the identity that can't be read
+			return true;
+		}
+	}
+
+	/**
 	 * Open and lock a data directory. Creates it if necessary.
 	 * @param configured the directory
 	 * @return the directory

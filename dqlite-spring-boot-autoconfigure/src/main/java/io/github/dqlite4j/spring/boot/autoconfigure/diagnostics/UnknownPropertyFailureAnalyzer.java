@@ -3,6 +3,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.diagnostics;
 import java.util.Set;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.PropertyNames;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -32,7 +33,7 @@ class UnknownPropertyFailureAnalyzer extends AbstractFailureAnalyzer<UnboundConf
 			String name = property.getName().toString();
 			description.append(String.format("There is no property %s (value \"%s\", from %s).%n", name,
 					property.getValue(), property.getOrigin()));
-			names.nearest(name)
+			names.nearest(name.substring(DqliteProperties.PREFIX.length()))
 				.ifPresent(
 						(nearest) -> action.append(String.format("Did you mean %s instead of %s?%n", nearest, name)));
 		}

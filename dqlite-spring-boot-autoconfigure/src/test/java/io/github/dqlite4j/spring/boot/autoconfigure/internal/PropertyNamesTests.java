@@ -1,4 +1,4 @@
-package io.github.dqlite4j.spring.boot.autoconfigure.diagnostics;
+package io.github.dqlite4j.spring.boot.autoconfigure.internal;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
 import org.junit.jupiter.api.Test;
@@ -22,15 +22,19 @@ class PropertyNamesTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "p.databse, p.database", "p.node.adress, p.node.address", "p.address, p.node.address",
-			"p.bussy-timeout, p.busy-timeout", "p.node.database, p.database", "p.nodse, p.nodes",
-			"p.node.data-dri, p.node.data-dir", "p.conection-timeout, p.connect-timeout" })
+	@CsvSource({ "databse, p.database", "node.adress, p.node.address", "address, p.node.address",
+			"bussy-timeout, p.busy-timeout", "node.database, p.database", "nodse, p.nodes", "NODE, p.nodes",
+			"node.data-dri, p.node.data-dir", "conection-timeout, p.connect-timeout", "DATA_DIR, p.node.data-dir",
+			"NODE_DATA_DIRECTORY, p.node.data-dir", "BACKUP_DIR, p.backup.directory", "NODE_JION, p.node.join",
+			"NODES_JOIN_0_, p.node.join", "NODE_PEERS, p.node.join", "JOIN_TIMEOUT, p.node.join-timeout",
+			"NODE_JOIN_TIMOUT, p.node.join-timeout", "NODE_SSL_BUNDEL, p.node.ssl.bundle", "SSL_BUNDEL, p.ssl.bundle",
+			"URL, spring.datasource.url" })
 	void findsTheMostSimilarName(String misspelt, String nearest) {
 		assertThat(this.names.nearest(misspelt)).contains(nearest);
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "p.url", "p.kubernetes", "p.node.kubernetes" })
+	@ValueSource(strings = { "kubernetes", "node.kubernetes", "MODE", "NODE_ID", "NODE_NAME", "PORT", "PASSWORD", "" })
 	void findsNothingIfAllNamesAreTooDifferent(String name) {
 		assertThat(this.names.nearest(name)).isEmpty();
 	}

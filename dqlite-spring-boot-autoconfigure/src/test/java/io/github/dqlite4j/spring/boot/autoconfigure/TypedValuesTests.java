@@ -1,0 +1,161 @@
+package io.github.dqlite4j.spring.boot.autoconfigure;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.TransactionMode;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.PropertyNames;
+import io.github.dqlite4j.spring.boot.autoconfigure.versions.DqliteVersionsAutoConfiguration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.core.Conventions;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.util.unit.DataSize;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that values are bound as people type them.
+ */
+class TypedValuesTests {
+
+	private static final String PREFIX = DqliteProperties.PREFIX + ".";
+
+	@Test
+	void spacesAroundAnyValueMakeNoDifference() {
+		assertThat(bind(everyProperty((value) -> " " + value + " \t"))).usingRecursiveComparison()
+			.isEqualTo(bind(everyProperty((value) -> value)));
+	}
+
+	@Test
+	void letterCaseMakesNoDifferenceExceptInNames() {
+		assertThat(bind(everyProperty((value) -> value.toLowerCase(Locale.ROOT)))).usingRecursiveComparison()
+			.ignoringFieldsOfTypes(String.class)
+			.isEqualTo(bind(everyProperty((value) -> value.toUpperCase(Locale.ROOT))));
+		assertThat(bind(Map.of("database", "Shop")).getDatabase()).isEqualTo("Shop");
+	}
+
+	@Test
+	void extraCommasInAnyListMakeNoDifference() {
+		assertThat(bind(everyProperty((value) -> value.contains(",") ? value.replace(",", " ,, ") + "," : value)))
+			.usingRecursiveComparison()
+			.isEqualTo(bind(everyProperty((value) -> value)));
+		assertThat(bind(Map.of("nodes[0]", " a:1 ", "nodes[1]", "b:2,", "nodes[2]", "")).getNodes())
+			.containsExactly("a:1", "b:2");
+	}
+
+	@Test
+	void spacesAloneAreAnEmptyValue() {
+		for (String name : List.of("database", "allowed-nodes", "node.join", "node.data-dir", "node.library")) {
+			assertThat(bind(Map.of(name, " "))).as(name).usingRecursiveComparison().isEqualTo(bind(Map.of(name, "")));
+		}
+		runner(Map.of("nodes", " ")).run((context) -> assertThat(context).hasBean("dqliteEmbeddedNode"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "nodes", "node.join" })
+	void listOfOnlyCommasFoundsNoCluster(String name) {
+		runner(Map.of(name, " , ")).run((context) -> assertThat(context).getFailure()
+			.hasStackTraceContaining(PREFIX + name)
+			.hasStackTraceContaining("The list has only empty entries"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "busy-timeout, soon", "max-message-size, 1 bit" })
+	void valueThatIsWrongIsStillRefused(String name, String value) {
+		runner(Map.of(name, value)).run((context) -> assertThat(context).getFailure()
+			.hasStackTraceContaining("Failed to bind properties under '" + PREFIX + name + "'")
+			.hasStackTraceContaining("'" + value + "'"));
+	}
+
+	@Test
+	void directoryWithASpaceStaysInUseIfItExists(@TempDir Path parent) throws IOException {
+		String typed = parent.resolve("data") + " ";
+		Map<String, String> values = Map.of("node.data-dir", typed, "backup.directory", typed);
+		assertThat(bind(values).getNode().getDataDir()).isEqualTo(typed.strip());
+		Files.createDirectory(Path.of(typed));
+		assertThat(bind(values).getBackup().getDirectory()).isEqualTo(typed);
+		assertThat(EmbeddedNodeSettings.of(bind(values).getNode(), null).node().dataDirectory())
+			.isEqualTo(Path.of(typed).toRealPath());
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "'true ', true", "TRUE, true", "yes, true", "' false', false" })
+	void conditionOfVersionsReadsThePropertyAsItIsBound(String value, boolean enabled) {
+		runner(Map.of("versions.enabled", value, "nodes", "127.0.0.1:1"))
+			.withConfiguration(
+					AutoConfigurations.of(DataSourceAutoConfiguration.class, DqliteVersionsAutoConfiguration.class))
+			.withInitializer(
+					(context) -> context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
+			.run((context) -> assertThat(context.getBeanNamesForType(DqliteVersionsAutoConfiguration.class))
+				.hasSize(enabled ? 1 : 0));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "immediate, IMMEDIATE", "DEFERRED, DEFERRED", "'Exclusive ', EXCLUSIVE" })
+	void transactionModeReachesTheDriver(String value, TransactionMode mode) {
+		assertThat(options(Map.of("nodes", "a:1", "transaction-mode", value)).transactionMode()).isEqualTo(mode);
+	}
+
+	private static ConnectionOptions options(Map<String, String> values) {
+		return new ConnectionOptionsFactory(bind(values)).forCluster(null, null);
+	}
+
+	/**
+	 * Return a value other than the default for every property.
+	 */
+	private static Map<String, String> everyProperty(UnaryOperator<String> spelling) {
+		BeanWrapperImpl defaults = new BeanWrapperImpl(new DqliteProperties());
+		Map<String, String> values = new HashMap<>();
+		for (String property : PropertyNames.of(DqliteProperties.PREFIX, DqliteProperties.class).all()) {
+			String name = property.substring(PREFIX.length());
+			Class<?> type = defaults.getPropertyType(Conventions.attributeNameToPropertyName(name));
+			values.put(name, spelling.apply(type.isEnum() ? type.getEnumConstants()[1].toString() : example(type)));
+		}
+		return values;
+	}
+
+	private static String example(Class<?> type) {
+		return Map
+			.<Class<?>, String>of(Duration.class, "77s", DataSize.class, "77MB", List.class, "1:1,2:2", String.class,
+					"text", Boolean.class, "false", boolean.class, "false")
+			.getOrDefault(type, "77");
+	}
+
+	private static DqliteProperties bind(Map<String, String> values) {
+		List<DqliteProperties> bound = new ArrayList<>();
+		runner(values).run((context) -> bound.add(context.getBean(DqliteProperties.class)));
+		return bound.get(0);
+	}
+
+	/**
+	 * Has its own source, because {@code withPropertyValues} trims the values.
+	 */
+	private static ApplicationContextRunner runner(Map<String, String> values) {
+		Map<String, Object> properties = new HashMap<>();
+		values.forEach((name, value) -> properties.put(PREFIX + name, value));
+		return new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(DqliteDataSourceAutoConfiguration.class))
+			.withInitializer((context) -> context.getEnvironment()
+				.getPropertySources()
+				.addFirst(new MapPropertySource("typed", properties)));
+	}
+
+}
