@@ -53,12 +53,17 @@ class TransactionModeTests {
 		assertThatExceptionOfType(SQLTransactionRollbackException.class).isThrownBy(() -> execute(this.other, ADD_TEN));
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "immediate", "exclusive" })
-	void concurrentIncrementsAreAllKept(String mode) throws Exception {
+	@Test
+	void exclusiveLocksWithTheFirstRead() throws SQLException {
+		assertThat(number(inTransaction("transactionMode=exclusive"), READ)).isZero();
+		assertLocked();
+	}
+
+	@Test
+	void concurrentIncrementsAreAllKept() throws Exception {
 		List<Connection> connections = new ArrayList<>();
 		for (int i = 0; i < 4; i++) {
-			connections.add(inTransaction("transactionMode=" + mode));
+			connections.add(inTransaction("transactionMode=immediate"));
 		}
 		assertThat(incrementConcurrently(connections)).isEqualTo(100);
 	}
