@@ -200,6 +200,11 @@
 					<version>3.1.4</version>
 				</plugin>
 				<plugin>
+					<groupId>org.apache.maven.plugins</groupId>
+					<artifactId>maven-antrun-plugin</artifactId>
+					<version>3.2.0</version>
+				</plugin>
+				<plugin>
 					<groupId>org.codehaus.mojo</groupId>
 					<artifactId>exec-maven-plugin</artifactId>
 					<version>3.6.4</version>
@@ -383,6 +388,35 @@
 								</configuration>
 							</execution>
 						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
+			<!-- mvn verify -pl :chaos -am -Psanitize: the tests of the engine with AddressSanitizer and UBSan; docs/engines.md -->
+			<id>sanitize</id>
+			<properties>
+				<!-- the modules with such tests set this to false -->
+				<skipTests>true</skipTests>
+				<sanitized.directory>${maven.multiModuleProjectDirectory}/modules/dqlite-native/target/sanitized</sanitized.directory>
+				<sanitized.preload>${sanitized.directory}/libasan.so:${sanitized.directory}/libubsan.so</sanitized.preload>
+				<sanitized.java>-Ddqlite.library.path=${sanitized.directory}/libdqlite.so.0</sanitized.java>
+				<!-- the JVM handles some signals itself, and does not free its memory when it ends -->
+				<sanitized.options>log_path=${sanitized.directory}/report:halt_on_error=1:abort_on_error=1:print_stacktrace=1:detect_leaks=0:handle_segv=0:handle_sigbus=0:handle_sigfpe=0</sanitized.options>
+			</properties>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-surefire-plugin</artifactId>
+						<configuration>
+							<environmentVariables>
+								<LD_PRELOAD>${sanitized.preload}</LD_PRELOAD>
+								<JDK_JAVA_OPTIONS>${sanitized.java}</JDK_JAVA_OPTIONS>
+								<ASAN_OPTIONS>${sanitized.options}</ASAN_OPTIONS>
+								<UBSAN_OPTIONS>${sanitized.options}</UBSAN_OPTIONS>
+							</environmentVariables>
+						</configuration>
 					</plugin>
 				</plugins>
 			</build>

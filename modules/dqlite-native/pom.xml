@@ -45,10 +45,25 @@
 	<properties>
 		<!-- outside of target, so that each machine builds an engine once -->
 		<engine.cache>${user.home}/.cache/dqlite4j</engine.cache>
+		<engine.kind>local</engine.kind>
+		<automatic-module-name>io.github.dqlite4j.natives</automatic-module-name>
 	</properties>
 
+	<dependencies>
+		<dependency>
+			<groupId>org.junit.jupiter</groupId>
+			<artifactId>junit-jupiter</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.assertj</groupId>
+			<artifactId>assertj-core</artifactId>
+			<scope>test</scope>
+		</dependency>
+	</dependencies>
+
 	<build>
-		<!-- our changes to the engine, and how it is built: they go into the sources jar, as the LGPL asks -->
+		<!-- our changes to the engine, and how it is built: they go into the sources jar -->
 		<sourceDirectory>src/build</sourceDirectory>
 		<plugins>
 			<plugin>
@@ -83,22 +98,42 @@
 				</executions>
 			</plugin>
 			<plugin>
-				<groupId>org.codehaus.mojo</groupId>
-				<artifactId>exec-maven-plugin</artifactId>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-surefire-plugin</artifactId>
+				<configuration>
+					<systemPropertyVariables>
+						<engine.cache>${engine.cache}</engine.cache>
+					</systemPropertyVariables>
+				</configuration>
+			</plugin>
+			<plugin>
+				<!-- unlike other plugins that run a script, it can put the script's reason into Maven's last message -->
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-antrun-plugin</artifactId>
 				<executions>
 					<execution>
 						<id>build-engine</id>
 						<phase>generate-resources</phase>
 						<goals>
-							<goal>exec</goal>
+							<goal>run</goal>
 						</goals>
 						<configuration>
-							<executable>sh</executable>
-							<arguments>
-								<argument>${project.basedir}/src/build/build-engine.sh</argument>
-								<argument>${project.build.outputDirectory}</argument>
-								<argument>${engine.cache}</argument>
-							</arguments>
+							<target>
+								<ant antfile="${project.basedir}/engine.xml" target="build"/>
+							</target>
+						</configuration>
+					</execution>
+					<execution>
+						<!-- in a phase that mvn spring-boot:run does not reach -->
+						<id>require-engine</id>
+						<phase>process-test-classes</phase>
+						<goals>
+							<goal>run</goal>
+						</goals>
+						<configuration>
+							<target>
+								<ant antfile="${project.basedir}/engine.xml" target="require"/>
+							</target>
 						</configuration>
 					</execution>
 				</executions>
@@ -109,14 +144,28 @@
 	<profiles>
 		<profile>
 			<id>release</id>
+			<properties>
+				<engine.kind>release</engine.kind>
+			</properties>
 			<build>
 				<plugins>
 					<plugin>
-						<!-- Maven Central asks for Javadoc, also where there is no Java -->
 						<groupId>org.apache.maven.plugins</groupId>
 						<artifactId>maven-jar-plugin</artifactId>
 						<executions>
 							<execution>
+								<!-- all that the libraries were built from, as the LGPL asks -->
+								<id>attach-engine-source</id>
+								<goals>
+									<goal>jar</goal>
+								</goals>
+								<configuration>
+									<classifier>engine-source</classifier>
+									<classesDirectory>${project.build.directory}/engine-source</classesDirectory>
+								</configuration>
+							</execution>
+							<execution>
+								<!-- Maven Central asks for Javadoc, also where there is no Java -->
 								<id>attach-empty-javadoc</id>
 								<goals>
 									<goal>jar</goal>

@@ -1,46 +1,71 @@
-# Applies the edits beside this script to the engine's sources, each as a whole or, where a part of it no longer fits, not at
-# all. Prints the names of those that were applied, and on standard error those that were left out.
+# Applies the edits that EDIT_DIRECTORY/series lists to the source of dqlite, and prints their names. If one does not fit, it
+# fails and changes nothing.
 #
-# An edit is a file of calls: change FILE, ANCHOR, TEXT replaces what the anchor matches, which must be there exactly once.
+# An edit is a file of these calls:
 #
-# usage: perl edit.pl SOURCE_DIRECTORY EDIT…
+#   change FILE, ANCHOR, TEXT   replaces what the anchor matches, which must be there exactly once
+#   include FILE, HEADER        includes one of our headers
+#   reveal FILE, FUNCTION       removes "static" from a function, so that our files can call it
+#   needs EDIT                  says that another edit must come before this one
+#
+# usage: perl edit.pl SOURCE_DIRECTORY EDIT_DIRECTORY
 use strict;
 use warnings;
 
-my $directory = shift;
+my ($source, $edits) = @ARGV;
 my %files;
-my $misfit;
+my @applied;
 
 sub content {
-	my ($file) = @_;
-	open(my $in, '<', "$directory/$file") or return '';
+	my ($path) = @_;
+	open(my $in, '<', $path) or die "$path can't be read: $!\n";
 	local $/;
 	return <$in>;
 }
 
+sub text_of {
+	my ($file) = @_;
+	return $files{$file} //= content("$source/$file");
+}
+
 sub change {
 	my ($file, $anchor, $text) = @_;
-	$files{$file} //= content($file);
-	my $found = () = $files{$file} =~ /$anchor/g;
-	$misfit //= "$file has $found places like $anchor" if $found != 1;
+	my $found = () = text_of($file) =~ /$anchor/g;
+	die "$file has $found places like $anchor, and must have one\n" if $found != 1;
 	$files{$file} =~ s/$anchor/$text/;
 }
 
-my @applied;
-for my $edit (@ARGV) {
-	my ($name) = $edit =~ m{([^/]+)\.pl$};
-	%files = ();
-	$misfit = undef;
-	do($edit) // die "$edit: " . ($@ || $!);
-	if (defined $misfit) {
-		print STDERR "dqlite-native: WARNING: the edit $name no longer fits and is left out: $misfit\n";
-		next;
-	}
-	for my $file (keys %files) {
-		open(my $out, '>', "$directory/$file") or die "$file: $!";
-		print $out $files{$file};
-		close($out) or die "$file: $!";
-	}
+sub include {
+	my ($file, $header) = @_;
+	my $line = "#include \"dqlite4j/$header\"\n";
+	return if index(text_of($file), $line) >= 0;
+	# at the end of the first block of the engine's own headers
+	change($file, qr/\A.*?^(?:#include "[^\n]*\n)+\K/ms, $line);
+}
+
+sub reveal {
+	my ($file, $function) = @_;
+	change($file, qr/^static (?=\w+ \Q$function\E\()/m, '');
+}
+
+sub needs {
+	my ($edit) = @_;
+	die "it needs the edit $edit, which must come before it in the series\n" if !grep { $_ eq $edit } @applied;
+}
+
+my @series = content("$edits/series") =~ /^([^#\s]+)/mg;
+opendir(my $directory, $edits) or die "$edits can't be read: $!\n";
+for my $name (map { /^(.+)\.pl$/ } readdir($directory)) {
+	die "The edit $name is not in the series. Add it to edits/series.\n" if !grep { $_ eq $name } @series;
+}
+for my $name (@series) {
+	eval content("$edits/$name.pl");
+	die "The edit $name does not fit: $@" if $@;
 	push @applied, $name;
+}
+for my $file (keys %files) {
+	open(my $out, '>', "$source/$file") or die "$file can't be written: $!\n";
+	print $out $files{$file};
+	close($out) or die "$file can't be written: $!\n";
 }
 print join(',', @applied), "\n";

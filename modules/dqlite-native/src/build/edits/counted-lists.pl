@@ -2,8 +2,6 @@
 #
 # For SELECT count(*) FROM (SELECT column1 FROM (VALUES …)), SQLite creates one nested expression for each row, and recursion
 # then exceeds the stack. The setting disables only this optimization.
-change 'src/vfs.c', qr/(?=\trv = sqlite3_wal_autocheckpoint\(db, 0\);)/, <<'END';
-	sqlite3_test_control(SQLITE_TESTCTRL_OPTIMIZATIONS, db, 0x00000200 /* count-of-view */);
-
-END
+include 'src/vfs.c', 'connection_setup.h';
+change 'src/vfs.c', qr/(?=\trv = sqlite3_wal_autocheckpoint\(db, 0\);)/, "\tconnection_count_without_recursion(db);\n\n";
 1;

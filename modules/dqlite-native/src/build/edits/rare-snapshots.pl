@@ -2,15 +2,10 @@
 #
 # A snapshot writes all databases. With 200 MB of data, a cluster ran 100 to 270 transactions per second, and 400 to 430 with
 # fewer snapshots.
-change 'src/raft.h', qr/uint64_t reserved\[7\];\n\K(?=\t\} snapshot;)/, "\t\tuint64_t size;    /* of the last one, in bytes */\n\t\tuint64_t applied; /* bytes of the entries since then */\n";
-change 'src/raft/raft.c', qr/r->snapshot\.put\.data = NULL;\n\K/, "\tr->snapshot.size = 0;\n\tr->snapshot.applied = 0;\n";
-change 'src/raft/replication.c', qr/r->last_applied = index;\n\K(?=\n\treq = \(struct raft_apply)/, "\tr->snapshot.applied += buf->len;\n";
-change 'src/raft/replication.c', qr/r->snapshot\.threshold\) \{\n\t\treturn false;\n\t\}\n\K/, "\tif (r->snapshot.applied < r->snapshot.size / 8) {\n\t\treturn false;\n\t}\n";
-change 'src/raft/replication.c', qr/logSnapshot\(r->log, snapshot->index, trailingSize\(r, snapshot\)\);\n\K/, <<'END';
-	r->snapshot.applied = 0;
-	r->snapshot.size = 0;
-	for (unsigned i = 0; i < snapshot->n_bufs; i++) {
-		r->snapshot.size += snapshot->bufs[i].len;
-	}
-END
+include 'src/raft.h', 'snapshot_pace.h';
+change 'src/raft.h', qr/uint64_t reserved\[7\];\n\K(?=\t\} snapshot;)/, "\t\tstruct snapshot_pace pace;\n";
+change 'src/raft/raft.c', qr/r->snapshot\.put\.data = NULL;\n\K/, "\tr->snapshot.pace = (struct snapshot_pace){ 0 };\n";
+change 'src/raft/replication.c', qr/r->last_applied = index;\n\K(?=\n\treq = \(struct raft_apply)/, "\tr->snapshot.pace.applied += buf->len;\n";
+change 'src/raft/replication.c', qr/r->snapshot\.threshold\) \{\n\t\treturn false;\n\t\}\n\n\treturn \Ktrue/, 'snapshot_pace_is_due(&r->snapshot.pace)';
+change 'src/raft/replication.c', qr/logSnapshot\(r->log, snapshot->index, trailingSize\(r, snapshot\)\);\n\K/, "\tsnapshot_pace_restart(&r->snapshot.pace, snapshot);\n";
 1;

@@ -1,0 +1,16 @@
+#include "connection_setup.h"
+
+#include <stddef.h>
+
+/* SQLITE_CountOfView, which is not in SQLite's public header */
+enum { COUNT_OF_VIEW = 0x00000200 };
+
+int connection_open_log(sqlite3 *conn, char **error)
+{
+	return sqlite3_exec(conn, "PRAGMA data_version", NULL, NULL, error);
+}
+
+void connection_count_without_recursion(sqlite3 *conn)
+{
+	sqlite3_test_control(SQLITE_TESTCTRL_OPTIMIZATIONS, conn, COUNT_OF_VIEW);
+}

@@ -1,0 +1,16 @@
+#ifndef DQLITE4J_FOLLOWER_H
+#define DQLITE4J_FOLLOWER_H
+
+/* The connection with which a node applies the entries that other nodes have written. */
+
+#include <sqlite3.h>
+
+#include "../db.h"
+
+/* Returns the connection, which stays open. Opens it on the first call. */
+int follower_open(struct db *db, sqlite3 **conn);
+
+/* Closes the connection, if there is one. This must happen before the content of the database is replaced. */
+void follower_close(struct db *db);
+
+#endif

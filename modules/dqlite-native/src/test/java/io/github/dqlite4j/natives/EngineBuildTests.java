@@ -1,0 +1,139 @@
+package io.github.dqlite4j.natives;
+
+import java.nio.file.Path;
+
+import io.github.dqlite4j.natives.Machine.Result;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+class EngineBuildTests {
+
+	private static final String SHOW = "sh build/show-engine.sh shown cache";
+
+	private static final String MISSING = "target/classes/io/github/dqlite4j/native/missing.txt";
+
+	private Machine machine;
+
+	@BeforeEach
+	void createMachine(@TempDir Path directory) throws Exception {
+		this.machine = new Machine(directory);
+	}
+
+	private static String build(String kind) {
+		return "sh build/build-engine.sh " + kind + " \"$PWD/target\" cache";
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "cp made/dqlite_* local", "cp made/dqlite_* mirror/pool/main/d/dqlite",
+			"cp made/v1.tar.gz web; cp made/*.debian.* web/kept-patches",
+			"cp made/*.orig.* web/kept-source; cp made/*.debian.* web/kept-patches" })
+	void takesTheSourceFromAnyPlaceAndKeepsIt(String place) throws Exception {
+		this.machine.prepare(place + "; " + SHOW);
+		assertThat(this.machine.file("shown/edited/src/a.c")).hasContent("edited\nfixed\n");
+		assertThat(this.machine.file("shown/edits.diff")).content().contains("-one\n+edited\n fixed\n", "dqlite4j/");
+		this.machine.prepare("rm -rf local/* web mirror shown; " + SHOW);
+		assertThat(this.machine.file("shown/edited/src/a.c")).hasContent("edited\nfixed\n");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "local/dqlite_1.orig.tar.gz", "mirror/pool/main/d/dqlite/dqlite_1.orig.tar.gz",
+			"web/v1.tar.gz", "web/kept-source" })
+	void refusesASourceWithOtherContent(String place) throws Exception {
+		this.machine
+			.prepare("cp made/*.debian.* local; echo >made/repacked/more; tar czf " + place + " -C made repacked");
+		Result result = this.machine.run(SHOW);
+		assertThat(result.status()).isOne();
+		assertThat(result.output()).contains("is not used: its SHA-256 is", "dqlite_1.orig.tar.gz (SHA-256 ");
+	}
+
+	@Test
+	void newerSourceServesALocalBuildIfAllEditsFit() throws Exception {
+		offerNewerSource("");
+		Result result = this.machine.run(SHOW);
+		assertThat(result.status()).as(result.output()).isZero();
+		assertThat(result.output()).contains("WARNING: dqlite 1-1 was found nowhere. This build uses Debian's 2-1");
+
+		offerNewerSource("echo one >>made/dqlite-1/src/a.c; : >made/debian/patches/series");
+		result = this.machine.run(SHOW);
+		assertThat(result.status()).isOne();
+		assertThat(result.output()).contains("The edit first does not fit: src/a.c has 2 places like");
+	}
+
+	@Test
+	void releaseRefusesANewerSource() throws Exception {
+		offerNewerSource("");
+		Result result = this.machine.run(build("release"));
+		assertThat(result.status()).isOne();
+		assertThat(result.output()).contains("The engine can't be built. dqlite_1.orig.tar.gz");
+	}
+
+	private void offerNewerSource(String change) throws Exception {
+		assumeTrue(this.machine.run("command -v dpkg").status() == 0, "only Debian's tools fetch a newer source");
+		this.machine.prepare(change + """
+
+				mkdir -p newer
+				echo 'Version: 2-1' >newer/dqlite_2-1.dsc
+				tar czf newer/dqlite_2.orig.tar.gz -C made dqlite-1
+				tar czf newer/dqlite_2-1.debian.tar.gz -C made debian
+				""");
+		this.machine.install("apt-get",
+				"case $* in *--download-only*) cp '%s'/* . ;; esac".formatted(this.machine.file("newer")));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+			first second | change 'src/a.c', qr/one/, '';   | The edit second does not fit: src/a.c has 0 places
+			first second | change 'src/b.c', qr/one/, '';   | src/b.c can't be read
+			second first | needs 'first';                   | it needs the edit first
+			first        | 1;                               | The edit second is not in the series
+			""")
+	void editThatDoesNotFitIsAnError(String series, String edit, String message) throws Exception {
+		provideAllSources();
+		this.machine.prepare(
+				"printf '%%s\\n' %s >build/edits/series; echo \"%s\" >build/edits/second.pl".formatted(series, edit));
+		Result result = this.machine.run(build("local"));
+		assertThat(result.status()).isOne();
+		assertThat(result.output()).contains(message);
+		assertThat(this.machine.file(MISSING)).doesNotExist();
+	}
+
+	@Test
+	void releaseNeedsBothArchitectures() throws Exception {
+		provideAllSources();
+		Result result = this.machine.run(build("release"));
+		assertThat(result.status()).isOne();
+		assertThat(result.output()).contains("A release needs the library for");
+	}
+
+	private void provideAllSources() throws Exception {
+		this.machine.prepare("""
+				cp made/dqlite_* local
+				for part in sqlite3 libuv1 lz4; do
+					sed -n "s/^dqlite\\././p" build/sources.properties | sed "s/^/$part/" >more
+					cat more >>build/sources.properties
+				done
+				""");
+	}
+
+	@Test
+	void localBuildRecordsWhatIsMissing() throws Exception {
+		this.machine.prepare("CC=false " + build("local"));
+		assertThat(this.machine.file(MISSING)).content().contains("This machine lacks a C compiler (false)");
+		this.machine.prepare(build("local"));
+		assertThat(this.machine.file(MISSING)).content().contains("dqlite_1.orig.tar.gz", "DQLITE_ENGINE_SOURCES");
+		assertThat(this.machine.file("target/other-platform")).doesNotExist();
+		this.machine.install("uname", "echo Darwin");
+		this.machine.prepare(build("local"));
+		assertThat(this.machine.file(MISSING)).content().contains("only runs on Linux", "This is Darwin");
+		assertThat(this.machine.file("target/other-platform")).exists();
+		assertThat(this.machine.run(build("release")).status()).isOne();
+	}
+
+}

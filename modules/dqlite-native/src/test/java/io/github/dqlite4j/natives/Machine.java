@@ -1,0 +1,107 @@
+package io.github.dqlite4j.natives;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A directory with a copy of the scripts, and a tiny source in place of dqlite. Its curl
+ * reads from the directory {@code web}, so that nothing uses the network, and its
+ * compiler does nothing.
+ */
+final class Machine {
+
+	private static final String SETUP = """
+			cp -R "$SCRIPTS" build
+			rm build/edits/*
+			echo first >build/edits/series
+			echo "change 'src/a.c', qr/one/, 'edited';" >build/edits/first.pl
+			mkdir -p bin web mirror/pool/main/d/dqlite local made/dqlite-1/src made/debian/patches
+			cd made
+			printf 'one\\ntwo\\n' >dqlite-1/src/a.c
+			echo fix >debian/patches/series
+			printf -- '--- a/src/a.c\\n+++ b/src/a.c\\n@@ -1,2 +1,2 @@\\n one\\n-two\\n+fixed\\n' >debian/patches/fix
+			tar czf dqlite_1.orig.tar.gz dqlite-1
+			tar czf dqlite_1-1.debian.tar.gz debian
+			cp -R dqlite-1 repacked
+			tar czf v1.tar.gz repacked
+			sum() { sha256sum | cut -d ' ' -f 1; }
+			cat >../build/sources.properties <<END
+			dqlite.version=1
+			dqlite.source=dqlite_1.orig.tar.gz $(sum <dqlite_1.orig.tar.gz) kept-source
+			dqlite.patches=dqlite_1-1.debian.tar.gz $(sum <dqlite_1-1.debian.tar.gz) kept-patches
+			dqlite.maker=maker:/v1.tar.gz $(cd repacked && sha256sum ./src/a.c | sum)
+			dqlite.release=forky
+			END
+			""";
+
+	private final Path directory;
+
+	private final Map<String, String> environment = new HashMap<>();
+
+	Machine(Path directory) throws Exception {
+		this.directory = directory;
+		this.environment.put("SCRIPTS", Path.of("src", "build").toAbsolutePath().toString());
+		this.environment.put("CC", "true");
+		this.environment.put("DQLITE_DEBIAN_MIRROR", "file:" + directory.resolve("mirror"));
+		this.environment.put("DQLITE_ENGINE_SOURCES", directory.resolve("local").toString());
+		prepare(SETUP);
+		this.environment.put("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"));
+		install("curl", """
+				for url; do [ "$before" != --output ] || file=$url; before=$url; done
+				case $url in file:*) cp "${url#file:}" "$file" ;; *) cp "%s/${url##*/}" "$file" ;; esac
+				""".formatted(directory.resolve("web")));
+		if (Files.exists(Path.of("/usr/lib/apt/apt-helper"))) {
+			install("apt-get", "exit 100");
+		}
+		for (String tool : List.of("make", "xz", "aarch64-linux-gnu-gcc", "x86_64-linux-gnu-gcc")) {
+			install(tool, "exit 1");
+		}
+		// a machine without patch has it in the cache of the real build
+		install("patch", """
+				PATH="%s"
+				for tools in "%s"/tools-*/bin; do PATH="$PATH:$tools"; done
+				exec patch "$@"
+				""".formatted(System.getenv("PATH"), System.getProperty("engine.cache")));
+	}
+
+	void install(String command, String script) throws IOException {
+		Path file = Files.writeString(this.directory.resolve("bin").resolve(command), "#!/bin/sh\n" + script + "\n");
+		assertThat(file.toFile().setExecutable(true)).isTrue();
+	}
+
+	void prepare(String commands) throws Exception {
+		Result result = run(commands);
+		assertThat(result.status()).as(result.output()).isZero();
+	}
+
+	Result run(String commands) throws Exception {
+		Path log = this.directory.resolve("log");
+		ProcessBuilder builder = new ProcessBuilder("sh", "-ec", commands).directory(this.directory.toFile())
+			.redirectErrorStream(true)
+			.redirectOutput(log.toFile());
+		builder.environment().putAll(this.environment);
+		Process process = builder.start();
+		try {
+			assertThat(process.waitFor(2, TimeUnit.MINUTES)).as("%s has ended", commands).isTrue();
+			return new Result(process.exitValue(), Files.readString(log));
+		}
+		finally {
+			process.destroyForcibly();
+		}
+	}
+
+	Path file(String name) {
+		return this.directory.resolve(name);
+	}
+
+	record Result(int status, String output) {
+	}
+
+}

@@ -1,0 +1,4 @@
+/**
+ * Tests for the scripts that build the engine.
+ */
+package io.github.dqlite4j.natives;
