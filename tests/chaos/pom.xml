@@ -104,5 +104,49 @@
 				</plugins>
 			</build>
 		</profile>
+		<profile>
+			<id>sanitize</id>
+			<properties>
+				<skipTests>false</skipTests>
+			</properties>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>exec-maven-plugin</artifactId>
+						<configuration>
+							<environmentVariables>
+								<LD_PRELOAD>${sanitized.preload}</LD_PRELOAD>
+								<JDK_JAVA_OPTIONS>${sanitized.java}</JDK_JAVA_OPTIONS>
+								<ASAN_OPTIONS>${sanitized.options}</ASAN_OPTIONS>
+								<UBSAN_OPTIONS>${sanitized.options}</UBSAN_OPTIONS>
+							</environmentVariables>
+						</configuration>
+					</plugin>
+					<plugin>
+						<!-- a process that was about to end anyway fails no test -->
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-antrun-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>no-sanitizer-reports</id>
+								<phase>verify</phase>
+								<goals>
+									<goal>run</goal>
+								</goals>
+								<configuration>
+									<target>
+										<pathconvert property="reports" pathsep=" " setonempty="false">
+											<fileset dir="${sanitized.directory}" includes="report.*"/>
+										</pathconvert>
+										<fail if="reports" message="A sanitizer has found a fault of the engine: ${reports}"/>
+									</target>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
 	</profiles>
 </project>

@@ -58,6 +58,11 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<groupId>org.awaitility</groupId>
+			<artifactId>awaitility</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>com.zaxxer</groupId>
 			<artifactId>HikariCP</artifactId>
 			<scope>test</scope>
@@ -148,6 +153,43 @@
 				<argLine>-Ddqlite.test.rows-per-writer=200 -Ddqlite.test.repetitions=20
 					-Ddqlite.test.least-ratio=1 -Ddqlite.test.longest-failover-millis=1000</argLine>
 			</properties>
+		</profile>
+		<profile>
+			<id>sanitize</id>
+			<properties>
+				<skipTests>false</skipTests>
+			</properties>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-surefire-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>default-test</id>
+								<configuration>
+									<includes>
+										<include>**/engine/*Tests.java</include>
+										<include>**/guard/*Tests.java</include>
+										<include>**/transaction/GroupCommitTests.java</include>
+										<include>**/transaction/LeaderLostInTransactionTests.java</include>
+									</includes>
+									<!-- a sanitizer makes these too slow, or changes what they count -->
+									<excludedGroups>alone,cost</excludedGroups>
+								</configuration>
+							</execution>
+							<execution>
+								<id>development-node</id>
+								<phase>none</phase>
+							</execution>
+							<execution>
+								<id>alone</id>
+								<phase>none</phase>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
 		</profile>
 	</profiles>
 </project>

@@ -36,6 +36,7 @@ import io.github.dqlite4j.testing.RawClient;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.testing.TemporaryDirectory;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -49,8 +50,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for the edits in {@code modules/dqlite-native/src/build/edits}: each fails on an
- * unchanged engine. {@code DeclaredTypeTests} covers {@code null-values}. There is no
- * test for {@code unwritten-entries}, because it requires a slow disk.
+ * unchanged engine. The file {@code series} there names the tests of the other edits.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
 class EngineEditTests {
@@ -268,6 +268,7 @@ class EngineEditTests {
 	 * cheap-commits: otherwise each commit costs eleven page faults instead of four.
 	 */
 	@Test
+	@Tag("cost")
 	void commitsDoNotRemapMemory() throws Exception {
 		try (Connection connection = DriverManager.getConnection(url());
 				Statement statement = connection.createStatement()) {
@@ -373,6 +374,7 @@ class EngineEditTests {
 	 * quick-statements: a statement that was always quick may be slow once.
 	 */
 	@ParameterizedTest
+	@Tag("cost")
 	@ValueSource(strings = { "SELECT count(*) FROM n", "INSERT INTO t SELECT i FROM n WHERE i < 0" })
 	void slowStatementDoesNotBlockOthers(String sql) throws Exception {
 		String url = url();
