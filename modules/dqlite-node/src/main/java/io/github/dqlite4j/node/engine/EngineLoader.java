@@ -68,7 +68,7 @@ public final class EngineLoader {
 			if (engine == null) {
 				engine = (file != null) ? loadFile(file.toAbsolutePath()) : lookUp();
 				this.engines.put(key, engine);
-				logger.debug("Loaded {}", engine);
+				logger.info("Loaded {}", engine);
 			}
 			return engine;
 		}

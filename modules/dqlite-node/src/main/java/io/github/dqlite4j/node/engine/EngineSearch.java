@@ -2,6 +2,7 @@ package io.github.dqlite4j.node.engine;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class EngineSearch {
 
 	private static final String FILE = "libdqlite.so.0";
+
+	private static final String RESOURCES = "io/github/dqlite4j/native/";
 
 	private final EnginePlatform platform;
 
@@ -42,10 +45,10 @@ final class EngineSearch {
 	 * @return the engine, or {@code null} if none can be loaded
 	 */
 	@Nullable Engine bundled() {
-		String resource = "io/github/dqlite4j/native/" + this.platform.resourceFolder() + "/" + FILE;
+		String resource = RESOURCES + this.platform.resourceFolder() + "/" + FILE;
 		try (InputStream library = this.classLoader.getResourceAsStream(resource)) {
 			if (library == null) {
-				this.attempts.add("the class path has no engine for " + this.platform.resourceFolder());
+				explainAbsence();
 				return null;
 			}
 			Path directory = Files.createTempDirectory("dqlite-engine-");
@@ -75,6 +78,22 @@ final class EngineSearch {
 			this.remedy = "Make " + directory
 					+ " writable, or set the system property java.io.tmpdir to another directory.";
 			return null;
+		}
+	}
+
+	/**
+	 * A build that could not compile the engine leaves its reason in the jar.
+	 */
+	private void explainAbsence() throws IOException {
+		try (InputStream missing = this.classLoader.getResourceAsStream(RESOURCES + "missing.txt")) {
+			if (missing == null) {
+				this.attempts.add("the class path has no engine for " + this.platform.resourceFolder());
+				return;
+			}
+			String reason = new String(missing.readAllBytes(), StandardCharsets.UTF_8).strip();
+			this.attempts.add("dqlite-native was built without the engine (" + reason + ")");
+			this.remedy = "Build dqlite-native again when nothing is missing, or set the system property "
+					+ EngineLoader.PATH_PROPERTY + " to the path of libdqlite 1.18.3 or newer.";
 		}
 	}
 

@@ -49,6 +49,29 @@ class EngineLoaderTests {
 	}
 
 	@Test
+	void reportsWhyTheEngineWasNotBuilt() throws Exception {
+		Path folder = Files.createDirectories(this.directory.resolve("io/github/dqlite4j/native"));
+		Files.writeString(folder.resolve("missing.txt"), "This machine lacks make.\n");
+		EngineLoader loader = loader(PLATFORM, classPath(this.directory));
+		assertThatExceptionOfType(NodeStartException.class).isThrownBy(() -> loader.load(null)).satisfies((ex) -> {
+			assertThat(ex.problem()).contains("built without the engine (This machine lacks make.)");
+			assertThat(ex.remedy()).startsWith("Build dqlite-native again");
+		});
+	}
+
+	@Test
+	void bundledEngineHasAllEdits() throws Exception {
+		List<String> series = Files.readAllLines(Path.of("..", "dqlite-native", "src", "build", "edits", "series"))
+			.stream()
+			.filter((line) -> !line.isBlank() && !line.startsWith("#"))
+			.map((line) -> line.split(" ")[0])
+			.toList();
+		assertThat(series).contains("unwritten-entries");
+		assertThat(loader(PLATFORM, getClass().getClassLoader()).load(null).version())
+			.endsWith(" edits: " + String.join(",", series) + ")");
+	}
+
+	@Test
 	void reportsTheRequirementsOfTheBundledEngine() throws Exception {
 		Path folder = this.directory.resolve("io/github/dqlite4j/native/" + PLATFORM.resourceFolder());
 		Files.createDirectories(folder);
