@@ -16,7 +16,7 @@ class ShopApplicationTests {
 	@Test
 	void storesProducts() {
 		this.products.save(new Product("tea"));
-		assertThat(this.products.findAll()).extracting(Product::getName).containsExactly("tea");
+		assertThat(this.products.findAll()).extracting(Product::getName).containsExactly("pencil", "tea");
 	}
 
 }

@@ -106,7 +106,8 @@ class ReadmeTests {
 	@Test
 	void commandsMatchThoseOfTheBuild() {
 		assertThat(blocks("sh")).containsExactly("mvn spring-boot:run\n", "mvn verify\n");
-		assertThat(read(".ci/run").lines().toList()).last().isEqualTo("mvn verify");
+		assertThat(read(".ci/run").lines().toList()).endsWith("mvn verify", "build/sample-check.sh");
+		assertThat(read("build/sample-check.sh")).contains(" mvn spring-boot:run)");
 	}
 
 }
