@@ -99,10 +99,10 @@ final class SequenceChange {
 		boolean cycles = value(Option.CYCLE, old.cycles() ? 1 : 0) != 0;
 		long minimum = minimum(old, increment);
 		long maximum = maximum(old, increment);
-		if (cycles && old.increment() > 0 && minimum == Long.MIN_VALUE && needsDefault(Option.MINVALUE, old)) {
+		if (cycles && minimum == Long.MIN_VALUE && needsDefault(Option.MINVALUE, old, increment)) {
 			minimum = Math.min(1, Math.min(start, first));
 		}
-		if (cycles && old.increment() < 0 && maximum == Long.MAX_VALUE && needsDefault(Option.MAXVALUE, old)) {
+		if (cycles && maximum == Long.MAX_VALUE && needsDefault(Option.MAXVALUE, old, increment)) {
 			maximum = Math.max(-1, Math.max(start, first));
 		}
 		if (!restarts) {
@@ -132,10 +132,15 @@ final class SequenceChange {
 	}
 
 	/**
-	 * Return whether a cycle begins to need a bound that has no value, or loses it.
+	 * Return whether the bound at which a cycling sequence begins is removed now, or was
+	 * not needed so far.
 	 */
-	private boolean needsDefault(Option bound, SequenceDefinition old) {
-		return !this.values.containsKey(bound) && (!old.cycles() || this.named.contains(bound));
+	private boolean needsDefault(Option bound, SequenceDefinition old, long increment) {
+		boolean lower = bound == Option.MINVALUE;
+		if (this.named.contains(bound)) {
+			return !this.values.containsKey(bound) && lower == (increment > 0);
+		}
+		return !old.cycles() && lower == (old.increment() > 0);
 	}
 
 	private long value(Option option, long otherwise) {

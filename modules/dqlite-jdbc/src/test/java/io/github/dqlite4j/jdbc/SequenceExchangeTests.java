@@ -99,6 +99,17 @@ class SequenceExchangeTests extends ScriptedTests {
 	}
 
 	@Test
+	void definitionIsReadUnderTheWriteLockBeforeItIsChanged() throws Exception {
+		ScriptedServer server = serverWithSequence();
+		DqliteConnection connection = connect(server);
+		connection.setAutoCommit(false);
+		server.clearLog();
+		execute(connection, "alter sequence s");
+		assertThat(server.executed()).element(0).isEqualTo("BEGIN IMMEDIATE");
+		assertThat(server.executed()).element(1).asString().startsWith(DEFINITION);
+	}
+
+	@Test
 	void missingCounterIsReported() throws Exception {
 		ScriptedServer server = serverWithSequence();
 		DqliteConnection connection = connect(server);

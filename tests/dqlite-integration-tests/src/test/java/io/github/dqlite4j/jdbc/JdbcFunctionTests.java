@@ -47,7 +47,8 @@ class JdbcFunctionTests extends AbstractMetadataTests {
 				call("ceiling(-1.2)", -1.0), call("cos(0)", 1.0), call("cot(1)", 1 / Math.tan(1)),
 				call("degrees({fn pi()})", 180.0), call("exp(1)", Math.E), call("floor(-1.2)", -2.0),
 				call("log(exp(2))", 2.0), call("log10(1000)", 3.0), call("mod(7, 2)", 1L), call("mod(-7, 2)", -1L),
-				call("mod(5 + 2, 1 + 1)", 1L), call("mod(7.5, 2)", 1.5), call("mod(9007199254740993, 2)", 1L), call("mod(null, 2)", null), call("pi()", Math.PI), call("power(2, 10)", 1024.0),
+				call("mod(5 + 2, 1 + 1)", 1L), call("mod(7.5, 2)", 1.5), call("mod(9007199254740993, 2)", 1L),
+				call("mod(null, 2)", null), call("pi()", Math.PI), call("power(2, 10)", 1024.0),
 				call("radians(180)", Math.PI), call("round(2.345, 2)", 2.35), call("round(1250, -2)", 1300.0),
 				call("round(1249.0, 1 - 3)", 1200.0), call("round(1.5)", 2.0), call("round(null, 1)", null),
 				call("sign(-3)", -1L), call("sin(0)", 0.0), call("sqrt(2)", Math.sqrt(2)), call("tan(0)", 0.0),
@@ -61,7 +62,8 @@ class JdbcFunctionTests extends AbstractMetadataTests {
 				call("insert('abcdef', 2, 3, 'X')", "aXef"), call("insert('abc', 1, 0, 'X')", "Xabc"),
 				call("insert('abc', 4, 5, 'X')", "abcX"), call("lcase('AbC')", "abc"), call("left('abc', 2)", "ab"),
 				call("left('abc', 0)", ""), call("left('abc', 9)", "abc"), call("left('abc', -1)", ""),
-				call("left(null, 1)", null), call("length('ab  ')", 2L), call("length(x'c3b10020')", 4L), call("length('añ ', characters)", 2L), call("length('añ ', octets)", 3L),
+				call("left(null, 1)", null), call("length('ab  ')", 2L), call("length(x'c3b10020')", 4L),
+				call("length('añ ', characters)", 2L), call("length('añ ', octets)", 3L),
 				call("locate('b', 'abcb')", 2L), call("locate('x', 'abc')", 0L), call("locate('b', 'abcb', 3)", 4L),
 				call("locate('a', 'abcb', 2)", 0L), call("locate('b', 'abcb', 0)", 2L),
 				call("locate(null, 'abcb', 2)", null), call("ltrim('  a ')", "a "), call("octet_length('añ')", 3L),
@@ -109,7 +111,8 @@ class JdbcFunctionTests extends AbstractMetadataTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "curdate(),date", "current_date,date", "current_date(),date", "curtime(),time", "current_time(),time", "now(),datetime", "current_timestamp,datetime", "current_timestamp(),datetime" })
+	@CsvSource({ "curdate(),date", "current_date,date", "current_date(),date", "curtime(),time", "current_time(),time",
+			"now(),datetime", "current_timestamp,datetime", "current_timestamp(),datetime" })
 	void returnsTheCurrentTime(String call, String function) throws SQLException {
 		String text = "{fn " + call + "}";
 		assertThat(query("select " + text + " between " + function + "('now', '-1 seconds') and " + function
@@ -121,7 +124,8 @@ class JdbcFunctionTests extends AbstractMetadataTests {
 	void testsAllListedFunctions() throws SQLException {
 		Set<String> tested = calls().map((call) -> call.text().replaceAll("\\W.*", "").toUpperCase(Locale.ROOT))
 			.collect(Collectors.toCollection(TreeSet::new));
-		tested.addAll(Set.of("CURDATE", "CURRENT_DATE", "CURTIME", "CURRENT_TIME", "NOW", "CURRENT_TIMESTAMP", "DATABASE"));
+		tested.addAll(
+				Set.of("CURDATE", "CURRENT_DATE", "CURTIME", "CURRENT_TIME", "NOW", "CURRENT_TIMESTAMP", "DATABASE"));
 		String listed = String.join(",", this.metadata.getNumericFunctions(), this.metadata.getStringFunctions(),
 				this.metadata.getTimeDateFunctions(), this.metadata.getSystemFunctions());
 		assertThat(listed.split(",")).containsExactlyInAnyOrderElementsOf(tested);
@@ -209,7 +213,8 @@ class JdbcFunctionTests extends AbstractMetadataTests {
 	@Test
 	void repeatedArgumentsWorkInABatch() throws SQLException {
 		execute("create table t (a, b)");
-		try (PreparedStatement insert = this.connection.prepareStatement("insert into t values ({fn repeat(?, ?)}, ?)")) {
+		try (PreparedStatement insert = this.connection
+			.prepareStatement("insert into t values ({fn repeat(?, ?)}, ?)")) {
 			for (int i = 1; i <= 3; i++) {
 				insert.setString(1, "x");
 				insert.setInt(2, i);
@@ -253,7 +258,8 @@ class JdbcFunctionTests extends AbstractMetadataTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "{fn ucase('a')", "{d '2026-11-21'", "{fn ucase('a'", "{fn concat('a', 'b'}", "{fn concat('a', )}", "{fn }" })
+	@ValueSource(strings = { "{fn ucase('a')", "{d '2026-11-21'", "{fn ucase('a'", "{fn concat('a', 'b'}",
+			"{fn concat('a', )}", "{fn }" })
 	void rejectsMalformedEscapes(String escape) {
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> query("select " + escape))
 			.withMessageStartingWith("The JDBC escape ")

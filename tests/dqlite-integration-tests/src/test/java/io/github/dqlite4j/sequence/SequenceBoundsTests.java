@@ -86,6 +86,8 @@ class SequenceBoundsTests {
 			maxvalue 3 cycle; end; no cycle
 			minvalue 1; 2 1 end; increment by -1
 			no minvalue; 2 1 0; increment by -1
+			maxvalue 3; 2 1 3; increment by -1 cycle
+			maxvalue 3; 2 1 0; increment by -1 no minvalue cycle
 			no maxvalue; 1 2 1; maxvalue 2 cycle
 			no maxvalue; 100 101; minvalue 100 start 100
 			no maxvalue; 32767 end; as smallint restart 32767
@@ -100,7 +102,8 @@ class SequenceBoundsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "create sequence t minvalue 1 start 0", "create sequence t as smallint start 40000",
 			"create sequence t minvalue 5 maxvalue 4", "alter sequence s restart with -1",
-			"alter sequence s restart with 2147483648", "alter sequence s minvalue 1", "alter sequence s maxvalue 1", "alter sequence s restart after 2147483648" })
+			"alter sequence s restart with 2147483648", "alter sequence s minvalue 1", "alter sequence s maxvalue 1",
+			"alter sequence s restart after 2147483648" })
 	void rejectsValuesOutsideTheBounds(String sql) throws SQLException {
 		execute(this.connection, "create sequence s as integer minvalue 0");
 		assertValues("0 1 2");
@@ -124,8 +127,7 @@ class SequenceBoundsTests {
 			throws SQLException {
 		execute(this.connection, "create sequence s");
 		next(this.connection, "s", taken);
-		execute(this.connection,
-				"update dqlite_sequence set minimum_value = 1, maximum_value = 2, cycles = " + cycles,
+		execute(this.connection, "update dqlite_sequence set minimum_value = 1, maximum_value = 2, cycles = " + cycles,
 				"alter sequence s increment by 1");
 		assertValues(values);
 	}

@@ -206,7 +206,8 @@ class SequenceTests {
 	@Test
 	void takesEachValueFromItsParameter() throws SQLException {
 		execute(this.connection, "create sequence s");
-		try (PreparedStatement alter = this.connection.prepareStatement("alter sequence s start with ? increment by (? + 1) restart with ?")) {
+		try (PreparedStatement alter = this.connection
+			.prepareStatement("alter sequence s start with ? increment by (? + 1) restart with ?")) {
 			alter.setLong(1, 5);
 			alter.setLong(2, 9);
 			alter.setString(3, "70");
@@ -221,7 +222,8 @@ class SequenceTests {
 	void canBeRenamed() throws SQLException {
 		execute(this.connection, "create sequence s", "create sequence t");
 		next(this.connection, "s", 3);
-		execute(this.connection, "alter sequence s rename to \"new name\"", "alter sequence t rename to T", "alter sequence if exists s rename to t");
+		execute(this.connection, "alter sequence s rename to \"new name\"", "alter sequence t rename to T",
+				"alter sequence if exists s rename to t");
 		assertThat(next(this.connection, "\"new name\"")).isEqualTo(4);
 		assertMissing("s");
 		assertFails("42P07", "alter sequence t rename to \"NEW name\"");
@@ -258,7 +260,8 @@ class SequenceTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "create sequence", "create sequence s start with 'x'", "create sequence s owned by t.id",
-			"create sequence s maxvalue", "create sequence s start with x", "create sequence s start with 1.5", "drop sequence s, t", "create sequence s start with 99999999999999999999",
+			"create sequence s maxvalue", "create sequence s start with x", "create sequence s start with 1.5",
+			"drop sequence s, t", "create sequence s start with 99999999999999999999",
 			"alter sequence s restart with (select null)", "alter sequence s rename to t cycle" })
 	void rejectsInvalidDefinitions(String sql) {
 		assertFails("42601", sql);
