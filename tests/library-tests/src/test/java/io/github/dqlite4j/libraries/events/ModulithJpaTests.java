@@ -1,11 +1,10 @@
 package io.github.dqlite4j.libraries.events;
 
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.dqlite4j.libraries.LibraryTest;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -13,10 +12,13 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.modulith.events.ApplicationModuleListener;
+import org.springframework.modulith.events.EventPublication.Status;
 import org.springframework.modulith.events.IncompleteEventPublications;
+import org.springframework.modulith.events.core.EventPublicationRepository;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Spring Modulith with JPA: an event whose listener has failed is not lost.
@@ -24,9 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @LibraryTest({ "libraries=org.springframework.modulith,hibernate,jackson", "spring.jpa.hibernate.ddl-auto=create" })
 class ModulithJpaTests {
 
-	private static final BlockingQueue<String> attempts = new LinkedBlockingQueue<>();
-
-	private static final AtomicBoolean fails = new AtomicBoolean(true);
+	private static final List<String> attempts = new CopyOnWriteArrayList<>();
 
 	@Autowired
 	private ApplicationEventPublisher events;
@@ -35,15 +35,24 @@ class ModulithJpaTests {
 	private IncompleteEventPublications incomplete;
 
 	@Autowired
+	private EventPublicationRepository publications;
+
+	@Autowired
 	private TransactionTemplate transactions;
 
 	@Test
-	void failedEventIsDeliveredAgain() throws InterruptedException {
+	void failedEventIsDeliveredAgain() {
 		this.transactions.executeWithoutResult((status) -> this.events.publishEvent(new Ordered("pen")));
-		assertThat(attempts.poll(30, TimeUnit.SECONDS)).isEqualTo("pen");
-		fails.set(false);
+		awaitStored(Status.FAILED);
+		assertThat(attempts).containsExactly("pen");
 		this.incomplete.resubmitIncompletePublications((publication) -> true);
-		assertThat(attempts.poll(30, TimeUnit.SECONDS)).isEqualTo("pen");
+		awaitStored(Status.COMPLETED);
+		assertThat(attempts).containsExactly("pen", "pen");
+	}
+
+	private void awaitStored(Status status) {
+		await("the publication is " + status).atMost(Awaiting.DEADLINE)
+			.until(() -> this.publications.countByStatus(status) == 1);
 	}
 
 	record Ordered(String article) {
@@ -65,7 +74,7 @@ class ModulithJpaTests {
 		@ApplicationModuleListener
 		void on(Ordered order) {
 			attempts.add(order.article());
-			if (fails.get()) {
+			if (attempts.size() == 1) {
 				throw new IllegalStateException("The first delivery fails");
 			}
 		}
