@@ -1,16 +1,17 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.guide;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,11 +36,31 @@ class PersistenceGuideTests {
 
 	private static final Pattern SNIPPET = Pattern.compile("```(?:java|sql)\n(.*?)```", Pattern.DOTALL);
 
+	private static final List<String> MODULES = List.of("dqlite-spring-boot-autoconfigure", "modules/dqlite-hibernate",
+			"modules/dqlite-flyway", "modules/dqlite-liquibase");
+
+	private static final List<String> tests = new ArrayList<>();
+
 	@Autowired
 	Catalogue catalogue;
 
 	@Autowired
 	ProductRepository products;
+
+	/**
+	 * Reads only sources, because other modules delete files below {@code target} while
+	 * this test runs.
+	 */
+	@BeforeAll
+	static void readTests() throws IOException {
+		for (String module : MODULES) {
+			try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/test"))) {
+				for (Path file : files.filter((path) -> path.toString().matches(".*\\.(java|sql)")).toList()) {
+					tests.add(normalize(Files.readString(file)));
+				}
+			}
+		}
+	}
 
 	static List<String> snippets() throws IOException {
 		return SNIPPET.matcher(Files.readString(ROOT.resolve("docs/persistence.md")))
@@ -50,24 +71,10 @@ class PersistenceGuideTests {
 
 	@ParameterizedTest
 	@MethodSource("snippets")
-	void everySnippetIsPartOfATest(String snippet) throws IOException {
-		try (Stream<Path> files = Files.walk(ROOT)) {
-			List<Path> tests = files.filter((file) -> file.toString().contains("/src/test/"))
-				.filter((file) -> file.toString().matches(".*\\.(java|sql)"))
-				.toList();
-			assertThat(tests.stream().anyMatch((file) -> read(file).contains(normalize(snippet))))
-				.as("there is a test with %s", snippet)
-				.isTrue();
-		}
-	}
-
-	private static String read(Path file) {
-		try {
-			return normalize(Files.readString(file));
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+	void everySnippetIsPartOfATest(String snippet) {
+		assertThat(tests.stream().anyMatch((test) -> test.contains(normalize(snippet))))
+			.as("there is a test with %s", snippet)
+			.isTrue();
 	}
 
 	private static String normalize(String code) {
