@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
@@ -59,7 +60,7 @@ class ClusterMigrationTests {
 	void startNodes() throws Exception {
 		for (String name : List.of("a", "b", "c")) {
 			// no election on a busy machine
-			List<String> arguments = new ArrayList<>(List.of("--latency", "100"));
+			List<String> arguments = new ArrayList<>(List.of("--latency", "100", "--address", FreePort.address()));
 			if (!this.nodes.isEmpty()) {
 				arguments.addAll(List.of("--join",
 						this.nodes.stream().map(NodeProcess::address).collect(Collectors.joining(","))));

@@ -1,8 +1,6 @@
 package io.github.dqlite4j.client;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +14,7 @@ import io.github.dqlite4j.client.leader.NoLeaderException;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.Parameters;
+import io.github.dqlite4j.testing.FreePort;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,9 +85,7 @@ class LeaderLocationTests {
 	}
 
 	private static NodeAddress unusedAddress() throws IOException {
-		try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			return new NodeAddress("127.0.0.1", socket.getLocalPort());
-		}
+		return NodeAddress.parse(FreePort.address());
 	}
 
 	private void assertConnectionsAreClosed() {

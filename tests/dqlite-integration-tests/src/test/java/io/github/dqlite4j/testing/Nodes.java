@@ -132,11 +132,27 @@ public final class Nodes
 					String.valueOf(this.tls.key()), "--ssl-root-cert", String.valueOf(this.tls.rootCert())));
 		}
 		all.addAll(List.of(arguments));
+		if (!all.contains("--address")) {
+			all.addAll(List.of("--address", freeAddress()));
+		}
 		assumeFalse(isDevelopment() && (all.contains("--join") || all.contains("--listen")),
 				"a development node can't have a cluster");
 		NodeProcess process = NodeProcess.launch(program, this.directory.resolve("node" + this.processes.size()), all);
 		this.processes.add(process);
 		return process;
+	}
+
+	/**
+	 * A port that the system has chosen could go to another process while the node is
+	 * stopped.
+	 */
+	private static String freeAddress() {
+		try {
+			return FreePort.address();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
 	}
 
 	@Override

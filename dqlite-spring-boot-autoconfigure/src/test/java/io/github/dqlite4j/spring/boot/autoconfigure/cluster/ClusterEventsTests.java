@@ -1,5 +1,6 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.time.Duration;
@@ -14,10 +15,10 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.DqliteNode;
-import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
+import io.github.dqlite4j.testing.FreePort;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,10 +52,14 @@ class ClusterEventsTests {
 				"spring.datasource.hikari.maximum-pool-size=3");
 
 	@BeforeEach
-	void startNodes() throws NodeStartException {
+	void startNodes() throws IOException {
 		for (String name : List.of("a", "b", "c")) {
 			List<String> others = this.nodes.stream().map(DqliteNode::address).toList();
-			this.nodes.add(DqliteNode.builder(this.directory.resolve(name)).join(others).start());
+			this.nodes.add(DqliteNode.builder(this.directory.resolve(name))
+				.address(FreePort.address())
+				.networkLatency(Duration.ofMillis(100))
+				.join(others)
+				.start());
 		}
 		this.contextRunner = this.contextRunner.withPropertyValues("spring.datasource.dqlite.nodes="
 				+ String.join(",", this.nodes.stream().map(DqliteNode::address).toList()));
@@ -139,7 +144,8 @@ class ClusterEventsTests {
 			await().atMost(DEADLINE).until(() -> events.of(QuorumLostEvent.class).size() == 1);
 			assertThat(events.of(QuorumLostEvent.class).get(0).reason()).contains("No leader was found",
 					this.nodes.get(1).address());
-			this.nodes.set(1, DqliteNode.builder(this.directory.resolve("b")).start());
+			this.nodes.set(1,
+					DqliteNode.builder(this.directory.resolve("b")).networkLatency(Duration.ofMillis(100)).start());
 			await().atMost(DEADLINE).until(() -> events.of(QuorumRegainedEvent.class).size() == 1);
 			assertThat(events.of(QuorumRegainedEvent.class).get(0).leader()).isEqualTo(observer.leader(DEADLINE));
 		});

@@ -1,8 +1,6 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.tls;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
+import io.github.dqlite4j.testing.FreePort;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -50,19 +49,13 @@ class BundleDocumentationTests {
 			.issue("client", "authority", "dns:client");
 		List<String> examples = EXAMPLE.matcher(Files.readString(PAGE)).results().map(MatchResult::group).toList();
 		assertThat(examples).hasSize(2);
-		ConfigurableApplicationContext node = this.applications.start(properties(examples.get(0), freeAddress()));
+		ConfigurableApplicationContext node = this.applications.start(properties(examples.get(0), FreePort.address()));
 		node.getBean(JdbcTemplate.class).execute("CREATE TABLE note (text TEXT)");
 		ConfigurableApplicationContext client = this.applications
 			.start(properties(examples.get(1), node.getBean(LocalNode.class).address().toString()));
 		client.getBean(JdbcTemplate.class).update("INSERT INTO note VALUES ('encrypted')");
 		assertThat(node.getBean(JdbcTemplate.class).queryForObject("SELECT text FROM note", String.class))
 			.isEqualTo("encrypted");
-	}
-
-	private static String freeAddress() throws IOException {
-		try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-			return "127.0.0.1:" + free.getLocalPort();
-		}
 	}
 
 	private List<String> properties(String example, String address) throws IOException {
