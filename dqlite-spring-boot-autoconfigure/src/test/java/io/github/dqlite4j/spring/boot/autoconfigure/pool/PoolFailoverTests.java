@@ -1,5 +1,6 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.pool;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -17,8 +18,10 @@ import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
+import io.github.dqlite4j.testing.FreePort;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,26 +67,41 @@ class PoolFailoverTests {
 
 	private static final List<DqliteNode> nodes = new ArrayList<>();
 
-	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
+	private ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withConfiguration(
 				AutoConfigurations.of(DqliteDataSourceAutoConfiguration.class, DataSourceAutoConfiguration.class,
 						JdbcTemplateAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class,
 						TransactionAutoConfiguration.class, DqliteClusterAutoConfiguration.class))
 		.withPropertyValues("spring.datasource.dqlite.monitor-interval=100ms",
-				"spring.datasource.hikari.maximum-pool-size=3", "spring.datasource.tomcat.initial-size=0",
-				"spring.datasource.dqlite.nodes=" + String.join(",", nodes.stream().map(DqliteNode::address).toList()));
+				"spring.datasource.hikari.maximum-pool-size=3", "spring.datasource.tomcat.initial-size=0");
 
 	@BeforeAll
 	static void startNodes(@TempDir Path directory) throws NodeStartException {
 		for (String name : List.of("a", "b", "c")) {
 			List<String> others = nodes.stream().map(DqliteNode::address).toList();
-			nodes.add(DqliteNode.builder(directory.resolve(name)).join(others).start());
+			nodes.add(DqliteNode.builder(directory.resolve(name))
+				.networkLatency(Duration.ofMillis(200))
+				.join(others)
+				.start());
 		}
+	}
+
+	/**
+	 * The driver remembers the leader for each list of nodes, and a pool replaces its
+	 * first connections if an earlier test has left an outdated one. An unused address
+	 * gives each test a list of its own.
+	 */
+	@BeforeEach
+	void listNodes() throws IOException {
+		String running = String.join(",", nodes.stream().map(DqliteNode::address).toList());
+		this.contextRunner = this.contextRunner
+			.withPropertyValues("spring.datasource.dqlite.nodes=" + running + "," + FreePort.address());
 	}
 
 	@AfterAll
 	static void stopNodes() {
 		nodes.forEach(DqliteNode::close);
+		nodes.clear();
 	}
 
 	@ParameterizedTest
