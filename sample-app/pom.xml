@@ -126,7 +126,8 @@
 			<!-- ten rolling restarts, and every leader failure 20 times; about half an hour -->
 			<id>soak</id>
 			<properties>
-				<argLine>-Ddqlite.test.rolling-restarts=10 -Ddqlite.test.leader-failures=20</argLine>
+				<argLine>-Ddqlite.test.rolling-restarts=10 -Ddqlite.test.leader-failures=20
+					-Ddqlite.test.longest-outage-millis=2000</argLine>
 			</properties>
 		</profile>
 		<profile>

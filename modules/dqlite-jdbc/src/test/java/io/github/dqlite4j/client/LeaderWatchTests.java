@@ -150,7 +150,7 @@ class LeaderWatchTests {
 		names(this.second, 3, this.third);
 		names(this.third, 3, this.third);
 		assertThatExceptionOfType(IOException.class)
-			.isThrownBy(() -> DatabaseDump.open(this.cluster, true, Deadline.after(Duration.ofMillis(300))))
+			.isThrownBy(() -> DatabaseDump.open(this.cluster, true, Deadline.after(Duration.ofSeconds(2))))
 			.withMessageContaining("claims to be the leader, but not more than half of the voters confirm it");
 	}
 

@@ -54,7 +54,7 @@ class AutoCommitOutcomeTests extends ScriptedTests {
 			""")
 	void writeIsRepeatedOnlyIfItWasNotExecuted(Fault fault, String outcome, long executions) throws Exception {
 		ScriptedServer server = server();
-		DqliteConnection connection = connect(server);
+		DqliteConnection connection = connect(server, fault);
 		server.on("INSERT", fault.answer());
 		assertOutcome(outcome, () -> execute(connection, "INSERT INTO t VALUES (1)"));
 		assertThat(server.count("INSERT")).isEqualTo(executions);
@@ -88,7 +88,7 @@ class AutoCommitOutcomeTests extends ScriptedTests {
 			""")
 	void readIsRepeatedAfterATemporaryFailure(Fault fault, String outcome, long executions) throws Exception {
 		ScriptedServer server = server();
-		DqliteConnection connection = connect(server);
+		DqliteConnection connection = connect(server, fault);
 		server.on("SELECT a", fault.answer());
 		assertOutcome(outcome, () -> assertThat(read(connection, "SELECT a")).containsExactly(1L));
 		assertThat(server.count("SELECT a")).isEqualTo(executions);
@@ -121,7 +121,7 @@ class AutoCommitOutcomeTests extends ScriptedTests {
 	@Test
 	void timeoutOfPrepareIsNotAnUnknownOutcome() throws Exception {
 		ScriptedServer server = server();
-		DqliteConnection connection = connect(server);
+		DqliteConnection connection = connect(server, Fault.SILENCE);
 		execute(connection, "INSERT INTO t VALUES (1)");
 		server.on("PREPARE INSERT", Fault.SILENCE.answer());
 		assertOutcome("57014 SQLTimeoutException", () -> execute(connection, "INSERT INTO t VALUES (1)"));

@@ -76,7 +76,7 @@ class BatchOutcomeTests extends ScriptedTests {
 			"DRIP,57014" })
 	void brokenConnectionRollsTheBatchBack(Fault fault, String state) throws Exception {
 		ScriptedServer server = scripted();
-		DqliteConnection connection = connect(server);
+		DqliteConnection connection = connect(server, fault);
 		server.on(INSERT, Answer.result(1, 1), Answer.result(2, 1), fault.answer());
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run(connection, 10))
 			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo(state));
@@ -90,7 +90,7 @@ class BatchOutcomeTests extends ScriptedTests {
 	@CsvSource({ "NOT_LEADER,40001", "LEADERSHIP_LOST,08007", "CUT,08007", "SILENCE,08007" })
 	void commitOfTheBatchIsNotRepeated(Fault fault, String state) throws Exception {
 		ScriptedServer server = scripted();
-		DqliteConnection connection = connect(server);
+		DqliteConnection connection = connect(server, fault);
 		server.on("COMMIT", fault.answer());
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run(connection, 10))
 			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo(state));

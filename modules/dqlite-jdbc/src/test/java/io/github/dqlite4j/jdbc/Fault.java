@@ -72,4 +72,11 @@ enum Fault {
 		return this.answer;
 	}
 
+	/**
+	 * Return whether only a timeout ends the wait for the response.
+	 */
+	boolean needsTimeout() {
+		return this == SILENCE || this == SILENCE_IN_ANSWER || this == DRIP;
+	}
+
 }

@@ -79,7 +79,7 @@ class JdbcDeadlineTests extends ScriptedTests {
 			OTHER_ANSWER  | 08006 SQLRecoverableException
 			""")
 	void brokenConnectionDuringAResultIsReported(Fault fault, String outcome) throws Exception {
-		DqliteConnection connection = connect(this.server);
+		DqliteConnection connection = connect(this.server, fault);
 		this.server.on("SELECT a", (call) -> {
 			call.send(Reply.rows(false, "a", 1, 2));
 			fault.answer().run(call);
@@ -129,7 +129,7 @@ class JdbcDeadlineTests extends ScriptedTests {
 	@EnumSource(names = { "SILENCE", "DRIP", "CUT", "MALFORMED", "NOT_LEADER" })
 	void validationHasADeadlineAndClosesAnInvalidConnection(Fault fault) throws Exception {
 		DqliteConnection connection = connect(this.server);
-		assertThat(connection.isValid(1)).isTrue();
+		assertThat(connection.isValid(20)).isTrue();
 		this.server.on("LEADER", fault.answer());
 		assertThat(connection.isValid(1)).isFalse();
 		awaitClosed(this.server, 0);

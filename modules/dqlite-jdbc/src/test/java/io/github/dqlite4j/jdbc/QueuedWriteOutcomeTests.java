@@ -44,7 +44,7 @@ class QueuedWriteOutcomeTests extends ScriptedTests {
 			""")
 	void queuedWriteIsRepeatedOnlyIfItWasNotExecuted(Fault fault, String outcome, long executions) throws Exception {
 		ScriptedServer server = server();
-		DqliteConnection connection = connect(server);
+		DqliteConnection connection = connect(server, fault);
 		prepare(connection, server);
 		server.on("INSERT", fault.answer());
 		assertOutcome(outcome, () -> runBehindAnother(connection, () -> execute(connection, INSERT)));

@@ -108,7 +108,7 @@ class ReadOnlyTransactionTests extends ScriptedTests {
 			""")
 	void laterReadIsNotRepeated(Fault fault, String outcome) throws Exception {
 		ScriptedServer server = server();
-		DqliteConnection connection = readOnly(connect(server));
+		DqliteConnection connection = readOnly(connect(server, fault));
 		read(connection, "SELECT a");
 		server.on("SELECT b", fault.answer());
 		assertOutcome(outcome, () -> read(connection, "SELECT b"));
@@ -122,7 +122,7 @@ class ReadOnlyTransactionTests extends ScriptedTests {
 	@EnumSource(names = { "NOT_LEADER", "LEADERSHIP_LOST", "CUT", "CUT_IN_ANSWER", "NO_TABLE", "MALFORMED", "SILENCE" })
 	void failedEndDoesNotAffectTheNextTransaction(Fault fault) throws Exception {
 		ScriptedServer server = server();
-		DqliteConnection connection = readOnly(connect(server));
+		DqliteConnection connection = readOnly(connect(server, fault));
 		read(connection, "SELECT a");
 		server.on("COMMIT", fault.answer());
 		connection.commit();

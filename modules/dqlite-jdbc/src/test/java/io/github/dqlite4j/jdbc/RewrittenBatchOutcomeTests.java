@@ -41,16 +41,10 @@ class RewrittenBatchOutcomeTests extends ScriptedTests {
 		return server().always("SELECT EXISTS", Answer.rows(0)).always("WITH s", Answer.rows(1));
 	}
 
-	private DqliteConnection connectRewriting(ScriptedServer server) throws SQLException {
-		DqliteConnection connection = connect(server, "&busyTimeout=20s");
-		connection.setNetworkTimeout(null, SHORT_MILLIS);
-		return connection;
-	}
-
 	@Test
 	void batchIsOneTransactionWithFewStatements() throws Exception {
 		ScriptedServer server = scripted().on(INSERT, INSERTED, INSERTED, INSERTED);
-		assertThat(run(connectRewriting(server))).hasSize(SIZE).containsOnly(1);
+		assertThat(run(connect(server))).hasSize(SIZE).containsOnly(1);
 		assertThat(server.count(INSERT)).isEqualTo(3);
 		assertThat(server.count("ROLLBACK")).isZero();
 		assertThat(server.executed()).startsWith("BEGIN IMMEDIATE").last().isEqualTo("COMMIT");
@@ -60,7 +54,7 @@ class RewrittenBatchOutcomeTests extends ScriptedTests {
 	@CsvSource({ "NOT_LEADER,40001", "LEADERSHIP_LOST,40001", "STALE_SNAPSHOT,40001", "FULL,53100" })
 	void failureThatEndsTheTransactionIsNotRepeated(Fault fault, String state) throws Exception {
 		ScriptedServer server = scripted().on(INSERT, INSERTED, fault.answer(), INSERTED);
-		DqliteConnection connection = connectRewriting(server);
+		DqliteConnection connection = connect(server);
 		assertThatExceptionOfType(BatchUpdateException.class).isThrownBy(() -> run(connection))
 			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo(state))
 			.satisfies((ex) -> assertThat(ex.getUpdateCounts()).hasSize(SIZE).containsOnly(Statement.EXECUTE_FAILED))
@@ -74,7 +68,7 @@ class RewrittenBatchOutcomeTests extends ScriptedTests {
 	@CsvSource({ "CUT,08006", "MALFORMED,08006", "SILENCE,57014", "DRIP,57014" })
 	void brokenConnectionRollsTheBatchBack(Fault fault, String state) throws Exception {
 		ScriptedServer server = scripted().on(INSERT, INSERTED, fault.answer());
-		DqliteConnection connection = connectRewriting(server);
+		DqliteConnection connection = connect(server, fault);
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run(connection))
 			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo(state));
 		assertThat(server.count("COMMIT")).isZero();
@@ -87,7 +81,7 @@ class RewrittenBatchOutcomeTests extends ScriptedTests {
 	void rowsAreInsertedOneByOneAfterAFailure() throws Exception {
 		ScriptedServer server = scripted().on(INSERT, INSERTED, Fault.UNIQUE.answer(), INSERTED)
 			.on("BEGIN;", Answer.failure(1, "cannot start a transaction within a transaction"));
-		assertThat(run(connectRewriting(server))).hasSize(SIZE).containsOnly(1);
+		assertThat(run(connect(server))).hasSize(SIZE).containsOnly(1);
 		assertThat(server.count("ROLLBACK TO")).isEqualTo(1);
 		assertThat(server.count("RELEASE")).isEqualTo(1);
 		assertThat(server.count(INSERT)).isEqualTo(3 + SIZE);
@@ -97,7 +91,7 @@ class RewrittenBatchOutcomeTests extends ScriptedTests {
 	@Test
 	void rowsAreInsertedOneByOneIfOneWasSkipped() throws Exception {
 		ScriptedServer server = scripted().on(INSERT, INSERTED, Answer.result(ROWS, ROWS - 1), INSERTED);
-		assertThat(run(connectRewriting(server))).hasSize(SIZE).containsOnly(1);
+		assertThat(run(connect(server))).hasSize(SIZE).containsOnly(1);
 		assertThat(server.count("ROLLBACK TO")).isEqualTo(1);
 		assertThat(server.count(INSERT)).isEqualTo(3 + SIZE);
 	}

@@ -69,12 +69,19 @@ abstract class ScriptedTests {
 		return connection.unwrap(DqliteConnection.class);
 	}
 
-	/**
-	 * Connect, and use a read timeout of {@link #SHORT_MILLIS} afterwards.
-	 */
 	final DqliteConnection connect(ScriptedServer server) throws SQLException {
-		DqliteConnection connection = connect(server, "&busyTimeout=20s");
-		connection.setNetworkTimeout(null, SHORT_MILLIS);
+		return connect(server, "&busyTimeout=20s");
+	}
+
+	/**
+	 * Connect, and use a read timeout of {@link #SHORT_MILLIS} afterwards if the fault
+	 * needs one.
+	 */
+	final DqliteConnection connect(ScriptedServer server, Fault fault) throws SQLException {
+		DqliteConnection connection = connect(server);
+		if (fault.needsTimeout()) {
+			connection.setNetworkTimeout(null, SHORT_MILLIS);
+		}
 		return connection;
 	}
 

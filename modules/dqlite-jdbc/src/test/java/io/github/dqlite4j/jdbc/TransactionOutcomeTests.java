@@ -36,7 +36,7 @@ class TransactionOutcomeTests extends ScriptedTests {
 			""")
 	void beginIsRepeated(Fault fault, String outcome, long times) throws Exception {
 		ScriptedServer server = server();
-		DqliteConnection connection = connect(server);
+		DqliteConnection connection = connect(server, fault);
 		connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
 		connection.setAutoCommit(false);
 		server.on("BEGIN IMMEDIATE", fault.answer());
@@ -136,7 +136,7 @@ class TransactionOutcomeTests extends ScriptedTests {
 			""")
 	void onlyRollbackIsAllowedAfterTheTransactionEnded(Fault fault, String outcome) throws Exception {
 		ScriptedServer server = server();
-		DqliteConnection connection = connect(server);
+		DqliteConnection connection = connect(server, fault);
 		connection.setAutoCommit(false);
 		execute(connection, "INSERT INTO t VALUES (1)");
 		server.on("INSERT INTO t VALUES (2)", fault.answer());
@@ -220,7 +220,7 @@ class TransactionOutcomeTests extends ScriptedTests {
 			""")
 	void commitIsRepeatedOnlyIfTheDatabaseWasLocked(Fault fault, String outcome, long times) throws Exception {
 		ScriptedServer server = server();
-		DqliteConnection connection = connect(server);
+		DqliteConnection connection = connect(server, fault);
 		connection.setAutoCommit(false);
 		execute(connection, "INSERT INTO t VALUES (1)");
 		server.on("COMMIT", fault.answer());
@@ -263,7 +263,7 @@ class TransactionOutcomeTests extends ScriptedTests {
 	@EnumSource
 	void rollbackAlwaysSucceeds(Fault fault) throws Exception {
 		ScriptedServer server = server();
-		DqliteConnection connection = connect(server);
+		DqliteConnection connection = connect(server, fault);
 		connection.setAutoCommit(false);
 		execute(connection, "INSERT INTO t VALUES (1)");
 		server.on("ROLLBACK", fault.answer());

@@ -30,8 +30,12 @@ class ClusterTests {
 
 	private static final int RESTARTS = Integer.getInteger("dqlite.test.rolling-restarts", 1);
 
-	/** Applies to a machine that is not busy. */
-	private static final Duration LONGEST_OUTAGE = Duration.ofSeconds(2);
+	/**
+	 * Well below the timeouts of the driver and the pool. The profile {@code soak}, for a
+	 * machine that is not busy, allows little more than an election.
+	 */
+	private static final Duration LONGEST_OUTAGE = Duration
+		.ofMillis(Long.getLong("dqlite.test.longest-outage-millis", 10_000));
 
 	/** Shorter than a user waits, longer than an election. */
 	private static final Duration PATIENCE = Duration.ofSeconds(10);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static io.github.dqlite4j.testing.Sql.execute;
@@ -25,9 +26,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * A thread writes on two connections, like REQUIRES_NEW in a transaction.
  */
+@Timeout(120)
 class NestedWriteTests {
 
-	private static final Duration BUSY_TIMEOUT = Duration.ofSeconds(30);
+	/** Longer than a test may take, so that it fails if a write waits. */
+	private static final Duration BUSY_TIMEOUT = Duration.ofHours(1);
 
 	@RegisterExtension
 	static final Nodes nodes = new Nodes();
@@ -78,11 +81,9 @@ class NestedWriteTests {
 	}
 
 	private static void assertFailsAtOnce(ThrowingCallable call) {
-		long start = System.nanoTime();
 		assertThatExceptionOfType(SQLException.class).isThrownBy(call)
 			.withMessageContaining("REQUIRES_NEW")
 			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("25001"));
-		assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(BUSY_TIMEOUT.dividedBy(3));
 	}
 
 	@Test

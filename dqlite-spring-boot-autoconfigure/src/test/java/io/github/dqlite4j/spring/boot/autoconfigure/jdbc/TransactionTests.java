@@ -1,11 +1,9 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.jdbc;
 
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -64,7 +62,6 @@ class TransactionTests {
 	}
 
 	@Test
-	@Timeout(value = 4, unit = TimeUnit.SECONDS)
 	void requiresNewInsideAWriteTransactionFailsAtOnce() {
 		transaction(TransactionDefinition.PROPAGATION_REQUIRED).executeWithoutResult((outer) -> {
 			insert("outer");

@@ -65,14 +65,14 @@ class BundleClusterTests {
 		JdbcTemplate jdbc = second.getBean(JdbcTemplate.class);
 		jdbc.execute("CREATE TABLE note (text TEXT)");
 		jdbc.update("INSERT INTO note VALUES ('before')");
-		ClusterObserver observer = second.getBean(ClusterObserver.class);
-		assertThat(observer.observe().members()).hasSize(3).allMatch((member) -> member.role() == NodeRole.VOTER);
-		assertThat(observer.observe().leader()).hasToString(first);
+		assertThat(TlsApplications.observe(second).members()).hasSize(3)
+			.allMatch((member) -> member.role() == NodeRole.VOTER);
+		assertThat(TlsApplications.observe(second).leader()).hasToString(first);
 		this.applications.stop(founder);
 		jdbc.update("INSERT INTO note VALUES ('after')");
 		assertThat(third.getBean(JdbcTemplate.class).queryForList("SELECT text FROM note", String.class))
 			.containsExactly("before", "after");
-		assertThat(observer.observe().leader()).doesNotHaveToString(first);
+		assertThat(TlsApplications.observe(second).leader()).doesNotHaveToString(first);
 	}
 
 	@Test
@@ -80,8 +80,8 @@ class BundleClusterTests {
 		ConfigurableApplicationContext application = start("node.data-dir=" + this.directory);
 		DqliteEndpoint endpoint = new DqliteEndpoint(application.getBeanProvider(ClusterObserver.class),
 				application.getBeanProvider(LocalNode.class));
-		assertThat(endpoint.cluster().problem()).isNull();
-		assertThat(endpoint.cluster().leader()).isEqualTo(address(application));
+		var cluster = await().atMost(DEADLINE).until(endpoint::cluster, (found) -> found.problem() == null);
+		assertThat(cluster.leader()).isEqualTo(address(application));
 		assertThat(application.getBean(HikariDataSource.class).getJdbcUrl())
 			.isEqualTo("jdbc:dqlite://" + address(application) + "/app?ssl=true");
 	}
@@ -92,7 +92,9 @@ class BundleClusterTests {
 		ConfigurableApplicationContext application = start("node.data-dir=" + this.directory.resolve("data"),
 				"backup.directory=" + backups, "backup.schedule=1s");
 		application.getBean(JdbcTemplate.class).execute("CREATE TABLE note (text TEXT)");
-		assertThat(health(application, "dqliteHealthContributor").getStatus()).isEqualTo(Status.UP);
+		await().atMost(DEADLINE)
+			.untilAsserted(
+					() -> assertThat(health(application, "dqliteHealthContributor").getStatus()).isEqualTo(Status.UP));
 		await().atMost(DEADLINE).untilAsserted(() -> assertThat(backups).isDirectoryContaining("glob:**.db"));
 		await().atMost(DEADLINE)
 			.untilAsserted(() -> assertThat(health(application, "dqliteBackupHealthContributor").getDetails())

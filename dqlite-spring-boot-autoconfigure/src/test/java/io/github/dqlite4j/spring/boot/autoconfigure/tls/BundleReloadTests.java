@@ -10,7 +10,6 @@ import java.util.List;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
-import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -85,7 +84,7 @@ class BundleReloadTests {
 				"node.ssl.bundle=dqlite", "node.data-dir=" + this.directory.resolve("second"),
 				"node.join=" + address(application));
 		second.getBean(JdbcTemplate.class).update("INSERT INTO note VALUES ('joined')");
-		assertThat(second.getBean(ClusterObserver.class).observe().members()).hasSize(2);
+		assertThat(TlsApplications.observe(second).members()).hasSize(2);
 		application.getBean(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections();
 		assertThat(jdbc.queryForObject("SELECT text FROM note", String.class)).isEqualTo("joined");
 	}

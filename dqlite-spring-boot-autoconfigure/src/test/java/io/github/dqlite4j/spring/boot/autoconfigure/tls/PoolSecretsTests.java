@@ -12,6 +12,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.endpoint.DqliteEndpoint;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.TlsProxy;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,6 +30,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for a pool whose client certificate has a password in the URL. The password must
@@ -95,14 +97,14 @@ class PoolSecretsTests {
 	void monitoringUsesTls() {
 		this.contextRunner.run((context) -> {
 			context.getBean(JdbcTemplate.class).queryForObject("SELECT 1", Integer.class);
-			assertThat(context.getBean(ClusterObserver.class).observe().members())
-				.extracting((member) -> member.address())
+			assertThat(TlsApplications.observe(context).members()).extracting((member) -> member.address())
 				.containsExactly(proxy.address());
 			DqliteEndpoint endpoint = new DqliteEndpoint(context.getBeanProvider(ClusterObserver.class),
 					context.getBeanProvider(LocalNode.class));
-			assertThat(endpoint.cluster().problem()).isNull();
-			assertThat(endpoint.cluster().sqliteVersion()).startsWith("3.");
-			assertThat(endpoint.cluster().leader()).isEqualTo(proxy.address());
+			var cluster = await().atMost(Awaiting.DEADLINE)
+				.until(endpoint::cluster, (found) -> found.problem() == null && found.sqliteVersion() != null);
+			assertThat(cluster.sqliteVersion()).startsWith("3.");
+			assertThat(cluster.leader()).isEqualTo(proxy.address());
 		});
 	}
 
@@ -117,7 +119,7 @@ class PoolSecretsTests {
 		try {
 			this.contextRunner.run((context) -> {
 				context.getBean(JdbcTemplate.class).queryForObject("SELECT 1", Integer.class);
-				context.getBean(ClusterObserver.class).observe();
+				TlsApplications.observe(context);
 				assertThat(Arrays.stream(context.getBeanDefinitionNames()).map(context::getBean).map(Object::toString))
 					.noneMatch((text) -> text.contains(KeyStores.PASSWORD));
 				assertThat(context.getBean(HikariDataSource.class).getJdbcUrl()).contains("sslKey=")

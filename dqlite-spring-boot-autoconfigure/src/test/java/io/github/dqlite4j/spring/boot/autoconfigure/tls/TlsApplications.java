@@ -1,13 +1,18 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.tls;
 
+import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.backup.DqliteBackupAutoConfiguration;
+import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
+import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterState;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.health.DqliteHealthContributorAutoConfiguration;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -18,8 +23,11 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+
+import static org.awaitility.Awaitility.await;
 
 /**
  * Starts applications with a pool and, by default, a node. Stops them after the test in
@@ -49,6 +57,17 @@ final class TlsApplications implements AfterEachCallback {
 	void stop(ConfigurableApplicationContext application) {
 		this.running.remove(application);
 		application.close();
+	}
+
+	/**
+	 * Return the state of the cluster. The observer gives up after a second, which TLS
+	 * can take on a busy machine.
+	 */
+	static ClusterState observe(ApplicationContext application) {
+		ClusterObserver observer = application.getBean(ClusterObserver.class);
+		return await().atMost(Duration.ofMinutes(1))
+			.ignoreExceptionsInstanceOf(IOException.class)
+			.until(observer::observe, Objects::nonNull);
 	}
 
 	@Override

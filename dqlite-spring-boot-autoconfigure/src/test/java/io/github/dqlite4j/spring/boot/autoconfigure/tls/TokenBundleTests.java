@@ -7,7 +7,6 @@ import java.util.List;
 
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
-import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -72,7 +71,7 @@ class TokenBundleTests {
 		jdbc.update("INSERT INTO note VALUES ('signed by the token')");
 		assertThat(founder.getBean(JdbcTemplate.class).queryForObject("SELECT text FROM note", String.class))
 			.isEqualTo("signed by the token");
-		assertThat(second.getBean(ClusterObserver.class).observe().members()).hasSize(2)
+		assertThat(TlsApplications.observe(second).members()).hasSize(2)
 			.allMatch((member) -> member.role() == NodeRole.VOTER);
 	}
 
