@@ -70,7 +70,9 @@ class LeavingTests {
 		DqliteNode third = start();
 		DqliteNode fourth = start();
 		founder.close();
-		assertThat(WireProbe.leaderAt(second.address())).isNotEqualTo(founder.address()).isNotEmpty();
+		// the new leader knows at once, the others after its first heartbeat
+		assertThat(List.of(second, third, fourth))
+			.anySatisfy((node) -> assertThat(WireProbe.leaderAt(node.address())).isEqualTo(node.address()));
 		assertThat(role(founder)).isEqualTo(NodeRole.SPARE);
 		for (DqliteNode voter : List.of(second, third, fourth)) {
 			assertThat(role(voter)).isEqualTo(NodeRole.VOTER);

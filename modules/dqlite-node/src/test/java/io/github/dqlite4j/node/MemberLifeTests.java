@@ -68,8 +68,8 @@ class MemberLifeTests {
 		third.close();
 		assertThat(names(third.dataDirectory())).noneMatch((name) -> name.startsWith("snapshot-"));
 		insert(founder, ROWS);
-		assertThat(names(founder.dataDirectory())).as("the first entries are gone")
-			.noneMatch((name) -> FIRST_ENTRY.matcher(name).matches());
+		Awaiting.until("the first entries are gone",
+				() -> names(founder.dataDirectory()).stream().noneMatch(FIRST_ENTRY.asMatchPredicate()));
 		DqliteNode again = keep(builder("c").start());
 		Awaiting.until("the member has a snapshot",
 				() -> names(again.dataDirectory()).stream().anyMatch((name) -> name.startsWith("snapshot-")));

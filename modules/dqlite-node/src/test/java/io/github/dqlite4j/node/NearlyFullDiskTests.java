@@ -58,8 +58,9 @@ class NearlyFullDiskTests {
 		Awaiting.until("the founder stops", () -> !founder.isRunning() && refuses(founder));
 		assertThat(founder.problem()).contains("only 15 MB were left", "when 64 MB are free");
 		assertThat(reserveOf(founder)).doesNotExist();
-		// no election: the others know the new leader at once
-		assertThat(WireProbe.leaderAt(second.address())).isIn(second.address(), third.address());
+		// no election: one of the others leads at once
+		assertThat(List.of(second, third))
+			.anySatisfy((node) -> assertThat(WireProbe.leaderAt(node.address())).isEqualTo(node.address()));
 		Sql.execute(url(), "INSERT INTO entry VALUES (2)");
 		this.left.set(2 * RESERVE);
 		Awaiting.until("the founder runs again", founder::isRunning);

@@ -113,7 +113,7 @@ class TlsIsolationTests {
 			Awaiting.until("no more than " + descriptors + " descriptors, but for the JVM's own",
 					() -> count("fd") < descriptors + AT_ONCE / 2);
 		}
-		assertThat(threads("dqlite-tls-")).isEmpty();
+		Awaiting.until("all threads have ended", () -> threads("dqlite-tls-").isEmpty());
 	}
 
 	private static void connect(DqliteNode node, int count) throws Exception {

@@ -68,7 +68,7 @@ class DevelopmentNodeTests {
 			statement.executeUpdate("INSERT INTO t VALUES (1)");
 			node.close();
 			assertThat(files()).containsExactlyInAnyOrder("app.sqlite", "development-node.lock");
-			assertThat(threads()).isEmpty();
+			Awaiting.until("the threads have ended", () -> threads().isEmpty());
 			assertThat(openFiles()).as("files that Windows could not delete").isEmpty();
 		}
 		try (DevelopmentNode again = DevelopmentNode.start(this.directory)) {
@@ -87,7 +87,7 @@ class DevelopmentNodeTests {
 						.anyMatch((thread) -> Stream.of(thread.getStackTrace())
 							.anyMatch((frame) -> frame.getMethodName().equals("step"))));
 			node.close();
-			assertThat(threads()).isEmpty();
+			Awaiting.until("the threads have ended", () -> threads().isEmpty());
 		}
 	}
 

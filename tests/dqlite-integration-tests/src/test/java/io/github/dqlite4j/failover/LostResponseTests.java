@@ -116,7 +116,7 @@ class LostResponseTests {
 		cut(executed);
 		fails(UNKNOWN, () -> execute(this.connection, "INSERT INTO t VALUES (1)"));
 		proxy.heal();
-		assertThat(count()).isEqualTo(executed ? 1 : 0);
+		awaitCount(executed ? 1 : 0);
 		execute(this.connection, "INSERT INTO t VALUES (2)");
 		assertThat(count()).isEqualTo(executed ? 2 : 1);
 	}
@@ -132,7 +132,7 @@ class LostResponseTests {
 			cut(executed);
 			fails(UNKNOWN, insert::executeUpdate);
 			proxy.heal();
-			assertThat(count()).isEqualTo(executed ? 4 : 3);
+			awaitCount(executed ? 4 : 3);
 			assertThat(insert.executeUpdate()).isOne();
 		}
 	}
@@ -145,7 +145,7 @@ class LostResponseTests {
 		cut(executed);
 		fails(UNKNOWN, this.connection::commit);
 		proxy.heal();
-		assertThat(count()).isEqualTo(executed ? 1 : 0);
+		awaitCount(executed ? 1 : 0);
 		execute(this.connection, "INSERT INTO t VALUES (2)");
 		this.connection.commit();
 		assertThat(count()).isEqualTo(executed ? 2 : 1);
@@ -157,7 +157,7 @@ class LostResponseTests {
 		cut(executed);
 		fails(UNKNOWN, () -> number(this.connection, "INSERT INTO t VALUES (1) RETURNING a"));
 		proxy.heal();
-		assertThat(count()).isEqualTo(executed ? 1 : 0);
+		awaitCount(executed ? 1 : 0);
 	}
 
 	@ParameterizedTest
@@ -246,6 +246,14 @@ class LostResponseTests {
 		finally {
 			executor.shutdownNow();
 		}
+	}
+
+	/**
+	 * A slow node may still execute a write when the client has given up.
+	 */
+	private void awaitCount(int expected) throws SQLException {
+		Awaiting.until("the write is executed", () -> count() >= expected);
+		assertThat(count()).isEqualTo(expected);
 	}
 
 	private long count() throws SQLException {

@@ -11,14 +11,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -180,26 +181,27 @@ class SchemaChangeTests extends AbstractMetadataTests {
 	 */
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Timeout(120)
 	void neverMixesOldNamesWithNewValues(boolean autoCommit) throws Exception {
 		change("drop table t; create table t (a); insert into t values ('a')");
 		this.connection.setReadOnly(!autoCommit);
 		this.connection.setAutoCommit(autoCommit);
 		AtomicBoolean done = new AtomicBoolean();
-		CompletableFuture<Set<String>> reader = CompletableFuture.supplyAsync(() -> {
-			Set<String> seen = new TreeSet<>();
+		Set<String> seen = new ConcurrentSkipListSet<>();
+		CompletableFuture<Void> reader = CompletableFuture.runAsync(() -> {
 			while (!done.get()) {
 				seen.add(labelAndValue(autoCommit));
 			}
-			return seen;
 		});
 		this.other.setAutoCommit(false);
-		for (int i = 0; i < 200 && !reader.isDone(); i++) {
+		for (int i = 0; (i < 200 || seen.size() < 2) && !reader.isDone(); i++) {
 			String name = (i % 2 == 0) ? "b" : "a";
 			change("drop table t; create table t (%1$s); insert into t values ('%1$s')".formatted(name));
 			this.other.commit();
 		}
 		done.set(true);
-		assertThat(reader.get(30, TimeUnit.SECONDS)).containsExactly("a=a", "b=b");
+		reader.get(30, TimeUnit.SECONDS);
+		assertThat(seen).containsExactly("a=a", "b=b");
 	}
 
 	private String labelAndValue(boolean autoCommit) {

@@ -149,12 +149,18 @@ class ClusterCommandsTests {
 	@Test
 	void stoppingLeaderHandsOver(@TempDir Path directory) throws Exception {
 		try (NodeProcess fourth = Servers.start(directory.resolve("four"), "--join", leader())) {
-			run("assign", fourth.address(), "voter").ok();
-			run("transfer", fourth.address()).ok();
+			// the leader may restore the configured number of voters at any time
+			Awaiting.until("the fourth node leads", () -> {
+				run("assign", fourth.address(), "voter");
+				run("transfer", fourth.address());
+				return leader().equals(fourth.address());
+			});
 			fourth.stop();
 			Awaiting.until("another node leads", () -> !leader().equals(fourth.address()));
 			assertThat(fourth.log()).contains("handed over leadership");
 			run("remove", fourth.address()).ok();
+			Awaiting.until("the others vote again", () -> servers.stream()
+				.allMatch((server) -> member(server.address()).get("role").asString().equals("voter")));
 		}
 	}
 

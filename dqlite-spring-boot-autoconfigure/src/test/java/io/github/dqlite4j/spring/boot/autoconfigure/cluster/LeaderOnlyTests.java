@@ -38,7 +38,8 @@ class LeaderOnlyTests {
 
 	private ApplicationContextRunner instance(String name) {
 		return this.contextRunner.withUserConfiguration(Housekeeping.class)
-			.withPropertyValues("spring.datasource.dqlite.node.data-dir=" + this.directory.resolve(name));
+			.withPropertyValues("spring.datasource.dqlite.node.data-dir=" + this.directory.resolve(name),
+					"spring.datasource.dqlite.node.network-latency=200ms");
 	}
 
 	@Test
@@ -53,6 +54,10 @@ class LeaderOnlyTests {
 					assertThat(otherRuns).hasValue(0);
 					new ClusterAdministration(List.of(first.address()), DEADLINE).transferLeadership(0);
 					await().atMost(DEADLINE).until(() -> otherRuns.get() > 0);
+					// a run that began before the transfer may still be under way
+					Housekeeping former = one.getBean(Housekeeping.class);
+					int ticks = former.ticks();
+					await().atMost(DEADLINE).until(() -> former.ticks() > ticks);
 					int before = runs.get();
 					int otherBefore = otherRuns.get();
 					await().atMost(DEADLINE).until(() -> otherRuns.get() > otherBefore + 2);
@@ -88,10 +93,24 @@ class LeaderOnlyTests {
 
 		private final AtomicInteger runs = new AtomicInteger();
 
+		private final AtomicInteger ticks = new AtomicInteger();
+
 		@LeaderOnly
 		@Scheduled(fixedDelay = 20)
 		void tidyUp() {
 			this.runs.incrementAndGet();
+		}
+
+		/**
+		 * Runs on the same thread, on every instance.
+		 */
+		@Scheduled(fixedDelay = 20)
+		void tick() {
+			this.ticks.incrementAndGet();
+		}
+
+		int ticks() {
+			return this.ticks.get();
 		}
 
 		AtomicInteger runs() {
