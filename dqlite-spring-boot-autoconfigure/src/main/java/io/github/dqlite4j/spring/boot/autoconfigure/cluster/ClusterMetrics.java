@@ -1,7 +1,9 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
 
+import java.util.List;
 import java.util.Locale;
 
+import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -21,6 +23,7 @@ final class ClusterMetrics implements MeterBinder {
 
 	@Override
 	public void bindTo(MeterRegistry registry) {
+		this.monitor.probeMembers();
 		Gauge.builder("dqlite.cluster.leader.known", this.monitor, ClusterMetrics::leaderKnown)
 			.description("Whether the cluster has a leader: 1 if it has one, 0 while the quorum is lost")
 			.register(registry);
@@ -30,6 +33,10 @@ final class ClusterMetrics implements MeterBinder {
 		for (NodeRole role : NodeRole.values()) {
 			Gauge.builder("dqlite.cluster.members", this.monitor, (cluster) -> members(cluster, role))
 				.description("Number of cluster members by role")
+				.tag("role", role.name().toLowerCase(Locale.ROOT))
+				.register(registry);
+			Gauge.builder("dqlite.cluster.members.responding", this.monitor, (cluster) -> responding(cluster, role))
+				.description("Number of cluster members that respond to this instance, by role")
 				.tag("role", role.name().toLowerCase(Locale.ROOT))
 				.register(registry);
 		}
@@ -48,7 +55,16 @@ final class ClusterMetrics implements MeterBinder {
 		if (view == null || view.members().isEmpty()) {
 			return Double.NaN;
 		}
-		return view.members().stream().filter((member) -> member.role() == role).count();
+		return count(view.members(), role);
+	}
+
+	private static double responding(ClusterMonitor monitor, NodeRole role) {
+		List<NodeInfo> members = monitor.respondingMembers();
+		return (members != null) ? count(members, role) : Double.NaN;
+	}
+
+	private static long count(List<NodeInfo> members, NodeRole role) {
+		return members.stream().filter((member) -> member.role() == role).count();
 	}
 
 }

@@ -3,6 +3,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -13,6 +14,7 @@ import java.util.function.Consumer;
 
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.protocol.NodeInfo;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +50,10 @@ public final class ClusterMonitor implements SmartLifecycle {
 
 	private volatile @Nullable ClusterView view;
 
+	private volatile @Nullable MemberProbe probe;
+
+	private volatile boolean probing;
+
 	/**
 	 * Create a monitor.
 	 * @param observer sends the requests to the cluster; resolved when the monitor starts
@@ -76,10 +82,19 @@ public final class ClusterMonitor implements SmartLifecycle {
 			thread.setDaemon(true);
 			return thread;
 		});
+		MemberProbe members = new MemberProbe(cluster);
+		this.probe = members;
 		this.executor = started;
 		cluster.addLeaderListener(this.leaderListener);
 		started.scheduleWithFixedDelay(() -> guarded(() -> look(cluster)), 0, this.interval.toMillis(),
 				TimeUnit.MILLISECONDS);
+		started.scheduleWithFixedDelay(() -> ask(members), 0, this.interval.toMillis(), TimeUnit.MILLISECONDS);
+	}
+
+	private void ask(MemberProbe members) {
+		if (this.probing) {
+			members.ask(current().members());
+		}
 	}
 
 	/**
@@ -185,6 +200,22 @@ public final class ClusterMonitor implements SmartLifecycle {
 	}
 
 	/**
+	 * From now on, also check which members respond.
+	 */
+	void probeMembers() {
+		this.probing = true;
+	}
+
+	/**
+	 * Return the members that responded to the last check.
+	 * @return the members, or {@code null} if they were not asked yet
+	 */
+	@Nullable List<NodeInfo> respondingMembers() {
+		MemberProbe members = this.probe;
+		return (members != null) ? members.responding() : null;
+	}
+
+	/**
 	 * Return the number of leader changes.
 	 */
 	long leaderChanges() {
@@ -198,6 +229,10 @@ public final class ClusterMonitor implements SmartLifecycle {
 		if (running != null) {
 			this.observer.getObject().removeLeaderListener(this.leaderListener);
 			running.shutdownNow();
+		}
+		MemberProbe members = this.probe;
+		if (members != null) {
+			members.close();
 		}
 	}
 

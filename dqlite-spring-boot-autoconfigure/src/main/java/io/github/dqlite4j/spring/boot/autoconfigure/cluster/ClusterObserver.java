@@ -87,6 +87,19 @@ public final class ClusterObserver {
 	}
 
 	/**
+	 * Send a member a request that it answers by itself, also without a leader.
+	 * @throws IOException if it does not respond in time
+	 */
+	void ping(NodeInfo member, Duration timeout) throws IOException {
+		try {
+			new ClusterAdministration(this.cluster, timeout).describe(NodeAddress.parse(member.address()));
+		}
+		catch (EngineException ex) {
+			// a refusal is a response too
+		}
+	}
+
+	/**
 	 * Register a listener for new leaders that connections of this application find.
 	 * @param listener called with the address of the leader by the thread that found it;
 	 * must not block

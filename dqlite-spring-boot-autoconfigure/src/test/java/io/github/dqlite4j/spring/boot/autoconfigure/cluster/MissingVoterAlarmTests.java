@@ -1,0 +1,111 @@
+package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
+import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.NodeProcess;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration;
+import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration;
+import org.springframework.boot.micrometer.metrics.autoconfigure.export.simple.SimpleMetricsExportAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Evaluates the alarm "missing voter" of {@code docs/operations.md} on three nodes.
+ */
+class MissingVoterAlarmTests {
+
+	private static final Pattern ALARM = Pattern
+		.compile("\\| missing voter \\| `(?<meter>[\\w.]+)\\{role=\"(?<role>\\w+)\"}` below (?<limit>\\d+)");
+
+	private static final String RESPONDING = "dqlite.cluster.members.responding";
+
+	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(DqliteDataSourceAutoConfiguration.class,
+				DataSourceAutoConfiguration.class, DqliteClusterAutoConfiguration.class, MetricsAutoConfiguration.class,
+				CompositeMeterRegistryAutoConfiguration.class, SimpleMetricsExportAutoConfiguration.class))
+		.withPropertyValues("spring.datasource.dqlite.monitor-interval=100ms");
+
+	@TempDir
+	private Path directory;
+
+	@Test
+	void firesWhileANodeIsDeadOrHangs() throws IOException {
+		Matcher alarm = ALARM.matcher(Files.readString(Path.of("../docs/operations.md")));
+		assertThat(alarm.find()).as("the alarm is documented").isTrue();
+		int limit = Integer.parseInt(alarm.group("limit"));
+		try (DqliteNode first = DqliteNode.builder(this.directory.resolve("a")).start();
+				NodeProcess third = NodeProcess.launch(this.directory.resolve("c"), "--address", FreePort.address(),
+						"--join", first.address());
+				DqliteNode second = DqliteNode.builder(this.directory.resolve("b"))
+					.join(List.of(first.address()))
+					.start()) {
+			third.awaitReady();
+			this.contextRunner
+				.withPropertyValues("spring.datasource.dqlite.nodes=" + first.address() + "," + second.address())
+				.run((context) -> {
+					MeterRegistry meters = context.getBean(MeterRegistry.class);
+					Gauge watched = gauge(meters, alarm.group("meter"), alarm.group("role"));
+					awaitValue(watched, limit);
+					third.kill();
+					awaitValue(watched, limit - 1);
+					assertThat(gauge(meters, "dqlite.cluster.members", "voter").value()).isEqualTo(3);
+					third.restart();
+					awaitValue(watched, limit);
+					third.pause();
+					awaitValue(watched, limit - 1);
+					third.resume();
+					awaitValue(watched, limit);
+				});
+		}
+	}
+
+	@Test
+	void membersAreCountedByRole() throws IOException {
+		try (DqliteNode node = DqliteNode.builder(this.directory).start()) {
+			this.contextRunner.withPropertyValues("spring.datasource.dqlite.nodes=" + node.address()).run((context) -> {
+				MeterRegistry meters = context.getBean(MeterRegistry.class);
+				new ClusterAdministration(List.of(NodeAddress.parse(node.address())), Awaiting.DEADLINE).add(4711,
+						NodeAddress.parse(FreePort.address()));
+				awaitValue(gauge(meters, "dqlite.cluster.members", "spare"), 1);
+				awaitValue(gauge(meters, RESPONDING, "voter"), 1);
+				assertThat(gauge(meters, RESPONDING, "spare").value()).isZero();
+			});
+		}
+	}
+
+	@Test
+	void valueIsUnknownUntilTheMembersAreKnown() throws IOException {
+		this.contextRunner.withPropertyValues("spring.datasource.dqlite.nodes=" + FreePort.address())
+			.run((context) -> assertThat(gauge(context.getBean(MeterRegistry.class), RESPONDING, "voter").value())
+				.isNaN());
+	}
+
+	private static Gauge gauge(MeterRegistry meters, String name, String role) {
+		return meters.get(name).tag("role", role).gauge();
+	}
+
+	private static void awaitValue(Gauge gauge, int value) {
+		await(gauge.getId() + " is " + value).atMost(Duration.ofMinutes(1)).until(() -> gauge.value() == value);
+	}
+
+}
