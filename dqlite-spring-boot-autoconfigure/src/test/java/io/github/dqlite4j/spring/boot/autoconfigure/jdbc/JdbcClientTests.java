@@ -106,6 +106,18 @@ class JdbcClientTests {
 	}
 
 	@Test
+	void streamReturnsAllRows() {
+		this.jdbc.sql("INSERT INTO task (title) VALUES ('a'), ('bcd')").update();
+		assertThat(lengthOfAllTitles()).isEqualTo(4);
+	}
+
+	private long lengthOfAllTitles() {
+		try (Stream<String> titles = this.jdbc.sql("SELECT title FROM task").query(String.class).stream()) {
+			return titles.mapToLong(String::length).sum();
+		}
+	}
+
+	@Test
 	void streamsRows() {
 		this.jdbc.sql("""
 				INSERT INTO task (title)
