@@ -50,6 +50,7 @@
 		<module>tests/dqlite-integration-tests</module>
 		<module>tests/library-tests</module>
 		<module>modules/dqlite-tool</module>
+		<module>tests/compatibility-tests</module>
 		<module>tests/chaos</module>
 		<module>tests/benchmarks</module>
 	</modules>

@@ -1,0 +1,105 @@
+package io.github.dqlite4j.compatibility;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.search.RequiredSearch;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.jdbc.core.JdbcTemplate;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Tests that an application has the meters, and Actuator's routes and fields, of the
+ * releases.
+ */
+class MonitoringTests {
+
+	private static final HttpClient client = HttpClient.newHttpClient();
+
+	private static ConfigurableApplicationContext application;
+
+	@TempDir
+	static Path directory;
+
+	@BeforeAll
+	static void start() {
+		application = SpringApplication.run(Application.class, "--server.address=127.0.0.1", "--server.port=0",
+				"--server.shutdown=immediate", "--spring.main.banner-mode=off", "--logging.level.root=warn",
+				"--management.endpoints.web.exposure.include=*", "--management.endpoint.health.show-details=always",
+				"--spring.datasource.dqlite.versions.enabled=true",
+				"--spring.datasource.dqlite.node.data-dir=" + directory.resolve("data"),
+				"--spring.datasource.dqlite.backup.directory=" + directory.resolve("backups"),
+				"--spring.datasource.dqlite.backup.schedule=* * * * * *");
+		application.getBean(JdbcTemplate.class).execute("create table uncommitted (id integer primary key)");
+		await().atMost(Duration.ofMinutes(1))
+			.until(() -> get("/actuator/health/dqliteBackup").at("/details/taken").asInt(0) > 0);
+	}
+
+	@AfterAll
+	static void stop() {
+		if (application != null) {
+			application.close();
+		}
+	}
+
+	@ParameterizedTest
+	@MethodSource
+	void meterIsPresent(String line) {
+		String[] words = line.split(" ");
+		RequiredSearch search = application.getBean(MeterRegistry.class).get(words[0]);
+		if (words.length > 2) {
+			search = search.tags(words[2].split("="));
+		}
+		assertThat(search.meter().getId().getType()).hasToString(words[1]);
+	}
+
+	static List<String> meterIsPresent() throws IOException {
+		return Released.lines("meters.txt");
+	}
+
+	@ParameterizedTest
+	@MethodSource
+	void fieldIsPresent(String line) throws Exception {
+		String[] words = line.split(" ");
+		JsonNode response = get(words[0]);
+		assertThat(response.at(words[1]).getNodeType()).as("%s of %s", words[1], response).hasToString(words[2]);
+	}
+
+	static List<String> fieldIsPresent() throws IOException {
+		return Released.lines("actuator.txt");
+	}
+
+	private static JsonNode get(String route) throws IOException, InterruptedException {
+		URI uri = URI
+			.create("http://127.0.0.1:" + application.getEnvironment().getProperty("local.server.port") + route);
+		HttpResponse<String> response = client.send(HttpRequest.newBuilder(uri).timeout(Duration.ofMinutes(1)).build(),
+				BodyHandlers.ofString());
+		assertThat(response.statusCode()).as("status of %s", route).isEqualTo(200);
+		return JsonMapper.shared().readTree(response.body());
+	}
+
+	@EnableAutoConfiguration
+	static class Application {
+
+	}
+
+}

@@ -1,0 +1,109 @@
+package io.github.dqlite4j.compatibility;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.nio.file.Path;
+import java.sql.DriverPropertyInfo;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+
+import io.github.dqlite4j.jdbc.DqliteDriver;
+import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
+import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.TestCertificates;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that the URL keys, properties and node flags of the releases are accepted. The
+ * tool has such a test of its own.
+ */
+class SettingsTests {
+
+	private static final String PREFIX = "spring.datasource.dqlite";
+
+	private static final Map<String, JsonNode> metadata = new HashMap<>();
+
+	@BeforeAll
+	static void readMetadata() throws IOException {
+		for (URL file : Collections
+			.list(SettingsTests.class.getClassLoader().getResources("META-INF/spring-configuration-metadata.json"))) {
+			try (InputStream in = file.openStream()) {
+				JsonMapper.shared()
+					.readTree(in)
+					.path("properties")
+					.forEach((property) -> metadata.put(property.path("name").asString(), property));
+			}
+		}
+	}
+
+	@ParameterizedTest
+	@MethodSource
+	void urlKeyIsAccepted(String parameters) throws SQLException {
+		String url = "jdbc:dqlite://db1:9001/app?" + parameters;
+		assertThat(DqliteUrl.parse(url).database().value()).isEqualTo("app");
+		DriverPropertyInfo[] known = new DqliteDriver().getPropertyInfo(url, new Properties());
+		for (String parameter : parameters.split("&")) {
+			assertThat(known).extracting((info) -> info.name).contains(parameter.split("=")[0]);
+		}
+	}
+
+	static List<String> urlKeyIsAccepted() throws IOException {
+		return Released.lines("url-keys.txt");
+	}
+
+	@ParameterizedTest
+	@MethodSource
+	void propertyIsAccepted(String line) {
+		String[] property = line.split("=", 2);
+		assertThat(metadata.get(property[0])).as("metadata of %s", property[0]).isNotNull();
+		assertThat(metadata.get(property[0]).at("/deprecation/level").asString("")).isNotEqualTo("error");
+		if (property[0].startsWith(PREFIX)) {
+			Binder binder = new Binder(new MapConfigurationPropertySource(Map.of(property[0], property[1])));
+			BindHandler strict = new NoUnboundElementsBindHandler(BindHandler.DEFAULT);
+			assertThat(binder.bind(PREFIX, Bindable.of(DqliteProperties.class), strict).isBound()).isTrue();
+		}
+	}
+
+	static List<String> propertyIsAccepted() throws IOException {
+		return Released.lines("properties.txt");
+	}
+
+	@Test
+	void nodeStartsWithAllFlags(@TempDir Path directory) throws Exception {
+		TestCertificates certificates = new TestCertificates(directory).authority("ca")
+			.issue("node", "ca", "ip:127.0.0.1");
+		String address = FreePort.address();
+		Map<String, String> values = Map.of("{address}", address, "{cert}", certificates.cert("node").toString(),
+				"{key}", certificates.key("node").toString(), "{authority}", certificates.cert("ca").toString());
+		List<String> arguments = new ArrayList<>();
+		for (String line : Released.lines("node-flags.txt")) {
+			String[] flag = line.split(" ");
+			arguments.addAll(List.of(flag[0], values.getOrDefault(flag[1], flag[1])));
+		}
+		try (NodeProcess node = NodeProcess.launch(directory.resolve("data"), arguments.toArray(String[]::new))) {
+			assertThat(node.awaitReady().address()).isEqualTo(address);
+		}
+	}
+
+}
