@@ -1,0 +1,65 @@
+package io.github.dqlite4j.testing;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+
+/**
+ * The data that releases have written, by {@code build/write-fixtures.sh}.
+ */
+public final class Fixtures {
+
+	/**
+	 * The first release. Its SQLite prints numbers with 15 digits.
+	 */
+	public static final String FIRST_RELEASE = "42fc9f2";
+
+	private static final List<String> RELEASES = List.of(FIRST_RELEASE, "619ad047");
+
+	private Fixtures() {
+	}
+
+	/**
+	 * Return all releases.
+	 * @return their names, oldest first
+	 */
+	public static List<String> releases() {
+		return RELEASES;
+	}
+
+	/**
+	 * Return the releases that have versions of data and the development node.
+	 * @return their names, oldest first
+	 */
+	public static List<String> laterReleases() {
+		return RELEASES.subList(1, RELEASES.size());
+	}
+
+	/**
+	 * Unpack a fixture.
+	 * @param release the release that has written it
+	 * @param name its name, such as {@code stopped}
+	 * @param directory an empty directory
+	 * @return the directory
+	 * @throws IOException if there is no such fixture
+	 */
+	public static Path unpack(String release, String name, Path directory) throws IOException {
+		InputStream resource = Fixtures.class.getResourceAsStream("/fixtures/" + release + "/" + name + ".zip");
+		if (resource == null) {
+			throw new IOException("The release " + release + " has no fixture '" + name + "'");
+		}
+		try (ZipInputStream zip = new ZipInputStream(resource)) {
+			for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+				if (!entry.isDirectory()) {
+					Files.copy(zip, directory.resolve(entry.getName()));
+				}
+			}
+		}
+		return directory;
+	}
+
+}

@@ -1,0 +1,134 @@
+package io.github.dqlite4j.testing;
+
+import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Verifies that a database has what the {@link Fixtures fixtures} were written with, and
+ * that it can be written to.
+ */
+public final class ReleasedData {
+
+	private static final List<Object> VALUES = List.of(true, Short.MIN_VALUE, Integer.MAX_VALUE, Long.MIN_VALUE, 1.5f,
+			1.0 / 3, new BigDecimal("12345678.91"), "Zoë 🐘", "line\n".repeat(2000), new byte[] { 0, -1, 7 },
+			LocalDate.parse("2024-02-29"), LocalTime.parse("14:30:01.5"),
+			LocalDateTime.parse("2026-11-21T14:30:00.123456789"), Instant.parse("2026-11-21T23:59:59.25Z"),
+			UUID.fromString("123e4567-e89b-12d3-a456-426614174000"));
+
+	private ReleasedData() {
+	}
+
+	/**
+	 * Verify the database {@code app}. This changes it.
+	 * @param url the URL of the database
+	 * @throws SQLException if a statement fails
+	 */
+	public static void verifyApp(String url) throws SQLException {
+		verifyReadings(url);
+		try (Connection connection = DriverManager.getConnection(url)) {
+			verifyTypes(connection);
+			expect(connection, "PRAGMA user_version", "7");
+			expect(connection, "SELECT count(*), sum(n) FROM tick", "60|1830");
+			expect(connection, "SELECT id FROM area WHERE west <= 25 AND east >= 25", "2");
+			expect(connection, "SELECT rtreecheck('area')", "ok");
+			Sql.execute(connection, "INSERT INTO author (name) VALUES ('new')",
+					"INSERT INTO book VALUES ('More rivers', 4)");
+			expect(connection, "SELECT * FROM author ORDER BY id", "1|first", "2|second", "4|new");
+			expect(connection, "SELECT * FROM shelf ORDER BY title", "Logs and lakes|second", "More rivers|new",
+					"Rafts and rivers|first");
+			expect(connection, "SELECT title FROM titles('rivers') ORDER BY rowid", "Rafts and rivers", "More rivers");
+			expect(connection, "SELECT nextval('plain')", "3");
+			expect(connection, "SELECT nextval('unused')", "7");
+			expect(connection, "SELECT nextval('pooled')", "150");
+		}
+	}
+
+	/**
+	 * Verify the indexes whose entries depend on how SQLite prints a number, and the
+	 * integrity of their database.
+	 * @param url the URL of the database
+	 * @throws SQLException if a statement fails
+	 */
+	public static void verifyReadings(String url) throws SQLException {
+		verifyIndexesOfReadings(url);
+		try (Connection connection = DriverManager.getConnection(url)) {
+			expect(connection, "PRAGMA integrity_check", "ok");
+		}
+	}
+
+	/**
+	 * Verify that the indexes whose entries depend on how SQLite prints a number find
+	 * their rows.
+	 * @param url the URL of the database
+	 * @throws SQLException if a statement fails
+	 */
+	public static void verifyIndexesOfReadings(String url) throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url)) {
+			expect(connection,
+					"SELECT id FROM reading INDEXED BY reading_text WHERE cast(v AS text) = cast(1.0 / 3 AS text)",
+					"2");
+			expect(connection, "SELECT id FROM long_reading INDEXED BY \"long \"\"ones\"\"\" WHERE length(v) > 17", "2",
+					"3");
+			expect(connection, "SELECT id FROM label WHERE shown = '0.30000000000000004 m'", "3");
+			expect(connection, "SELECT address FROM mail WHERE lower(address) = 'a@example.com'", "A@example.com");
+		}
+	}
+
+	/**
+	 * Verify the sequences of the first release that are at their maximum.
+	 * @param url the URL of the database
+	 * @throws SQLException if a statement fails
+	 */
+	public static void verifyBoundedSequences(String url) throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url)) {
+			expect(connection, "SELECT nextval('cycling')", "1");
+			String outcome;
+			try {
+				outcome = "value " + Sql.number(connection, "SELECT nextval('bounded')");
+			}
+			catch (SQLException ex) {
+				outcome = ex.getSQLState();
+			}
+			expectEqual("nextval('bounded')", "2200H", outcome);
+		}
+	}
+
+	private static void verifyTypes(Connection connection) throws SQLException {
+		try (Statement statement = connection.createStatement();
+				ResultSet rows = statement.executeQuery("SELECT * FROM types ORDER BY id")) {
+			for (boolean filled : List.of(true, false)) {
+				expectEqual("another row of types", true, rows.next());
+				for (int i = 0; i < VALUES.size(); i++) {
+					Object value = VALUES.get(i);
+					expectEqual(rows.getMetaData().getColumnName(i + 2), filled ? value : null,
+							rows.getObject(i + 2, value.getClass()));
+				}
+			}
+		}
+	}
+
+	private static void expect(Connection connection, String query, String... rows) throws SQLException {
+		expectEqual(query, Arrays.asList(rows), Sql.rows(connection, query));
+	}
+
+	private static void expectEqual(String what, @Nullable Object expected, @Nullable Object actual) {
+		if (!Objects.deepEquals(expected, actual)) {
+			throw new AssertionError(what + ": expected " + expected + " but was " + actual);
+		}
+	}
+
+}
