@@ -12,6 +12,7 @@ import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.raft.RaftDirectory;
 import io.github.dqlite4j.node.raft.RaftState;
 import io.github.dqlite4j.protocol.NodeInfo;
+import io.github.dqlite4j.protocol.NodeRole;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,11 +63,27 @@ final class AddressChange {
 		NodeIdentity moving = new NodeIdentity(stored.id(), address, automatic, State.MOVING);
 		this.directory.writeIdentity(moving);
 		ClusterRecovery.overwriteMembers(this.engine, this.directory.path(), moving);
+		rememberAsOnlyMember(moving);
 		NodeIdentity changed = moving.in(State.MEMBER);
 		this.directory.writeIdentity(changed);
 		logger.info("Moved the dqlite node in {} from {} to {}: it is the only member of its cluster",
 				this.directory.path(), stored.address(), address);
 		return changed;
+	}
+
+	/**
+	 * Forget the old address. A node of another cluster may listen there, and would be
+	 * taken for a member.
+	 */
+	private void rememberAsOnlyMember(NodeIdentity moved) throws NodeStartException {
+		try {
+			this.directory.membersFile().write(List.of(new NodeInfo(moved.id(), moved.address(), NodeRole.VOTER)));
+		}
+		catch (IOException ex) {
+			throw new NodeStartException(Reason.DATA_DIRECTORY_NOT_WRITABLE,
+					"The new address of the dqlite node in " + this.directory.path() + " can't be written: " + ex + ".",
+					"Check the free space and the permissions of the directory, and start the node again.", ex);
+		}
 	}
 
 	private List<NodeInfo> members() throws NodeStartException {
