@@ -28,6 +28,8 @@ final class Database {
 	/** Prevents two connections from creating the file at the same time. */
 	private final ReentrantLock opening = new ReentrantLock();
 
+	private boolean checked;
+
 	Database(Path file) {
 		this.file = file;
 	}
@@ -48,6 +50,10 @@ final class Database {
 			SQLiteConnection connection = (SQLiteConnection) config.createConnection("jdbc:sqlite:" + this.file);
 			Function.create(connection, "soundex", new Soundex(), 1, Function.FLAG_DETERMINISTIC);
 			Function.create(connection, "dqlite_columns", new ResultColumns(connection), 1, 0);
+			if (!this.checked) {
+				StaleIndexes.rebuild(connection, this.file);
+				this.checked = true;
+			}
 			return connection;
 		}
 		finally {

@@ -4,6 +4,7 @@ import java.util.Collection;
 
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.engine.NativeNode;
+import io.github.dqlite4j.node.internal.indexes.IndexUpgrade;
 import io.github.dqlite4j.node.membership.Handover;
 import io.github.dqlite4j.node.membership.Membership;
 import io.github.dqlite4j.node.membership.NodeAgent;
@@ -20,9 +21,10 @@ import io.github.dqlite4j.protocol.DatabaseName;
  * @param agent the node's background tasks
  * @param membership the known members
  * @param handover the handover before it stops
+ * @param indexes checks the indexes after an upgrade
  */
 record NodeService(NodeIdentity identity, NativeNode engine, Transport transport, NodeAgent agent,
-		Membership membership, Handover handover) {
+		Membership membership, Handover handover, IndexUpgrade indexes) {
 
 	/**
 	 * Stop the node, even if the preceding action fails. Writers are held back until the
@@ -32,6 +34,7 @@ record NodeService(NodeIdentity identity, NativeNode engine, Transport transport
 	 */
 	<E extends Exception> void stop(Collection<DatabaseName> databases, BeforeStop<E> before) throws E {
 		this.agent.close();
+		this.indexes.close();
 		try (WriteFence fence = this.handover.holdBackWriters(databases)) {
 			try {
 				before.run();

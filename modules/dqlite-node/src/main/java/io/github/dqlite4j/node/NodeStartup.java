@@ -19,6 +19,7 @@ import io.github.dqlite4j.node.engine.EngineLoader;
 import io.github.dqlite4j.node.engine.NativeNode;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.indexes.IndexUpgrade;
 import io.github.dqlite4j.node.membership.ClusterJoin;
 import io.github.dqlite4j.node.membership.Formation;
 import io.github.dqlite4j.node.membership.Handover;
@@ -202,23 +203,29 @@ final class NodeStartup {
 	private NodeService serve(NodeIdentity identity, NodeEndpoint own, NativeNode node, List<NodeAddress> peers,
 			Deadline deadline, Transport transport) throws NodeStartException {
 		Membership membership = new Membership(identity, peers, this.directory.membersFile(), transport);
+		IndexUpgrade indexes = new IndexUpgrade(identity.id(), own, this.directory.path(), this.engine.version(),
+				transport);
 		setWeight(identity, own);
 		if (identity.state() == State.MEMBER) {
 			new MemberCheck(identity, this.directory, membership).run(own);
 		}
 		else {
 			join(identity, membership, peers, deadline, transport);
+			indexes.skip();
 		}
-		LeaderTakeover takeover = new LeaderTakeover(identity, own, this.directory.path(), membership, transport);
+		LeaderTakeover takeover = new LeaderTakeover(identity, own, this.directory.path(), membership, transport,
+				indexes::afterOldLeader);
 		takeover.atStart();
 		RoleKeeper roles = new RoleKeeper(identity.id(), this.settings.rolePolicy(),
 				new NodeClient(own, ASSIGN_TIMEOUT), transport);
 		NodeAgent agent = new NodeAgent(identity, own, () -> NodeMemory.of(this.directory.path()).problem(), membership,
 				takeover, roles, this.settings.time(NodeKey.ROLES_INTERVAL));
 		agent.start();
+		indexes.atStart(deadline);
 		logger.info("Started dqlite node {} at {} in {}", identity.displayId(), identity.address(),
 				this.directory.path());
-		return new NodeService(identity, node, transport, agent, membership, new Handover(identity, own, transport));
+		return new NodeService(identity, node, transport, agent, membership, new Handover(identity, own, transport),
+				indexes);
 	}
 
 	private void setWeight(NodeIdentity identity, NodeEndpoint own) throws NodeStartException {

@@ -26,6 +26,8 @@ import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.LeashedMain;
 import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.RawClient;
+import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -126,6 +128,33 @@ class UpgradeCheck {
 		awaitProgress(20);
 		endWriters();
 		compareWithRecords(rows(instance.address()));
+	}
+
+	/**
+	 * The old leader prints numbers with 15 digits, also after a new one has led.
+	 */
+	@Test
+	void rebuildsIndexesAfterEachOldLeader() throws Exception {
+		ClusterAdministration cluster = start(3);
+		NodeProcess instance = this.instances.get(0);
+		String url = "jdbc:dqlite://" + instance.address() + "/readings";
+		writeAtOldLeader(cluster, "CREATE TABLE t (v DOUBLE); CREATE INDEX t_text ON t (cast(v AS text));"
+				+ " INSERT INTO t VALUES (1.0 / 3)");
+		upgrade(instance);
+		assertThat(Sql.rows(url, "PRAGMA integrity_check")).containsExactly("ok");
+		instance.pause();
+		Awaiting.until("an old node leads", () -> !cluster.leader().toString().equals(instance.address()));
+		writeAtOldLeader(cluster, "INSERT INTO t VALUES (1.0 / 3)");
+		instance.resume();
+		Awaiting.until("the index has both rows",
+				() -> Sql.number(url, "SELECT count(*) FROM t WHERE cast(v AS text) = cast(1.0 / 3 AS text)") == 2);
+		assertThat(Sql.rows(url, "PRAGMA integrity_check")).containsExactly("ok");
+	}
+
+	private static void writeAtOldLeader(ClusterAdministration cluster, String sql) throws Exception {
+		try (RawClient client = new RawClient(cluster.leader().toString()).open("readings")) {
+			client.exec(sql);
+		}
 	}
 
 	private ClusterAdministration start(int number) throws IOException {

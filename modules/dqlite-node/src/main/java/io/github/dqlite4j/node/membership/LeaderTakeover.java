@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
@@ -61,6 +62,8 @@ public final class LeaderTakeover {
 
 	private final Transport transport;
 
+	private final LongConsumer oldLeaderListener;
+
 	/**
 	 * Create the takeover.
 	 * @param identity the node that may take over
@@ -68,14 +71,16 @@ public final class LeaderTakeover {
 	 * @param directory its data directory
 	 * @param membership the members of its cluster
 	 * @param transport how they are reached
+	 * @param oldLeaderListener is told the id of a leader that is too old
 	 */
 	public LeaderTakeover(NodeIdentity identity, NodeEndpoint endpoint, Path directory, Membership membership,
-			Transport transport) {
+			Transport transport, LongConsumer oldLeaderListener) {
 		this.identity = identity;
 		this.self = new NodeClient(endpoint, ANSWER_TIMEOUT);
 		this.directory = directory;
 		this.membership = membership;
 		this.transport = transport;
+		this.oldLeaderListener = oldLeaderListener;
 	}
 
 	/**
@@ -114,6 +119,7 @@ public final class LeaderTakeover {
 		if (leader.id() == this.identity.id() || !isTooOld(endpoint)) {
 			return false;
 		}
+		this.oldLeaderListener.accept(leader.id());
 		NodeClient commands = new NodeClient(endpoint, ANSWER_TIMEOUT);
 		if (this.membership.role(commands.members()).orElse(NodeRole.SPARE) != NodeRole.VOTER) {
 			commands.assign(this.identity.id(), NodeRole.VOTER);

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.protocol.DatabaseName;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the Raft files of a stopped node. Changes nothing, unlike the engine's own
@@ -50,6 +51,8 @@ public final class RaftDirectory {
 
 	private LogPosition snapshot = LogPosition.NONE;
 
+	private @Nullable Path snapshotFile;
+
 	private LogPosition last = LogPosition.NONE;
 
 	private Configuration configuration = Configuration.UNKNOWN;
@@ -71,11 +74,38 @@ public final class RaftDirectory {
 				Set.copyOf(reader.databases), List.copyOf(reader.problems));
 	}
 
-	private void readAll() throws IOException {
-		List<String> names;
-		try (Stream<Path> files = Files.list(this.directory)) {
-			names = files.map((file) -> file.getFileName().toString()).sorted().toList();
+	/**
+	 * Return the databases in the log and in the snapshots. The node may be running.
+	 * @param directory the data directory
+	 * @return the names
+	 * @throws IOException if the directory can't be read, for example because the node
+	 * has just replaced a snapshot
+	 */
+	public static Set<DatabaseName> allDatabases(Path directory) throws IOException {
+		RaftDirectory reader = new RaftDirectory(directory);
+		// Entries move from open to closed segments, and from there into a snapshot. In
+		// this order none is missed, even if a file disappears before it is read.
+		for (Pattern kind : List.of(OPEN, CLOSED)) {
+			reader.list()
+				.stream()
+				.filter(kind.asMatchPredicate())
+				.forEach((name) -> reader.readEntries(name, new long[1]));
 		}
+		reader.readSnapshot(reader.list());
+		if (reader.snapshotFile != null) {
+			SnapshotReader.databases(reader.snapshotFile).forEach(reader::rememberDatabase);
+		}
+		return Set.copyOf(reader.databases);
+	}
+
+	private List<String> list() throws IOException {
+		try (Stream<Path> files = Files.list(this.directory)) {
+			return files.map((file) -> file.getFileName().toString()).sorted().toList();
+		}
+	}
+
+	private void readAll() throws IOException {
+		List<String> names = list();
 		readMetadata();
 		readSnapshot(names);
 		for (String name : names) {
@@ -134,6 +164,7 @@ public final class RaftDirectory {
 			return;
 		}
 		this.last = this.snapshot;
+		this.snapshotFile = this.directory.resolve(newest.substring(0, newest.length() - ".meta".length()));
 		try {
 			this.configuration = snapshotConfiguration(Files.readAllBytes(this.directory.resolve(newest)));
 		}
@@ -213,12 +244,16 @@ public final class RaftDirectory {
 	private void rememberDatabase(byte[] head) {
 		if (head.length > WORD && head[0] == FORMAT && head[1] == PAGES) {
 			String name = new String(head, WORD, head.length - WORD, StandardCharsets.UTF_8);
-			try {
-				this.databases.add(new DatabaseName(name.substring(0, Math.max(0, name.indexOf(0)))));
-			}
-			catch (IllegalArgumentException ex) {
-				// not a valid name for this driver
-			}
+			rememberDatabase(name.substring(0, Math.max(0, name.indexOf(0))));
+		}
+	}
+
+	private void rememberDatabase(String name) {
+		try {
+			this.databases.add(new DatabaseName(name));
+		}
+		catch (IllegalArgumentException ex) {
+			// not a valid name for this driver
 		}
 	}
 

@@ -4,12 +4,17 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
+import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.protocol.FrameReader;
 import io.github.dqlite4j.protocol.FrameWriter;
+import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
+import io.github.dqlite4j.protocol.RowBatch;
 
 /**
  * A connection to a specific node. The driver's connections, in contrast, go to the
@@ -59,6 +64,33 @@ public final class NodeSession implements Closeable {
 		catch (IOException ex) {
 			throw TlsException.explain(ex);
 		}
+		return expect(type, request, response);
+	}
+
+	/**
+	 * Run a query in the open database, as {@link #ask} does.
+	 * @param sql the query, whose first column is text
+	 * @param parameters the parameter values
+	 * @return the first column of all rows
+	 * @throws IOException if the node rejects the query or does not answer in time
+	 */
+	public List<String> texts(String sql, Parameters parameters) throws IOException {
+		Request request = Request.query(sql, parameters);
+		List<String> texts = new ArrayList<>();
+		RowBatch batch = ask(request, RowBatch.class);
+		while (true) {
+			while (batch.next()) {
+				texts.add(batch.getText(0));
+			}
+			if (batch.isLast()) {
+				return texts;
+			}
+			batch = expect(RowBatch.class, request,
+					Response.decodeFollowing(this.reader.read(this.channel.input()), batch));
+		}
+	}
+
+	private <T extends Response> T expect(Class<T> type, Request request, Response response) throws IOException {
 		if (type.isInstance(response)) {
 			return type.cast(response);
 		}
@@ -92,10 +124,20 @@ public final class NodeSession implements Closeable {
 
 		private final long code;
 
+		private final FailureKind kind;
+
 		RefusedException(NodeEndpoint endpoint, Response.Failure failure) {
 			super("The node at " + endpoint + " rejected the request: " + failure.message() + " (error "
 					+ failure.code() + ")");
 			this.code = failure.code();
+			this.kind = FailureKind.of(failure);
+		}
+
+		/**
+		 * Return whether a statement has failed by itself, and would fail again.
+		 */
+		public boolean isAboutStatement() {
+			return this.kind != FailureKind.BUSY && !this.kind.endsSession();
 		}
 
 		/**

@@ -1,0 +1,81 @@
+package io.github.dqlite4j.node.internal.indexes;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The file in a data directory that names the SQLite with which the indexes were last
+ * found correct. A file that is missing or damaged only causes another check.
+ */
+final class CheckedVersion {
+
+	private static final Logger logger = LoggerFactory.getLogger(CheckedVersion.class);
+
+	private static final String NAME = "dqlite-node.checked";
+
+	private static final Pattern SQLITE = Pattern.compile("SQLite [0-9.]*[0-9]");
+
+	private final Path file;
+
+	private final String version;
+
+	private final boolean namesSqlite;
+
+	/**
+	 * Create the file's handle.
+	 * @param directory the data directory
+	 * @param engineVersion the version of the node's engine. It stands for the version of
+	 * SQLite if it does not name that one, as with a library of the system
+	 */
+	CheckedVersion(Path directory, String engineVersion) {
+		Matcher sqlite = SQLITE.matcher(engineVersion);
+		this.file = directory.resolve(NAME);
+		this.namesSqlite = sqlite.find();
+		this.version = this.namesSqlite ? sqlite.group() : "dqlite " + engineVersion;
+	}
+
+	/**
+	 * Return whether a version of SQLite is that of this node, as far as it knows.
+	 */
+	boolean isOwn(String sqliteVersion) {
+		return !this.namesSqlite || this.version.equals("SQLite " + sqliteVersion);
+	}
+
+	boolean isCurrent() {
+		try {
+			return Arrays.equals(Files.readAllBytes(this.file), content());
+		}
+		catch (IOException ex) {
+			return false;
+		}
+	}
+
+	void setCurrent(boolean current) {
+		try {
+			Files.write(this.file, current ? content() : new byte[0], StandardOpenOption.CREATE,
+					StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+		}
+		catch (IOException ex) {
+			logger.warn("The file {}, which says whether the indexes were checked, can't be written", this.file, ex);
+		}
+	}
+
+	private byte[] content() {
+		return (this.version + "\n").getBytes(StandardCharsets.UTF_8);
+	}
+
+	@Override
+	public String toString() {
+		return this.version;
+	}
+
+}

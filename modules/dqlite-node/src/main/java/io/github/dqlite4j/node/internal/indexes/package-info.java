@@ -1,0 +1,7 @@
+/**
+ * Rebuilds the indexes that another version of SQLite has computed differently. Not API.
+ */
+@NullMarked
+package io.github.dqlite4j.node.internal.indexes;
+
+import org.jspecify.annotations.NullMarked;
