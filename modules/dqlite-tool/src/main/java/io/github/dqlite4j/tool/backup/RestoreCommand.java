@@ -128,7 +128,7 @@ public final class RestoreCommand implements Callable<Integer> {
 		if (this.unchecked) {
 			return;
 		}
-		List<String> problems = source.integrityProblems();
+		List<String> problems = source.problemsOfRows();
 		if (!problems.isEmpty()) {
 			throw new CommandFailure("The file " + source.path() + " is damaged, nothing was restored: " + problems
 					+ ". Use --no-check to restore it anyway.");

@@ -29,6 +29,12 @@ final class SourceFile implements Closeable {
 
 	private static final List<String> ROW_ID_NAMES = List.of("rowid", "_rowid_", "oid");
 
+	private static final String TABLES_WITHOUT_COMPUTED_INDEXES = """
+			SELECT t.name FROM sqlite_schema t WHERE t.type = 'table' AND NOT EXISTS (
+				SELECT 1 FROM pragma_index_list(t.name) i CROSS JOIN pragma_index_info(i.name) k
+				WHERE i.partial OR k.cid = -2
+					OR k.cid IN (SELECT cid FROM pragma_table_xinfo(t.name) WHERE hidden = 2))""";
+
 	private final Path path;
 
 	private final Connection connection;
@@ -90,8 +96,30 @@ final class SourceFile implements Closeable {
 	 * @return the problems; empty if there are none
 	 */
 	List<String> integrityProblems() throws SQLException {
+		return problems("PRAGMA integrity_check");
+	}
+
+	/**
+	 * Check the integrity of the file, except for indexes whose entries are computed.
+	 * Another version of SQLite may have computed other entries, and a restore computes
+	 * them again.
+	 * @return the problems; empty if there are none
+	 */
+	List<String> problemsOfRows() throws SQLException {
+		List<String> problems = integrityProblems();
+		if (problems.isEmpty() || !problems("PRAGMA quick_check").isEmpty()) {
+			return problems;
+		}
+		List<String> remaining = new ArrayList<>();
+		for (String table : texts(TABLES_WITHOUT_COMPUTED_INDEXES)) {
+			remaining.addAll(problems("PRAGMA integrity_check(" + SchemaObject.quote(table) + ")"));
+		}
+		return remaining;
+	}
+
+	private List<String> problems(String check) throws SQLException {
 		try {
-			List<String> lines = texts("PRAGMA integrity_check");
+			List<String> lines = texts(check);
 			return lines.equals(List.of("ok")) ? List.of() : lines;
 		}
 		catch (SQLException ex) {
