@@ -3,7 +3,6 @@ package io.github.dqlite4j.sample.employee;
 import java.net.URI;
 import java.util.List;
 
-import jakarta.validation.Valid;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -36,7 +35,7 @@ class EmployeeController {
 	}
 
 	@PostMapping
-	ResponseEntity<EmployeeResponse> create(@Valid @RequestBody EmployeeRequest request) {
+	ResponseEntity<EmployeeResponse> create(@RequestBody EmployeeRequest request) {
 		EmployeeResponse employee = EmployeeResponse.of(this.service.create(request));
 		URI location = ServletUriComponentsBuilder.fromCurrentRequest().path("/{id}").build(employee.id());
 		return ResponseEntity.created(location).body(employee);
@@ -48,7 +47,7 @@ class EmployeeController {
 	}
 
 	@PutMapping("/{id}")
-	EmployeeResponse update(@PathVariable long id, @Valid @RequestBody EmployeeRequest request) {
+	EmployeeResponse update(@PathVariable long id, @RequestBody EmployeeRequest request) {
 		return EmployeeResponse.of(this.service.update(id, request));
 	}
 

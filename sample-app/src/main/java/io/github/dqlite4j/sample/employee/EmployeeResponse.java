@@ -2,6 +2,7 @@ package io.github.dqlite4j.sample.employee;
 
 import java.time.LocalDate;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,15 @@ public record EmployeeResponse(@Nullable Long id, String firstName, String lastN
 	public static EmployeeResponse of(Employee employee) {
 		return new EmployeeResponse(employee.getId(), employee.getFirstName(), employee.getLastName(),
 				employee.getTitle(), employee.getStartDate());
+	}
+
+	/**
+	 * Return the whole name.
+	 * @return the first and the last name
+	 */
+	@JsonProperty(access = JsonProperty.Access.READ_ONLY)
+	public String name() {
+		return new EmployeeName(this.firstName, this.lastName).whole();
 	}
 
 }

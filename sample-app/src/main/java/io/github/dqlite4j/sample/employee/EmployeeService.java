@@ -1,7 +1,13 @@
 package io.github.dqlite4j.sample.employee;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
+import jakarta.validation.ConstraintViolation;
+import jakarta.validation.ConstraintViolationException;
+import jakarta.validation.Validator;
+import org.jspecify.annotations.Nullable;
 import org.springframework.dao.PessimisticLockingFailureException;
 import org.springframework.resilience.annotation.Retryable;
 import org.springframework.stereotype.Service;
@@ -18,12 +24,16 @@ public class EmployeeService {
 
 	private final EmployeeRepository employees;
 
+	private final Validator validator;
+
 	/**
 	 * Create the service.
 	 * @param employees the repository
+	 * @param validator validates requests
 	 */
-	public EmployeeService(EmployeeRepository employees) {
+	public EmployeeService(EmployeeRepository employees, Validator validator) {
 		this.employees = employees;
+		this.validator = validator;
 	}
 
 	/**
@@ -48,11 +58,13 @@ public class EmployeeService {
 	 * Create an employee.
 	 * @param request the attributes
 	 * @return the employee with its generated ID
+	 * @throws ConstraintViolationException if the request is not valid
 	 */
 	@Transactional
 	public Employee create(EmployeeRequest request) {
-		return this.employees
-			.save(new Employee(request.firstName(), request.lastName(), request.title(), request.startDate()));
+		validate(request, null);
+		EmployeeName name = request.nameFor(null);
+		return this.employees.save(new Employee(name.first(), name.last(), request.title(), request.startDate()));
 	}
 
 	/**
@@ -60,13 +72,25 @@ public class EmployeeService {
 	 * @param id the ID
 	 * @param request the new attributes
 	 * @return the updated employee
+	 * @throws ConstraintViolationException if the request is not valid
 	 * @throws EmployeeNotFoundException if there is no employee with this ID
 	 */
 	@Transactional
 	public Employee update(long id, EmployeeRequest request) {
-		Employee employee = find(id);
-		employee.change(request.firstName(), request.lastName(), request.title(), request.startDate());
+		Optional<Employee> found = this.employees.findById(id);
+		validate(request, found.map(EmployeeName::of).orElse(null));
+		Employee employee = found.orElseThrow(() -> new EmployeeNotFoundException(id));
+		EmployeeName name = request.nameFor(EmployeeName.of(employee));
+		employee.change(name.first(), name.last(), request.title(), request.startDate());
 		return employee;
+	}
+
+	private void validate(EmployeeRequest request, @Nullable EmployeeName stored) {
+		Set<ConstraintViolation<EmployeeRequest>> violations = this.validator.validate(request,
+				request.constraints(stored));
+		if (!violations.isEmpty()) {
+			throw new ConstraintViolationException(violations);
+		}
 	}
 
 	/**

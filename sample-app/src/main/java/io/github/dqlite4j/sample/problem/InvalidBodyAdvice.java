@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import jakarta.validation.ConstraintViolationException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -33,6 +34,15 @@ class InvalidBodyAdvice {
 				ex.getFieldErrors()
 					.stream()
 					.map((error) -> new InvalidField(error.getField(), String.valueOf(error.getDefaultMessage())))
+					.toList());
+	}
+
+	@ExceptionHandler
+	ProblemDetail handle(ConstraintViolationException ex) {
+		return problem("The body has invalid fields",
+				ex.getConstraintViolations()
+					.stream()
+					.map((error) -> new InvalidField(error.getPropertyPath().toString(), error.getMessage()))
 					.toList());
 	}
 
