@@ -1,0 +1,90 @@
+package io.github.dqlite4j.sample;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+
+import javax.sql.DataSource;
+
+import com.jayway.jsonpath.JsonPath;
+import io.github.dqlite4j.testing.Fixtures;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.web.servlet.client.RestTestClient;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that the sample starts on the data directories of all its releases.
+ */
+class ReleasedDirectoryTests {
+
+	@ParameterizedTest
+	@MethodSource("io.github.dqlite4j.testing.Fixtures#releases")
+	void startsWithAllRows(String release, @TempDir Path directory) throws Exception {
+		Fixtures.unpack(release, "sample", directory);
+		try (ConfigurableApplicationContext context = SpringApplication.run(SampleApplication.class,
+				"--server.address=127.0.0.1", "--server.port=0",
+				"--spring.datasource.dqlite.node.data-dir=" + directory)) {
+			ApiClient api = new ApiClient(RestTestClient.bindToServer()
+				.baseUrl("http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port"))
+				.build());
+			boolean first = release.equals(Fixtures.FIRST_RELEASE);
+			assertEmployees(api, first);
+			assertTeams(api);
+			if (!first) {
+				assertThat(read(api, "/api/teams?branch=plans", "$[*].name")).contains("Planned", "Upgraders");
+				assertThat(read(api, "/api/versions/commits", "$[*].message")).contains("Hire and retire");
+			}
+			assertBranchesHaveTheirOwnIds(api);
+			assertForeignKeys(api, context.getBean(DataSource.class));
+		}
+	}
+
+	private static void assertEmployees(ApiClient api, boolean first) {
+		assertThat(read(api, "/api/employees", "$[?(@.id < 14)].name")).containsExactly("Amara Okafor", "Chiara Rossi",
+				"Daniel Novak", "Elif Demir", "Farid Haddad", "Greta Lindqvist", "Hiroshi Tanaka", "Inés Moreno",
+				"Jonas Weber", "Kavya Iyer", "Liam Byrne", "Zoë van Dam");
+		assertThat(read(api, "/api/employees", "$[?(@.id == 13)]"))
+			.containsExactly(Map.of("id", 13, "name", "Zoë van Dam", "firstName", "Zoë", "lastName", "van Dam", "title",
+					"Tester", "startDate", "2024-02-29"));
+		assertThat(read(api, "/api/employees", "$[?(@.id > 13)].name"))
+			.isEqualTo(first ? List.of("Mononym") : List.of());
+	}
+
+	private static void assertTeams(ApiClient api) {
+		assertThat(read(api, "/api/teams", "$[*].name")).containsExactly("Customer Success", "On call", "Platform",
+				"Product", "Upgraders");
+		assertThat(read(api, "/api/teams/summary", "$[*].members[*].id")).containsExactly(9, 10, 5, 8, 1, 4, 5, 3, 6, 7,
+				8, 11, 13);
+	}
+
+	private static void assertBranchesHaveTheirOwnIds(ApiClient api) {
+		api.post("/api/versions/branches", Map.of("name", "hiring")).expectStatus().isCreated();
+		api.post("/api/employees?branch=hiring", ApiClient.employee("Grace")).expectStatus().isCreated();
+		api.post("/api/versions/commits?branch=hiring", Map.of("message", "Grace")).expectStatus().isCreated();
+		api.createEmployee("Ada");
+		api.post("/api/versions/merge", Map.of("from", "hiring")).expectStatus().isOk();
+		assertThat(read(api, "/api/employees", "$[*].firstName")).contains("Ada", "Grace");
+	}
+
+	private static void assertForeignKeys(ApiClient api, DataSource dataSource) throws SQLException {
+		api.delete("/api/employees/13").expectStatus().isNoContent();
+		try (Connection connection = dataSource.getConnection()) {
+			assertThat(Sql.number(connection, "SELECT count(*) FROM team_member WHERE team_id = 5")).isZero();
+			assertThat(Sql.rows(connection, "PRAGMA integrity_check")).containsExactly("ok");
+		}
+	}
+
+	private static List<Object> read(ApiClient api, String uri, String path) {
+		return JsonPath
+			.read(api.get(uri).expectStatus().isOk().expectBody(String.class).returnResult().getResponseBody(), path);
+	}
+
+}
