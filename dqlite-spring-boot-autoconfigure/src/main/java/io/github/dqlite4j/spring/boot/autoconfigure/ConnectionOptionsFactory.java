@@ -64,7 +64,7 @@ final class ConnectionOptionsFactory {
 	}
 
 	private static boolean hasFiles(@Nullable TlsOptions tls) {
-		return tls != null && (tls.rootCert() != null || tls.cert() != null);
+		return tls != null && tls.hasFiles();
 	}
 
 	private static ConnectionOptions encrypt(ConnectionOptions options, @Nullable BundleTls tls) {

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -162,6 +164,14 @@ class BundleFailureTests {
 		assertThat(report(bundle, "ssl.bundle=dqlite"))
 			.contains("and spring.datasource.dqlite.ssl.bundle is dqlite, but only one of them can configure TLS")
 			.contains("Remove the ssl keys from the URL");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "SSL = False", "sslTrustStore=trust.p12" })
+	void urlWithOtherTlsSettings(String setting) {
+		List<String> bundle = new ArrayList<>(certificates.bundle("dqlite", "node", "root"));
+		bundle.add("spring.datasource.url=jdbc:dqlite://127.0.0.1:1/app?" + setting);
+		assertThat(report(bundle, "ssl.bundle=dqlite")).contains("only one of them can configure TLS");
 	}
 
 	private String report(List<String> bundle, String... properties) {
