@@ -37,9 +37,9 @@ public class DqliteProperties {
 	private @Nullable String database;
 
 	/**
-	 * Comma-separated list of "host:port" addresses that the driver may connect to in
-	 * addition to "nodes" when the cluster reports them. An empty value allows none. When
-	 * not set, all are allowed.
+	 * Comma-separated list of hosts ("db1:9001", or "db1" for all its ports) and networks
+	 * ("10.0.0.0/8") that the driver may connect to in addition to "nodes" when the
+	 * cluster reports them. An empty value allows none. When not set, all are allowed.
 	 */
 	private @Nullable List<String> allowedNodes;
 

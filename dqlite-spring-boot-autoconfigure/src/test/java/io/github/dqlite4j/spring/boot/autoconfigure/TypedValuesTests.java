@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.OptionKey;
 import io.github.dqlite4j.client.TransactionMode;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.PropertyNames;
 import io.github.dqlite4j.spring.boot.autoconfigure.versions.DqliteVersionsAutoConfiguration;
@@ -112,6 +113,17 @@ class TypedValuesTests {
 	@CsvSource({ "immediate, IMMEDIATE", "DEFERRED, DEFERRED", "'Exclusive ', EXCLUSIVE" })
 	void transactionModeReachesTheDriver(String value, TransactionMode mode) {
 		assertThat(options(Map.of("nodes", "a:1", "transaction-mode", value)).transactionMode()).isEqualTo(mode);
+	}
+
+	/**
+	 * Values at the ends of the ranges of the first release.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "max-message-size, 64KB, MAX_MESSAGE_SIZE, 65536",
+			"max-buffered-result, 64KB, MAX_BUFFERED_RESULT, 65536",
+			"allowed-nodes, '10.0.0.0/8, db1:9002', ALLOWED_NODES, '10.0.0.0/8,db1:9002'" })
+	void valuesOfTheFirstReleaseReachTheDriver(String name, String value, OptionKey key, String expected) {
+		assertThat(key.get(options(Map.of("nodes", "a:1", name, value)))).isEqualTo(expected);
 	}
 
 	private static ConnectionOptions options(Map<String, String> values) {
