@@ -144,13 +144,17 @@ final class ConnectionOptionsFactory {
 		return encrypt(forNodes(List.copyOf(nodes)), tls);
 	}
 
-	private ConnectionOptions forNodes(List<NodeAddress> nodes) {
+	/**
+	 * Return the name of the database, unless a URL names one.
+	 */
+	String database() {
 		String database = this.properties.getDatabase();
+		return StringUtils.hasText(database) ? database : DEFAULT_DATABASE;
+	}
+
+	private ConnectionOptions forNodes(List<NodeAddress> nodes) {
 		try {
-			ConnectionOptions defaults = ConnectionOptions.builder()
-				.nodes(nodes)
-				.database(StringUtils.hasText(database) ? database : DEFAULT_DATABASE)
-				.build();
+			ConnectionOptions defaults = ConnectionOptions.builder().nodes(nodes).database(database()).build();
 			return DqliteUrl.parse(DqliteUrl.format(defaults), settings());
 		}
 		catch (IllegalArgumentException ex) {

@@ -137,7 +137,7 @@ public final class DqliteDataSourceAutoConfiguration {
 			BundleTls tls = BundleTls.of(Use.NODE, properties.getNode().getSsl(), sslBundles);
 			EmbeddedNodeSettings settings = EmbeddedNodeSettings.of(properties.getNode(), tls);
 			if (!DataDirectory.holdsNode(settings.node().dataDirectory())) {
-				strays.beforeNewNode(settings.node().dataDirectory());
+				strays.beforeNewNode(settings.node().dataDirectory(), options.database());
 			}
 			EmbeddedNode node = EmbeddedNodeRegistry.SHARED.acquire(settings);
 			node.holdBackWritersOf(options.forEmbeddedNode(node.address(), node.tls()).database().value());

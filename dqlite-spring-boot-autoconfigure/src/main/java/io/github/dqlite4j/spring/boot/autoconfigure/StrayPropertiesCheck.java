@@ -62,12 +62,9 @@ final class StrayPropertiesCheck implements InitializingBean {
 	 * @throws DqliteConfigurationException if a stray property names another one
 	 */
 	void beforeConnecting(ConnectionOptions options) {
-		String database = options.database().value();
 		List<NodeAddress> nodes = options.nodes();
 		for (StrayProperty stray : this.strays) {
-			if (isOverruled(stray, DatabaseSelection.DATABASE) && !stray.value().equals(database)) {
-				throw refusal(stray, DatabaseSelection.DATABASE, "the application would use the database " + database);
-			}
+			requireDatabase(stray, options.database().value());
 			for (String cluster : List.of(DatabaseSelection.NODES, DatabaseSelection.URL)) {
 				if (isOverruled(stray, cluster) && !names(stray, nodes)) {
 					throw refusal(stray, cluster, "the application would connect to " + nodes);
@@ -79,10 +76,11 @@ final class StrayPropertiesCheck implements InitializingBean {
 	/**
 	 * Check before a node starts that has no data yet.
 	 * @param directory its data directory
+	 * @param database the database that the application uses
 	 * @throws DqliteConfigurationException if it would start with another cluster, place
 	 * or address than a stray property names
 	 */
-	void beforeNewNode(Path directory) {
+	void beforeNewNode(Path directory, String database) {
 		boolean joins = !entries(DatabaseSelection.NODE_ADDRESS).containsAll(entries(DatabaseSelection.NODE_JOIN));
 		for (StrayProperty stray : this.strays) {
 			for (String cluster : List.of(DatabaseSelection.NODE_JOIN, DatabaseSelection.NODES,
@@ -91,11 +89,21 @@ final class StrayPropertiesCheck implements InitializingBean {
 					throw refusal(stray, cluster, "the application would found a cluster of its own in " + directory);
 				}
 			}
-			for (String place : List.of(DATA_DIR, DatabaseSelection.DATABASE, DatabaseSelection.NODE_ADDRESS)) {
-				if (isOverruled(stray, place)) {
-					throw refusal(stray, place, "a new node would be created without it in " + directory);
-				}
+			if (isOverruled(stray, DATA_DIR)
+					&& !EmbeddedNodeSettings.realPath(Path.of(stray.value())).equals(directory)) {
+				throw refusal(stray, DATA_DIR, "the data would be stored in " + directory);
 			}
+			if (isOverruled(stray, DatabaseSelection.NODE_ADDRESS)) {
+				throw refusal(stray, DatabaseSelection.NODE_ADDRESS,
+						"the new node would store another address with its data");
+			}
+			requireDatabase(stray, database);
+		}
+	}
+
+	private void requireDatabase(StrayProperty stray, String database) {
+		if (isOverruled(stray, DatabaseSelection.DATABASE) && !stray.value().equals(database)) {
+			throw refusal(stray, DatabaseSelection.DATABASE, "the application would use the database " + database);
 		}
 	}
 

@@ -133,6 +133,13 @@ class StrayPropertiesTests {
 	}
 
 	@Test
+	void variablesThatNameWhatIsUsedAnywayAreHarmless(CapturedOutput output) {
+		variables(Map.of(VARIABLE + "NODE_DATABASE", "app", VARIABLE + "DATA_DIR", data() + "/."))
+			.run((context) -> assertThat(context.getBean(EmbeddedNode.class).address()).isNotNull());
+		assertThat(output).contains(VARIABLE + "NODE_DATABASE is ignored", VARIABLE + "DATA_DIR is ignored");
+	}
+
+	@Test
 	void variableThatAPlaceholderUsesIsNotReported(CapturedOutput output) throws IOException {
 		try (DqliteNode first = DqliteNode.builder(this.directory.resolve("first")).diskReserve(0).start()) {
 			variable("DQLITE_JOIN", first.address()).withPropertyValues(DatabaseSelection.NODE_JOIN + "=${DQLITE_JOIN}")
