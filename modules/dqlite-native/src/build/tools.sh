@@ -33,14 +33,17 @@ unpack_debian_tools() {
 	for package in "$work"/packages/*.deb; do
 		dpkg-deb -x "$package" "$root" || return 1
 	done
-	# The linker's script names files of the machine that it would be installed on.
+	# Links and the linker's script name files of the machine that they would be installed on.
+	find "$root" -lname '/*' | while read -r link; do
+		ln -sfnr "$root$(readlink "$link")" "$link"
+	done
 	sed -i 's#/usr/[a-z0-9_]*-linux-gnu/lib/##g' "$root/usr/$other-linux-gnu/lib/libc.so"
 	# The programs run with the C library of this machine, because no other one fits its loader.
 	dpkg-deb -c "$work"/packages/libc6_*.deb >"$work/libc6.txt"
 	for library in "$root/lib/$own-linux-gnu"/*.so* "$root/usr/lib/$own-linux-gnu"/*.so*; do
 		grep -qF "/${library##*/}" "$work/libc6.txt" || ln -sf "..${library#"$root"}" "$root/libraries/"
 	done
-	for tool in make patch xz; do
+	for tool in ar ld make patch xz; do
 		wrap "$tool" "\"\$root/usr/bin/$tool\""
 	done
 	cross="\"\$root/usr/$other-linux-gnu\""
