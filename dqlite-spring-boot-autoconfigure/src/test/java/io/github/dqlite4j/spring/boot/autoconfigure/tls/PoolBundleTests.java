@@ -105,7 +105,7 @@ class PoolBundleTests {
 		assertThat(application.getBean(JdbcTemplate.class).queryForObject("SELECT 1", Integer.class)).isOne();
 		assertThat(output)
 			.contains("The data source is a " + UNKNOWN + ", which is not supported by the auto-configuration")
-			.contains("Connection.isValid");
+			.contains("its connections are not replaced");
 	}
 
 	private ConfigurableApplicationContext start(String type, String... properties) {
