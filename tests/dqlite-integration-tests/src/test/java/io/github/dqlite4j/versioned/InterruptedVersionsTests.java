@@ -83,6 +83,32 @@ class InterruptedVersionsTests {
 		}
 	}
 
+	/**
+	 * The first steps read all branches, in a transaction of their registry.
+	 */
+	@Test
+	void createsABranchDespiteATransferOfLeadership() throws SQLException {
+		ClusterProcesses cluster = this.nodes.cluster();
+		try (Connection main = connect(cluster.url("db"))) {
+			Versions versions = main.unwrap(Versions.class);
+			versions.createBranch("first", "HEAD");
+			for (int step = 0; step < 16; step++) {
+				int last = step;
+				AtomicInteger steps = new AtomicInteger();
+				WatchedExtension.observe((sql) -> {
+					boolean begun = steps.get() > 0 || sql.equals("BEGIN IMMEDIATE");
+					if (begun && steps.getAndIncrement() == last) {
+						cluster.transferLeadershipTo(cluster.others(cluster.leader()).get(0));
+					}
+				});
+				versions.createBranch("next" + step, "HEAD");
+				stopObserving();
+				assertThat(steps).hasValueGreaterThan(last);
+			}
+			assertThat(versions.branches()).hasSize(2 + 16);
+		}
+	}
+
 	@Test
 	void mergesOnceIfTheLeaderIsKilledAtTheCommit() throws SQLException {
 		ClusterProcesses cluster = this.nodes.cluster();

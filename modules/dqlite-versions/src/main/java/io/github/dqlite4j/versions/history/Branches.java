@@ -141,13 +141,28 @@ final class Branches {
 					results.put(name, branches.read(name, use));
 				}
 				catch (SQLException ex) {
-					if (branches.names().contains(name)) {
-						throw ex;
-					}
+					branches.rethrowUnlessDeleted(name, ex);
 				}
 			}
 			return results;
 		});
+	}
+
+	/**
+	 * Throw the failure of reading a branch, unless the branch no longer exists. If the
+	 * failure has also ended the transaction of the registry, it is still the one that
+	 * tells the caller whether to repeat.
+	 */
+	void rethrowUnlessDeleted(String name, SQLException failure) throws SQLException {
+		try {
+			if (!names().contains(name)) {
+				return;
+			}
+		}
+		catch (SQLException ex) {
+			failure.addSuppressed(ex);
+		}
+		throw failure;
 	}
 
 	/**

@@ -67,9 +67,7 @@ final class States implements AutoCloseable {
 						this.known.add(new Repository(new Database(connection)));
 					}
 					catch (SQLException ex) {
-						if (this.branches.names().contains(name)) {
-							throw ex;
-						}
+						this.branches.rethrowUnlessDeleted(name, ex);
 					}
 				}
 			}
