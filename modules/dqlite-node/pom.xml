@@ -17,7 +17,7 @@
 	<properties>
 		<automatic-module-name>io.github.dqlite4j.node</automatic-module-name>
 		<!-- most of the tests wait for elections, and little else can be built meanwhile -->
-		<forkCount>3</forkCount>
+		<forkCount>4</forkCount>
 	</properties>
 
 	<dependencies>

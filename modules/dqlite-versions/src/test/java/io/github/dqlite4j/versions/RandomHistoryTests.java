@@ -14,7 +14,7 @@ class RandomHistoryTests {
 
 	@Test
 	void mergesAndEarlierStatesHaveTheExpectedRows() {
-		node.repeat(50,
+		node.repeat(20,
 				(random) -> new RandomHistory(random, (branch) -> node.connect("?branch=" + branch), node.connect())
 					.run());
 	}

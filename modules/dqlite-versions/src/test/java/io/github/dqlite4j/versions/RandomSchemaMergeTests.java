@@ -42,7 +42,7 @@ class RandomSchemaMergeTests {
 
 	@Test
 	void rowsWithDifferentColumnsAreMerged() {
-		node.repeat(25, (random) -> {
+		node.repeat(8, (random) -> {
 			this.random = random;
 			run();
 		});

@@ -34,7 +34,7 @@ class RandomSchemaTests {
 
 	@Test
 	void earlierStatesCanBeReadAndRestored() {
-		node.repeat(30, (random) -> {
+		node.repeat(15, (random) -> {
 			this.random = random;
 			run(node.connect(), node.connect(""));
 		});

@@ -56,8 +56,9 @@ public final class NodeProcess implements AutoCloseable {
 	}
 
 	private JavaProcess launch(List<String> more) {
-		List<String> command = new ArrayList<>(List.of("-Xmx64m", "-XX:ErrorFile=" + this.log + ".crash-%p", "-cp",
-				this.program.classPath(), LeashedMain.class.getName()));
+		List<String> command = new ArrayList<>(List.of("-Xmx64m", "-XX:ErrorFile=" + this.log + ".crash-%p"));
+		command.addAll(SharedClasses.options(this.program.classPath()));
+		command.add(LeashedMain.class.getName());
 		command.addAll(this.program.main());
 		command.addAll(List.of("--data-dir", this.directory.toString()));
 		command.addAll(this.arguments);
