@@ -394,6 +394,14 @@
 			</build>
 		</profile>
 		<profile>
+			<!-- mvn verify -pl :sample-app -am -Pslow: only the tests with this tag, which .ci/run adds to mvn verify -->
+			<id>slow</id>
+			<properties>
+				<!-- the modules with such tests set this to false -->
+				<skipTests>true</skipTests>
+			</properties>
+		</profile>
+		<profile>
 			<!-- mvn verify -pl :chaos -am -Psanitize: the tests of the engine with AddressSanitizer and UBSan; docs/engines.md -->
 			<id>sanitize</id>
 			<properties>

@@ -16,6 +16,7 @@
 	<properties>
 		<!-- many tests wait for nodes, so two processes are faster -->
 		<forkCount>2</forkCount>
+		<excludedGroups>slow</excludedGroups>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<spring-boot.run.skip>false</spring-boot.run.skip>
 		<spring-boot.run.jvmArguments></spring-boot.run.jvmArguments>
@@ -98,7 +99,7 @@
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
-					<!-- begins with the packages, because ClusterTests takes the longest -->
+					<!-- begins with the packages, because their tests take the longest -->
 					<runOrder>reversealphabetical</runOrder>
 				</configuration>
 			</plugin>
@@ -123,9 +124,18 @@
 
 	<profiles>
 		<profile>
+			<id>slow</id>
+			<properties>
+				<skipTests>false</skipTests>
+				<groups>slow</groups>
+				<excludedGroups/>
+			</properties>
+		</profile>
+		<profile>
 			<!-- ten rolling restarts, and every leader failure 20 times; about half an hour -->
 			<id>soak</id>
 			<properties>
+				<excludedGroups/>
 				<argLine>-Ddqlite.test.rolling-restarts=10 -Ddqlite.test.leader-failures=20
 					-Ddqlite.test.longest-outage-millis=2000</argLine>
 			</properties>

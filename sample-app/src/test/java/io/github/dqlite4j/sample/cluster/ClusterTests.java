@@ -8,6 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * Nothing is lost or duplicated. The profile {@code soak} repeats this more often.
  */
 @DisabledIfSystemProperty(named = "spring.profiles.active", matches = "h2")
+@Tag("slow")
 class ClusterTests {
 
 	private static final Logger logger = LoggerFactory.getLogger(ClusterTests.class);

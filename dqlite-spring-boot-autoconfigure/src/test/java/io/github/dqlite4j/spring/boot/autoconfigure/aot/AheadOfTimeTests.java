@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 import io.github.dqlite4j.testing.JavaProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplicationAotProcessor;
@@ -21,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for an application that is compiled ahead of time and runs on the JVM.
  */
+@Tag("slow")
 class AheadOfTimeTests {
 
 	@TempDir

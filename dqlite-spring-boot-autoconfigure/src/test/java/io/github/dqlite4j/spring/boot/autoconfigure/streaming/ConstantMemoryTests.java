@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.testing.JavaProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for Spring Data JPA streams that are larger than the heap.
  */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class ConstantMemoryTests {
 
 	private static final int CHUNKS = 96;
