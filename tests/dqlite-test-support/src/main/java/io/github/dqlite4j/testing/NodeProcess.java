@@ -128,14 +128,27 @@ public final class NodeProcess implements AutoCloseable {
 		long switches = 0;
 		try (DirectoryStream<Path> tasks = Files.newDirectoryStream(Path.of("/proc/" + this.process.pid() + "/task"))) {
 			for (Path task : tasks) {
-				switches += Files.readAllLines(task.resolve("status"))
-					.stream()
-					.filter((line) -> line.startsWith("voluntary_ctxt_switches:"))
-					.mapToLong((line) -> Long.parseLong(line.replaceAll("\\D", "")))
-					.sum();
+				switches += switchesOf(task);
 			}
 		}
 		return switches;
+	}
+
+	private static long switchesOf(Path task) throws IOException {
+		try {
+			return Files.readAllLines(task.resolve("status"))
+				.stream()
+				.filter((line) -> line.startsWith("voluntary_ctxt_switches:"))
+				.mapToLong((line) -> Long.parseLong(line.replaceAll("\\D", "")))
+				.sum();
+		}
+		catch (IOException ex) {
+			if (Files.exists(task)) {
+				throw ex;
+			}
+			// the thread has ended since it was listed
+			return 0;
+		}
 	}
 
 	/**
