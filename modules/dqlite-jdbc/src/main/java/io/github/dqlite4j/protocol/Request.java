@@ -149,6 +149,44 @@ public record Request(int type, int schema, Consumer<FrameWriter> body) {
 	}
 
 	/**
+	 * Ask a node for the connections that have opened a database. Only accepted by the
+	 * bundled engine. Answered by one {@link RowBatch}.
+	 */
+	public static Request connections() {
+		return new Request(101, (writer) -> writer.putLong(0));
+	}
+
+	/**
+	 * End one of the {@link #connections()} and roll back its transaction. Only accepted
+	 * by the bundled engine. Answered by {@link Response.Empty}.
+	 */
+	public static Request endConnection(long id) {
+		return new Request(102, (writer) -> writer.putLong(id));
+	}
+
+	/**
+	 * Ask a node for the state of its log and of its write locks. Only accepted by the
+	 * bundled engine. Answered by one {@link RowBatch}.
+	 */
+	public static Request status() {
+		return new Request(103, (writer) -> writer.putLong(0));
+	}
+
+	/**
+	 * Tell the node who the client is. Only accepted by the bundled engine. Answered by
+	 * {@link Response.Empty}.
+	 * @param client the name by which operators know the client
+	 * @param mayIdle whether its transactions are exempt from the node's limit on idle
+	 * time
+	 */
+	public static Request introduce(String client, boolean mayIdle) {
+		return new Request(104, (writer) -> {
+			writer.putText(client);
+			writer.putLong(mayIdle ? 1 : 0);
+		});
+	}
+
+	/**
 	 * Ask for the members of the cluster with their roles. Any node answers with
 	 * {@link Response.Members}.
 	 */
