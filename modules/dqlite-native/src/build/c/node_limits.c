@@ -1,0 +1,29 @@
+#include "node_limits.h"
+
+#include <string.h>
+
+#include "../server.h"
+
+int dqlite_node_set_limit(dqlite_node *node, const char *name, uint64_t value)
+{
+	struct node_limits *limits = &node->config.limits;
+	const struct {
+		const char *name;
+		uint64_t *value;
+	} known[] = {
+		{ "statement-memory", &limits->statement_memory },
+		{ "statement-memory-per-byte", &limits->statement_memory_per_byte },
+		{ "transaction-size", &limits->transaction_size },
+		{ "log-size", &limits->log_size },
+		{ "idle-transaction-timeout", &limits->idle_transaction_timeout },
+		{ "reader-backlog", &limits->reader_backlog },
+		{ "keepalive", &limits->keepalive },
+	};
+	for (size_t i = 0; i < sizeof known / sizeof *known; i++) {
+		if (strcmp(name, known[i].name) == 0) {
+			*known[i].value = value;
+			return 0;
+		}
+	}
+	return DQLITE_MISUSE;
+}

@@ -1,0 +1,40 @@
+#ifndef DQLITE4J_NODE_LIMITS_H
+#define DQLITE4J_NODE_LIMITS_H
+
+/* The limits with which a node protects itself from its clients. */
+
+#include <stdint.h>
+
+#include "../../include/dqlite.h"
+
+/* Sizes are in bytes and times in milliseconds. 0 lifts a limit, and all are 0 until they are set. */
+struct node_limits {
+	uint64_t statement_memory;
+	uint64_t statement_memory_per_byte; /* what statement_memory grows by for each byte of the database */
+	uint64_t transaction_size;
+	uint64_t log_size;
+	uint64_t idle_transaction_timeout;
+	uint64_t reader_backlog;
+	uint64_t keepalive;
+};
+
+/*
+ * The codes of failures that only this build reports. Their lowest byte is a code of SQLite, by which a client that does
+ * not know them acts correctly.
+ */
+enum {
+	/* The statement was not applied, its transaction is rolled back, and the connection runs no more SQL. */
+	FAILURE_IDLE_TRANSACTION = 9 | 101 << 8,
+	FAILURE_OLD_READER = 9 | 102 << 8,
+	FAILURE_ENDED_BY_OPERATOR = 9 | 103 << 8,
+	FAILURE_CANCELLED = 9 | 104 << 8,
+
+	/* The statement was not applied, and its transaction may be rolled back. */
+	FAILURE_STATEMENT_MEMORY = 13 | 101 << 8,
+	FAILURE_TRANSACTION_SIZE = 13 | 102 << 8,
+};
+
+/* Sets a limit by the name of its setting, before the node starts. Returns DQLITE_MISUSE for an unknown name. */
+DQLITE_API int dqlite_node_set_limit(dqlite_node *node, const char *name, uint64_t value);
+
+#endif
