@@ -5,10 +5,13 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
+import io.github.dqlite4j.client.internal.NodeReport;
+import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.leader.LeaderProbe;
 import io.github.dqlite4j.client.leader.LeaderSearch;
 import io.github.dqlite4j.client.leader.NoLeaderException;
@@ -24,11 +27,12 @@ import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
+import io.github.dqlite4j.protocol.RowBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the members and databases of a cluster. Each operation opens its own
- * connection, to the leader unless it takes a node. The timeout covers the whole
+ * Manages the members, databases and connections of a cluster. Each operation opens its
+ * own connection, to the leader unless it takes a node. The timeout covers the whole
  * operation. If the leader is busy with another change, the request is repeated until the
  * timeout.
  */
@@ -39,6 +43,10 @@ public final class ClusterAdministration {
 	private static final int MAX_MESSAGE_SIZE = 1024 * 1024;
 
 	private static final long BUSY_PAUSE_MILLIS = 50;
+
+	private static final int NO_SUCH_CONNECTION = 12;
+
+	private static final int UNKNOWN_REQUEST = 1005;
 
 	private final Supplier<? extends Collection<NodeAddress>> nodes;
 
@@ -210,10 +218,121 @@ public final class ClusterAdministration {
 		request(node, Request.weight(weight), Response.Empty.class, Deadline.after(this.timeout));
 	}
 
+	/**
+	 * Return the status of a node.
+	 * @param node the node, which need not be the leader
+	 * @return the status; empty if the node runs an engine that has none
+	 * @throws IOException if it can't be asked
+	 * @throws EngineException if it rejects the request
+	 */
+	public Optional<NodeReport> status(NodeAddress node) throws IOException, EngineException {
+		Deadline deadline = Deadline.after(this.timeout);
+		try (NodeConnection connection = connect(node, deadline)) {
+			return status(connection, deadline);
+		}
+	}
+
+	/**
+	 * Return the status of the leader.
+	 * @return the status; empty if the leader runs an engine that has none
+	 * @throws NoLeaderException if no leader is found in time
+	 * @throws IOException if the leader can't be asked
+	 * @throws EngineException if it rejects the request
+	 */
+	public Optional<NodeReport> status() throws IOException, EngineException {
+		Deadline deadline = Deadline.after(this.timeout);
+		try (NodeConnection leader = connect(deadline)) {
+			return status(leader, deadline);
+		}
+	}
+
+	private static Optional<NodeReport> status(NodeConnection node, Deadline deadline)
+			throws IOException, EngineException {
+		try {
+			return Optional.of(NodeReport.read(node.exchange(Request.status(), RowBatch.class, deadline)));
+		}
+		catch (EngineException ex) {
+			if (ex.code() == UNKNOWN_REQUEST) {
+				return Optional.empty();
+			}
+			throw ex;
+		}
+	}
+
+	/**
+	 * Return the connections of the leader, to all databases.
+	 * @return the connections
+	 * @throws NoLeaderException if no leader is found in time
+	 * @throws IOException if the leader can't be asked
+	 * @throws EngineException if it rejects the request, or its engine can't list them
+	 */
+	public List<OpenConnection> connections() throws IOException, EngineException {
+		Deadline deadline = Deadline.after(this.timeout);
+		try (NodeConnection leader = connect(deadline)) {
+			return connections(leader, deadline);
+		}
+	}
+
+	/**
+	 * Return the connections of a node, to all databases.
+	 * @param node the node; only a leader accepts connections
+	 * @return the connections
+	 * @throws IOException if the node can't be asked
+	 * @throws EngineException if it rejects the request, or its engine can't list them
+	 */
+	public List<OpenConnection> connections(NodeAddress node) throws IOException, EngineException {
+		Deadline deadline = Deadline.after(this.timeout);
+		try (NodeConnection connection = connect(node, deadline)) {
+			return connections(connection, deadline);
+		}
+	}
+
+	private static List<OpenConnection> connections(NodeConnection node, Deadline deadline)
+			throws IOException, EngineException {
+		try {
+			return OpenConnection.read(node.address().toString(),
+					node.exchange(Request.connections(), RowBatch.class, deadline));
+		}
+		catch (EngineException ex) {
+			throw explained(ex, node.address());
+		}
+	}
+
+	/**
+	 * End a connection: stop its statement, and roll back its transaction unless that is
+	 * being committed.
+	 * @param node the node that listed the connection; another one may have another
+	 * connection with that ID
+	 * @param id the ID of the connection
+	 * @return whether the node had such a connection
+	 * @throws IOException if the node can't be asked; the connection may have been ended
+	 * @throws EngineException if it rejects the request, or its engine can't end one
+	 */
+	public boolean endConnection(NodeAddress node, long id) throws IOException, EngineException {
+		try {
+			request(node, Request.endConnection(id), Response.Empty.class, Deadline.after(this.timeout));
+			return true;
+		}
+		catch (EngineException ex) {
+			if (ex.code() == NO_SUCH_CONNECTION) {
+				return false;
+			}
+			throw explained(ex, node);
+		}
+	}
+
+	private static EngineException explained(EngineException failure, NodeAddress node) {
+		if (failure.code() != UNKNOWN_REQUEST) {
+			return failure;
+		}
+		return new EngineException(new Response.Failure(UNKNOWN_REQUEST, node
+				+ " can't list or end connections, because it runs an earlier release, another build of dqlite or the"
+				+ " development node. Run it with the engine of this release"));
+	}
+
 	private <T extends Response> T request(NodeAddress node, Request request, Class<T> type, Deadline deadline)
 			throws IOException, EngineException {
-		this.connector.prepare();
-		try (NodeConnection connection = this.connector.connect(node, deadline)) {
+		try (NodeConnection connection = connect(node, deadline)) {
 			return connection.exchange(request, type, deadline);
 		}
 	}
@@ -251,6 +370,11 @@ public final class ClusterAdministration {
 		try (NodeConnection connection = connect(deadline)) {
 			return connection.exchange(request, type, deadline);
 		}
+	}
+
+	private NodeConnection connect(NodeAddress node, Deadline deadline) throws IOException {
+		this.connector.prepare();
+		return this.connector.connect(node, deadline);
 	}
 
 	private NodeConnection connect(Deadline deadline) throws IOException {
