@@ -15,6 +15,9 @@ import io.github.dqlite4j.tool.cluster.LeaderCommand;
 import io.github.dqlite4j.tool.cluster.RemoveCommand;
 import io.github.dqlite4j.tool.cluster.TransferCommand;
 import io.github.dqlite4j.tool.cluster.WeightCommand;
+import io.github.dqlite4j.tool.cluster.internal.ConnectionsCommand;
+import io.github.dqlite4j.tool.cluster.internal.DisconnectCommand;
+import io.github.dqlite4j.tool.cluster.internal.ReadyCommand;
 import io.github.dqlite4j.tool.migration.CheckCommand;
 import io.github.dqlite4j.tool.node.RecoverCommand;
 import io.github.dqlite4j.tool.node.ServerCommand;
@@ -58,10 +61,10 @@ public final class DqliteTool implements Runnable {
 	 */
 	public static CommandLine commandLine() {
 		CommandLine commandLine = new CommandLine(new DqliteTool());
-		List.of(new ServerCommand(), new SqlCommand(), new ClusterCommand(), new LeaderCommand(), new TransferCommand(),
-				new AssignCommand(), new AddCommand(), new RemoveCommand(), new DescribeCommand(), new WeightCommand(),
-				new BackupCommand(), new RestoreCommand(), new CheckCommand(), new StatusCommand(),
-				new RecoverCommand())
+		List.of(new ServerCommand(), new SqlCommand(), new ClusterCommand(), new LeaderCommand(), new ReadyCommand(),
+				new ConnectionsCommand(), new DisconnectCommand(), new TransferCommand(), new AssignCommand(),
+				new AddCommand(), new RemoveCommand(), new DescribeCommand(), new WeightCommand(), new BackupCommand(),
+				new RestoreCommand(), new CheckCommand(), new StatusCommand(), new RecoverCommand())
 			.forEach(commandLine::addSubcommand);
 		commandLine.setExecutionExceptionHandler(new FailureReporter());
 		commandLine.setCaseInsensitiveEnumValuesAllowed(true);

@@ -9,6 +9,7 @@ import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.OptionKey;
+import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -50,7 +51,7 @@ public final class ClusterOptions {
 	 * @throws CommandFailure if the cluster or the database is missing or invalid
 	 */
 	public ConnectionOptions connectionOptions() {
-		return resolve(null);
+		return resolve(null, null);
 	}
 
 	/**
@@ -59,7 +60,17 @@ public final class ClusterOptions {
 	 * @throws CommandFailure if the cluster is missing or invalid
 	 */
 	public Cluster cluster() {
-		return new Cluster(resolve(ANY_DATABASE));
+		return new Cluster(resolve(ANY_DATABASE, null));
+	}
+
+	/**
+	 * Return the cluster, for commands that speak to one node.
+	 * @param node stands for the cluster if no nodes are given
+	 * @return the cluster
+	 * @throws CommandFailure if the cluster is invalid
+	 */
+	public Cluster clusterOr(NodeAddress node) {
+		return new Cluster(resolve(ANY_DATABASE, node.toString()));
 	}
 
 	/**
@@ -79,11 +90,11 @@ public final class ClusterOptions {
 		return this.timeout;
 	}
 
-	private ConnectionOptions resolve(@Nullable String defaultDatabase) {
+	private ConnectionOptions resolve(@Nullable String defaultDatabase, @Nullable String defaultNodes) {
 		Properties properties = new Properties();
 		this.options.forEach(properties::setProperty);
 		try {
-			ConnectionOptions parsed = DqliteUrl.parse(url(defaultDatabase), properties);
+			ConnectionOptions parsed = DqliteUrl.parse(url(defaultDatabase, defaultNodes), properties);
 			String chosen = this.database;
 			boolean patient = this.options.keySet()
 				.stream()
@@ -100,7 +111,7 @@ public final class ClusterOptions {
 		}
 	}
 
-	private String url(@Nullable String defaultDatabase) {
+	private String url(@Nullable String defaultDatabase, @Nullable String defaultNodes) {
 		if (this.url != null && this.nodes != null) {
 			throw new CommandFailure(ExitStatus.USAGE, "--url and --nodes can't be combined: use one of them", null);
 		}
@@ -109,6 +120,7 @@ public final class ClusterOptions {
 			return given;
 		}
 		String hosts = (this.nodes != null) ? this.nodes : System.getenv("DQLITE_NODES");
+		hosts = (hosts != null) ? hosts : defaultNodes;
 		if (hosts == null) {
 			throw new CommandFailure(ExitStatus.USAGE,
 					"the nodes of the cluster are missing: use --nodes host:port,... or --url, or set DQLITE_NODES or"

@@ -4,6 +4,8 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -16,6 +18,8 @@ import tools.jackson.databind.json.JsonMapper;
  * Prints results for people or, with {@code --json}, for programs.
  */
 public final class Output {
+
+	private static final Pattern COMMANDS = Pattern.compile("[\\p{Cc}\\u2028-\\u202e\\u2066-\\u2069]");
 
 	@Spec(Target.MIXEE)
 	private @Nullable CommandSpec spec;
@@ -53,7 +57,7 @@ public final class Output {
 	 */
 	public void rows(List<? extends Map<String, ?>> rows) {
 		if (this.json) {
-			out().println(toJson(rows));
+			out().println(printable(toJson(rows)));
 		}
 		else if (!rows.isEmpty()) {
 			List<List<String>> lines = new ArrayList<>();
@@ -70,7 +74,7 @@ public final class Output {
 	 */
 	public void row(Map<String, ?> row) {
 		if (this.json) {
-			out().println(toJson(row));
+			out().println(printable(toJson(row)));
 		}
 		else {
 			print(row.entrySet()
@@ -101,8 +105,23 @@ public final class Output {
 		return JsonMapper.shared().writeValueAsString(value);
 	}
 
+	/**
+	 * Escape the characters that a terminal would obey: controls, and those that change
+	 * the direction of text. JSON stays valid and keeps its meaning.
+	 * @param text any text
+	 * @return one line
+	 */
+	public static String printable(String text) {
+		return COMMANDS.matcher(text).replaceAll((match) -> Matcher.quoteReplacement(switch (match.group()) {
+			case "\n" -> "\\n";
+			case "\t" -> "\\t";
+			case "\r" -> "\\r";
+			default -> String.format("\\u%04x", (int) match.group().charAt(0));
+		}));
+	}
+
 	private static String text(@Nullable Object value) {
-		return (value != null) ? value.toString() : "-";
+		return (value != null) ? printable(value.toString()) : "-";
 	}
 
 	private void print(List<List<String>> lines) {

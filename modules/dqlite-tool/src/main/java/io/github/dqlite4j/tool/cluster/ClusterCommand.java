@@ -11,19 +11,22 @@ import java.util.concurrent.Callable;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.tool.cli.ClusterOptions;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.Output;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /**
  * {@code cluster}: lists the members.
  */
-@Command(name = "cluster", description = "List the members: ID, address, role, leader, and whether they respond.")
+@Command(name = "cluster", description = { "List the members: ID, address, role, leader, and whether they respond.",
+		"Also shows the state of their Raft, and how many entries of the log they lack." })
 public final class ClusterCommand implements Callable<Integer> {
 
 	private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -39,33 +42,44 @@ public final class ClusterCommand implements Callable<Integer> {
 		Cluster cluster = this.options.cluster();
 		ClusterAdministration administration = new ClusterAdministration(cluster, this.options.timeout());
 		String leader = administration.leader().toString();
-		List<Map<String, Object>> rows = new ArrayList<>();
-		for (NodeInfo member : administration.members()) {
-			Map<String, Object> row = new LinkedHashMap<>();
+		List<NodeInfo> members = administration.members();
+		Map<Long, Long> lag = administration.status().map(NodeReport::lag).orElse(Map.of());
+		List<Map<String, @Nullable Object>> rows = new ArrayList<>();
+		for (NodeInfo member : members) {
+			Response response = ask(cluster, member);
+			Map<String, @Nullable Object> row = new LinkedHashMap<>();
 			row.put("id", Members.id(member));
 			row.put("address", member.address());
 			row.put("role", member.role().name().toLowerCase(Locale.ROOT));
 			row.put("leader", member.address().equals(leader));
-			row.put("answers", answers(cluster, member));
+			row.put("answers", response.answers());
+			row.put("raft", response.raft());
+			row.put("lag", member.address().equals(leader) ? Long.valueOf(0) : lag.get(member.id()));
 			rows.add(row);
 		}
 		this.output.rows(rows);
 		return ExitStatus.OK;
 	}
 
-	private static boolean answers(Cluster cluster, NodeInfo member) {
+	private static Response ask(Cluster cluster, NodeInfo member) {
 		try {
-			new ClusterAdministration(cluster, PATIENCE).describe(NodeAddress.parse(member.address()));
-			return true;
+			return new Response(true,
+					new ClusterAdministration(cluster, PATIENCE).status(NodeAddress.parse(member.address()))
+						.map((report) -> report.raft().name().toLowerCase(Locale.ROOT))
+						.orElse(null));
 		}
 		catch (IOException | IllegalArgumentException ex) {
 			// the node does not respond
-			return false;
+			return new Response(false, null);
 		}
 		catch (EngineException ex) {
 			// the node rejected the request, so it responds
-			return true;
+			return new Response(true, null);
 		}
+	}
+
+	private record Response(boolean answers, @Nullable String raft) {
+
 	}
 
 }

@@ -2,6 +2,7 @@ package io.github.dqlite4j.tool.sql;
 
 import java.util.HexFormat;
 
+import io.github.dqlite4j.tool.cli.Output;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,30 +29,7 @@ final class CellFormat {
 	 * @return the text
 	 */
 	static String printable(@Nullable Object value, String nullText) {
-		if (value == null) {
-			return nullText;
-		}
-		String text = text(value);
-		if (text.chars().noneMatch(Character::isISOControl)) {
-			return text;
-		}
-		StringBuilder escaped = new StringBuilder();
-		text.codePoints().forEach((c) -> {
-			switch (c) {
-				case '\n' -> escaped.append("\\n");
-				case '\t' -> escaped.append("\\t");
-				case '\r' -> escaped.append("\\r");
-				default -> {
-					if (Character.isISOControl(c)) {
-						escaped.append(String.format("\\u%04x", c));
-					}
-					else {
-						escaped.appendCodePoint(c);
-					}
-				}
-			}
-		});
-		return escaped.toString();
+		return (value != null) ? Output.printable(text(value)) : nullText;
 	}
 
 }

@@ -1,0 +1,138 @@
+package io.github.dqlite4j.tool.cluster;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+import io.github.dqlite4j.development.DevelopmentNode;
+import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.Sql;
+import io.github.dqlite4j.tool.cli.ExitStatus;
+import io.github.dqlite4j.tool.testing.Servers;
+import io.github.dqlite4j.tool.testing.TestNode;
+import io.github.dqlite4j.tool.testing.Tool;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for the command {@code ready}, and for what {@code cluster} says about a member
+ * that is not.
+ */
+class ReadyCommandTests {
+
+	@RegisterExtension
+	static final TestNode node = new TestNode();
+
+	@TempDir
+	private Path directory;
+
+	@Test
+	void nodeWithALeaderIsReady() {
+		assertThat(Tool.run("ready", node.address()).ok().out()).contains("is ready");
+		assertThat(Tool.run("ready", node.address(), "--json").ok().json().get("leader").asString())
+			.isEqualTo(node.address());
+	}
+
+	@Test
+	void nodeThatIsDownIsNotReadyAlthoughThereIsALeader() throws IOException {
+		String down = FreePort.address();
+		Tool.run("ready", down, "--nodes", node.address() + "," + down)
+			.failed(ExitStatus.UNREACHABLE, "The node " + down + " can't be reached");
+	}
+
+	@Test
+	void addressMustBeValid() {
+		Tool.run("ready", "127.0.0.1:port").failed(ExitStatus.USAGE, "127.0.0.1:port");
+	}
+
+	@Test
+	void engineWithoutAStatusIsReadyAndCannotListConnections() throws Exception {
+		try (DevelopmentNode development = DevelopmentNode.start(this.directory)) {
+			Tool.run("ready", development.address()).ok();
+			JsonNode member = Tool.run("cluster", "--nodes", development.address(), "--json").ok().json().get(0);
+			assertThat(member.get("answers").asBoolean()).isTrue();
+			assertThat(member.get("raft").isNull()).isTrue();
+			String refusal = development.address() + " can't list or end connections";
+			Tool.run("connections", "--nodes", development.address()).failed(ExitStatus.FAILED, refusal);
+			Tool.run("disconnect", development.address(), "1").failed(ExitStatus.FAILED, refusal);
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void nodeThatHangsOrHasNoLeaderIsNotReady() throws Exception {
+		try (NodeProcess first = Servers.start(this.directory.resolve("a"));
+				NodeProcess second = Servers.start(this.directory.resolve("b"), "--join", first.address());
+				NodeProcess third = Servers.start(this.directory.resolve("c"), "--join", first.address())) {
+			Awaiting.until("all vote",
+					() -> member(first.address(), second.address()).get("role").asString().equals("voter")
+							&& member(first.address(), third.address()).get("role").asString().equals("voter"));
+			Tool.run("ready", third.address()).ok();
+			first.pause();
+			Tool.run("ready", first.address(), "--timeout", "1s").failed(ExitStatus.UNREACHABLE, "can't be reached");
+			first.resume();
+			first.kill();
+			second.kill();
+			Awaiting.until("there is no leader", () -> {
+				Tool run = Tool.run("ready", third.address(), "--timeout", "1s");
+				return run.status() == ExitStatus.UNREACHABLE && run.err().contains("leader");
+			});
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void nodeWhoseRaftHasStoppedIsShownAndNotReady() throws Exception {
+		try (DqliteNode first = DqliteNode.builder(this.directory.resolve("a")).start();
+				DqliteNode second = join("b", first);
+				NodeProcess third = Servers.start(this.directory.resolve("c"), "--join", first.address())) {
+			Awaiting.until("all vote",
+					() -> member(first.address(), second.address()).get("role").asString().equals("voter")
+							&& member(first.address(), third.address()).get("role").asString().equals("voter"));
+			Tool.run("transfer", first.address(), "--nodes", first.address()).ok();
+			assertThat(member(first.address(), first.address()).get("raft").asString()).isEqualTo("leader");
+			assertThat(member(first.address(), third.address()).get("raft").asString()).isEqualTo("follower");
+			for (String name : List.of("metadata1", "metadata2")) {
+				// the node can't store the next term
+				Files.deleteIfExists(third.directory().resolve(name));
+				Files.createDirectory(third.directory().resolve(name));
+			}
+			Tool.run("transfer", second.address(), "--nodes", first.address()).ok();
+			Sql.execute("jdbc:dqlite://" + first.address() + "/app", "CREATE TABLE note (text TEXT)");
+			Awaiting.until("its Raft has stopped",
+					() -> member(first.address(), third.address()).get("raft").asString().equals("stopped"));
+			JsonNode stopped = member(first.address(), third.address());
+			assertThat(stopped.get("answers").asBoolean()).isTrue();
+			assertThat(stopped.get("lag").asLong()).isPositive();
+			Awaiting.until("the others have everything",
+					() -> member(first.address(), first.address()).get("lag").asLong() == 0);
+			Tool.run("ready", third.address(), "--nodes", first.address() + "," + third.address())
+				.failed(ExitStatus.FAILED, "The Raft of the node " + third.address() + " has stopped");
+			Tool.run("ready", first.address()).ok();
+		}
+	}
+
+	private DqliteNode join(String name, DqliteNode member) throws IOException {
+		return DqliteNode.builder(this.directory.resolve(name)).join(List.of(member.address())).start();
+	}
+
+	private static JsonNode member(String nodes, String address) {
+		return Tool.run("cluster", "--nodes", nodes, "--json")
+			.ok()
+			.json()
+			.valueStream()
+			.filter((member) -> member.get("address").asString().equals(address))
+			.findFirst()
+			.orElseThrow();
+	}
+
+}
