@@ -64,6 +64,8 @@
 		<!-- released modules set this; an empty name is left out of the manifest -->
 		<automatic-module-name/>
 		<spring-boot.run.skip>true</spring-boot.run.skip>
+		<!-- the tests that run, as a tag expression of JUnit -->
+		<test.tags>!slow</test.tags>
 		<!-- choices among the warnings that JDK 17 does not know -->
 		<newer-lint/>
 		<!-- tests are over before the optimizing compiler pays, and verifying classes is a tenth of starting Spring;
@@ -234,6 +236,7 @@
 					<version>3.5.6</version>
 					<configuration>
 						<trimStackTrace>false</trimStackTrace>
+						<groups>${test.tags}</groups>
 					</configuration>
 				</plugin>
 				<plugin>
@@ -394,11 +397,10 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- mvn verify -pl :sample-app -am -Pslow: only the tests with this tag, which .ci/run adds to mvn verify -->
+			<!-- mvn verify -Pslow: only the tests with this tag, which .ci/run adds to mvn verify -->
 			<id>slow</id>
 			<properties>
-				<!-- the modules with such tests set this to false -->
-				<skipTests>true</skipTests>
+				<test.tags>slow</test.tags>
 			</properties>
 		</profile>
 		<profile>
@@ -407,6 +409,7 @@
 			<properties>
 				<!-- the modules with such tests set this to false -->
 				<skipTests>true</skipTests>
+				<test.tags>any() | none()</test.tags>
 				<sanitized.directory>${maven.multiModuleProjectDirectory}/modules/dqlite-native/target/sanitized</sanitized.directory>
 				<sanitized.preload>${sanitized.directory}/libasan.so:${sanitized.directory}/libubsan.so</sanitized.preload>
 				<sanitized.java>-Ddqlite.library.path=${sanitized.directory}/libdqlite.so.0</sanitized.java>

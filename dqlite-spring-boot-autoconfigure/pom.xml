@@ -17,7 +17,6 @@
 		<automatic-module-name>io.github.dqlite4j.spring.boot.autoconfigure</automatic-module-name>
 		<!-- many tests wait for nodes, so two processes are faster -->
 		<forkCount>2</forkCount>
-		<excludedGroups>slow</excludedGroups>
 	</properties>
 
 	<dependencies>
@@ -296,18 +295,10 @@
 
 	<profiles>
 		<profile>
-			<id>slow</id>
-			<properties>
-				<skipTests>false</skipTests>
-				<groups>slow</groups>
-				<excludedGroups/>
-			</properties>
-		</profile>
-		<profile>
 			<!-- eight applications start at the same time, ten times; several minutes -->
 			<id>soak</id>
 			<properties>
-				<excludedGroups/>
+				<test.tags>any() | none()</test.tags>
 				<argLine>-Ddqlite.test.processes=8 -Ddqlite.test.repetitions=10</argLine>
 			</properties>
 		</profile>

@@ -16,7 +16,6 @@
 	<properties>
 		<!-- many tests wait for nodes, so two processes are faster -->
 		<forkCount>2</forkCount>
-		<excludedGroups>slow</excludedGroups>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<spring-boot.run.skip>false</spring-boot.run.skip>
 		<spring-boot.run.jvmArguments></spring-boot.run.jvmArguments>
@@ -124,18 +123,10 @@
 
 	<profiles>
 		<profile>
-			<id>slow</id>
-			<properties>
-				<skipTests>false</skipTests>
-				<groups>slow</groups>
-				<excludedGroups/>
-			</properties>
-		</profile>
-		<profile>
 			<!-- ten rolling restarts, and every leader failure 20 times; about half an hour -->
 			<id>soak</id>
 			<properties>
-				<excludedGroups/>
+				<test.tags>any() | none()</test.tags>
 				<argLine>-Ddqlite.test.rolling-restarts=10 -Ddqlite.test.leader-failures=20
 					-Ddqlite.test.longest-outage-millis=2000</argLine>
 			</properties>

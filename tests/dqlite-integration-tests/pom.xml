@@ -135,7 +135,7 @@
 							<goal>test</goal>
 						</goals>
 						<configuration>
-							<groups>alone</groups>
+							<groups>alone &amp; (${test.tags})</groups>
 							<forkCount>1</forkCount>
 						</configuration>
 					</execution>
