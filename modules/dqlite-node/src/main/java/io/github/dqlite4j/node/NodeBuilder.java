@@ -178,6 +178,16 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 		return set(NodeKey.LIBRARY, file);
 	}
 
+	/**
+	 * Set any setting as in a property, such as a limit.
+	 * @param key the setting
+	 * @param value its value, such as {@code 45s} or {@code 2GB}
+	 * @return this builder
+	 */
+	public B setting(NodeKey key, String value) {
+		return text(key, value);
+	}
+
 	private B text(NodeKey key, @Nullable String text) {
 		return (text != null) ? apply(this.options.with(key, text)) : set(key, null);
 	}

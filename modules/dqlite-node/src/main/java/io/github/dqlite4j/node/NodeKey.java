@@ -69,7 +69,27 @@ public enum NodeKey {
 					+ " the node stops until twice this size is free."),
 
 	LIBRARY("library", ValueType.file(), null,
-			"Path of libdqlite. Default: the bundled library, or else the one of the system.");
+			"Path of libdqlite. Default: the bundled library, or else the one of the system."),
+
+	STATEMENT_MEMORY("statement-memory", sizeLimit("The statement memory"), null,
+			"Memory that the running statements may take together, 0 for no limit. Default: 512MB plus twice the size"
+					+ " of the database."),
+
+	TRANSACTION_SIZE("transaction-size", sizeLimit("The transaction size"), "1GB",
+			"Size of the pages that one transaction may change, 0 for no limit."),
+
+	LOG_SIZE("log-size", sizeLimit("The log size"), "256MB",
+			"Size of the log at which the node takes a snapshot and drops older entries, 0 for no limit."),
+
+	IDLE_TRANSACTION_TIMEOUT("idle-transaction-timeout", timeLimit("The idle transaction timeout"), "30s",
+			"Time after which a transaction is rolled back if its client is silent and other writers wait, 0 for no"
+					+ " limit."),
+
+	READER_BACKLOG("reader-backlog", sizeLimit("The reader backlog"), "256MB",
+			"Size of later changes that an open read may keep in memory before it is ended, 0 for no limit."),
+
+	KEEPALIVE("keepalive", timeLimit("The keepalive time"), "30s",
+			"Time after which the connection to a client's machine that does not respond is closed, 0 for no limit.");
 
 	private final String key;
 
@@ -84,6 +104,17 @@ public enum NodeKey {
 		this.type = type;
 		this.defaultValue = defaultValue;
 		this.description = description;
+	}
+
+	private static ValueType<Long> sizeLimit(String name) {
+		return ValueType.size((bytes) -> bytes == 0 || bytes >= 1024 * 1024, name + " must be 0 or at least 1 MB");
+	}
+
+	private static ValueType<Duration> timeLimit(String name) {
+		return ValueType.time(
+				(time) -> time.isZero()
+						|| time.compareTo(Duration.ofMillis(100)) >= 0 && time.compareTo(Duration.ofDays(1)) <= 0,
+				name + " must be 0, or between 100 ms and 24 hours");
 	}
 
 	/**

@@ -2,6 +2,7 @@ package io.github.dqlite4j.node;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.directory.NodeIdentity.State;
@@ -24,6 +25,13 @@ final class NodeLauncher {
 	 * ask again.
 	 */
 	private static final Duration BUSY_TIMEOUT = Duration.ofSeconds(2);
+
+	private static final long STATEMENT_MEMORY = 512L * 1024 * 1024;
+
+	/**
+	 * Creating an index sorts its entries and writes them, both in memory.
+	 */
+	private static final long STATEMENT_MEMORY_PER_BYTE = 2;
 
 	private final Engine engine;
 
@@ -59,6 +67,7 @@ final class NodeLauncher {
 						this.settings.count(NodeKey.SNAPSHOT_TRAILING));
 				node.setBusyTimeout(BUSY_TIMEOUT);
 				node.refuseDamagedFiles();
+				setLimits(node);
 				node.setFailureDomain(this.settings.failureDomainNumber());
 				node.connectBy(new PeerDialer(this.transport.dialer()));
 				bind(node, listen);
@@ -74,6 +83,19 @@ final class NodeLauncher {
 		}
 		catch (NativeException ex) {
 			throw failure(ex, directory, identity);
+		}
+	}
+
+	private void setLimits(NativeNode node) throws NativeException {
+		boolean automatic = this.settings.get(NodeKey.STATEMENT_MEMORY).isEmpty();
+		node.setLimit(NodeKey.STATEMENT_MEMORY.key(),
+				automatic ? STATEMENT_MEMORY : this.settings.number(NodeKey.STATEMENT_MEMORY));
+		node.setLimit("statement-memory-per-byte", automatic ? STATEMENT_MEMORY_PER_BYTE : 0);
+		for (NodeKey size : List.of(NodeKey.TRANSACTION_SIZE, NodeKey.LOG_SIZE, NodeKey.READER_BACKLOG)) {
+			node.setLimit(size.key(), this.settings.number(size));
+		}
+		for (NodeKey time : List.of(NodeKey.IDLE_TRANSACTION_TIMEOUT, NodeKey.KEEPALIVE)) {
+			node.setLimit(time.key(), this.settings.time(time).toMillis());
 		}
 	}
 

@@ -103,6 +103,42 @@ public class DqliteNodeProperties {
 	private DataSize diskReserve = DataSize.ofMegabytes(64);
 
 	/**
+	 * Memory that the running statements may take together. A statement that needs more
+	 * fails. When not set, 512MB plus twice the size of the database. Zero lifts the
+	 * limit.
+	 */
+	private @Nullable DataSize statementMemory;
+
+	/**
+	 * Size of the pages that one transaction may change. Zero lifts the limit.
+	 */
+	private DataSize transactionSize = DataSize.ofGigabytes(1);
+
+	/**
+	 * Size of the log at which the node takes a snapshot and drops older entries. Zero
+	 * lifts the limit.
+	 */
+	private DataSize logSize = DataSize.ofMegabytes(256);
+
+	/**
+	 * Time after which a transaction is rolled back if its client is silent and other
+	 * writers wait. Migrations are exempt. Zero lifts the limit.
+	 */
+	private Duration idleTransactionTimeout = Duration.ofSeconds(30);
+
+	/**
+	 * Size of later changes that an open read may keep in memory before it is ended. Zero
+	 * lifts the limit.
+	 */
+	private DataSize readerBacklog = DataSize.ofMegabytes(256);
+
+	/**
+	 * Time after which the connection to the machine of a client is closed if the machine
+	 * does not respond. Zero lifts the limit.
+	 */
+	private Duration keepalive = Duration.ofSeconds(30);
+
+	/**
 	 * Path of the engine's shared library. When not set, the library in dqlite-native is
 	 * used, or else the one of the system.
 	 */
@@ -235,6 +271,54 @@ public class DqliteNodeProperties {
 
 	public void setDiskReserve(DataSize diskReserve) {
 		this.diskReserve = diskReserve;
+	}
+
+	public @Nullable DataSize getStatementMemory() {
+		return this.statementMemory;
+	}
+
+	public void setStatementMemory(@Nullable DataSize statementMemory) {
+		this.statementMemory = statementMemory;
+	}
+
+	public DataSize getTransactionSize() {
+		return this.transactionSize;
+	}
+
+	public void setTransactionSize(DataSize transactionSize) {
+		this.transactionSize = transactionSize;
+	}
+
+	public DataSize getLogSize() {
+		return this.logSize;
+	}
+
+	public void setLogSize(DataSize logSize) {
+		this.logSize = logSize;
+	}
+
+	public Duration getIdleTransactionTimeout() {
+		return this.idleTransactionTimeout;
+	}
+
+	public void setIdleTransactionTimeout(Duration idleTransactionTimeout) {
+		this.idleTransactionTimeout = idleTransactionTimeout;
+	}
+
+	public DataSize getReaderBacklog() {
+		return this.readerBacklog;
+	}
+
+	public void setReaderBacklog(DataSize readerBacklog) {
+		this.readerBacklog = readerBacklog;
+	}
+
+	public Duration getKeepalive() {
+		return this.keepalive;
+	}
+
+	public void setKeepalive(Duration keepalive) {
+		this.keepalive = keepalive;
 	}
 
 	public @Nullable String getLibrary() {

@@ -53,6 +53,12 @@ record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeI
 			case ROLES_INTERVAL -> properties.getRolesInterval();
 			case DISK_RESERVE -> properties.getDiskReserve();
 			case LIBRARY -> properties.getLibrary();
+			case STATEMENT_MEMORY -> properties.getStatementMemory();
+			case TRANSACTION_SIZE -> properties.getTransactionSize();
+			case LOG_SIZE -> properties.getLogSize();
+			case IDLE_TRANSACTION_TIMEOUT -> properties.getIdleTransactionTimeout();
+			case READER_BACKLOG -> properties.getReaderBacklog();
+			case KEEPALIVE -> properties.getKeepalive();
 		};
 	}
 

@@ -8,11 +8,16 @@ import java.util.Map;
 import com.sun.jna.Library;
 import com.sun.jna.Native;
 import com.sun.jna.NativeLibrary;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A loaded libdqlite. It is never unloaded, because that would not be safe.
  */
 public final class Engine {
+
+	private static final Logger logger = LoggerFactory.getLogger(Engine.class);
 
 	/**
 	 * The first version that reports its version as text and does not run statements on
@@ -30,19 +35,22 @@ public final class Engine {
 			Library.OPTION_STRING_ENCODING, "UTF-8");
 
 	/**
-	 * The number of threads that run statements. With the default of four, a few long
-	 * queries could block all writes.
+	 * The number of threads for files, and in other builds of the engine also for
+	 * statements. With the default of four, a few long queries could block all writes.
 	 */
 	private static final String THREADS = "16";
 
 	private final EngineLibrary library;
 
+	private final @Nullable EngineExtensions extensions;
+
 	private final String version;
 
 	private final String origin;
 
-	private Engine(EngineLibrary library, String version, String origin) {
+	private Engine(EngineLibrary library, @Nullable EngineExtensions extensions, String version, String origin) {
 		this.library = library;
+		this.extensions = extensions;
 		this.version = version;
 		this.origin = origin;
 	}
@@ -62,7 +70,20 @@ public final class Engine {
 		String version = version(handle);
 		List<String> functions = Arrays.stream(EngineLibrary.class.getDeclaredMethods()).map(Method::getName).toList();
 		functions.forEach(handle::getFunction);
-		return new Engine(Native.load(name, EngineLibrary.class, LOAD_OPTIONS), version, origin);
+		return new Engine(Native.load(name, EngineLibrary.class, LOAD_OPTIONS), extensions(handle, name), version,
+				origin);
+	}
+
+	private static @Nullable EngineExtensions extensions(NativeLibrary handle, String name) {
+		try {
+			handle.getFunction("dqlite_node_set_limit");
+			return Native.load(name, EngineExtensions.class, LOAD_OPTIONS);
+		}
+		catch (UnsatisfiedLinkError ex) {
+			logger.warn("{} is not the bundled engine. It has no limits on memory, idle transactions and old readers,"
+					+ " and its statements run on after a timeout.", name);
+			return null;
+		}
 	}
 
 	/**
@@ -94,6 +115,10 @@ public final class Engine {
 
 	public EngineLibrary library() {
 		return this.library;
+	}
+
+	@Nullable EngineExtensions extensions() {
+		return this.extensions;
 	}
 
 	/**

@@ -3,6 +3,7 @@ package io.github.dqlite4j.node.engine;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -48,11 +49,15 @@ public final class NativeNode implements AutoCloseable {
 	 */
 	private EngineLibrary.@Nullable ConnectFunction connector;
 
+	private final @Nullable EngineNotices notices;
+
 	private boolean started;
 
 	private NativeNode(Engine engine, Pointer node) {
 		this.engine = engine;
 		this.node = node;
+		EngineExtensions extensions = engine.extensions();
+		this.notices = (extensions != null) ? new EngineNotices(extensions, node) : null;
 	}
 
 	/**
@@ -123,6 +128,19 @@ public final class NativeNode implements AutoCloseable {
 	}
 
 	/**
+	 * Set a limit. Other builds of the engine have none, and ignore this.
+	 * @param name the name of the limit
+	 * @param value bytes or milliseconds, or 0 for no limit
+	 * @throws NativeException if the engine does not know the limit
+	 */
+	public void setLimit(String name, long value) throws NativeException {
+		EngineExtensions extensions = this.engine.extensions();
+		if (extensions != null) {
+			check("set the limit " + name, extensions.dqlite_node_set_limit(this.node, name, value));
+		}
+	}
+
+	/**
 	 * Make the start fail if a log file is damaged. By default, the engine ignores the
 	 * file and its entries.
 	 * @throws NativeException if the engine reports an error
@@ -143,6 +161,9 @@ public final class NativeNode implements AutoCloseable {
 	public void start() throws NativeException {
 		check("start the node", this.engine.library().dqlite_node_start(this.node));
 		this.started = true;
+		if (this.notices != null) {
+			this.notices.follow();
+		}
 	}
 
 	/**
@@ -172,7 +193,11 @@ public final class NativeNode implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		if (this.started && !stop()) {
+		boolean stopped = !this.started || stop();
+		if (this.notices != null) {
+			this.notices.close();
+		}
+		if (!stopped) {
 			abandoned.add(this);
 			return;
 		}
@@ -228,7 +253,9 @@ public final class NativeNode implements AutoCloseable {
 
 	private void check(String operation, int code) throws NativeException {
 		if (code != 0) {
-			throw new NativeException(operation, code, this.engine.library().dqlite_node_errmsg(this.node));
+			List<String> errors = (this.notices != null) ? this.notices.log() : List.of();
+			throw new NativeException(operation, code,
+					errors.isEmpty() ? this.engine.library().dqlite_node_errmsg(this.node) : String.join(" ", errors));
 		}
 	}
 

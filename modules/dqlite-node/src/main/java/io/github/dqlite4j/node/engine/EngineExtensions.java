@@ -1,0 +1,25 @@
+package io.github.dqlite4j.node.engine;
+
+import com.sun.jna.Library;
+import com.sun.jna.Pointer;
+
+/**
+ * The functions that only the bundled engine has, with their C names.
+ */
+interface EngineExtensions extends Library {
+
+	/**
+	 * The level of a notice if there is none.
+	 */
+	int NO_NOTICE = 0;
+
+	/**
+	 * The level of a notice about a fault of the node.
+	 */
+	int ERROR = 2;
+
+	int dqlite_node_set_limit(Pointer node, String name, long value);
+
+	int dqlite_node_take_notice(Pointer node, byte[] text, long size);
+
+}
