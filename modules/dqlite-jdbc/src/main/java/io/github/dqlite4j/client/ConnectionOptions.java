@@ -45,12 +45,14 @@ import org.jspecify.annotations.Nullable;
  * @param dataVersion the version of the data, or {@code null} for a database without
  * versions
  * @param tls the TLS options, or {@code null} for plain text
+ * @param applicationName the name by which operators know the application, or
+ * {@code null}
  */
 public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
 		Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
 		int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
 		boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
-		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls) {
+		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName) {
 
 	private static final Duration MAX_DURATION = Duration.ofDays(1);
 
@@ -87,6 +89,19 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 			throw new IllegalArgumentException("maxBufferedResult is " + maxBufferedResult + ": use "
 					+ MIN_BUFFERED_RESULT + " to " + Integer.MAX_VALUE + " bytes");
 		}
+	}
+
+	/**
+	 * Create options without the name of an application.
+	 */
+	public ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
+			Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
+			int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
+			boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
+			@Nullable DataVersion dataVersion, @Nullable TlsOptions tls) {
+		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode,
+				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
+				groupCommit, allowList, dataVersion, tls, null);
 	}
 
 	/**
@@ -335,6 +350,15 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		}
 
 		/**
+		 * Set the name by which operators know the application.
+		 * @param applicationName the name, or {@code null} for none, which is the default
+		 * @return this
+		 */
+		public Builder applicationName(@Nullable String applicationName) {
+			return put(OptionKey.APPLICATION_NAME, applicationName);
+		}
+
+		/**
 		 * Set an option.
 		 * @param key the key
 		 * @param value the value, as in a URL but not encoded
@@ -412,7 +436,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 					get(OptionKey.DECLARED_TYPE_GUARD), get(OptionKey.REWRITE_BATCHED_INSERTS),
 					get(OptionKey.GROUP_COMMIT), get(OptionKey.ALLOWED_NODES),
 					versions ? new DataVersion(get(OptionKey.BRANCH), get(OptionKey.AT)) : null,
-					(this.tls != null) ? this.tls.build() : null);
+					(this.tls != null) ? this.tls.build() : null, get(OptionKey.APPLICATION_NAME));
 		}
 
 	}

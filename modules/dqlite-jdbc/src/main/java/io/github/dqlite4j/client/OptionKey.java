@@ -68,6 +68,10 @@ public enum OptionKey {
 					+ "separated by commas; empty allows none; by default all are allowed",
 			(value) -> AllowedNodes.parse(NodeAddress.split(value)), null, ConnectionOptions::allowList),
 
+	APPLICATION_NAME("applicationName",
+			"The name of the application in the node's list of connections and its warnings", String::toString, null,
+			ConnectionOptions::applicationName),
+
 	VERSIONS("versions", "Whether the data has versions, which needs dqlite-versions on the class path: true or false",
 			OptionKey::flag, false, (options) -> options.dataVersion() != null),
 

@@ -2,13 +2,11 @@ package io.github.dqlite4j.client;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-import io.github.dqlite4j.client.leader.LeaderSearch;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
@@ -46,23 +44,13 @@ public final class Session implements Closeable {
 	 */
 	private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-	/**
-	 * How long to wait for the remaining rows of a closed result.
-	 */
-	private static final Duration REMAINING_ROWS_TIMEOUT = Duration.ofSeconds(1);
-
 	private final Cluster cluster;
 
 	private final NodeConnection connection;
 
 	private final StatementCache statements;
 
-	private @Nullable RowStream openResult;
-
-	/**
-	 * The number of outstanding responses that no caller waits for.
-	 */
-	private int unclaimedResponses;
+	private final UnreadResponses unread;
 
 	private boolean beginsWithNext;
 
@@ -70,9 +58,13 @@ public final class Session implements Closeable {
 
 	private long lastAnswerAt = System.nanoTime();
 
-	private Session(Cluster cluster, NodeConnection connection) {
+	private Introduction introduction;
+
+	private Session(Cluster cluster, NodeConnection connection, Introduction introduction) {
 		this.cluster = cluster;
 		this.connection = connection;
+		this.introduction = introduction;
+		this.unread = new UnreadResponses(connection);
 		this.statements = new StatementCache(cluster.options().statementCacheSize());
 	}
 
@@ -83,11 +75,51 @@ public final class Session implements Closeable {
 	static Session open(Cluster cluster, NodeConnection connection, Deadline deadline)
 			throws IOException, EngineException {
 		connection.interruptible(true);
-		cluster.learn(SessionOpening.open(connection, cluster.options().database(), deadline));
+		Introduction introduction = Introduction.of(cluster.options(), connection.localAddress());
+		cluster.learn(SessionOpening.open(connection, cluster.options().database(), introduction, deadline));
 		connection.interruptible(false);
 		logger.debug("Opened the database {} at {}", cluster.options().database(), connection.address());
 		connection.observeBy(cluster.leaderWatch());
-		return new Session(cluster, connection);
+		return new Session(cluster, connection, introduction);
+	}
+
+	/**
+	 * Return whether the node runs the bundled engine, or is a development node.
+	 */
+	public boolean isBundledEngine() {
+		return this.connection.isBundledEngine();
+	}
+
+	/**
+	 * Change what the node knows about this client. Other engines are not told.
+	 * @param applicationName the name for operators, or {@code null}
+	 * @param mayIdle whether transactions are exempt from the node's limit on idle time
+	 * @param deadline when to give up
+	 */
+	public void introduce(@Nullable String applicationName, boolean mayIdle, Deadline deadline) throws IOException {
+		introduce(this.introduction.with(applicationName, mayIdle), deadline);
+	}
+
+	/**
+	 * Keep the next request from waiting for the write lock beyond a time.
+	 * @param until when the node shall answer that the database is locked
+	 * @param deadline when to give up telling the node
+	 */
+	public void limitLockWait(Deadline until, Deadline deadline) throws IOException {
+		introduce(this.introduction.withLockWait(until.remainingMillis()), deadline);
+	}
+
+	private void introduce(Introduction changed, Deadline deadline) throws UnsentException {
+		try {
+			if (changed != this.introduction && isBundledEngine()) {
+				// after a failure, the next statement gets the same one
+				exchange(changed.request(), deadline);
+				this.introduction = changed;
+			}
+		}
+		catch (IOException ex) {
+			throw UnsentException.behind(node(), ex);
+		}
 	}
 
 	/**
@@ -114,7 +146,7 @@ public final class Session implements Closeable {
 	 * @return whether this session should be replaced
 	 */
 	public boolean isSuperseded() {
-		return this.openResult == null && this.cluster.isSuperseded(nodeId());
+		return !this.unread.hasOpenResult() && this.cluster.isSuperseded(nodeId());
 	}
 
 	/**
@@ -160,7 +192,7 @@ public final class Session implements Closeable {
 		boolean begins = takeBegin();
 		int id = this.statements.prepareIfUsedAgain(sql, this, deadline);
 		Request request = (id >= 0) ? Request.execute(id, parameters) : Request.execute(sql, parameters);
-		settle(deadline);
+		this.unread.settle(deadline);
 		Response response = begins ? exchangeWithBegin(request, deadline) : this.connection.exchange(request, deadline);
 		this.lastAnswerAt = System.nanoTime();
 		if (mayHaveOutdatedSchema(response)) {
@@ -213,7 +245,7 @@ public final class Session implements Closeable {
 		if (begins) {
 			return read(List.of(BEGIN, request), 0, deadlines);
 		}
-		settle(deadline);
+		this.unread.settle(deadline);
 		Response response = this.connection.exchange(request, deadline);
 		this.lastAnswerAt = System.nanoTime();
 		if (mayHaveOutdatedSchema(response)) {
@@ -270,10 +302,10 @@ public final class Session implements Closeable {
 	private RowStream read(List<Request> requests, int followers, Supplier<Deadline> deadlines)
 			throws IOException, EngineException {
 		Deadline deadline = deadlines.get();
-		bufferOpenResult();
+		this.unread.bufferOpenResult();
 		this.connection.append(requests);
 		this.connection.send(deadline);
-		receiveUnclaimedResponses(deadline);
+		this.unread.receiveUnclaimed(deadline);
 		EngineException failure = null;
 		for (int i = 0; i < requests.size() - 1 - followers; i++) {
 			Response response = this.connection.receive(deadline);
@@ -289,7 +321,7 @@ public final class Session implements Closeable {
 			}
 		}
 		Response rows = receive(deadline);
-		this.unclaimedResponses += followers;
+		this.unread.addUnclaimed(followers);
 		if (failure != null) {
 			if (rows instanceof RowBatch batch) {
 				new RowStream(this, batch, deadlines).close();
@@ -301,7 +333,7 @@ public final class Session implements Closeable {
 
 	private RowStream stream(Response response, Supplier<Deadline> deadlines) throws IOException, EngineException {
 		RowStream stream = new RowStream(this, expect(RowBatch.class, response), deadlines);
-		this.openResult = stream;
+		this.unread.opened(stream);
 		return stream;
 	}
 
@@ -371,10 +403,10 @@ public final class Session implements Closeable {
 	 */
 	public void endReading(Deadline deadline) throws IOException {
 		this.inTransaction = false;
-		settle(deadline);
+		this.unread.settle(deadline);
 		this.connection.append(COMMIT);
 		this.connection.send(deadline);
-		this.unclaimedResponses++;
+		this.unread.addUnclaimed(1);
 	}
 
 	/**
@@ -391,7 +423,7 @@ public final class Session implements Closeable {
 	public List<Response> executeBatch(String sql, List<Parameters> batch, Deadline deadline)
 			throws IOException, EngineException {
 		int id = this.statements.prepare(sql, this, deadline);
-		settle(deadline);
+		this.unread.settle(deadline);
 		List<Response> outcomes = new BatchExchange(this.connection).run(id, batch, deadline);
 		this.lastAnswerAt = System.nanoTime();
 		return outcomes;
@@ -434,7 +466,7 @@ public final class Session implements Closeable {
 	 * Send one request and wait for its response.
 	 */
 	Response exchange(Request request, Deadline deadline) throws IOException {
-		settle(deadline);
+		this.unread.settle(deadline);
 		Response response = this.connection.exchange(request, deadline);
 		this.lastAnswerAt = System.nanoTime();
 		return response;
@@ -445,7 +477,7 @@ public final class Session implements Closeable {
 	 */
 	List<Response> exchange(List<Request> requests, Supplier<Deadline> deadlines) throws IOException {
 		Deadline deadline = deadlines.get();
-		settle(deadline);
+		this.unread.settle(deadline);
 		this.connection.append(requests);
 		this.connection.send(deadline);
 		List<Response> responses = new ArrayList<>(requests.size());
@@ -474,39 +506,6 @@ public final class Session implements Closeable {
 		stream(exchange(SchemaCheck.request(), deadline), () -> deadline).close();
 	}
 
-	/**
-	 * Make the connection ready for the next request.
-	 */
-	private void settle(Deadline deadline) throws IOException {
-		bufferOpenResult();
-		receiveUnclaimedResponses(deadline);
-	}
-
-	private void bufferOpenResult() {
-		RowStream stream = this.openResult;
-		if (stream != null) {
-			this.openResult = null;
-			stream.buffer();
-		}
-	}
-
-	private void receiveUnclaimedResponses(Deadline deadline) throws UnsentException {
-		while (this.unclaimedResponses > 0) {
-			Response response;
-			try {
-				response = this.connection.receive(deadline);
-			}
-			catch (IOException ex) {
-				throw UnsentException.behind(node(), ex);
-			}
-			this.unclaimedResponses--;
-			if (response instanceof Response.Failure failure) {
-				close();
-				throw new UnsentException("Ending the previous read-only transaction failed: " + failure.message());
-			}
-		}
-	}
-
 	<T extends Response> T expect(Class<T> type, Response response) throws IOException, EngineException {
 		if (type.isInstance(response)) {
 			return type.cast(response);
@@ -521,6 +520,10 @@ public final class Session implements Closeable {
 		EngineException exception = new EngineException(failure);
 		if (exception.kind() == FailureKind.NOT_LEADER) {
 			this.cluster.suspect(node());
+		}
+		if (exception.kind().isDeliberate() && !this.inTransaction) {
+			// all further statements would fail, also if this failure is never reported
+			this.connection.close();
 		}
 		return exception;
 	}
@@ -546,37 +549,16 @@ public final class Session implements Closeable {
 	}
 
 	void finished(RowStream stream) {
-		if (this.openResult == stream) {
-			this.openResult = null;
-		}
+		this.unread.finished(stream);
 	}
 
 	/**
 	 * Close the connection after receiving the outstanding responses. Only called by the
-	 * thread that uses the session. The remaining rows of a result are received in the
-	 * background, because released engines keep the locks of an aborted result until
-	 * their process ends.
+	 * thread that uses the session.
 	 * @param deadline when to close the connection regardless of outstanding responses
 	 */
 	public void end(Deadline deadline) {
-		RowStream unread = this.openResult;
-		if (unread != null && !isClosed()) {
-			LeaderSearch.inBackground(() -> end(() -> unread.close(Deadline.after(REMAINING_ROWS_TIMEOUT))));
-		}
-		else {
-			end(() -> receiveUnclaimedResponses(deadline));
-		}
-	}
-
-	private void end(Closeable last) {
-		try (this.connection) {
-			if (!isClosed()) {
-				last.close();
-			}
-		}
-		catch (IOException ex) {
-			logger.debug("Did not receive the last response of {}: {}", node(), ex.getMessage());
-		}
+		this.unread.end(deadline);
 	}
 
 	/**

@@ -14,9 +14,9 @@ import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.protocol.RowBatch;
 
 /**
- * The first exchange of a session. It opens the database, warms up the connection,
- * prepares the {@link SchemaCheck} and rejects engines that are too old, all in one round
- * trip.
+ * The first exchange of a session. It introduces the client, opens the database, warms up
+ * the connection, prepares the {@link SchemaCheck} and rejects engines that are too old,
+ * all in one round trip.
  */
 final class SessionOpening {
 
@@ -47,17 +47,23 @@ final class SessionOpening {
 	 * Open the database of a connection.
 	 * @param connection the connection to the leader
 	 * @param database the name of the database
+	 * @param introduction who the client is
 	 * @param deadline when to give up
 	 * @return the members of the cluster
 	 * @throws EngineException if the engine rejects a request, or is too old for this
 	 * driver
 	 * @throws IOException if the exchange was interrupted
 	 */
-	static List<NodeInfo> open(NodeConnection connection, DatabaseName database, Deadline deadline)
-			throws IOException, EngineException {
-		connection.append(List.of(Request.open(database), Request.query(WARM_UP, Parameters.NONE),
-				SchemaCheck.prepare(), Request.query(PROBE, Parameters.NONE), Request.members()));
+	static List<NodeInfo> open(NodeConnection connection, DatabaseName database, Introduction introduction,
+			Deadline deadline) throws IOException, EngineException {
+		connection
+			.append(List.of(introduction.request(), Request.open(database), Request.query(WARM_UP, Parameters.NONE),
+					SchemaCheck.prepare(), Request.query(PROBE, Parameters.NONE), Request.members()));
 		connection.send(deadline);
+		// other engines reject the introduction and go on
+		if (receive(connection, deadline) instanceof Response.Empty) {
+			connection.markBundledEngine();
+		}
 		Response opened = receive(connection, deadline);
 		Response warmedUp = receive(connection, deadline);
 		Response prepared = receive(connection, deadline);

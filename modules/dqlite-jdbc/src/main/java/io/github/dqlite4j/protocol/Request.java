@@ -187,6 +187,15 @@ public record Request(int type, int schema, Consumer<FrameWriter> body) {
 	}
 
 	/**
+	 * Like {@link #introduce(String, boolean)}, and limit how long a request waits for
+	 * the write lock. The node's own limit still applies.
+	 */
+	public static Request introduce(String client, boolean mayIdle, long lockWaitMillis) {
+		Request plain = introduce(client, mayIdle);
+		return new Request(plain.type, plain.body.andThen((writer) -> writer.putLong(lockWaitMillis)));
+	}
+
+	/**
 	 * Ask for the members of the cluster with their roles. Any node answers with
 	 * {@link Response.Members}.
 	 */

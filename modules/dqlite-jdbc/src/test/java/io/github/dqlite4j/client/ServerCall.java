@@ -19,6 +19,8 @@ public final class ServerCall {
 			"FINALIZE", "EXEC_SQL", "QUERY_SQL", "INTERRUPT", "CONNECT", "ADD", "ASSIGN", "REMOVE", "DUMP", "CLUSTER",
 			"TRANSFER", "DESCRIBE", "WEIGHT" };
 
+	private static final int INTRODUCE = 104;
+
 	private final Socket socket;
 
 	private final String kind;
@@ -52,10 +54,10 @@ public final class ServerCall {
 		ByteBuffer header = read(socket, 8);
 		int length = header.getInt() * 8;
 		int type = header.get() & 0xff;
-		if (type >= KINDS.length) {
+		if (type >= KINDS.length && type != INTRODUCE) {
 			throw new ProtocolException("there is no request of the type " + type);
 		}
-		String kind = KINDS[type];
+		String kind = (type == INTRODUCE) ? "INTRODUCE" : KINDS[type];
 		int schema = header.get();
 		ByteBuffer body = read(socket, length);
 		return switch (kind) {

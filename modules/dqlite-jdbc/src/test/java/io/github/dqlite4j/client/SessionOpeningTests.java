@@ -35,10 +35,44 @@ class SessionOpeningTests {
 		try (Session session = TestClusters.open(this.server)) {
 			session.execute("INSERT", Parameters.NONE, TestClusters.ample());
 		}
-		assertThat(this.server.log()).containsExactly("LEADER", "OPEN app", "QUERY_SQL SELECT zeroblob(8192)",
-				"PREPARE SELECT 1 FROM sqlite_master LIMIT 0", "QUERY_SQL PRAGMA busy_timeout", "CLUSTER",
-				"EXEC_SQL INSERT");
+		assertThat(this.server.log()).containsExactly("LEADER", "INTRODUCE", "OPEN app",
+				"QUERY_SQL SELECT zeroblob(8192)", "PREPARE SELECT 1 FROM sqlite_master LIMIT 0",
+				"QUERY_SQL PRAGMA busy_timeout", "CLUSTER", "EXEC_SQL INSERT");
 		assertThat(this.server.accepted()).isEqualTo(1);
+	}
+
+	@Test
+	void foreignEngineIsIntroducedOnlyOnce() throws Exception {
+		try (Session session = TestClusters.open(this.server)) {
+			session.introduce("orders", true, TestClusters.ample());
+			assertThat(session.isBundledEngine()).isFalse();
+		}
+		assertThat(this.server.count("INTRODUCE")).isEqualTo(1);
+	}
+
+	@Test
+	void bundledEngineIsOnlyToldOfChanges() throws Exception {
+		this.server.always("INTRODUCE", Answer.of(Reply.empty()));
+		try (Session session = TestClusters.open(this.server)) {
+			assertThat(session.isBundledEngine()).isTrue();
+			session.introduce(null, false, TestClusters.ample());
+			session.limitLockWait(Deadline.NEVER, TestClusters.ample());
+			assertThat(this.server.count("INTRODUCE")).isEqualTo(1);
+			session.introduce("orders", false, TestClusters.ample());
+			session.introduce("orders", true, TestClusters.ample());
+			session.introduce("orders", true, TestClusters.ample());
+			assertThat(this.server.count("INTRODUCE")).isEqualTo(3);
+		}
+	}
+
+	@Test
+	void nameOfTheClientIsShortAndPrintable() {
+		ConnectionOptions options = TestClusters.options(this.server.address())
+			.applicationName("a\nb\u0000\ud800" + "x".repeat(100))
+			.build();
+		assertThat(Introduction.of(options, "127.0.0.1:7").client())
+			.startsWith("a?b??" + "x".repeat(59) + ", process " + ProcessHandle.current().pid())
+			.endsWith(", 127.0.0.1:7");
 	}
 
 	@Test

@@ -140,7 +140,7 @@ class SessionTests extends AbstractSessionTests {
 		AtomicBoolean answered = new AtomicBoolean();
 		this.server.on("COMMIT", (call) -> {
 			Await.until("the client waits", () -> Arrays.stream(client.getStackTrace())
-				.anyMatch((frame) -> frame.getMethodName().equals("receiveUnclaimedResponses")));
+				.anyMatch((frame) -> frame.getMethodName().equals("receiveUnclaimed")));
 			answered.set(true);
 			call.send(Reply.result(0, 0));
 		});

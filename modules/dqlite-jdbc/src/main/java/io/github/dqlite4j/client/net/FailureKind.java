@@ -62,7 +62,26 @@ public enum FailureKind {
 	/**
 	 * The response was malformed. A retry would not help.
 	 */
-	MALFORMED_RESPONSE(false, true);
+	MALFORMED_RESPONSE(false, true),
+
+	/**
+	 * The client gave up, and the node has confirmed that the request was not applied.
+	 */
+	CANCELLED(true, true),
+
+	/**
+	 * The node has ended the session because of a limit, or at the request of an
+	 * operator. The request was not applied, and an open transaction is rolled back.
+	 */
+	ENDED_BY_NODE(true, true);
+
+	static final int CANCELLED_CODE = 26633;
+
+	private static final int IDLE_TRANSACTION = 25865;
+
+	private static final int OLD_READER = 26121;
+
+	private static final int ENDED_BY_OPERATOR = 26377;
 
 	private static final int SQLITE_ERROR = 1;
 
@@ -110,6 +129,14 @@ public enum FailureKind {
 	}
 
 	/**
+	 * Return whether the session was ended on purpose. The request must then not be
+	 * repeated without telling the application.
+	 */
+	public boolean isDeliberate() {
+		return this == CANCELLED || this == ENDED_BY_NODE;
+	}
+
+	/**
 	 * Return the kind of a failed exchange.
 	 * @param failure an {@link EngineException} or the failure of the connection
 	 * @return the kind
@@ -136,6 +163,8 @@ public enum FailureKind {
 		}
 		return switch (code) {
 			case SQLITE_IOERR_NOT_LEADER -> NOT_LEADER;
+			case CANCELLED_CODE -> CANCELLED;
+			case IDLE_TRANSACTION, OLD_READER, ENDED_BY_OPERATOR -> ENDED_BY_NODE;
 			case SQLITE_BUSY_SNAPSHOT -> STALE_SNAPSHOT;
 			case SQLITE_ERROR -> failure.message().equals(NOT_RUN) ? NOT_LEADER : STATEMENT;
 			default -> ofPrimaryCode(code & 0xff);

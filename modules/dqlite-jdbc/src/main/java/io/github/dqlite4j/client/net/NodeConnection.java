@@ -82,6 +82,8 @@ public final class NodeConnection implements Closeable {
 
 	private volatile boolean closed;
 
+	private volatile boolean bundledEngine;
+
 	private Response.@Nullable Leader identity;
 
 	/**
@@ -120,6 +122,26 @@ public final class NodeConnection implements Closeable {
 
 	public NodeAddress address() {
 		return this.address;
+	}
+
+	/**
+	 * Return the IP address and port of this end of the connection.
+	 */
+	public String localAddress() {
+		String host = this.socket.getLocalAddress().getHostAddress();
+		return ((host.indexOf(':') >= 0) ? "[" + host + "]" : host) + ":" + this.socket.getLocalPort();
+	}
+
+	/**
+	 * Record that the node runs the bundled engine, which ends a statement when its
+	 * client leaves.
+	 */
+	public void markBundledEngine() {
+		this.bundledEngine = true;
+	}
+
+	public boolean isBundledEngine() {
+		return this.bundledEngine;
 	}
 
 	/**

@@ -31,6 +31,12 @@ class FailureKindTests {
 			10      | leader exec failed                      | OUTCOME_UNKNOWN
 			7       | out of memory                           | TRANSACTION_ENDED
 			9       | interrupted                             | NOT_LEADER
+			25865   | the transaction was idle                | ENDED_BY_NODE
+			26121   | the reader is too old                   | ENDED_BY_NODE
+			26377   | an operator ended the connection        | ENDED_BY_NODE
+			26633   | the statement was cancelled             | CANCELLED
+			25869   | the statement needs too much memory     | TRANSACTION_ENDED
+			26125   | the transaction is too large            | TRANSACTION_ENDED
 			13      | database or disk is full                | TRANSACTION_ENDED
 			11      | database disk image is malformed        | TRANSACTION_ENDED
 			267     | database disk image is malformed        | TRANSACTION_ENDED
