@@ -14,3 +14,12 @@ void connection_count_without_recursion(sqlite3 *conn)
 {
 	sqlite3_test_control(SQLITE_TESTCTRL_OPTIMIZATIONS, conn, COUNT_OF_VIEW);
 }
+
+int connection_hide_pointers(sqlite3 *conn)
+{
+	int rv = SQLITE_OK;
+	for (int arguments = 1; arguments <= 2 && rv == SQLITE_OK; arguments++) {
+		rv = sqlite3_create_function(conn, "fts3_tokenizer", arguments, SQLITE_UTF8, NULL, NULL, NULL, NULL);
+	}
+	return rv;
+}

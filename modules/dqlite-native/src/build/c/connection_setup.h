@@ -11,4 +11,7 @@ int connection_open_log(sqlite3 *conn, char **error);
 /* Switches off the optimization of count(*) over a compound query, and no other. */
 void connection_count_without_recursion(sqlite3 *conn);
 
+/* Removes fts3_tokenizer(), which takes and returns addresses in the memory of the process. */
+int connection_hide_pointers(sqlite3 *conn);
+
 #endif
