@@ -1,13 +1,12 @@
 #include "database_copy.h"
 
 #include "../db.h"
-#include "../lib/assert.h"
 #include "../protocol.h"
 #include "../request.h"
-#include "../response.h"
 #include "../translate.h"
 #include "../vfs.h"
 #include "follower.h"
+#include "responses.h"
 
 struct pending_copy {
 	struct gateway *gateway;
@@ -18,13 +17,9 @@ static void respond(struct handle *req, int status)
 {
 	if (status != 0) {
 		failure(req, translateRaftErrCode(status), raft_strerror(status));
-		return;
+	} else {
+		respond_empty(req);
 	}
-	const struct response_empty empty = { 0 };
-	char *cursor = buffer__advance(req->buffer, response_empty__sizeof(&empty));
-	dqlite_assert(cursor != NULL);
-	response_empty__encode(&empty, &cursor);
-	req->cb(req, 0, DQLITE_RESPONSE_EMPTY, 0);
 }
 
 static void copy_done(struct raft_apply *apply, int status)

@@ -13,7 +13,4 @@ int handle_copy(struct gateway *g, struct handle *req);
 /* Applies the entry. Returns a code of Raft. */
 int database_copy_apply(struct registry *registry, const struct command_copy *command);
 
-/* The engine's function that responds with an error. The edit makes it visible. */
-void failure(struct handle *req, int code, const char *message);
-
 #endif

@@ -5,11 +5,25 @@
 
 #include <sqlite3.h>
 #include <stdbool.h>
+#include <stdint.h>
 
 /* Whether the connection waits for an entry of its own. */
 bool file_awaits_own_entry(sqlite3 *conn);
 
 /* Says whether the next statement of the connection must not write. */
 void file_set_reading(sqlite3 *conn, bool reading);
+
+/* The file of a connection can be examined while another thread runs a statement on the connection. */
+struct vfsMainFile;
+
+struct file_state {
+	bool has_read_lock;
+	bool is_committing;
+	uint64_t database_size;
+	uint64_t log_size; /* of the write-ahead log, which can't be merged while anybody reads */
+};
+
+struct vfsMainFile *file_of(sqlite3 *conn);
+struct file_state file_state_of(struct vfsMainFile *file);
 
 #endif

@@ -5,7 +5,7 @@
 
 #include "file_state.h"
 
-static struct vfsMainFile *file_of(sqlite3 *conn)
+struct vfsMainFile *file_of(sqlite3 *conn)
 {
 	struct vfsMainFile *file = NULL;
 	sqlite3_file_control(conn, NULL, SQLITE_FCNTL_FILE_POINTER, &file);
@@ -21,6 +21,23 @@ bool file_awaits_own_entry(sqlite3 *conn)
 void file_set_reading(sqlite3 *conn, bool reading)
 {
 	file_of(conn)->reading = reading;
+}
+
+struct file_state file_state_of(struct vfsMainFile *file)
+{
+	struct vfsDatabase *database = file->database;
+	const uint64_t page_size = file->vfs->config->page_size;
+	struct file_state state = {
+		.has_read_lock = __atomic_load_n(&file->sharedMask, __ATOMIC_RELAXED) != 0,
+		.is_committing = __atomic_load_n(&file->state, __ATOMIC_RELAXED) == POLLED,
+	};
+	mtx_lock(&database->mtx);
+	state.database_size = database->n_pages * page_size;
+	mtx_unlock(&database->mtx);
+	mtx_lock(&database->wal.mtx);
+	state.log_size = database->wal.n_frames * page_size;
+	mtx_unlock(&database->wal.mtx);
+	return state;
 }
 
 /* Whether a statement that must not write asks for the write lock. Without a shared lock, it only recovers the index. */

@@ -16,6 +16,7 @@ struct node_limits {
 	uint64_t idle_transaction_timeout;
 	uint64_t reader_backlog;
 	uint64_t keepalive;
+	uint64_t processors; /* that slow queries share; 0 counts as 1 */
 };
 
 /*

@@ -1,19 +1,19 @@
 #include "quick_statements.h"
 
 #include <stdint.h>
-#include <string.h>
-#include <uv.h>
 
-enum { QUICK_NANOSECONDS = 100 * 1000, QUICK_STEPS = 5000 };
+#include "simple_programs.h"
 
-/* Values of stmt.nanoseconds that are no time */
-#define NOT_RUN_YET 0
-#define NEVER_QUICK UINT64_MAX
+enum {
+	QUICK_NANOSECONDS = 100 * 1000,
+	/* of a request, and of a value that a query reads or computes */
+	QUICK_BYTES = 64 * 1024,
+};
 
-static bool was_quick(const struct gateway *g)
+static bool is_quick(const struct gateway *g)
 {
-	return g->handling && g->query != NULL && g->query->nanoseconds != NOT_RUN_YET &&
-	       g->query->nanoseconds <= QUICK_NANOSECONDS;
+	return g->handling && g->query != NULL && g->query->pace.program == PROGRAM_SIMPLE && g->query->pace.was_quick &&
+	       g->request_size <= QUICK_BYTES;
 }
 
 /* BEGIN, or the end of a transaction that has written nothing */
@@ -24,57 +24,51 @@ static bool only_begins_or_ends(const struct exec *exec)
 	       sqlite3_txn_state(exec->leader->conn, NULL) != SQLITE_TXN_WRITE;
 }
 
-bool is_quick_exec(struct gateway *g, struct exec *exec)
+static void record(struct stmt *prepared, bool was_quick)
 {
-	return was_quick(g) || (g->handling && only_begins_or_ends(exec));
+	const int compilations = sqlite3_stmt_status(prepared->stmt, SQLITE_STMTSTATUS_REPREPARE, 0);
+	if (compilations == prepared->pace.compilations) {
+		prepared->pace.was_quick = was_quick;
+	} else {
+		prepared->pace = (struct statement_pace){ .compilations = compilations };
+	}
 }
 
-/*
- * A write can't be interrupted without its transaction. So it is only quick if its program has no loop, because then it
- * always takes the same time. Loops over temporary tables do not count: their rows come from the text of the statement,
- * from another loop, or from a recursive query, which OpenPseudo reveals.
- */
-static bool may_take_long(sqlite3 *conn, const char *sql)
+static int run(struct gateway *g, raft_io_async_work_fn work, enum run_place place)
 {
-	static const char loops[] = " Next Prev SorterNext VNext VUpdate RowSetRead OpenPseudo Count Clear Destroy"
-				    " Vacuum Checkpoint AutoCommit Savepoint ";
-	enum { ADDRESS, OPCODE, CURSOR };
-	uint64_t temporary_cursors = 0;
-	char *explain = sqlite3_mprintf("EXPLAIN %s", sql);
-	sqlite3_stmt *program = NULL;
-	bool found = explain == NULL || sqlite3_prepare_v2(conn, explain, -1, &program, NULL) != SQLITE_OK;
-	while (!found && sqlite3_step(program) == SQLITE_ROW) {
-		char opcode[32];
-		sqlite3_snprintf(sizeof opcode, opcode, " %s ", sqlite3_column_text(program, OPCODE));
-		int cursor = sqlite3_column_int(program, CURSOR);
-		uint64_t bit = cursor >= 0 && cursor < 64 ? (uint64_t)1 << cursor : 0;
-		if (sqlite3_column_int(program, ADDRESS) == 0) {
-			temporary_cursors = 0; /* Each trigger has a program and cursors of its own. */
-		}
-		if (strcmp(opcode, " OpenEphemeral ") == 0) {
-			temporary_cursors |= bit;
-		}
-		bool is_temporary = strcmp(opcode, " Next ") == 0 && (temporary_cursors & bit) != 0;
-		found = strstr(loops, opcode) != NULL && !is_temporary;
+	statement_run_enter(g, place);
+	const int rv = work(&g->work);
+	const uint64_t nanoseconds = statement_run_leave(g);
+	if (g->query != NULL) {
+		record(g->query, nanoseconds <= QUICK_NANOSECONDS && !g->client.run.broken_off);
 	}
-	sqlite3_finalize(program);
-	sqlite3_free(explain);
-	return found;
+	return rv;
+}
+
+static void examine(struct stmt *prepared)
+{
+	if (prepared != NULL && prepared->pace.program == PROGRAM_UNKNOWN && prepared->pace.was_quick &&
+	    !sqlite3_stmt_busy(prepared->stmt)) {
+		prepared->pace.program = program_is_simple(prepared->stmt) ? PROGRAM_SIMPLE : PROGRAM_COSTLY;
+	}
 }
 
 int timed_exec_work(struct raft_io_async_work *work)
 {
 	struct exec *exec = work->data;
 	struct gateway *g = exec->data;
-	struct stmt *prepared = g->query;
-	if (prepared != NULL && prepared->nanoseconds == NOT_RUN_YET &&
-	    may_take_long(g->leader->conn, sqlite3_sql(exec->stmt))) {
-		prepared->nanoseconds = NEVER_QUICK;
-	}
-	uint64_t start = uv_hrtime();
-	int rv = exec_work(work);
-	if (prepared != NULL && prepared->nanoseconds != NEVER_QUICK) {
-		prepared->nanoseconds = uv_hrtime() - start;
+	examine(g->query);
+	return run(g, exec_work, ON_THREAD);
+}
+
+/* If a row could not be read, the statement is still running, and a reset would commit what it has written. */
+static int query_or_roll_back(struct raft_io_async_work *work)
+{
+	struct exec *exec = work->data;
+	const int rv = query_work(work);
+	if (rv == SQLITE_NOMEM && sqlite3_stmt_busy(exec->stmt)) {
+		sqlite3_interrupt(exec->leader->conn);
+		sqlite3_step(exec->stmt);
 	}
 	return rv;
 }
@@ -83,32 +77,42 @@ int timed_query_work(struct raft_io_async_work *work)
 {
 	struct exec *exec = work->data;
 	struct gateway *g = exec->data;
-	uint64_t start = uv_hrtime();
-	int rv = query_work(work);
-	if (g->query != NULL) {
-		g->query->nanoseconds = uv_hrtime() - start;
-	}
-	return rv;
+	examine(g->query);
+	return run(g, query_or_roll_back, ON_THREAD);
 }
 
-static int break_off(void *unused)
+bool try_quick_exec(struct gateway *g, struct exec *exec)
 {
-	(void)unused;
-	return 1;
+	/* A query that is sent as a write could loop. */
+	const bool quick = sqlite3_stmt_readonly(exec->stmt) ? g->handling && only_begins_or_ends(exec) : is_quick(g);
+	if (!quick) {
+		return false;
+	}
+	run(g, exec_work, WRITE_ON_LOOP);
+	if (g->client.run.broken_off) {
+		/* It was to be compiled again, so it has not begun. Its parameters stay bound. */
+		sqlite3_reset(exec->stmt);
+		exec->status = RAFT_OK;
+		return false;
+	}
+	return true;
 }
 
 int try_quick_query(struct gateway *g, struct exec *exec)
 {
-	if (!was_quick(g) || !sqlite3_stmt_readonly(exec->stmt)) {
+	if (!is_quick(g) || !sqlite3_stmt_readonly(exec->stmt)) {
 		return SQLITE_INTERRUPT;
 	}
+	sqlite3 *conn = exec->leader->conn;
 	const size_t offset = g->req->buffer->offset;
-	sqlite3_progress_handler(g->leader->conn, QUICK_STEPS, break_off, NULL);
-	int rv = timed_query_work(&g->work);
-	sqlite3_progress_handler(g->leader->conn, 0, NULL, NULL);
-	if (rv == SQLITE_INTERRUPT) {
+	const int longest = sqlite3_limit(conn, SQLITE_LIMIT_LENGTH, QUICK_BYTES);
+	const int rv = run(g, query_work, QUERY_ON_LOOP);
+	sqlite3_limit(conn, SQLITE_LIMIT_LENGTH, longest);
+	if (g->client.run.broken_off || rv == SQLITE_TOOBIG) {
 		sqlite3_reset(exec->stmt);
 		g->req->buffer->offset = offset;
+		g->query->pace.was_quick = false;
+		return SQLITE_INTERRUPT;
 	}
 	return rv;
 }

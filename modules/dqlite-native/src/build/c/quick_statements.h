@@ -2,7 +2,7 @@
 #define DQLITE4J_QUICK_STATEMENTS_H
 
 /*
- * Runs a prepared statement that was fast the last time on the thread that receives its request.
+ * Runs a simple prepared statement that was fast the last time on the thread that receives its request.
  *
  * This only happens while a request of the same connection is handled (gateway.handling). At other times the caller
  * may be a callback of Raft, and Raft must not be called from there.
@@ -12,14 +12,14 @@
 
 #include "../gateway.h"
 
-/* exec_work and query_work, which also record how long the prepared statement has taken */
+/* exec_work and query_work for another thread. They record how the prepared statement has run. */
 int timed_exec_work(struct raft_io_async_work *work);
 int timed_query_work(struct raft_io_async_work *work);
 
-/* Whether a statement without rows may run on this thread. */
-bool is_quick_exec(struct gateway *g, struct exec *exec);
+/* Runs a statement without rows on this thread if it is quick. Returns false if it is to be run by another. */
+bool try_quick_exec(struct gateway *g, struct exec *exec);
 
-/* Runs a query on this thread if it is quick. Returns SQLITE_INTERRUPT if it is to be run by the pool. */
+/* Runs a query on this thread if it is quick. Returns SQLITE_INTERRUPT if it is to be run by another. */
 int try_quick_query(struct gateway *g, struct exec *exec);
 
 /* The engine's functions that run a statement. The edit makes them visible. */

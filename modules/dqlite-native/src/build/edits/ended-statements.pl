@@ -1,4 +1,4 @@
-# A statement is interrupted when its node loses leadership or its client disconnects.
+# A statement is interrupted when its node loses leadership or closes its connection.
 #
 # Before, the interruption only took effect with the next statement. A slow statement continued, held its locks, and prevented the
 # node from applying entries of the next leader and from stopping.

@@ -1,21 +1,27 @@
-# A prepared statement that was fast the last time runs on the thread that receives its request.
+# A simple prepared statement that was fast the last time runs on the thread that receives its request.
 #
-# Before, each statement was passed to a thread pool and back. These two thread switches cost more than a point select or an
-# insert. If a query is slow for once, it is interrupted and repeated on the pool, so that it does not block the node.
-change 'src/stmt.h', qr/sqlite3_stmt \*stmt;.*\n\K/, "\tuint64_t nanoseconds; /* taken by the last step of the statement, or 0 */\n";
-change 'src/stmt.c', qr/\bs->stmt = NULL;\n\K/, "\ts->nanoseconds = 0;\n";
+# Before, each statement was passed to another thread and back. These two thread switches cost more than a point select or an
+# insert. A query that is slow for once or meets a large value, and any statement that must be compiled again, is repeated on
+# another thread, so that it does not block the node.
+needs 'watched-clients';
+include 'src/stmt.h', 'statement_pace.h';
+change 'src/stmt.h', qr/sqlite3_stmt \*stmt;.*\n\K/, "\tstruct statement_pace pace;\n";
+change 'src/stmt.c', qr/\bs->stmt = NULL;\n\K/, "\ts->pace = (struct statement_pace){ 0 };\n";
 change 'src/gateway.h', qr/struct stmt__registry stmts;.*\n\K/, <<'C';
 	struct stmt *query;             /* Prepared query being run, or NULL */
 	bool handling;                  /* Whether a request has just arrived */
+	size_t request_size;
 C
+include 'src/vfs.c', 'statement_run.h';
+change 'src/vfs.c', qr/(?=\tif \(action == SQLITE_ATTACH\))/, "\tif (statement_run_refuses_compilation()) {\n\t\treturn SQLITE_DENY;\n\t}\n";
 include 'src/gateway.c', 'quick_statements.h';
 reveal 'src/gateway.c', 'exec_work';
 reveal 'src/gateway.c', 'query_work';
 change 'src/gateway.c', qr/\.work = \Kexec_work,\n\t\};\n/, <<'C';
 timed_exec_work,
 	};
-	if (is_quick_exec(g, exec)) {
-		return exec_work_done(&g->work, timed_exec_work(&g->work));
+	if (try_quick_exec(g, exec)) {
+		return exec_work_done(&g->work, RAFT_OK);
 	}
 C
 change 'src/gateway.c', qr/\.work = \Kquery_work,\n\t\};\n/, <<'C';
@@ -28,6 +34,7 @@ timed_query_work,
 C
 change 'src/gateway.c', qr/LOOKUP_STMT\(request\.stmt_id\);\n\tFAIL_IF_CHECKPOINTING;\n\K(?=\tstruct exec)/, "\tg->query = stmt;\n";
 change 'src/gateway.c', qr/LOOKUP_STMT\(request\.stmt_id\);\n\tFAIL_IF_CHECKPOINTING;\n\tg->req = req;\n\K/, "\tg->query = stmt;\n";
-change 'src/gateway.c', qr/req->work = \(pool_work_t\)\{\};\n\n\K(?=\tswitch \(type\))/, "\tg->query = NULL;\n\tg->handling = true;\n";
+change 'src/gateway.c', qr/req->work = \(pool_work_t\)\{\};\n\n\K(?=\tswitch \(type\))/,
+	"\tg->query = NULL;\n\tg->handling = true;\n\tg->request_size = req->cursor.cap;\n";
 change 'src/gateway.c', qr/"unrecognized request type"\);\n\t\t\trc = 0;\n\t\}\n\K/, "\tg->handling = false;\n";
 1;

@@ -91,6 +91,7 @@ final class NodeLauncher {
 		node.setLimit(NodeKey.STATEMENT_MEMORY.key(),
 				automatic ? STATEMENT_MEMORY : this.settings.number(NodeKey.STATEMENT_MEMORY));
 		node.setLimit("statement-memory-per-byte", automatic ? STATEMENT_MEMORY_PER_BYTE : 0);
+		node.setLimit("processors", Runtime.getRuntime().availableProcessors());
 		for (NodeKey size : List.of(NodeKey.TRANSACTION_SIZE, NodeKey.LOG_SIZE, NodeKey.READER_BACKLOG)) {
 			node.setLimit(size.key(), this.settings.number(size));
 		}

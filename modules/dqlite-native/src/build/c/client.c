@@ -1,0 +1,203 @@
+#include "client.h"
+
+#include <arpa/inet.h>
+#include <inttypes.h>
+#include <netinet/tcp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "../conn.h"
+#include "../protocol.h"
+#include "../server.h"
+#include "../utils.h"
+#include "file_state.h"
+#include "responses.h"
+#include "statement_text.h"
+
+static struct dqlite_node *node_of(const struct gateway *g)
+{
+	return CONTAINER_OF(g->config, struct dqlite_node, config);
+}
+
+uint64_t client_now(const struct gateway *g)
+{
+	return uv_now(&node_of(g)->loop);
+}
+
+static void note_address(struct client *client, const uv_tcp_t *tcp)
+{
+	struct sockaddr_storage peer;
+	int length = sizeof peer;
+	char host[INET6_ADDRSTRLEN];
+	if (uv_tcp_getpeername(tcp, (struct sockaddr *)&peer, &length) == 0 &&
+	    uv_ip_name((struct sockaddr *)&peer, host, sizeof host) == 0) {
+		const bool is_v6 = peer.ss_family == AF_INET6;
+		const in_port_t port = is_v6 ? ((struct sockaddr_in6 *)&peer)->sin6_port : ((struct sockaddr_in *)&peer)->sin_port;
+		snprintf(client->address, sizeof client->address, is_v6 ? "[%s]:%u" : "%s:%u", host, ntohs(port));
+	}
+}
+
+/* After a third of the time in silence, the system sends four probes. It counts in seconds. */
+static void keep_alive(const uv_tcp_t *tcp, uint64_t milliseconds)
+{
+	enum { PROBES = 4 };
+	const int seconds = (int)(milliseconds / 1000);
+	const int interval = seconds >= 6 ? seconds / 6 : 1;
+	const int idle = seconds > PROBES * interval ? seconds - PROBES * interval : 1;
+	int fd;
+	if (milliseconds > 0 && uv_fileno((const uv_handle_t *)tcp, &fd) == 0) {
+		setsockopt(fd, IPPROTO_TCP, TCP_KEEPIDLE, &idle, sizeof idle);
+		setsockopt(fd, IPPROTO_TCP, TCP_KEEPINTVL, &interval, sizeof interval);
+		setsockopt(fd, IPPROTO_TCP, TCP_KEEPCNT, &(int){ PROBES }, sizeof(int));
+		setsockopt(fd, SOL_SOCKET, SO_KEEPALIVE, &(int){ 1 }, sizeof(int));
+	}
+}
+
+void client_connected(struct conn *c)
+{
+	struct gateway *g = &c->gateway;
+	g->client.id = ++node_of(g)->watch.connections;
+	g->client.connected_at = client_now(g);
+	if (c->transport.stream->type == UV_TCP) {
+		note_address(&g->client, (uv_tcp_t *)c->transport.stream);
+		keep_alive((uv_tcp_t *)c->transport.stream, g->config->limits.keepalive);
+	}
+}
+
+void client_opened(struct gateway *g)
+{
+	g->client.file = file_of(g->leader->conn);
+	g->client.in_transaction = false;
+	g->client.has_locks = false;
+	g->client.backlog.is_known = false;
+}
+
+void client_statement_begins(struct exec *exec)
+{
+	struct gateway *g = exec->data;
+	struct client *client = &g->client;
+	const char *sql = exec->sql != NULL ? exec->sql : sqlite3_sql(exec->stmt);
+	const size_t length = strnlen(sql, sizeof client->statement - 1);
+	memcpy(client->statement, sql, length);
+	client->statement[length] = '\0';
+	client->active_at = client_now(g);
+	if (!client->has_locks) {
+		client->locked_at = client->active_at;
+	}
+}
+
+void client_statement_ended(struct leader *leader)
+{
+	struct gateway *g = leader->data;
+	struct client *client = &g->client;
+	statement_run_reset(&client->run);
+	client->in_transaction = !sqlite3_get_autocommit(leader->conn);
+	client->has_locks = sqlite3_txn_state(leader->conn, NULL) != SQLITE_TXN_NONE;
+	if (!client->has_locks) {
+		client->backlog.is_known = false;
+	}
+}
+
+void client_describe(const struct gateway *g, char *text, size_t size)
+{
+	const struct client *client = &g->client;
+	snprintf(text, size, "connection %" PRIu64 " (%s%s%s)", client->id, client->name[0] != '\0' ? client->name : "no name",
+		 client->address[0] != '\0' ? ", from " : "", client->address);
+}
+
+void client_statement(const struct gateway *g, char text[CLIENT_STATEMENT_SIZE])
+{
+	text_without_values(text, CLIENT_STATEMENT_SIZE, g->client.statement);
+}
+
+bool client_is_sending(const struct gateway *g)
+{
+	return uv_stream_get_write_queue_size(CONTAINER_OF(g, struct conn, gateway)->transport.stream) > 0;
+}
+
+void client_end(struct gateway *g, int code, const char *format, ...)
+{
+	struct client *client = &g->client;
+	if (client->end.code != 0 || g->close_cb != NULL) {
+		return;
+	}
+	client->end.code = code;
+	client->end.at = client_now(g);
+	va_list arguments;
+	va_start(arguments, format);
+	vsnprintf(client->end.text, sizeof client->end.text, format, arguments);
+	va_end(arguments);
+
+	gateway__close_leader(g);
+	if (g->leader != NULL && client->waiting_since_ns != 0) {
+		leader_exec_abort(g->leader->exec);
+	}
+}
+
+bool client_is_gone(const struct leader *leader)
+{
+	return leader->close_cb != NULL || ((const struct gateway *)leader->data)->close_cb != NULL;
+}
+
+bool client_refuses(struct gateway *g, struct handle *req)
+{
+	if (g->client.end.code == 0 || req->type < DQLITE_REQUEST_OPEN || req->type > DQLITE_REQUEST_QUERY_SQL) {
+		return false;
+	}
+	failure(req, g->client.end.code, g->client.end.text);
+	return true;
+}
+
+/* Other failures may have come after a commit, or after the rows that OR FAIL keeps. */
+static bool was_ended(const struct gateway *g, int status)
+{
+	return g->client.end.code != 0 &&
+	       (status == RAFT_CANCELED || status == RAFT_NOTLEADER ||
+		(status == RAFT_ERROR && sqlite3_errcode(g->leader->conn) == SQLITE_INTERRUPT));
+}
+
+static bool took_too_much_memory(const struct gateway *g, int status)
+{
+	return g->client.run.memory.exceeded_limit != 0 && status == RAFT_ERROR &&
+	       (sqlite3_errcode(g->leader->conn) & 0xff) != SQLITE_CONSTRAINT;
+}
+
+bool client_knows_failure(const struct gateway *g, int status)
+{
+	return was_ended(g, status) || took_too_much_memory(g, status) || status == RAFT_BUSY;
+}
+
+static void report_memory(struct gateway *g, struct handle *req)
+{
+	const int64_t megabytes = g->client.run.memory.exceeded_limit >> 20;
+	char client[CLIENT_TEXT_SIZE];
+	char statement[CLIENT_STATEMENT_SIZE];
+	client_describe(g, client, sizeof client);
+	client_statement(g, statement);
+	notices_add(&g->config->notices, NOTICE_WARNING,
+		    "A statement of %s was stopped, because statements took more than %" PRId64 " MB (statement-memory): %s", client,
+		    megabytes, statement);
+	char text[CLIENT_TEXT_SIZE];
+	snprintf(text, sizeof text,
+		 "the statement was stopped, because it and those beside it took more than %" PRId64 " MB of memory."
+		 " Let it sort or change less at a time, or raise the node's statement-memory",
+		 megabytes);
+	failure(req, FAILURE_STATEMENT_MEMORY, text);
+}
+
+bool client_reports_failure(struct gateway *g, struct handle *req, int status)
+{
+	if (was_ended(g, status)) {
+		failure(req, g->client.end.code, g->client.end.text);
+	} else if (took_too_much_memory(g, status)) {
+		report_memory(g, req);
+	} else if (status == RAFT_BUSY) {
+		char text[CLIENT_TEXT_SIZE];
+		write_lock_describe(g->leader->db, text, sizeof text);
+		failure(req, SQLITE_BUSY, text);
+	} else {
+		return false;
+	}
+	return true;
+}

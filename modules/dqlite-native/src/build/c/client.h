@@ -1,0 +1,85 @@
+#ifndef DQLITE4J_CLIENT_H
+#define DQLITE4J_CLIENT_H
+
+/* What a node knows about a connection, and how it ends one. Only the thread of Raft calls these functions. */
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "statement_run.h"
+
+struct conn;
+struct exec;
+struct gateway;
+struct handle;
+struct leader;
+struct vfsMainFile;
+
+enum { CLIENT_NAME_SIZE = 128, CLIENT_STATEMENT_SIZE = 256, CLIENT_TEXT_SIZE = 768 };
+
+/* Times are those of the loop, in milliseconds. */
+struct client {
+	uint64_t id;
+	char name[CLIENT_NAME_SIZE];
+	char address[64];
+	bool may_idle;
+	uint64_t connected_at;
+	struct vfsMainFile *file; /* while it has a database */
+
+	char statement[CLIENT_STATEMENT_SIZE]; /* the beginning of the current or last one */
+	struct statement_run run;
+	uint64_t active_at; /* when a statement began, or a response was sent or taken */
+	uint64_t waiting_since_ns; /* for the write lock, or 0 */
+
+	bool in_transaction; /* after the last statement */
+	bool has_locks;
+	uint64_t locked_at;
+	struct {
+		bool is_known;
+		uint64_t at_start;   /* the size of the write-ahead log when its read began */
+		uint64_t at_warning; /* or 0 */
+	} backlog;
+
+	struct {
+		int code; /* 0 unless the node has ended the connection */
+		uint64_t at;
+		char text[CLIENT_TEXT_SIZE];
+	} end;
+};
+
+uint64_t client_now(const struct gateway *g);
+
+void client_connected(struct conn *c);
+void client_opened(struct gateway *g);
+void client_statement_begins(struct exec *exec);
+void client_statement_ended(struct leader *leader);
+
+/* Writes "connection 7 (name, from address)". */
+void client_describe(const struct gateway *g, char *text, size_t size);
+
+/* Writes the statement without its values. */
+void client_statement(const struct gateway *g, char text[CLIENT_STATEMENT_SIZE]);
+
+/* Whether it waits until the client reads. */
+bool client_is_sending(const struct gateway *g);
+
+/*
+ * Interrupts its statement and rolls back its transaction. The socket stays open, so that the client learns the reason: a
+ * request that is not applied fails with the code, and so do all later ones. This must not be called from Raft.
+ */
+__attribute__((format(printf, 3, 4))) void client_end(struct gateway *g, int code, const char *format, ...);
+
+/* Whether it is being closed or ended, so that nothing more may begin for it. */
+bool client_is_gone(const struct leader *leader);
+
+/* Answers a new request of an ended connection. Returns false if the request is to be handled. */
+bool client_refuses(struct gateway *g, struct handle *req);
+
+/* Whether a failed statement is to be reported by client_reports_failure. */
+bool client_knows_failure(const struct gateway *g, int status);
+
+/* Answers a statement that has failed because of a limit, a lock or the end of its connection. Otherwise returns false. */
+bool client_reports_failure(struct gateway *g, struct handle *req, int status);
+
+#endif

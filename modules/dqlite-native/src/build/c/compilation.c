@@ -1,0 +1,57 @@
+#include "compilation.h"
+
+#include <string.h>
+
+#include "../gateway.h"
+
+/* These need no schema and no plan. The engine handles some pragmas while they are compiled, on its own thread. */
+static bool is_trivial(const char *sql)
+{
+	static const char *const verbs[] = { "BEGIN", "COMMIT", "END", "ROLLBACK", "SAVEPOINT", "RELEASE", "PRAGMA" };
+	sql += strspn(sql, " \t\r\n");
+	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++) {
+		if (sqlite3_strnicmp(sql, verbs[i], (int)strlen(verbs[i])) == 0) {
+			return true;
+		}
+	}
+	return false;
+}
+
+static void compile(struct exec *exec)
+{
+	exec->compilation.result = sqlite3_prepare_v2(exec->leader->conn, exec->sql, -1, &exec->stmt, &exec->tail);
+}
+
+static int compile_on_thread(struct raft_io_async_work *work)
+{
+	struct exec *exec = work->data;
+	statement_run_enter(exec->data, ON_THREAD);
+	compile(exec);
+	statement_run_leave(exec->data);
+	return RAFT_OK;
+}
+
+static void compiled(struct raft_io_async_work *work, int status)
+{
+	(void)status;
+	struct exec *exec = work->data;
+	exec->compilation.done = true;
+	exec->compilation.resume(exec);
+}
+
+bool compilation_is_done(struct exec *exec, void (*resume)(struct exec *exec))
+{
+	struct gateway *g = exec->data;
+	if (exec->compilation.done) {
+		return true;
+	}
+	if (!is_trivial(exec->sql)) {
+		exec->compilation.resume = resume;
+		g->work = (struct raft_io_async_work){ .data = exec, .work = compile_on_thread };
+		if (g->raft->io->async_work(g->raft->io, &g->work, compiled) == RAFT_OK) {
+			return false;
+		}
+	}
+	compile(exec);
+	return true;
+}

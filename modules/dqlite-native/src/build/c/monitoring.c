@@ -1,0 +1,181 @@
+#include "monitoring.h"
+
+#include <inttypes.h>
+
+#include "../conn.h"
+#include "../raft/progress.h"
+#include "../request.h"
+#include "../server.h"
+#include "../utils.h"
+#include "file_state.h"
+#include "responses.h"
+#include "statement_text.h"
+
+/* A driver that waits for the write lock asks again well within this time. */
+#define STILL_WANTED_NANOSECONDS ((uint64_t)10 * 1000 * 1000 * 1000)
+
+static struct dqlite_node *node_of(const struct gateway *g)
+{
+	return CONTAINER_OF(g->config, struct dqlite_node, config);
+}
+
+/* Returns NULL unless the connection has a database. */
+static struct gateway *open_gateway(queue *item)
+{
+	struct gateway *g = &QUEUE_DATA(item, struct conn, queue)->gateway;
+	return g->leader != NULL ? g : NULL;
+}
+
+static const char *state_of(const struct gateway *g, struct file_state file)
+{
+	if (g->req == NULL) {
+		return g->client.in_transaction ? "idle in transaction" : "idle";
+	}
+	if (g->client.waiting_since_ns != 0) {
+		return "waiting for lock";
+	}
+	if (file.is_committing) {
+		return "committing";
+	}
+	return client_is_sending(g) ? "sending" : "running";
+}
+
+static void add_connection(struct table *table, const struct gateway *g)
+{
+	const struct client *client = &g->client;
+	const struct db *db = g->leader->db;
+	const struct file_state file = file_state_of(client->file);
+	const uint64_t now = client_now(g);
+	const bool writes = db->active_leader == g->leader;
+	const uint64_t read_lock_ms = file.has_read_lock ? now - client->locked_at : 0;
+	char statement[CLIENT_STATEMENT_SIZE];
+	client_statement(g, statement);
+	table_add(table, (struct value[]){
+				 TABLE_NUMBER(client->id),
+				 TABLE_TEXT(client->name),
+				 TABLE_TEXT(client->address),
+				 TABLE_TEXT(db->filename),
+				 TABLE_NUMBER(now - client->connected_at),
+				 TABLE_TEXT(state_of(g, file)),
+				 TABLE_NUMBER(now - client->active_at),
+				 TABLE_TEXT(writes ? "write" : file.has_read_lock ? "read" : "none"),
+				 TABLE_NUMBER(writes ? (uv_hrtime() - db->lock.held_since_ns) / 1000000 : read_lock_ms),
+				 TABLE_TEXT(statement),
+			 });
+}
+
+int handle_connections(struct gateway *g, struct handle *req)
+{
+	static const char *const columns[] = { "id",	"client",   "address", "database", "age_ms",
+					       "state", "state_ms", "lock",    "lock_ms",  "statement" };
+	struct table table = table_begin(req, columns, sizeof columns / sizeof *columns);
+	queue *item;
+	QUEUE_FOREACH(item, &node_of(g)->conns)
+	{
+		if (open_gateway(item) != NULL) {
+			add_connection(&table, open_gateway(item));
+		}
+	}
+	table_respond(&table);
+	return 0;
+}
+
+int handle_end_connection(struct gateway *g, struct handle *req)
+{
+	struct request_end_connection request = { 0 };
+	int rv = request_end_connection__decode(&req->cursor, &request);
+	if (rv != 0) {
+		return rv;
+	}
+	char text[CLIENT_NAME_SIZE * 2];
+	queue *item;
+	QUEUE_FOREACH(item, &node_of(g)->conns)
+	{
+		struct gateway *target = open_gateway(item);
+		if (target != NULL && target->client.id == request.id) {
+			client_describe(target, text, sizeof text);
+			notices_add(&g->config->notices, NOTICE_WARNING, "An operator has ended %s.", text);
+			client_end(target, FAILURE_ENDED_BY_OPERATOR,
+				   "an operator has ended the connection, and its transaction is rolled back");
+			respond_empty(req);
+			return 0;
+		}
+	}
+	snprintf(text, sizeof text, "there is no connection %" PRIu64, request.id);
+	failure(req, SQLITE_NOTFOUND, text);
+	return 0;
+}
+
+static uint64_t longest_blockade_ns(struct registry *registry)
+{
+	const uint64_t now = uv_hrtime();
+	uint64_t longest = 0;
+	queue *item;
+	QUEUE_FOREACH(item, &registry->dbs)
+	{
+		const struct db *db = QUEUE_DATA(item, struct db, queue);
+		const bool blocks = db->active_leader != NULL && db->lock.first_wanted_ns != 0 &&
+				    (!queue_empty(&db->pending_queue) || now - db->lock.last_wanted_ns < STILL_WANTED_NANOSECONDS);
+		if (blocks && now - db->lock.first_wanted_ns > longest) {
+			longest = now - db->lock.first_wanted_ns;
+		}
+	}
+	return longest;
+}
+
+static void add_value(struct table *table, const char *name, uint64_t node, uint64_t value)
+{
+	table_add(table, (struct value[]){ TABLE_TEXT(name), TABLE_NUMBER(node), TABLE_NUMBER(value) });
+}
+
+static void add_lags(struct table *table, struct raft *raft)
+{
+	for (unsigned i = 0; i < raft->configuration.n; i++) {
+		const struct raft_server *member = &raft->configuration.servers[i];
+		const raft_index stored = raft->leader_state.progress[i].match_index;
+		if (member->id != raft->id && member->role != RAFT_SPARE) {
+			add_value(table, "lag_entries", member->id, raft_last_index(raft) > stored ? raft_last_index(raft) - stored : 0);
+		}
+	}
+}
+
+int handle_status(struct gateway *g, struct handle *req)
+{
+	static const char *const columns[] = { "name", "node", "value" };
+	struct table table = table_begin(req, columns, sizeof columns / sizeof *columns);
+	struct raft *raft = g->raft;
+	const struct node_watch *watch = &node_of(g)->watch;
+	const raft_index due = raft_state(raft) == RAFT_LEADER ? raft_last_index(raft) : raft->commit_index;
+	const bool is_stalled = raft_last_applied(raft) < due && raft_last_applied(raft) == watch->applied_index;
+	const struct lock_meters *locks = &g->config->lock_meters;
+	add_value(&table, "raft_state", 0, (uint64_t)raft_state(raft));
+	add_value(&table, "term", 0, raft->current_term);
+	add_value(&table, "last_index", 0, raft_last_index(raft));
+	add_value(&table, "commit_index", 0, raft->commit_index);
+	add_value(&table, "applied_index", 0, raft_last_applied(raft));
+	add_value(&table, "stalled_ms", 0, is_stalled ? client_now(g) - watch->progress_at : 0);
+	add_value(&table, "blocked_ms", 0, longest_blockade_ns(g->registry) / 1000000);
+	add_value(&table, "lock_waits", 0, locks->waits);
+	add_value(&table, "lock_wait_us", 0, locks->wait_ns / 1000);
+	add_value(&table, "lock_timeouts", 0, locks->timeouts);
+	add_value(&table, "lock_holds", 0, locks->holds);
+	add_value(&table, "lock_hold_us", 0, locks->hold_ns / 1000);
+	if (raft_state(raft) == RAFT_LEADER) {
+		add_lags(&table, raft);
+	}
+	table_respond(&table);
+	return 0;
+}
+
+int handle_introduce(struct gateway *g, struct handle *req)
+{
+	struct request_introduce request = { 0 };
+	int rv = request_introduce__decode(&req->cursor, &request);
+	if (rv != 0) {
+		return rv;
+	}
+	text_as_line(g->client.name, sizeof g->client.name, request.client);
+	g->client.may_idle = request.may_idle != 0;
+	respond_empty(req);
+	return 0;
+}

@@ -1,0 +1,158 @@
+#include "node_watch.h"
+
+#include <inttypes.h>
+#include <poll.h>
+
+#include "../conn.h"
+#include "../server.h"
+#include "../utils.h"
+#include "file_state.h"
+
+enum {
+	INTERVAL_MILLISECONDS = 100,
+	/* for the client of an ended connection to read on, before its socket is closed */
+	READING_MILLISECONDS = 500,
+};
+
+/* The engine does not read from a socket while a request runs, so it would not see its end. */
+static bool has_hung_up(const struct conn *c)
+{
+	struct pollfd socket = { .events = POLLRDHUP };
+	return uv_fileno((const uv_handle_t *)c->transport.stream, &socket.fd) == 0 && poll(&socket, 1, 0) > 0;
+}
+
+static void warn(struct gateway *g, const char *what, const char *why)
+{
+	char client[CLIENT_NAME_SIZE * 2];
+	char statement[CLIENT_STATEMENT_SIZE];
+	client_describe(g, client, sizeof client);
+	client_statement(g, statement);
+	notices_add(&g->config->notices, NOTICE_WARNING, "The %s of %s on the database %s %s. Its last statement: %s", what, client,
+		    g->leader->db->filename, why, statement);
+}
+
+static void watch_writer(struct gateway *g, uint64_t now)
+{
+	const struct db *db = g->leader->db;
+	const uint64_t limit = g->config->limits.idle_transaction_timeout;
+	const bool is_idle = g->req == NULL || client_is_sending(g);
+	if (db->active_leader != g->leader || limit == 0 || g->client.may_idle || !is_idle || now - g->client.active_at < limit) {
+		return;
+	}
+	const bool blocks_writers = !queue_empty(&db->pending_queue) || db->lock.last_wanted_ns / 1000000 > g->client.active_at;
+	if (blocks_writers) {
+		char why[160];
+		snprintf(why, sizeof why,
+			 "was rolled back, because it was idle for %" PRIu64 " ms and blocked other writers"
+			 " (idle-transaction-timeout is %" PRIu64 " ms)",
+			 now - g->client.active_at, limit);
+		warn(g, "transaction", why);
+		client_end(g, FAILURE_IDLE_TRANSACTION, "the transaction %s. Do slow work before or after a transaction", why);
+	}
+}
+
+/* A reader is only ended if the log goes on growing after the warning. One large commit alone does not end it. */
+static void watch_reader(struct gateway *g, struct file_state file)
+{
+	struct client *client = &g->client;
+	const uint64_t limit = g->config->limits.reader_backlog;
+	if (!file.has_read_lock || limit == 0) {
+		return;
+	}
+	if (!client->backlog.is_known || file.log_size < client->backlog.at_start) {
+		client->backlog.is_known = true;
+		client->backlog.at_start = file.log_size;
+		client->backlog.at_warning = 0;
+	}
+	const uint64_t backlog = file.log_size - client->backlog.at_start;
+	char why[160];
+	if (client->backlog.at_warning == 0 && backlog > limit / 2) {
+		client->backlog.at_warning = backlog;
+		snprintf(why, sizeof why, "keeps %" PRIu64 " MB of later changes in memory, and will be ended if they grow by %" PRIu64
+			 " MB (reader-backlog)", backlog >> 20, limit >> 21);
+		warn(g, "open read", why);
+	} else if (client->backlog.at_warning != 0 && backlog > client->backlog.at_warning + limit / 2) {
+		snprintf(why, sizeof why, "was ended, because it kept %" PRIu64 " MB of later changes in memory"
+			 " (reader-backlog is %" PRIu64 " MB)", backlog >> 20, limit >> 20);
+		warn(g, "open read", why);
+		client_end(g, FAILURE_OLD_READER, "the read %s. Close results and end transactions sooner", why);
+	}
+}
+
+static void watch_client(struct conn *c, struct file_state file, uint64_t now)
+{
+	struct gateway *g = &c->gateway;
+	if (g->client.end.code != 0) {
+		if (client_is_sending(g) && now - g->client.end.at > READING_MILLISECONDS) {
+			conn__stop(c);
+		}
+	} else if (g->req != NULL && has_hung_up(c)) {
+		client_end(g, FAILURE_CANCELLED, "the statement was cancelled, and its transaction is rolled back");
+	} else if (g->leader->db->active_leader == g->leader) {
+		watch_writer(g, now);
+	} else {
+		watch_reader(g, file);
+	}
+}
+
+static void watch_raft(struct dqlite_node *node, uint64_t now)
+{
+	struct raft *raft = &node->raft;
+	struct node_watch *watch = &node->watch;
+	if (raft_state(raft) == RAFT_UNAVAILABLE && !watch->raft_has_stopped) {
+		watch->raft_has_stopped = true;
+		notices_add(&node->config.notices, NOTICE_ERROR,
+			    "The dqlite node at %s has stopped replicating, because it could not store or apply something after entry"
+			    " %" PRIu64 " of its log (%s). It does not vote or serve requests. Check its disk and restart it.",
+			    node->config.address, (uint64_t)raft_last_applied(raft),
+			    raft_errmsg(raft)[0] != '\0' ? raft_errmsg(raft) : "the engine does not say why");
+	}
+	const raft_index due = raft_state(raft) == RAFT_LEADER ? raft_last_index(raft) : raft->commit_index;
+	if (raft_last_applied(raft) >= due || raft_last_applied(raft) != watch->applied_index) {
+		watch->applied_index = raft_last_applied(raft);
+		watch->progress_at = now;
+	}
+}
+
+static void limit_memory(struct config *config, uint64_t largest_database)
+{
+	const struct node_limits *limits = &config->limits;
+	atomic_store(&config->memory_budget.limit,
+		     (int64_t)(limits->statement_memory + limits->statement_memory_per_byte * largest_database));
+}
+
+static void look(uv_timer_t *timer)
+{
+	struct dqlite_node *node = CONTAINER_OF(timer, struct dqlite_node, watch.timer);
+	if (!node->running) {
+		return;
+	}
+	const uint64_t now = uv_now(&node->loop);
+	uint64_t largest_database = 0;
+	queue *item;
+	QUEUE_FOREACH(item, &node->conns)
+	{
+		struct conn *c = QUEUE_DATA(item, struct conn, queue);
+		if (!c->closed && c->gateway.leader != NULL) {
+			const struct file_state file = file_state_of(c->gateway.client.file);
+			const uint64_t size = file.database_size + file.log_size;
+			largest_database = size > largest_database ? size : largest_database;
+			watch_client(c, file, now);
+		}
+	}
+	limit_memory(&node->config, largest_database);
+	watch_raft(node, now);
+}
+
+void node_watch_start(struct dqlite_node *node)
+{
+	node->watch = (struct node_watch){ .progress_at = uv_now(&node->loop) };
+	limit_memory(&node->config, 0);
+	uv_timer_init(&node->loop, &node->watch.timer);
+	uv_timer_start(&node->watch.timer, look, INTERVAL_MILLISECONDS, INTERVAL_MILLISECONDS);
+}
+
+void node_watch_close(struct dqlite_node *node)
+{
+	uv_close((uv_handle_t *)&node->watch.timer, NULL);
+}

@@ -1,0 +1,23 @@
+#ifndef DQLITE4J_NODE_WATCH_H
+#define DQLITE4J_NODE_WATCH_H
+
+/* Looks at the clients of a node and at its Raft ten times a second, and enforces the limits on time and locks. */
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <uv.h>
+
+struct dqlite_node;
+
+struct node_watch {
+	uv_timer_t timer;
+	uint64_t connections; /* since the start */
+	uint64_t applied_index;
+	uint64_t progress_at; /* when no entry waited, or one was applied */
+	bool raft_has_stopped;
+};
+
+void node_watch_start(struct dqlite_node *node);
+void node_watch_close(struct dqlite_node *node);
+
+#endif

@@ -1,0 +1,103 @@
+#include "statement_memory.h"
+
+#include <malloc.h>
+#include <stddef.h>
+#include <stdlib.h>
+
+enum {
+	/* An account is compared with the budget whenever it has changed by this much. */
+	STEP = 256 * 1024,
+	/* Statements with less than this part of the limit are never stopped: they are not the cause. */
+	SMALL_PART = 64,
+	/*
+	 * A statement is stopped by an interrupt, which SQLite only sees between rows. So allocations of this size are also
+	 * refused. They are for values and sorting; the engine's own are smaller, and never fail for this reason.
+	 */
+	REFUSED = 64 * 1024,
+};
+
+static sqlite3_mem_methods system_memory;
+
+static _Thread_local struct memory_account *current;
+
+static void book(struct memory_account *account, int64_t amount)
+{
+	atomic_fetch_add(&account->budget->used, amount - account->booked);
+	account->booked = amount;
+}
+
+static void check(struct memory_account *account)
+{
+	book(account, account->used);
+	const int64_t limit = atomic_load(&account->budget->limit);
+	if (limit > 0 && atomic_load(&account->budget->used) > limit && account->used >= limit / SMALL_PART) {
+		account->exceeded_limit = limit;
+		sqlite3_interrupt(account->conn);
+	}
+}
+
+/* Returns whether the allocation may be made. */
+static bool charge(int64_t bytes)
+{
+	struct memory_account *account = current;
+	if (account == NULL) {
+		return true;
+	}
+	/* It may free what earlier statements have allocated. */
+	account->used = account->used + bytes > 0 ? account->used + bytes : 0;
+	if (account->used - account->booked >= STEP) {
+		check(account);
+	} else if (account->booked - account->used >= STEP) {
+		book(account, account->used);
+	}
+	if (account->exceeded_limit != 0 && bytes >= REFUSED) {
+		account->used -= bytes;
+		book(account, account->used);
+		return false;
+	}
+	return true;
+}
+
+static void *allocate(int size)
+{
+	return charge(size) ? system_memory.xMalloc(size) : NULL;
+}
+
+static void *reallocate(void *memory, int size)
+{
+	return charge((int64_t)size - system_memory.xSize(memory)) ? system_memory.xRealloc(memory, size) : NULL;
+}
+
+static void release(void *memory)
+{
+	charge(-system_memory.xSize(memory));
+	system_memory.xFree(memory);
+}
+
+/* This SQLite belongs to the library alone, so it is not in use yet. */
+__attribute__((constructor)) static void count_allocations(void)
+{
+	sqlite3_config(SQLITE_CONFIG_GETMALLOC, &system_memory);
+	sqlite3_mem_methods counting = system_memory;
+	counting.xMalloc = allocate;
+	counting.xRealloc = reallocate;
+	counting.xFree = release;
+	sqlite3_config(SQLITE_CONFIG_MALLOC, &counting);
+}
+
+void memory_account_use(struct memory_account *account)
+{
+	/* Otherwise the memory would stay with this thread, and the next runaway would take its own on another. */
+	if (current != NULL && current->exceeded_limit != 0) {
+		malloc_trim(0);
+	}
+	current = account;
+}
+
+void memory_account_settle(struct memory_account *account)
+{
+	if (account->booked != 0) {
+		book(account, 0);
+	}
+	*account = (struct memory_account){ 0 };
+}

@@ -1,0 +1,32 @@
+#ifndef DQLITE4J_STATEMENT_MEMORY_H
+#define DQLITE4J_STATEMENT_MEMORY_H
+
+/* Counts what SQLite allocates while statements run, and stops one that takes too much. */
+
+#include <sqlite3.h>
+#include <stdatomic.h>
+#include <stdbool.h>
+#include <stdint.h>
+
+/* Of the running statements of a node together */
+struct memory_budget {
+	atomic_int_fast64_t used;
+	atomic_int_fast64_t limit; /* 0 for none */
+};
+
+/* Of one statement */
+struct memory_account {
+	struct memory_budget *budget;
+	sqlite3 *conn;
+	int64_t used;
+	int64_t booked;         /* the part of it that is in the budget */
+	int64_t exceeded_limit; /* the limit at which it was stopped, or 0 */
+};
+
+/* Charges the allocations of this thread to an account from now on, or to none. */
+void memory_account_use(struct memory_account *account);
+
+/* Empties the account of a statement that has ended. */
+void memory_account_settle(struct memory_account *account);
+
+#endif

@@ -1,0 +1,112 @@
+#include "statement_run.h"
+
+#include <stdatomic.h>
+#include <uv.h>
+
+#include "../gateway.h"
+
+#define MILLISECONDS(n) ((uint64_t)(n) * 1000 * 1000)
+
+/* How often SQLite reports, in steps of its virtual machine */
+enum { STEPS = 500 };
+
+#define LONGEST_ON_LOOP MILLISECONDS(1)
+#define SLOW_AFTER MILLISECONDS(20)
+#define TURN MILLISECONDS(5)
+
+enum { LONGEST_PAUSE_MILLISECONDS = 25 };
+
+static _Thread_local struct gateway *current;
+
+/* In the whole process, because its nodes share the processors */
+static atomic_uint slow_queries;
+
+/* Pauses so long that all slow queries together use no more threads than there are processors. */
+static void take_turns(struct statement_run *run, uint64_t now)
+{
+	const uint64_t pause_start = now;
+	for (;;) {
+		const unsigned queries = atomic_load(&slow_queries);
+		const uint64_t pause = queries > run->processors ? TURN * (queries - run->processors) / run->processors : 0;
+		if (now - pause_start >= pause || sqlite3_is_interrupted(run->memory.conn)) {
+			break;
+		}
+		const uint64_t left = (pause - (now - pause_start)) / MILLISECONDS(1) + 1;
+		uv_sleep(left < LONGEST_PAUSE_MILLISECONDS ? (unsigned)left : LONGEST_PAUSE_MILLISECONDS);
+		now = uv_hrtime();
+	}
+	run->turn_start = now;
+}
+
+static int progress(void *unused)
+{
+	(void)unused;
+	if (current == NULL) {
+		return 0;
+	}
+	struct statement_run *run = &current->client.run;
+	const uint64_t now = uv_hrtime();
+	if (run->place == QUERY_ON_LOOP) {
+		run->broken_off = now - run->start > LONGEST_ON_LOOP;
+		return run->broken_off;
+	}
+	if (run->place == WRITE_ON_LOOP || run->holds_write_lock) {
+		return 0;
+	}
+	if (!run->slow && run->nanoseconds + (now - run->start) > SLOW_AFTER) {
+		run->slow = true;
+		atomic_fetch_add(&slow_queries, 1);
+	}
+	if (run->slow && now - run->turn_start > TURN) {
+		take_turns(run, now);
+	}
+	return 0;
+}
+
+void statement_run_watch(sqlite3 *conn)
+{
+	sqlite3_progress_handler(conn, STEPS, progress, NULL);
+}
+
+void statement_run_enter(struct gateway *g, enum run_place place)
+{
+	struct statement_run *run = &g->client.run;
+	run->place = place;
+	run->broken_off = false;
+	run->processors = g->config->limits.processors > 0 ? (unsigned)g->config->limits.processors : 1;
+	run->start = uv_hrtime();
+	run->turn_start = run->start;
+	run->memory.budget = &g->config->memory_budget;
+	run->memory.conn = g->leader->conn;
+	memory_account_use(place == ON_THREAD ? &run->memory : NULL);
+	current = g;
+}
+
+uint64_t statement_run_leave(struct gateway *g)
+{
+	struct statement_run *run = &g->client.run;
+	current = NULL;
+	memory_account_use(NULL);
+	if (run->slow) {
+		run->slow = false;
+		atomic_fetch_sub(&slow_queries, 1);
+	}
+	const uint64_t taken = uv_hrtime() - run->start;
+	run->nanoseconds += taken;
+	return taken;
+}
+
+bool statement_run_refuses_compilation(void)
+{
+	if (current == NULL || current->client.run.place == ON_THREAD) {
+		return false;
+	}
+	current->client.run.broken_off = true;
+	return true;
+}
+
+void statement_run_reset(struct statement_run *run)
+{
+	memory_account_settle(&run->memory);
+	run->nanoseconds = 0;
+}

@@ -1,0 +1,47 @@
+#ifndef DQLITE4J_STATEMENT_RUN_H
+#define DQLITE4J_STATEMENT_RUN_H
+
+/* Supervises SQLite while it works for a client: its memory, and its share of the processors. */
+
+#include <sqlite3.h>
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "statement_memory.h"
+
+struct gateway;
+
+/* On the loop, which is the thread of Raft, nothing is compiled, and a query is broken off when it is slow. */
+enum run_place { ON_THREAD, QUERY_ON_LOOP, WRITE_ON_LOOP };
+
+/* A statement from its compilation to its last row. It runs in parts, on any thread. */
+struct statement_run {
+	struct memory_account memory;
+	uint64_t nanoseconds; /* of the parts that have ended */
+	bool holds_write_lock;
+
+	/* The current part */
+	enum run_place place;
+	bool broken_off; /* on the loop, because it was slow or had to be compiled again */
+	bool slow;
+	unsigned processors;
+	uint64_t start;
+	uint64_t turn_start;
+};
+
+/* Makes a connection report its progress to the run of its thread. */
+void statement_run_watch(sqlite3 *conn);
+
+/* Begins a part on this thread. */
+void statement_run_enter(struct gateway *g, enum run_place place);
+
+/* Ends the part, and returns how long it has taken. */
+uint64_t statement_run_leave(struct gateway *g);
+
+/* For SQLite's authorizer: whether this thread must not compile a statement. */
+bool statement_run_refuses_compilation(void);
+
+/* Forgets a statement that has ended. */
+void statement_run_reset(struct statement_run *run);
+
+#endif
