@@ -11,6 +11,7 @@ import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.raft.RaftDirectory;
 import io.github.dqlite4j.node.raft.RaftState;
+import io.github.dqlite4j.node.raft.RecoveredEntry;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import org.slf4j.Logger;
@@ -47,12 +48,12 @@ final class AddressChange {
 	NodeIdentity apply(NodeIdentity stored, AdvertisedAddress moved, boolean automatic) throws NodeStartException {
 		String address = moved.toString();
 		List<NodeInfo> members = members();
+		if (members.isEmpty() && stored.state() == State.MEMBER) {
+			// a spare receives no log
+			throw knownToOthers(stored, address, this.directory.membersFile().read());
+		}
 		if (members.stream().anyMatch((member) -> member.id() != stored.id())) {
-			throw new NodeStartException(Reason.ADDRESS_CHANGED,
-					"The dqlite node in " + this.directory.path() + " cannot move from " + stored.address() + " to "
-							+ address + ": it is a member of a cluster of " + members.size()
-							+ " nodes, and the others know it by its address.",
-					"Make " + stored.address() + " free and start the node there.");
+			throw knownToOthers(stored, address, members);
 		}
 		if (members.isEmpty()) {
 			// it has not joined a cluster, so its address is in no log
@@ -71,12 +72,24 @@ final class AddressChange {
 		return changed;
 	}
 
+	private NodeStartException knownToOthers(NodeIdentity stored, String address, List<NodeInfo> members) {
+		return new NodeStartException(Reason.ADDRESS_CHANGED,
+				"The dqlite node in " + this.directory.path() + " cannot move from " + stored.address() + " to "
+						+ address + ": it is a member of a cluster"
+						+ ((members.size() > 1) ? " of " + members.size() + " nodes" : "")
+						+ ", and the others know it by its address.",
+				"Start the node at " + stored.address() + ". To give it another address, run 'dqlite remove "
+						+ stored.address() + "' and let it join with an empty data directory. If all addresses have"
+						+ " changed, stop all nodes and run 'dqlite recover' with all their data directories.");
+	}
+
 	/**
-	 * Forget the old address. A node of another cluster may listen there, and would be
-	 * taken for a member.
+	 * Complete the change on disk. This includes forgetting the old address: a node of
+	 * another cluster may listen there, and would be taken for a member.
 	 */
 	private void rememberAsOnlyMember(NodeIdentity moved) throws NodeStartException {
 		try {
+			RecoveredEntry.correctTerm(this.directory.path());
 			this.directory.membersFile().write(List.of(new NodeInfo(moved.id(), moved.address(), NodeRole.VOTER)));
 		}
 		catch (IOException ex) {

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Selects the address for a start from the configured address and the one stored in the
- * data directory. Rejects a configured address that belongs to another node.
+ * data directory. {@link AddressChange} decides whether the node may move.
  */
 final class AddressSelection {
 
@@ -40,17 +40,10 @@ final class AddressSelection {
 	/**
 	 * Reserve the port to listen on.
 	 * @return the reservation
-	 * @throws NodeStartException if the address is in use or does not belong to this node
+	 * @throws NodeStartException if the address is in use
 	 */
 	PortReservation reserve() throws NodeStartException {
 		if (this.configured != null) {
-			if (this.stored != null && !isStored(this.configured) && !this.stored.mayMove()) {
-				throw new NodeStartException(Reason.ADDRESS_CHANGED,
-						"The data directory " + this.directory.path() + " belongs to the dqlite node with the address "
-								+ this.stored.address() + ", but the configured address is " + this.configured + ".",
-						"An address is part of the cluster's data. Configure " + this.stored.address()
-								+ ", or choose an empty data directory for a new node.");
-			}
 			return PortReservation.of(this.configured.bind());
 		}
 		if (this.stored == null) {

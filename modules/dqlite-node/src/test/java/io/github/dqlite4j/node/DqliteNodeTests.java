@@ -78,23 +78,6 @@ class DqliteNodeTests {
 	}
 
 	@Test
-	void refusesAnotherAddressForItsDirectory() throws Exception {
-		String address = FreePort.address();
-		DqliteNode.builder(this.directory).address(address).start().close();
-		List<Path> before = files();
-		String other = FreePort.address();
-		assertThatExceptionOfType(NodeStartException.class)
-			.isThrownBy(() -> DqliteNode.builder(this.directory).address(other).start())
-			.satisfies((ex) -> {
-				assertThat(ex.reason()).isEqualTo(Reason.ADDRESS_CHANGED);
-				assertThat(ex.problem()).contains(this.directory.toString(), address, other);
-				assertThat(ex.remedy()).contains("Configure " + address);
-			});
-		assertThat(files()).isEqualTo(before);
-		DqliteNode.builder(this.directory).address(address).start().close();
-	}
-
-	@Test
 	void createsNoFilesIfItsPortIsInUse() throws Exception {
 		try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
 			String address = "127.0.0.1:" + server.getLocalPort();
@@ -151,10 +134,6 @@ class DqliteNodeTests {
 			assertThat(new NodeClient(TcpAddress.resolve(address), Duration.ofSeconds(10)).members())
 				.containsExactly(new NodeInfo(node.id(), address, NodeRole.VOTER));
 		}
-		String other = FreePort.address();
-		assertThatExceptionOfType(NodeStartException.class)
-			.isThrownBy(() -> DqliteNode.builder(this.directory).address(other).start())
-			.satisfies((ex) -> assertThat(ex.reason()).isEqualTo(Reason.ADDRESS_CHANGED));
 	}
 
 	@Test
