@@ -1,6 +1,7 @@
 # A stand-alone node, and the tool, from the jar that the build has made:
 #   mvn -q package -pl :dqlite-tool -am -DskipTests && docker build -f deploy/Dockerfile -t dqlite4j/dqlite .
-#   docker run -v dqlite:/var/lib/dqlite -p 9001:9001 dqlite4j/dqlite server --data-dir /var/lib/dqlite --address HOST:9001
+#   docker run -v dqlite:/var/lib/dqlite -p 127.0.0.1:9001:9001 dqlite4j/dqlite
+# Without TLS, anyone who reaches the port can read and change all data: see docs/security.md before you publish it further.
 # The bundled engine requires glibc 2.34 or later.
 FROM eclipse-temurin:17-jre-jammy
 
@@ -15,5 +16,6 @@ EXPOSE 9001
 
 # exec form, so that the node receives SIGTERM and transfers leadership
 ENTRYPOINT ["/usr/local/bin/dqlite"]
-# default: a single node for development and tests, which can't join a cluster
+# default: a single node for development and tests, which can't join a cluster; for a member, use
+#   server --data-dir /var/lib/dqlite --address HOST:9001 --bind 0.0.0.0:9001 --join HOST:9001,...
 CMD ["server", "--data-dir", "/var/lib/dqlite", "--address", "127.0.0.1:9001", "--bind", "0.0.0.0:9001"]

@@ -6,11 +6,15 @@ import java.util.List;
 
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Connections in plain text. The engine listens and connects by itself.
  */
 public final class PlainTransport implements Transport {
+
+	private static final Logger logger = LoggerFactory.getLogger(PlainTransport.class);
 
 	@Override
 	public NodeEndpoint endpointOf(NodeAddress node) throws IOException {
@@ -25,6 +29,17 @@ public final class PlainTransport implements Transport {
 	@Override
 	public EngineAddress engineAddress(TcpAddress bind) {
 		return bind;
+	}
+
+	@Override
+	public void open(TcpAddress bind) {
+		if (!bind.host().isLoopbackAddress()) {
+			logger
+				.warn("The dqlite node listens on {} without TLS. dqlite has no users or passwords: anyone who reaches"
+						+ " this port can read and change all data. Configure TLS (spring.datasource.dqlite.node.ssl.bundle,"
+						+ " or --ssl-cert, --ssl-key and --ssl-root-cert), or let a firewall admit only the other nodes and"
+						+ " your applications", bind);
+		}
 	}
 
 }
