@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.chaos.check.Anomaly;
+import io.github.dqlite4j.chaos.check.ViolationException;
 import io.github.dqlite4j.chaos.cluster.ChaosCluster;
 import io.github.dqlite4j.chaos.fault.Nemesis;
 import io.github.dqlite4j.chaos.workload.Incidents;
@@ -16,7 +17,7 @@ import io.github.dqlite4j.chaos.workload.WorkloadRun;
 
 /**
  * Starts a new cluster, runs clients and faults for some time, and checks the histories
- * of the clients.
+ * of the clients and the databases of the members.
  */
 final class Round {
 
@@ -56,6 +57,9 @@ final class Round {
 				this.scenario.databases(), this.directory)) {
 			run(cluster);
 		}
+		catch (ViolationException ex) {
+			this.incidents.violation(ex.anomaly(), "the round ended early", ex);
+		}
 		catch (IOException | RuntimeException | AssertionError ex) {
 			this.incidents.violation(Anomaly.NODE_NOT_BACK, "the round ended early", ex);
 		}
@@ -82,6 +86,7 @@ final class Round {
 			for (WorkloadRun run : runs) {
 				run.verify();
 			}
+			cluster.compareReplicas();
 		}
 		finally {
 			nemesis.noteCrashes("after all faults");

@@ -34,10 +34,16 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 	static List<FaultKind> faults(Topology topology) {
 		return switch (topology) {
 			case PLAIN -> List.of(FaultKind.KILL, FaultKind.KILL_ALL, FaultKind.STOP, FaultKind.PAUSE,
-					FaultKind.TRANSFER, FaultKind.SLOW_QUERY, FaultKind.KILLED_READER, FaultKind.MEMBERSHIP);
+					FaultKind.TRANSFER, FaultKind.SLOW_QUERY, FaultKind.KILLED_READER, FaultKind.MEMBERSHIP,
+					FaultKind.DAMAGE, FaultKind.DAMAGED_QUORUM);
 			case PROXIED ->
 				List.of(FaultKind.PARTITION, FaultKind.PARTITION, FaultKind.KILL, FaultKind.PAUSE, FaultKind.TRANSFER);
 			case SMALL_DISKS -> List.of(FaultKind.DISK_FULL, FaultKind.DISK_FULL, FaultKind.KILL, FaultKind.PAUSE);
+			case WRITE_CACHES ->
+				List.of(FaultKind.POWER, FaultKind.POWER, FaultKind.POWER, FaultKind.DAMAGE, FaultKind.DAMAGED_QUORUM);
+			case SMALL_LIMITS ->
+				List.of(FaultKind.RUNAWAY, FaultKind.RUNAWAY, FaultKind.PAUSED_CLIENT, FaultKind.PAUSED_CLIENT,
+						FaultKind.KILLED_CLIENT, FaultKind.KILLED_CLIENT, FaultKind.LARGE_TRANSACTION, FaultKind.KILL);
 		};
 	}
 

@@ -192,11 +192,18 @@ public final class NodeProcess implements AutoCloseable {
 	 * Restart the node with the same data and address.
 	 */
 	public void restart() {
+		relaunch();
+		awaitReady();
+	}
+
+	/**
+	 * Restart the node with the same data and address, without waiting for it.
+	 */
+	public void relaunch() {
 		if (this.process.isAlive()) {
 			throw new IllegalStateException("The node " + this.address + " is running");
 		}
 		this.process = launch(this.arguments.contains("--address") ? List.of() : List.of("--address", this.address));
-		awaitReady();
 	}
 
 	/**

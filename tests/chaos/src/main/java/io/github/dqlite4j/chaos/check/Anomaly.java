@@ -41,6 +41,12 @@ public enum Anomaly {
 	/** There is no serial order of the transactions that explains the reads. */
 	CYCLE,
 
+	/** Members have different data at the end of a round. */
+	DIVERGED,
+
+	/** A statement or transaction went on beyond its limit, or without its client. */
+	NOT_ENDED,
+
 	/** The driver threw an exception that is not documented. */
 	UNEXPECTED_EXCEPTION,
 

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,6 +13,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.chaos.check.Anomaly;
+import io.github.dqlite4j.chaos.check.ViolationException;
+import io.github.dqlite4j.chaos.workload.ExceptionTable;
+import io.github.dqlite4j.chaos.workload.Work;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
@@ -23,6 +26,7 @@ import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.Sql;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +42,21 @@ public final class ChaosCluster implements AutoCloseable {
 
 	private static final String LATENCY_MILLIS = "30";
 
+	private static final List<String> SMALL_LIMITS = List.of("--statement-memory", "128MB", "--transaction-size",
+			"80MB", "--log-size", "32MB", "--idle-transaction-timeout", "3s", "--reader-backlog", "8MB");
+
+	/** How long a transaction may fail while a majority is running. */
+	private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+	/** Less than a node with default limits needs to end an idle transaction. */
+	private static final Duration LOCK_PATIENCE = Duration.ofSeconds(25);
+
+	/** A small database that only the faults write. */
+	private static final String MARKS = "marks";
+
 	private final Path directory;
+
+	private final int size;
 
 	private final Topology topology;
 
@@ -48,13 +66,16 @@ public final class ChaosCluster implements AutoCloseable {
 
 	private final List<SmallDisk> disks = new ArrayList<>();
 
+	private final List<WriteCache> caches = new ArrayList<>();
+
 	private final Links links = new Links();
 
 	private int launched;
 
 	private long transfers;
 
-	private ChaosCluster(Topology topology, List<String> databases, Path directory) {
+	private ChaosCluster(Topology topology, int size, List<String> databases, Path directory) {
+		this.size = size;
 		this.topology = topology;
 		this.databases = databases;
 		this.directory = directory;
@@ -70,7 +91,7 @@ public final class ChaosCluster implements AutoCloseable {
 	 */
 	public static ChaosCluster start(Topology topology, int size, List<String> databases, Path directory)
 			throws IOException {
-		ChaosCluster cluster = new ChaosCluster(topology, databases, Files.createDirectories(directory));
+		ChaosCluster cluster = new ChaosCluster(topology, size, databases, Files.createDirectories(directory));
 		boolean started = false;
 		try {
 			for (int number = 0; number < size; number++) {
@@ -101,19 +122,37 @@ public final class ChaosCluster implements AutoCloseable {
 		if (this.topology == Topology.SMALL_DISKS) {
 			this.disks.add(SmallDisk.mount(Files.createDirectories(place(number))));
 		}
+		if (this.topology == Topology.WRITE_CACHES) {
+			Path library = WriteCacheLibrary.compile(Files.createDirectories(place(number)));
+			this.caches.add(new WriteCache(library, nextDirectory(number)));
+		}
 		return new Member(number, launch(number, arguments));
 	}
 
 	private NodeProcess launch(int number, List<String> arguments) {
-		List<String> wrapper = (this.topology == Topology.SMALL_DISKS) ? this.disks.get(number).wrapper() : List.of();
+		List<String> wrapper = switch (this.topology) {
+			case SMALL_DISKS -> this.disks.get(number).wrapper();
+			case WRITE_CACHES -> this.caches.get(number).wrapper();
+			default -> List.of();
+		};
+		Path data = nextDirectory(number);
 		this.launched++;
 		NodeProcess.Program program = (this.topology == Topology.PROXIED) ? BareNodeMain.PROGRAM
 				: NodeProcess.Program.NODE;
-		return NodeProcess.launch(program.wrappedBy(wrapper), place(number).resolve("node" + this.launched), arguments);
+		return NodeProcess.launch(program.wrappedBy(wrapper), data, arguments);
+	}
+
+	private Path nextDirectory(int number) {
+		return place(number).resolve("node" + (this.launched + 1));
 	}
 
 	private List<String> options() {
-		return List.of("--latency", LATENCY_MILLIS, "--database", String.join(",", this.databases));
+		List<String> options = new ArrayList<>(List.of("--latency", LATENCY_MILLIS, "--database",
+				String.join(",", this.databases), "--voters", Integer.toString(this.size | 1)));
+		if (this.topology == Topology.SMALL_LIMITS) {
+			options.addAll(SMALL_LIMITS);
+		}
+		return options;
 	}
 
 	private Path place(int number) {
@@ -139,6 +178,39 @@ public final class ChaosCluster implements AutoCloseable {
 			return known.size() == this.members.size()
 					&& known.stream().allMatch((node) -> node.role() == NodeRole.VOTER);
 		});
+	}
+
+	/**
+	 * Wait until every node has started, has all earlier commits and is a voter. The
+	 * nodes get no help.
+	 * @throws IOException if a node does not answer
+	 */
+	public void awaitWhole() throws IOException {
+		this.members.forEach((member) -> member.process().awaitReady());
+		mark();
+		new Replicas(addresses()).awaitEqual(MARKS, PATIENCE);
+		Awaiting.until("all nodes are voters again", () -> {
+			List<NodeInfo> known = administration().members();
+			return known.size() == this.size && known.stream().allMatch((node) -> node.role() == NodeRole.VOTER);
+		});
+	}
+
+	/**
+	 * Compare the databases of all members. No client may be writing.
+	 * @throws IOException if a node does not answer
+	 */
+	public void compareReplicas() throws IOException {
+		awaitWhole();
+		for (String database : this.databases) {
+			new Replicas(addresses()).awaitEqual(database, TIMEOUT);
+		}
+	}
+
+	/**
+	 * Return how many members may fail.
+	 */
+	public int largestMinority() {
+		return (this.size - 1) / 2;
 	}
 
 	private static @Nullable NodeInfo find(List<NodeInfo> known, Member member) {
@@ -235,6 +307,15 @@ public final class ChaosCluster implements AutoCloseable {
 	}
 
 	/**
+	 * Return the unsynced writes of a member.
+	 * @param member the member
+	 * @throws IndexOutOfBoundsException if the topology has no write caches
+	 */
+	public WriteCache cache(Member member) {
+		return this.caches.get(member.number());
+	}
+
+	/**
 	 * Return the links between the members, which can be cut if the topology has proxies.
 	 */
 	public Links links() {
@@ -253,21 +334,59 @@ public final class ChaosCluster implements AutoCloseable {
 	 * @param database its name
 	 */
 	public String url(String database) {
-		return "jdbc:dqlite://" + String.join(",", addresses()) + "/" + database + "?busyTimeout=30s";
+		return "jdbc:dqlite://" + String.join(",", addresses()) + "/" + database + "?busyTimeout=25s";
 	}
 
 	/**
-	 * Write to a database.
+	 * Write to the database of a workload.
 	 * @param database its name
-	 * @throws IOException if the write fails
 	 */
-	public void write(String database) throws IOException {
-		try (Connection connection = DriverManager.getConnection(url(database));
-				Statement statement = connection.createStatement()) {
-			statement.executeUpdate("UPDATE fence SET passed = passed + 1");
-		}
-		catch (SQLException ex) {
-			throw new IOException("Writing to the database " + database + " failed", ex);
+	public void write(String database) {
+		repeat(database, LOCK_PATIENCE, "UPDATE fence SET passed = passed + 1");
+	}
+
+	/**
+	 * Commit a change that no workload sees.
+	 */
+	public void mark() {
+		repeat(MARKS, PATIENCE, "CREATE TABLE IF NOT EXISTS mark AS SELECT 0 AS number",
+				"UPDATE mark SET number = number + 1");
+	}
+
+	private void repeat(String database, Duration patience, String... statements) {
+		repeat(database, patience, (connection) -> {
+			Sql.execute(connection, statements);
+			return true;
+		});
+	}
+
+	/**
+	 * Do something on a new connection until it succeeds.
+	 * @param database the name of the database
+	 * @param work what to do; it may have been applied when it is repeated
+	 * @throws ViolationException if it keeps failing, or fails in an undocumented way
+	 */
+	public void repeat(String database, Work<?> work) {
+		repeat(database, PATIENCE, work);
+	}
+
+	private void repeat(String database, Duration patience, Work<?> work) {
+		long end = System.nanoTime() + patience.toNanos();
+		while (true) {
+			try (Connection connection = DriverManager.getConnection(url(database))) {
+				work.run(connection);
+				return;
+			}
+			catch (SQLException ex) {
+				if (ExceptionTable.outcome(ex, false) == null) {
+					throw new ViolationException(Anomaly.UNEXPECTED_EXCEPTION, "in the database " + database, ex);
+				}
+				if (System.nanoTime() > end) {
+					throw new ViolationException(Anomaly.HANG,
+							"no commit in the database " + database + " for " + patience.toSeconds() + " s", ex);
+				}
+				logger.info("Repeating after {}: {}", ex.getSQLState(), ex.getMessage());
+			}
 		}
 	}
 

@@ -89,6 +89,14 @@ public final class Member {
 	}
 
 	/**
+	 * Restart the node without waiting for it, since it may need other nodes to start.
+	 */
+	public void launch() {
+		this.started = true;
+		this.process.relaunch();
+	}
+
+	/**
 	 * Restart the node if it has stopped.
 	 */
 	public void revive() {

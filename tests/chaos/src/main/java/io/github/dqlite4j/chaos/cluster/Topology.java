@@ -20,7 +20,17 @@ public enum Topology {
 	/**
 	 * Regular nodes, each with its data on a small file system that can be filled.
 	 */
-	SMALL_DISKS("on small disks");
+	SMALL_DISKS("on small disks"),
+
+	/**
+	 * Regular nodes whose unsynced writes are known, so that they can be lost.
+	 */
+	WRITE_CACHES("with write caches"),
+
+	/**
+	 * Regular nodes with limits that clients reach within seconds.
+	 */
+	SMALL_LIMITS("with small limits");
 
 	private final String title;
 

@@ -33,7 +33,28 @@ public enum FaultKind {
 	DISK_FULL("disk full"),
 
 	/** Removes a node and adds an empty one in its place. */
-	MEMBERSHIP("membership change");
+	MEMBERSHIP("membership change"),
+
+	/** Flips a bit of a file, cuts it or deletes it, on a minority. */
+	DAMAGE("damaged files"),
+
+	/** Damages one of the nodes that have the last commits, and starts it first. */
+	DAMAGED_QUORUM("damage to the last commits"),
+
+	/** Kills all nodes, and loses what they had not synced. */
+	POWER("power failure"),
+
+	/** Runs statements that never end or need too much memory. */
+	RUNAWAY("runaway statements"),
+
+	/** Pauses an application that has the write lock or a snapshot. */
+	PAUSED_CLIENT("paused application"),
+
+	/** Kills applications at random points of all kinds of statements. */
+	KILLED_CLIENT("applications killed anywhere"),
+
+	/** Changes tens of megabytes in each of several transactions. */
+	LARGE_TRANSACTION("large transactions");
 
 	private final String title;
 

@@ -95,6 +95,13 @@ public final class Nemesis {
 			case PARTITION -> new PartitionFault();
 			case DISK_FULL -> new DiskFullFault();
 			case MEMBERSHIP -> new MembershipFault();
+			case DAMAGE -> new DamageFault();
+			case DAMAGED_QUORUM -> new DamagedQuorumFault();
+			case POWER -> new PowerFault();
+			case RUNAWAY -> new RunawayFault();
+			case PAUSED_CLIENT -> new PausedClientFault();
+			case KILLED_CLIENT -> new KilledClientFault();
+			case LARGE_TRANSACTION -> new LargeTransactionFault();
 		};
 	}
 

@@ -1,6 +1,9 @@
 package io.github.dqlite4j.chaos.fault;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
@@ -30,6 +33,24 @@ final class Victim {
 				: cluster.members().get(random.nextInt(cluster.members().size()));
 		logger.info("{}{}", victim, (victim == leader) ? ", the leader" : "");
 		return victim;
+	}
+
+	/**
+	 * Return all nodes in random order, more often than not with the leader first.
+	 */
+	static List<Member> order(ChaosCluster cluster, Random random) throws IOException {
+		List<Member> order = new ArrayList<>(cluster.members());
+		Collections.shuffle(order, random);
+		Collections.swap(order, 0, order.indexOf(choose(cluster, random)));
+		return order;
+	}
+
+	/**
+	 * Wait while a fault lasts.
+	 * @param millis the duration
+	 */
+	static void last(int millis) throws InterruptedException {
+		TimeUnit.MILLISECONDS.sleep(millis);
 	}
 
 	/**

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * The exceptions that the driver may throw while nodes fail, and the outcomes they imply.
  * All other exceptions, such as constraint violations, are bugs.
  */
-final class ExceptionTable {
+public final class ExceptionTable {
 
 	private ExceptionTable() {
 	}
@@ -27,7 +27,7 @@ final class ExceptionTable {
 	 * @param readOnly whether the operation only read, and so can't be in doubt
 	 * @return the outcome, or {@code null} if the exception is not allowed
 	 */
-	static @Nullable Outcome outcome(SQLException ex, boolean readOnly) {
+	public static @Nullable Outcome outcome(SQLException ex, boolean readOnly) {
 		String state = ex.getSQLState();
 		if (ex instanceof BatchUpdateException && ex.getCause() instanceof SQLException cause) {
 			// JDBC requires this class for batches; the cause is more specific
@@ -46,6 +46,8 @@ final class ExceptionTable {
 					? Outcome.FAILED : null;
 			case "08007" -> (ex instanceof SQLNonTransientConnectionException && !readOnly) ? Outcome.UNKNOWN : null;
 			case "57014" -> (ex instanceof SQLTimeoutException) ? Outcome.FAILED : null;
+			// a limit of the node, or an operator, has ended the transaction
+			case "25P03", "57P01", "53100" -> Outcome.FAILED;
 			default -> null;
 		};
 	}

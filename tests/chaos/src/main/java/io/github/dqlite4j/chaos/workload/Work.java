@@ -9,7 +9,7 @@ import java.sql.SQLException;
  * @param <T> the type of the result
  */
 @FunctionalInterface
-interface Work<T> {
+public interface Work<T> {
 
 	/**
 	 * Run the statements.

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
 import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLRecoverableException;
+import java.sql.SQLTimeoutException;
 import java.sql.SQLTransactionRollbackException;
 
 import io.github.dqlite4j.chaos.history.Outcome;
@@ -20,6 +21,14 @@ class ExceptionTableTests {
 		assertThat(outcome(new SQLTransactionRollbackException("", "40001"))).isEqualTo(Outcome.FAILED);
 		assertThat(outcome(new SQLRecoverableException("", "08006"))).isEqualTo(Outcome.FAILED);
 		assertThat(outcome(new SQLNonTransientConnectionException("", "08007"))).isEqualTo(Outcome.UNKNOWN);
+	}
+
+	@Test
+	void whatANodeHasEndedIsNotApplied() {
+		assertThat(outcome(new SQLException("", "25P03"))).isEqualTo(Outcome.FAILED);
+		assertThat(outcome(new SQLException("", "57P01"))).isEqualTo(Outcome.FAILED);
+		assertThat(outcome(new SQLException("", "53100"))).isEqualTo(Outcome.FAILED);
+		assertThat(outcome(new SQLTimeoutException("", "57014"))).isEqualTo(Outcome.FAILED);
 	}
 
 	@Test

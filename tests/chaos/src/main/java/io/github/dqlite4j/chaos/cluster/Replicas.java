@@ -1,0 +1,69 @@
+package io.github.dqlite4j.chaos.cluster;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import io.github.dqlite4j.chaos.check.Anomaly;
+import io.github.dqlite4j.chaos.check.ViolationException;
+import io.github.dqlite4j.testing.Awaiting;
+
+/**
+ * Compares the databases of nodes, page by page.
+ */
+public final class Replicas {
+
+	/** More than a round creates, also with those whose creation has failed. */
+	private static final int BRANCHES = 32;
+
+	private final List<String> addresses;
+
+	/**
+	 * Create a comparison.
+	 * @param addresses the addresses of the nodes
+	 */
+	public Replicas(List<String> addresses) {
+		this.addresses = addresses;
+	}
+
+	/**
+	 * Wait until all nodes have the same pages in a database that is not being written,
+	 * and in those that hold its sequences, versions and branches.
+	 * @param database the name of the database, which must have a table
+	 * @param patience how long a node may be behind
+	 * @throws ViolationException if they stay different
+	 * @throws IOException if a node does not answer
+	 */
+	public void awaitEqual(String database, Duration patience) throws IOException {
+		List<String> names = new ArrayList<>(List.of(database, ".sequences-" + database, ".versions-" + database));
+		for (int number = 1; number <= BRANCHES; number++) {
+			names.add(".branch-" + number + "-" + database);
+		}
+		for (String name : names) {
+			if (!Awaiting.holdsWithin(patience, () -> areEqual(name, !name.equals(database)))) {
+				throw new ViolationException(Anomaly.DIVERGED,
+						"the members do not agree on the database " + name + ": " + fingerprints(name));
+			}
+		}
+	}
+
+	private boolean areEqual(String database, boolean mayBeEmpty) throws IOException {
+		Set<String> different = Set.copyOf(fingerprints(database).values());
+		return different.size() == 1 && (mayBeEmpty || !different.contains(NodeProbe.EMPTY));
+	}
+
+	private Map<String, String> fingerprints(String database) throws IOException {
+		Map<String, String> fingerprints = new LinkedHashMap<>();
+		for (String address : this.addresses) {
+			try (NodeProbe probe = new NodeProbe(address)) {
+				fingerprints.put(address, probe.fingerprint(database));
+			}
+		}
+		return fingerprints;
+	}
+
+}
