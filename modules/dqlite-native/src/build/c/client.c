@@ -20,6 +20,16 @@ static struct dqlite_node *node_of(const struct gateway *g)
 	return CONTAINER_OF(g->config, struct dqlite_node, config);
 }
 
+static bool is_gone(const struct leader *leader)
+{
+	return leader->close_cb != NULL || ((const struct gateway *)leader->data)->close_cb != NULL;
+}
+
+static bool took_too_much_memory(const struct gateway *g, int status)
+{
+	return g->client.run.memory.exceeded_limit != 0 && status == RAFT_ERROR;
+}
+
 uint64_t client_now(const struct gateway *g)
 {
 	return uv_now(&node_of(g)->loop);
@@ -58,6 +68,7 @@ void client_connected(struct conn *c)
 {
 	struct gateway *g = &c->gateway;
 	g->client.id = ++node_of(g)->watch.connections;
+	g->client.lock_wait = UINT64_MAX;
 	g->client.connected_at = client_now(g);
 	if (c->transport.stream->type == UV_TCP) {
 		note_address(&g->client, (uv_tcp_t *)c->transport.stream);
@@ -69,11 +80,18 @@ void client_opened(struct gateway *g)
 {
 	g->client.file = file_of(g->leader->conn);
 	g->client.in_transaction = false;
+	g->client.aborted_by = 0;
 	g->client.has_locks = false;
 	g->client.backlog.is_known = false;
 }
 
-void client_statement_begins(struct exec *exec)
+void client_responds(struct gateway *g, int failure)
+{
+	g->client.active_at = client_now(g);
+	g->client.last_failure = failure;
+}
+
+bool client_statement_begins(struct exec *exec)
 {
 	struct gateway *g = exec->data;
 	struct client *client = &g->client;
@@ -85,6 +103,28 @@ void client_statement_begins(struct exec *exec)
 	if (!client->has_locks) {
 		client->locked_at = client->active_at;
 	}
+	client->last_failure = 0;
+	const bool runs = exec->work_cb != NULL;
+	return !is_gone(exec->leader) && (client->aborted_by == 0 || !runs || text_begins_with(sql, "ROLLBACK"));
+}
+
+/*
+ * SQLite rolls a transaction back when it lacks memory or space. The requests that a client has sent ahead would then
+ * commit one by one. So an empty transaction takes its place, in which only a rollback runs. Other drivers than ours only
+ * get this for the failures that other builds do not have.
+ */
+static void replace_lost_transaction(struct client *client, sqlite3 *conn)
+{
+	const int code = client->last_failure;
+	const bool is_limit = code == FAILURE_STATEMENT_MEMORY || code == FAILURE_TRANSACTION_SIZE;
+	const bool is_shortage = (code & 0xff) == SQLITE_NOMEM || (code & 0xff) == SQLITE_FULL;
+	const bool was_to_end = text_begins_with(client->statement, "COMMIT") || text_begins_with(client->statement, "END");
+	if (client->aborted_by != 0) {
+		client->aborted_by = text_begins_with(client->statement, "ROLLBACK") ? 0 : client->aborted_by;
+	} else if (client->in_transaction && !was_to_end && (is_limit || (is_shortage && client->is_introduced))) {
+		client->aborted_by = code;
+		sqlite3_exec(conn, "BEGIN", NULL, NULL, NULL);
+	}
 }
 
 void client_statement_ended(struct leader *leader)
@@ -92,11 +132,20 @@ void client_statement_ended(struct leader *leader)
 	struct gateway *g = leader->data;
 	struct client *client = &g->client;
 	statement_run_reset(&client->run);
+	if (sqlite3_get_autocommit(leader->conn)) {
+		replace_lost_transaction(client, leader->conn);
+	}
 	client->in_transaction = !sqlite3_get_autocommit(leader->conn);
 	client->has_locks = sqlite3_txn_state(leader->conn, NULL) != SQLITE_TXN_NONE;
 	if (!client->has_locks) {
 		client->backlog.is_known = false;
 	}
+}
+
+uint64_t client_lock_wait(const struct leader *leader)
+{
+	const struct gateway *g = leader->data;
+	return g->client.lock_wait < g->config->busy_timeout ? g->client.lock_wait : g->config->busy_timeout;
 }
 
 void client_describe(const struct gateway *g, char *text, size_t size)
@@ -135,9 +184,12 @@ void client_end(struct gateway *g, int code, const char *format, ...)
 	}
 }
 
-bool client_is_gone(const struct leader *leader)
+int client_refuses_commit(const struct exec *exec)
 {
-	return leader->close_cb != NULL || ((const struct gateway *)leader->data)->close_cb != NULL;
+	if (is_gone(exec->leader)) {
+		return RAFT_NOTLEADER;
+	}
+	return took_too_much_memory(exec->data, exec->failure) ? RAFT_ERROR : RAFT_OK;
 }
 
 bool client_refuses(struct gateway *g, struct handle *req)
@@ -157,15 +209,14 @@ static bool was_ended(const struct gateway *g, int status)
 		(status == RAFT_ERROR && sqlite3_errcode(g->leader->conn) == SQLITE_INTERRUPT));
 }
 
-static bool took_too_much_memory(const struct gateway *g, int status)
+static bool was_aborted(const struct gateway *g, int status)
 {
-	return g->client.run.memory.exceeded_limit != 0 && status == RAFT_ERROR &&
-	       (sqlite3_errcode(g->leader->conn) & 0xff) != SQLITE_CONSTRAINT;
+	return g->client.aborted_by != 0 && status == RAFT_CANCELED;
 }
 
 bool client_knows_failure(const struct gateway *g, int status)
 {
-	return was_ended(g, status) || took_too_much_memory(g, status) || status == RAFT_BUSY;
+	return was_ended(g, status) || was_aborted(g, status) || took_too_much_memory(g, status) || status == RAFT_BUSY;
 }
 
 static void report_memory(struct gateway *g, struct handle *req)
@@ -190,6 +241,8 @@ bool client_reports_failure(struct gateway *g, struct handle *req, int status)
 {
 	if (was_ended(g, status)) {
 		failure(req, g->client.end.code, g->client.end.text);
+	} else if (was_aborted(g, status)) {
+		failure(req, g->client.aborted_by, "an earlier failure has rolled the transaction back. End it with ROLLBACK");
 	} else if (took_too_much_memory(g, status)) {
 		report_memory(g, req);
 	} else if (status == RAFT_BUSY) {

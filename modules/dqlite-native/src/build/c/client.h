@@ -23,7 +23,9 @@ struct client {
 	uint64_t id;
 	char name[CLIENT_NAME_SIZE];
 	char address[64];
+	bool is_introduced;
 	bool may_idle;
+	uint64_t lock_wait; /* the longest that it wants to wait for the write lock */
 	uint64_t connected_at;
 	struct vfsMainFile *file; /* while it has a database */
 
@@ -33,6 +35,8 @@ struct client {
 	uint64_t waiting_since_ns; /* for the write lock, or 0 */
 
 	bool in_transaction; /* after the last statement */
+	int last_failure;    /* the code of the last response, or 0 */
+	int aborted_by;      /* the failure that has rolled back its transaction, until it asks for a rollback itself */
 	bool has_locks;
 	uint64_t locked_at;
 	struct {
@@ -52,8 +56,14 @@ uint64_t client_now(const struct gateway *g);
 
 void client_connected(struct conn *c);
 void client_opened(struct gateway *g);
-void client_statement_begins(struct exec *exec);
+void client_responds(struct gateway *g, int failure);
+
+/* Returns false if the statement must fail with RAFT_CANCELED. */
+bool client_statement_begins(struct exec *exec);
 void client_statement_ended(struct leader *leader);
+
+/* How long a statement may wait for the write lock */
+uint64_t client_lock_wait(const struct leader *leader);
 
 /* Writes "connection 7 (name, from address)". */
 void client_describe(const struct gateway *g, char *text, size_t size);
@@ -70,8 +80,11 @@ bool client_is_sending(const struct gateway *g);
  */
 __attribute__((format(printf, 3, 4))) void client_end(struct gateway *g, int code, const char *format, ...);
 
-/* Whether it is being closed or ended, so that nothing more may begin for it. */
-bool client_is_gone(const struct leader *leader);
+/*
+ * Returns a code of Raft if what a statement has committed must not be replicated. SQLite may report an interrupt or a lack
+ * of memory after its commit, and resetting a statement with RETURNING commits it.
+ */
+int client_refuses_commit(const struct exec *exec);
 
 /* Answers a new request of an ended connection. Returns false if the request is to be handled. */
 bool client_refuses(struct gateway *g, struct handle *req);

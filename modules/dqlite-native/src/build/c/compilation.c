@@ -1,16 +1,14 @@
 #include "compilation.h"
 
-#include <string.h>
-
 #include "../gateway.h"
+#include "statement_text.h"
 
 /* These need no schema and no plan. The engine handles some pragmas while they are compiled, on its own thread. */
 static bool is_trivial(const char *sql)
 {
 	static const char *const verbs[] = { "BEGIN", "COMMIT", "END", "ROLLBACK", "SAVEPOINT", "RELEASE", "PRAGMA" };
-	sql += strspn(sql, " \t\r\n");
 	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++) {
-		if (sqlite3_strnicmp(sql, verbs[i], (int)strlen(verbs[i])) == 0) {
+		if (text_begins_with(sql, verbs[i])) {
 			return true;
 		}
 	}

@@ -176,6 +176,10 @@ int handle_introduce(struct gateway *g, struct handle *req)
 	}
 	text_as_line(g->client.name, sizeof g->client.name, request.client);
 	g->client.may_idle = request.may_idle != 0;
+	g->client.is_introduced = true;
+	if (uint64__decode(&req->cursor, &g->client.lock_wait) != 0) {
+		g->client.lock_wait = UINT64_MAX;
+	}
 	respond_empty(req);
 	return 0;
 }

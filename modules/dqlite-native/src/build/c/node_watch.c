@@ -146,7 +146,10 @@ static void look(uv_timer_t *timer)
 
 void node_watch_start(struct dqlite_node *node)
 {
-	node->watch = (struct node_watch){ .progress_at = uv_now(&node->loop) };
+	/* An ID from before a restart should not name another connection. */
+	uint16_t thousands;
+	sqlite3_randomness(sizeof thousands, &thousands);
+	node->watch = (struct node_watch){ .connections = thousands % 1000u * 1000u, .progress_at = uv_now(&node->loop) };
 	limit_memory(&node->config, 0);
 	uv_timer_init(&node->loop, &node->watch.timer);
 	uv_timer_start(&node->watch.timer, look, INTERVAL_MILLISECONDS, INTERVAL_MILLISECONDS);

@@ -11,7 +11,7 @@ struct dqlite_node;
 
 struct node_watch {
 	uv_timer_t timer;
-	uint64_t connections; /* since the start */
+	uint64_t connections; /* the last ID of a connection */
 	uint64_t applied_index;
 	uint64_t progress_at; /* when no entry waited, or one was applied */
 	bool raft_has_stopped;

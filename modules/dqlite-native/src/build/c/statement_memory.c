@@ -11,9 +11,9 @@ enum {
 	SMALL_PART = 64,
 	/*
 	 * A statement is stopped by an interrupt, which SQLite only sees between rows. So allocations of this size are also
-	 * refused. They are for values and sorting; the engine's own are smaller, and never fail for this reason.
+	 * refused. They are for values, sorting and cached pages; the engine's own are smaller, and never fail for this reason.
 	 */
-	REFUSED = 64 * 1024,
+	REFUSED = 4096 + 1,
 };
 
 static sqlite3_mem_methods system_memory;
@@ -92,6 +92,15 @@ void memory_account_use(struct memory_account *account)
 		malloc_trim(0);
 	}
 	current = account;
+}
+
+void *memory_without_account(uint64_t size)
+{
+	struct memory_account *account = current;
+	current = NULL;
+	void *memory = sqlite3_malloc64(size);
+	current = account;
+	return memory;
 }
 
 void memory_account_settle(struct memory_account *account)

@@ -26,6 +26,9 @@ struct memory_account {
 /* Charges the allocations of this thread to an account from now on, or to none. */
 void memory_account_use(struct memory_account *account);
 
+/* sqlite3_malloc64 for the changed pages of a transaction, which have a limit of their own */
+void *memory_without_account(uint64_t size);
+
 /* Empties the account of a statement that has ended. */
 void memory_account_settle(struct memory_account *account);
 

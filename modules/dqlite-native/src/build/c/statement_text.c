@@ -1,7 +1,12 @@
 #include "statement_text.h"
 
-#include <stdbool.h>
+#include <sqlite3.h>
 #include <string.h>
+
+bool text_begins_with(const char *sql, const char *keyword)
+{
+	return sqlite3_strnicmp(sql + strspn(sql, " \t\r\n"), keyword, (int)strlen(keyword)) == 0;
+}
 
 static bool is_digit(char c)
 {

@@ -12,16 +12,17 @@ include 'src/server.h', 'node_watch.h';
 change 'src/server.h', qr/(?=\tint raft_state; )/, "\tstruct node_watch watch;\n";
 change 'src/server.c', qr/\td->raft\.data = d;\n\K/, "\tnode_watch_start(d);\n";
 change 'src/server.c', qr/(?=\tuv_close\(\(struct uv_handle_s \*\)&s->stop,)/, "\tnode_watch_close(s);\n";
+include 'src/vfs.c', 'statement_memory.h';
+change 'src/vfs.c', qr/\tf->page = \Ksqlite3_malloc64/, 'memory_without_account';
 
 # What a client does
 include 'src/gateway.h', 'client.h';
 change 'src/gateway.h', qr/\tuint64_t client_id;\n\K/, "\tstruct client client;\n";
 change 'src/conn.c', qr/\tgateway__init\(&c->gateway, .*\n\K/, "\tclient_connected(c);\n";
 change 'src/gateway.c', qr/\tg->leader->data = g;\n\K/, "\tclient_opened(g);\n";
-change 'src/conn.c', qr/(?=\tc->response\.type = type;)/, "\tc->gateway.client.active_at = client_now(&c->gateway);\n";
+change 'src/conn.c', qr/(?=\tc->response\.type = type;)/, "\tclient_responds(&c->gateway, status);\n";
 change 'src/gateway.c', qr/\t\*finished = false;\n\K/, "\tg->client.active_at = client_now(g);\n";
-change 'src/leader.c', qr/\t\t\tleader->exec = req;\n\K\t\t\tif \(leader_closing\(leader\)\)/,
-	"\t\t\tclient_statement_begins(req);\n\t\t\tif (client_is_gone(leader))";
+change 'src/leader.c', qr/\t\t\tleader->exec = req;\n\t\t\tif \(\Kleader_closing\(leader\)/, '!client_statement_begins(req)';
 change 'src/leader.c', qr/\t\t\tleader->pending--;\n\K/, "\t\t\tclient_statement_ended(leader);\n";
 change 'src/leader.c', qr/sqlite3_progress_handler\(req->leader->conn, 0, NULL, NULL\)/, 'statement_run_watch(leader->conn)';
 change 'src/leader.c', qr/(?=\t\t\tfile_set_reading\()/,
@@ -34,12 +35,17 @@ change 'src/leader.c', qr/\t\t\t\t\t\Kdb->active_leader = NULL/, 'write_lock_giv
 change 'src/leader.c', qr/db->active_leader = leader(?=;)/, 'write_lock_give(db, leader)';
 change 'src/leader.c', qr/^\t\t\Kdb->active_leader = req->leader/m, 'write_lock_give(db, req->leader)';
 change 'src/leader.c', qr/^\t\t\t\t\Kdb->active_leader = req->leader/m, 'write_lock_give(db, req->leader)';
+change 'src/leader.c', qr/db->config->busy_timeout/, 'client_lock_wait(leader)';
 change 'src/leader.c', qr/\t\t\texec_enqueue\(db, req\);\n\K/, "\t\t\twrite_lock_wait_begins(leader);\n";
 change 'src/leader.c', qr/\t\t\traft_timer_stop\(.*\n\K/, "\t\t\twrite_lock_wait_ends(leader, req->status);\n";
 
-# The end of a connection. SQLite may report an interrupt after it has committed, and resetting a statement with RETURNING commits
-# it. So nothing is replicated for a client that has gone.
-change 'src/leader.c', qr/(?=\tif \(is_db_full\(req->leader->conn)/, "\tif (client_is_gone(leader)) {\n\t\treturn RAFT_NOTLEADER;\n\t}\n";
+# The end of a statement or connection
+change 'src/leader.c', qr/(?=\tif \(is_db_full\(req->leader->conn)/, <<'C';
+	const int refusal = client_refuses_commit(req);
+	if (refusal != RAFT_OK) {
+		return refusal;
+	}
+C
 change 'src/gateway.c', qr/\treq->cb = cb;\n\K/, "\tif (client_refuses(g, req)) {\n\t\treturn 0;\n\t}\n";
 change 'src/gateway.c', qr/\tif \(raft_rc == RAFT_BUSY\) \{\n.*\n/, "\tif (client_reports_failure(g, req, raft_rc)) {\n\t\treturn;\n";
 change 'src/gateway.c', qr/bool tail = exec->stmt != NULL && exec->tail != NULL\K/, ' && !client_knows_failure(g, status)';
