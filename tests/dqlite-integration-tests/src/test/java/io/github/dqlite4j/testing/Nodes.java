@@ -110,7 +110,10 @@ public final class Nodes
 		return new ClusterProcesses(nodes, this.tls);
 	}
 
-	NodeProcess launch(String... arguments) {
+	/**
+	 * Start a node with further flags, without waiting for it.
+	 */
+	public NodeProcess launch(String... arguments) {
 		return launch(isDevelopment() ? DEVELOPMENT_NODE : NodeProcess.Program.NODE, arguments);
 	}
 

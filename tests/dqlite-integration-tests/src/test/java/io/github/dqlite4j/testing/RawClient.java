@@ -113,7 +113,37 @@ public final class RawClient implements AutoCloseable {
 		this.socket.getOutputStream().write(bytes);
 	}
 
-	private String receive() throws IOException {
+	/**
+	 * Send a statement without waiting for the response.
+	 */
+	public void sendExec(String sql) throws IOException {
+		send(8, words(0), text(sql));
+	}
+
+	/**
+	 * Tell the node who this is.
+	 */
+	public RawClient introduce(String name, boolean mayIdle, long lockWaitMillis) throws IOException {
+		request(104, text(name), words(mayIdle ? 1 : 0, lockWaitMillis));
+		return this;
+	}
+
+	/**
+	 * End the stream to the node. Responses can still be received.
+	 */
+	public void hangUp() throws IOException {
+		this.socket.shutdownOutput();
+	}
+
+	public int localPort() {
+		return this.socket.getLocalPort();
+	}
+
+	/**
+	 * Wait for the complete response to the oldest request.
+	 * @return a description of the response
+	 */
+	public String receive() throws IOException {
 		try {
 			Message message = read();
 			int batches = 1;
@@ -191,10 +221,18 @@ public final class RawClient implements AutoCloseable {
 			return ByteBuffer.wrap(this.body).order(ByteOrder.LITTLE_ENDIAN).getLong(this.body.length - 8);
 		}
 
+		/**
+		 * The rows of a failed query may come first. The code is the last word before the
+		 * end whose highest byte is 0.
+		 */
 		String failure() {
+			int code = this.body.length - 16;
+			while (this.body[code + 7] != 0) {
+				code -= 8;
+			}
 			ByteBuffer words = ByteBuffer.wrap(this.body).order(ByteOrder.LITTLE_ENDIAN);
-			String message = new String(this.body, 8, this.body.length - 8, StandardCharsets.UTF_8);
-			return "failure " + words.getLong(0) + " " + message.split("\0", 2)[0];
+			String message = new String(this.body, code + 8, this.body.length - code - 8, StandardCharsets.UTF_8);
+			return "failure " + words.getLong(code) + " " + message.split("\0", 2)[0];
 		}
 
 	}
