@@ -165,6 +165,11 @@ bool client_is_sending(const struct gateway *g)
 	return uv_stream_get_write_queue_size(CONTAINER_OF(g, struct conn, gateway)->transport.stream) > 0;
 }
 
+bool client_is_waiting(const struct gateway *g)
+{
+	return g->leader != NULL && g->leader->exec != NULL && g->leader->exec->timer.handle != NULL;
+}
+
 void client_end(struct gateway *g, int code, const char *format, ...)
 {
 	struct client *client = &g->client;
@@ -179,7 +184,7 @@ void client_end(struct gateway *g, int code, const char *format, ...)
 	va_end(arguments);
 
 	gateway__close_leader(g);
-	if (g->leader != NULL && client->waiting_since_ns != 0) {
+	if (client_is_waiting(g)) {
 		leader_exec_abort(g->leader->exec);
 	}
 }

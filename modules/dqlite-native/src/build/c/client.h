@@ -71,6 +71,9 @@ void client_describe(const struct gateway *g, char *text, size_t size);
 /* Writes the statement without its values. */
 void client_statement(const struct gateway *g, char text[CLIENT_STATEMENT_SIZE]);
 
+/* Whether it waits for the write lock, or for the end of a pause of reads. */
+bool client_is_waiting(const struct gateway *g);
+
 /* Whether it waits until the client reads. */
 bool client_is_sending(const struct gateway *g);
 

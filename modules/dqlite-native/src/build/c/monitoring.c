@@ -31,7 +31,7 @@ static const char *state_of(const struct gateway *g, struct file_state file)
 	if (g->req == NULL) {
 		return g->client.in_transaction ? "idle in transaction" : "idle";
 	}
-	if (g->client.waiting_since_ns != 0) {
+	if (client_is_waiting(g)) {
 		return "waiting for lock";
 	}
 	if (file.is_committing) {
@@ -123,6 +123,17 @@ static uint64_t longest_blockade_ns(struct registry *registry)
 	return longest;
 }
 
+static uint64_t write_ahead_bytes(struct registry *registry)
+{
+	uint64_t bytes = 0;
+	queue *item;
+	QUEUE_FOREACH(item, &registry->dbs)
+	{
+		bytes += QUEUE_DATA(item, struct db, queue)->read_pause.log_size;
+	}
+	return bytes;
+}
+
 static void add_value(struct table *table, const char *name, uint64_t node, uint64_t value)
 {
 	table_add(table, (struct value[]){ TABLE_TEXT(name), TABLE_NUMBER(node), TABLE_NUMBER(value) });
@@ -155,6 +166,7 @@ int handle_status(struct gateway *g, struct handle *req)
 	add_value(&table, "applied_index", 0, raft_last_applied(raft));
 	add_value(&table, "stalled_ms", 0, is_stalled ? client_now(g) - watch->progress_at : 0);
 	add_value(&table, "blocked_ms", 0, longest_blockade_ns(g->registry) / 1000000);
+	add_value(&table, "write_ahead_bytes", 0, write_ahead_bytes(g->registry));
 	add_value(&table, "lock_waits", 0, locks->waits);
 	add_value(&table, "lock_wait_us", 0, locks->wait_ns / 1000);
 	add_value(&table, "lock_timeouts", 0, locks->timeouts);

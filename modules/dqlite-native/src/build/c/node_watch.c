@@ -137,8 +137,14 @@ static void look(uv_timer_t *timer)
 			const struct file_state file = file_state_of(c->gateway.client.file);
 			const uint64_t size = file.database_size + file.log_size;
 			largest_database = size > largest_database ? size : largest_database;
+			read_pause_note(c->gateway.leader->db, file.log_size,
+					file.has_read_lock ? now - c->gateway.client.locked_at + 1 : 0);
 			watch_client(c, file, now);
 		}
+	}
+	QUEUE_FOREACH(item, &node->registry.dbs)
+	{
+		read_pause_decide(QUEUE_DATA(item, struct db, queue), now);
 	}
 	limit_memory(&node->config, largest_database);
 	watch_raft(node, now);

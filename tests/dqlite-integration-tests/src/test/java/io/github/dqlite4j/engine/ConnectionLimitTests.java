@@ -3,6 +3,7 @@ package io.github.dqlite4j.engine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.testing.Awaiting;
@@ -165,6 +166,36 @@ class ConnectionLimitTests {
 			Sql.execute(this.node.url(), "UPDATE t SET v = zeroblob(10000000)");
 			this.node.awaitLog("(report, from");
 			assertThat(reader.query("SELECT * FROM t")).isEqualTo(ROWS);
+		}
+	}
+
+	/**
+	 * read-pauses: two readers take turns, so that one of them reads at every commit. One
+	 * only ends without relief if the other has to wait.
+	 */
+	@Test
+	void readsThatAlwaysOverlapLetTheLogShrink() throws Exception {
+		try (RawClient first = this.node.client("first");
+				RawClient second = this.node.client("second");
+				RawClient writer = this.node.client("writer")) {
+			List<RawClient> readers = List.of(first, second);
+			second.exec("BEGIN");
+			second.query("SELECT id FROM t");
+			long largest = 0;
+			for (int i = 0; this.node.status("write_ahead_bytes") >= largest; i++) {
+				assertThat(i).as("commits without a merge of the log").isLessThan(1000);
+				largest = Math.max(largest, this.node.status("write_ahead_bytes"));
+				assertThat(writer.exec("UPDATE t SET v = randomblob(50000)")).isEqualTo(DONE);
+				RawClient next = readers.get(i % 2);
+				next.exec("BEGIN");
+				next.sendQuery("SELECT id FROM t");
+				String name = (next == first) ? "first" : "second";
+				Awaiting.until("it reads or waits", () -> this.node.connection(name)
+					.filter((reader) -> reader.lock().equals("read") || reader.state().equals("waiting for lock"))
+					.isPresent());
+				assertThat(readers.get(1 - i % 2).exec("COMMIT")).isEqualTo(DONE);
+				assertThat(next.receive()).isEqualTo(ROWS);
+			}
 		}
 	}
 

@@ -9,8 +9,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.internal.OpenConnection;
+import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.net.NodeConnection;
+import io.github.dqlite4j.client.net.NodeConnector;
+import io.github.dqlite4j.protocol.Request;
+import io.github.dqlite4j.protocol.RowBatch;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.RawClient;
@@ -65,6 +70,22 @@ final class WatchedNode {
 
 	ClusterAdministration administration() {
 		return new ClusterAdministration(List.of(address()), Awaiting.DEADLINE);
+	}
+
+	/**
+	 * Return a value of the node's status.
+	 */
+	long status(String name) throws IOException, EngineException {
+		Deadline deadline = Deadline.within(Awaiting.DEADLINE);
+		try (NodeConnection connection = new NodeConnector(1 << 20, null, null).connect(address(), deadline)) {
+			RowBatch rows = connection.exchange(Request.status(), RowBatch.class, deadline);
+			while (rows.next()) {
+				if (rows.getText(0).equals(name)) {
+					return rows.getLong(2);
+				}
+			}
+		}
+		throw new AssertionError("The status has no " + name);
 	}
 
 	List<OpenConnection> connections(String name) throws IOException, EngineException {
