@@ -48,6 +48,8 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.RowBatch;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A connection to the database of a cluster. It follows the leader: outside of a
@@ -61,8 +63,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DqliteConnection implements CatalogConnection, DqliteWrapper {
 
+	/**
+	 * The client info that exempts transactions from the node's limit on idle time while
+	 * it is {@code true}.
+	 */
+	public static final String MAY_IDLE = "MayIdle";
+
+	private static final String APPLICATION_NAME = "ApplicationName";
+
 	static final Set<Integer> ISOLATION_LEVELS = Set.of(TRANSACTION_READ_UNCOMMITTED, TRANSACTION_READ_COMMITTED,
 			TRANSACTION_REPEATABLE_READ, TRANSACTION_SERIALIZABLE);
+
+	private static final Logger logger = LoggerFactory.getLogger(DqliteConnection.class);
 
 	private static final long CLOSE_TIMEOUT_MILLIS = 1000;
 
@@ -81,6 +93,19 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 	private final Properties clientInfo = new Properties();
 
 	private int savepoints;
+
+	/**
+	 * What each borrower of a pool gets, once the pool has lent the connection.
+	 */
+	private @Nullable Settings initialSettings;
+
+	private boolean borrowed;
+
+	/**
+	 * Whether the driver has rolled back a transaction that the application may still
+	 * want to roll back.
+	 */
+	private boolean textRolledBack;
 
 	private volatile boolean closed;
 
@@ -164,6 +189,9 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 			this.lock.unlock();
 			requireOpen();
 		}
+		if (this.lock.getHoldCount() == 1 && !this.executor.transaction().isBegun()) {
+			this.sessions.resume();
+		}
 	}
 
 	void leave() {
@@ -187,16 +215,20 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 	 * Run an action in the current transaction, or in a new one in auto-commit mode.
 	 */
 	<T> T atomically(Action<T> action) throws SQLException {
+		return atomically(Deadline.NEVER, action);
+	}
+
+	private <T> T atomically(Deadline deadline, Action<T> action) throws SQLException {
 		Transaction transaction = this.executor.transaction();
 		if (transaction.isActive() || !this.executor.isAutoCommit()) {
 			return action.run();
 		}
-		this.executor.lock(Deadline.NEVER);
+		this.executor.lock(deadline);
 		boolean done = false;
 		try {
 			T result = action.run();
 			done = true;
-			this.executor.commit(Deadline.NEVER);
+			this.executor.commit(deadline);
 			return result;
 		}
 		finally {
@@ -206,18 +238,23 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 		}
 	}
 
+	long[] runBatch(int size, Action<long[]> action) throws SQLException {
+		return runBatch(size, Deadline.NEVER, action);
+	}
+
 	/**
 	 * Run a batch. In auto-commit mode, either all executions are committed or none. If
 	 * one fails, all are rolled back and reported as failed.
 	 * @param size the number of executions
+	 * @param deadline when to give up
 	 * @param action runs them and returns their update counts
 	 * @return the update counts
 	 */
-	long[] runBatch(int size, Action<long[]> action) throws SQLException {
+	long[] runBatch(int size, Deadline deadline, Action<long[]> action) throws SQLException {
 		Transaction transaction = this.executor.transaction();
 		return locked(() -> {
 			boolean ownTransaction = this.executor.isAutoCommit() && !transaction.isActive();
-			return atomically(() -> {
+			return atomically(deadline, () -> {
 				try {
 					return action.run();
 				}
@@ -233,6 +270,92 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 				}
 			});
 		});
+	}
+
+	/**
+	 * Roll back the transaction of a text that has failed, if the text has begun it: its
+	 * COMMIT will never run.
+	 * @param executed the statements of the text before the one that failed
+	 */
+	void textFailed(List<SqlStatement> executed) {
+		boolean begun = false;
+		for (SqlStatement statement : executed) {
+			begun = switch (statement.kind()) {
+				case BEGIN -> true;
+				case COMMIT, ROLLBACK -> false;
+				default -> begun;
+			};
+		}
+		if (begun) {
+			this.executor.rollback(Deadline.NEVER);
+			this.textRolledBack = true;
+		}
+	}
+
+	/**
+	 * Called by a pool before it lends the connection. The settings at the first call are
+	 * those that {@link #endRequest()} returns to.
+	 */
+	@Override
+	public void beginRequest() throws SQLException {
+		locked(() -> {
+			if (this.initialSettings == null) {
+				this.initialSettings = new Settings(this.executor.isAutoCommit(), this.executor.isReadOnly(),
+						this.executor.isolation(), this.sessions.readTimeout(), getClientInfo());
+				this.sessions.keepSettings();
+			}
+			this.borrowed = true;
+			return true;
+		});
+	}
+
+	/**
+	 * Called by a pool when it gets the connection back. Closes results, rolls back, and
+	 * undoes the borrower's settings. Nothing is sent if there is nothing to undo.
+	 */
+	@Override
+	public void endRequest() throws SQLException {
+		this.lock.lock();
+		try {
+			Settings initial = this.initialSettings;
+			if (this.borrowed && initial != null && !this.closed) {
+				this.borrowed = false;
+				closeResults();
+				if (this.executor.transaction().isActive()) {
+					this.executor.rollback(Deadline.NEVER);
+				}
+				restore(initial);
+			}
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	/**
+	 * The statements stay open, because a pool may keep them.
+	 */
+	private void closeResults() {
+		try {
+			for (DqliteStatement statement : this.statements) {
+				statement.getMoreResults(Statement.CLOSE_ALL_RESULTS);
+			}
+		}
+		catch (SQLException ex) {
+			logger.debug("Could not close a result that a borrower has left open: {}", ex.getMessage());
+		}
+	}
+
+	private void restore(Settings initial) throws SQLException {
+		this.textRolledBack = false;
+		this.executor.setAutoCommit(initial.autoCommit());
+		this.executor.setReadOnly(initial.readOnly());
+		this.executor.setIsolation(initial.isolation());
+		this.sessions.setReadTimeout(initial.readTimeout());
+		this.sessions.reset();
+		if (!this.clientInfo.equals(initial.clientInfo())) {
+			setClientInfo(initial.clientInfo());
+		}
 	}
 
 	/**
@@ -358,7 +481,10 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 	@Override
 	public void rollback() throws SQLException {
 		locked(() -> {
-			requireManualCommit("rollback");
+			if (!this.textRolledBack) {
+				requireManualCommit("rollback");
+			}
+			this.textRolledBack = false;
 			this.executor.rollback(Deadline.NEVER);
 			return true;
 		});
@@ -388,7 +514,7 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 	@Override
 	public void rollback(Savepoint savepoint) throws SQLException {
 		locked(() -> {
-			savepoint("ROLLBACK TO " + own(savepoint).sqlName());
+			leaveSavepoint("ROLLBACK TO " + own(savepoint).sqlName());
 			return true;
 		});
 	}
@@ -396,9 +522,25 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 	@Override
 	public void releaseSavepoint(Savepoint savepoint) throws SQLException {
 		locked(() -> {
-			savepoint("RELEASE " + own(savepoint).sqlName());
+			leaveSavepoint("RELEASE " + own(savepoint).sqlName());
 			return true;
 		});
+	}
+
+	/**
+	 * A savepoint ends with its transaction. If that has to be repeated, an exception
+	 * here would hide the one that says so, and the next statement or the commit fails
+	 * anyway.
+	 */
+	private void leaveSavepoint(String sql) throws SQLException {
+		try {
+			savepoint(sql);
+		}
+		catch (SQLException ex) {
+			if (!this.executor.transaction().mustRestart()) {
+				throw ex;
+			}
+		}
 	}
 
 	private void savepoint(String sql) throws SQLException {
@@ -637,6 +779,7 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 		else {
 			this.clientInfo.remove(name);
 		}
+		introduce();
 	}
 
 	@Override
@@ -644,6 +787,18 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 		requireOpenForClientInfo();
 		this.clientInfo.clear();
 		this.clientInfo.putAll(properties);
+		introduce();
+	}
+
+	private void introduce() {
+		this.lock.lock();
+		try {
+			this.sessions.introduce(this.clientInfo.getProperty(APPLICATION_NAME),
+					Boolean.parseBoolean(this.clientInfo.getProperty(MAY_IDLE)));
+		}
+		finally {
+			this.lock.unlock();
+		}
 	}
 
 	private void requireOpenForClientInfo() throws SQLClientInfoException {
@@ -694,6 +849,11 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 	@Override
 	public SQLXML createSQLXML() throws SQLException {
 		throw SqlExceptions.unsupported("createSQLXML");
+	}
+
+	private record Settings(boolean autoCommit, boolean readOnly, int isolation, Duration readTimeout,
+			Properties clientInfo) {
+
 	}
 
 	/**

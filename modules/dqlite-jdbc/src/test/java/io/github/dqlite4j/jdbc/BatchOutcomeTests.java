@@ -72,7 +72,7 @@ class BatchOutcomeTests extends ScriptedTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "CUT,08006", "CUT_IN_ANSWER,08006", "MALFORMED,08006", "OTHER_ANSWER,08006", "SILENCE,57014",
+	@CsvSource({ "CUT,40001", "CUT_IN_ANSWER,40001", "MALFORMED,08006", "OTHER_ANSWER,08006", "SILENCE,57014",
 			"DRIP,57014" })
 	void brokenConnectionRollsTheBatchBack(Fault fault, String state) throws Exception {
 		ScriptedServer server = scripted();
@@ -132,8 +132,8 @@ class BatchOutcomeTests extends ScriptedTests {
 		connection.setAutoCommit(false);
 		execute(connection, "INSERT INTO u VALUES (1)");
 		server.on(INSERT, Answer.result(1, 1), Answer.cut());
-		assertOutcome("08006 SQLRecoverableException", () -> run(connection, 10));
-		assertOutcome("25P02 SQLException", () -> execute(connection, "INSERT INTO u VALUES (2)"));
+		assertOutcome("40001 SQLTransactionRollbackException", () -> run(connection, 10));
+		assertOutcome("25P02 SQLTransactionRollbackException", () -> execute(connection, "INSERT INTO u VALUES (2)"));
 		connection.rollback();
 		assertThat(server.count("COMMIT")).isZero();
 		assertWriteQueueIsFree(connection);

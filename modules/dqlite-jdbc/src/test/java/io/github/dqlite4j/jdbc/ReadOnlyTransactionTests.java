@@ -103,7 +103,7 @@ class ReadOnlyTransactionTests extends ScriptedTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			NOT_LEADER      | 40001 SQLTransactionRollbackException
 			LEADERSHIP_LOST | 40001 SQLTransactionRollbackException
-			CUT             | 08006 SQLRecoverableException
+			CUT             | 40001 SQLTransactionRollbackException
 			SILENCE         | 57014 SQLTimeoutException
 			""")
 	void laterReadIsNotRepeated(Fault fault, String outcome) throws Exception {
@@ -112,7 +112,8 @@ class ReadOnlyTransactionTests extends ScriptedTests {
 		read(connection, "SELECT a");
 		server.on("SELECT b", fault.answer());
 		assertOutcome(outcome, () -> read(connection, "SELECT b"));
-		assertOutcome("25P02 SQLException", () -> read(connection, "SELECT c"));
+		assertOutcome(outcome.startsWith("40001") ? "25P02 SQLTransactionRollbackException" : "25P02 SQLException",
+				() -> read(connection, "SELECT c"));
 		assertThat(server.count("SELECT b")).isEqualTo(1);
 		connection.rollback();
 		assertThat(read(connection, "SELECT d")).containsExactly(1L);

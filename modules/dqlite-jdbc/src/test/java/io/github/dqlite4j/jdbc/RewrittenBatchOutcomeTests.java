@@ -65,7 +65,7 @@ class RewrittenBatchOutcomeTests extends ScriptedTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "CUT,08006", "MALFORMED,08006", "SILENCE,57014", "DRIP,57014" })
+	@CsvSource({ "CUT,40001", "MALFORMED,08006", "SILENCE,57014", "DRIP,57014" })
 	void brokenConnectionRollsTheBatchBack(Fault fault, String state) throws Exception {
 		ScriptedServer server = scripted().on(INSERT, INSERTED, fault.answer());
 		DqliteConnection connection = connect(server, fault);

@@ -126,8 +126,8 @@ class TransactionOutcomeTests extends ScriptedTests {
 			FULL              | 53100 SQLNonTransientException
 			INTERRUPTED       | 40001 SQLTransactionRollbackException
 			NOT_RUN           | 40001 SQLTransactionRollbackException
-			CUT               | 08006 SQLRecoverableException
-			CUT_IN_ANSWER     | 08006 SQLRecoverableException
+			CUT               | 40001 SQLTransactionRollbackException
+			CUT_IN_ANSWER     | 40001 SQLTransactionRollbackException
 			MALFORMED         | 08006 SQLRecoverableException
 			OTHER_ANSWER      | 08006 SQLRecoverableException
 			SILENCE           | 57014 SQLTimeoutException
@@ -143,8 +143,9 @@ class TransactionOutcomeTests extends ScriptedTests {
 		assertOutcome(outcome, () -> execute(connection, "INSERT INTO t VALUES (2)"));
 		assertThat(server.count("INSERT INTO t VALUES (2)")).isEqualTo(1);
 		server.clearLog();
-		assertOutcome("25P02 SQLException", () -> execute(connection, "INSERT INTO t VALUES (3)"));
-		assertOutcome("25P02 SQLException", () -> read(connection, "SELECT a"));
+		String refused = outcome.startsWith("40001") ? "25P02 SQLTransactionRollbackException" : "25P02 SQLException";
+		assertOutcome(refused, () -> execute(connection, "INSERT INTO t VALUES (3)"));
+		assertOutcome(refused, () -> read(connection, "SELECT a"));
 		assertOutcome("40001 SQLTransactionRollbackException", connection::commit);
 		assertThat(server.count("INSERT") + server.count("SELECT a") + server.count("COMMIT")).isZero();
 		assertWriteQueueIsFree(connection);
@@ -284,7 +285,7 @@ class TransactionOutcomeTests extends ScriptedTests {
 		connection.setSavepoint("a");
 		server.on("INSERT", Fault.NOT_LEADER.answer());
 		assertOutcome("40001 SQLTransactionRollbackException", () -> execute(connection, "INSERT INTO t VALUES (1)"));
-		assertOutcome("25P02 SQLException", () -> connection.setSavepoint("b"));
+		assertOutcome("25P02 SQLTransactionRollbackException", () -> connection.setSavepoint("b"));
 		connection.rollback();
 	}
 

@@ -2,12 +2,11 @@ package io.github.dqlite4j.jdbc;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLClientInfoException;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Properties;
 
+import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,37 +49,49 @@ class ConnectionStateTests extends AbstractMetadataTests {
 	}
 
 	/**
-	 * A lost session is only replaced if a new one has the same state. Otherwise the loss
-	 * is reported.
+	 * A new session gets the settings of a lost one. The loss of temporary tables is
+	 * reported.
 	 */
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			pragma foreign_keys=off                                           | lost
-			pragma foreign_keys = OFF; PRAGMA foreign_keys = ON               | replaced
-			pragma foreign_keys=0; pragma main.foreign_keys(true)             | replaced
-			pragma foreign_keys=no; pragma "foreign_keys"='yes'               | replaced
-			pragma foreign_keys=off; pragma foreign_keys=1 -- on again        | replaced
-			pragma foreign_keys=off; begin immediate; pragma foreign_keys=on; commit | lost
-			pragma foreign_keys=on; create temp table x (a)                   | lost
-			pragma foreign_keys=off; create temp table x (a); pragma foreign_keys=on | lost
-			pragma foreign_keys=off; pragma case_sensitive_like=on            | lost
-			pragma foreign_keys=on                                            | replaced
+			pragma foreign_keys=off                                                  | foreign_keys   | 0
+			pragma foreign_keys = OFF; PRAGMA foreign_keys = ON                      | foreign_keys   | 1
+			pragma foreign_keys=0; pragma main.foreign_keys(true)                    | foreign_keys   | 1
+			pragma foreign_keys=no; pragma "foreign_keys"='yes'                      | foreign_keys   | 1
+			pragma foreign_keys=off; pragma foreign_keys=1 -- on again               | foreign_keys   | 1
+			pragma foreign_keys=off; begin immediate; pragma foreign_keys=on; commit | foreign_keys   | 0
+			begin immediate; pragma foreign_keys=off; commit                         | foreign_keys   | 1
+			pragma foreign_keys=off; pragma case_sensitive_like=on                   | foreign_keys   | 0
+			pragma query_only=on; pragma analysis_limit=3; pragma analysis_limit=4   | analysis_limit | 4
+			pragma cache_size=11; pragma temp.cache_size=12                          | cache_size     | 11
+			begin; create /* scratch */ temporary table if not exists x (a); commit  | foreign_keys   | 1
+			create /* scratch */ temporary table if not exists x (a)                 | foreign_keys   |
+			pragma foreign_keys=on; create temp table x (a)                          | foreign_keys   |
+			pragma foreign_keys=off; create temp table x (a); pragma foreign_keys=on | foreign_keys   |
 			""")
-	void replacesALostSessionOnlyWithoutState(String script, String outcome) throws SQLException {
-		try (Statement statement = this.connection.createStatement()) {
-			statement.execute(script);
-			this.connection.unwrap(DqliteConnection.class).cancel();
-			if (outcome.equals("replaced")) {
-				try (ResultSet rows = statement.executeQuery("pragma foreign_keys")) {
-					assertThat(rows.next()).isTrue();
-					assertThat(rows.getInt(1)).isOne();
-				}
-			}
-			else {
-				assertThatExceptionOfType(SQLException.class).isThrownBy(() -> statement.executeQuery("select 1"))
-					.withMessageContaining("temporary tables or PRAGMA settings");
-			}
+	void replacesALostSessionUnlessItHadTemporaryTables(String script, String pragma, Long value) throws SQLException {
+		Sql.execute(this.connection, script);
+		this.connection.unwrap(DqliteConnection.class).cancel();
+		if (value != null) {
+			assertThat(Sql.number(this.connection, "pragma " + pragma)).isEqualTo(value);
 		}
+		else {
+			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> Sql.number(this.connection, "select 1"))
+				.withMessageContaining("temporary tables");
+			assertThat(Sql.number(this.connection, "select 1")).isOne();
+		}
+	}
+
+	@Test
+	void isNoLongerValidWithoutTheTemporaryTablesOfItsPool() throws SQLException {
+		Sql.execute(this.connection, "create temp table x (a)");
+		this.connection.beginRequest();
+		this.connection.unwrap(DqliteConnection.class).cancel();
+		for (int i = 0; i < 2; i++) {
+			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> Sql.number(this.connection, "select 1"))
+				.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("08006"));
+		}
+		assertThat(this.connection.isValid(5)).isFalse();
 	}
 
 }

@@ -55,7 +55,7 @@ class LeaderLostInTransactionTests {
 			change.happen();
 			assertThatExceptionOfType(SQLException.class)
 				.isThrownBy(() -> statement.executeUpdate("INSERT INTO t VALUES (2)"))
-				.satisfies((ex) -> assertThat(ex.getSQLState()).isIn("40001", "08006"));
+				.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("40001"));
 			assertThatExceptionOfType(SQLException.class)
 				.isThrownBy(() -> statement.executeUpdate("INSERT INTO t VALUES (3)"))
 				.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("25P02"));

@@ -1,11 +1,9 @@
 package io.github.dqlite4j.jdbc.execution;
 
-import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.client.net.Deadline;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The pauses between the attempts to run a statement, and their time limits.
@@ -14,33 +12,24 @@ final class Backoff {
 
 	private static final long MAX_MICROS = 5_000;
 
-	private final Duration busyTimeout;
-
 	private final Deadline leader;
-
-	private @Nullable Deadline busy;
 
 	/**
 	 * Create the pauses for one statement.
-	 * @param busyTimeout how long to wait for the write lock on one leader
 	 * @param leader when to stop looking for a leader
 	 */
-	Backoff(Duration busyTimeout, Deadline leader) {
-		this.busyTimeout = busyTimeout;
+	Backoff(Deadline leader) {
 		this.leader = leader;
 	}
 
 	/**
 	 * Pause because another process holds the write lock.
-	 * @param deadline the deadline of the statement
+	 * @param until when to give up
 	 * @return whether there is time for another attempt
 	 * @throws InterruptedException if the thread was interrupted
 	 */
-	boolean awaitLock(Deadline deadline) throws InterruptedException {
-		if (this.busy == null) {
-			this.busy = deadline.earlier(Deadline.within(this.busyTimeout));
-		}
-		if (this.busy.isOver()) {
+	boolean awaitLock(Deadline until) throws InterruptedException {
+		if (until.isOver()) {
 			return false;
 		}
 		TimeUnit.MICROSECONDS.sleep(ThreadLocalRandom.current().nextLong(MAX_MICROS));
@@ -57,7 +46,6 @@ final class Backoff {
 		if (this.leader.isOver()) {
 			return false;
 		}
-		this.busy = null;
 		TimeUnit.MICROSECONDS.sleep(MAX_MICROS);
 		return true;
 	}

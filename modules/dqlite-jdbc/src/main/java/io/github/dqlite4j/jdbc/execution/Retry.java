@@ -2,6 +2,8 @@ package io.github.dqlite4j.jdbc.execution;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.sql.SQLRecoverableException;
+import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.net.Deadline;
@@ -19,14 +21,23 @@ import org.jspecify.annotations.Nullable;
  * <li>outside a transaction, an exchange that was not executed or writes nothing is
  * repeated on the next leader;
  * <li>a write or COMMIT with an unknown outcome is never repeated;
- * <li>a transaction is lost with its session.
+ * <li>a transaction is lost with its session;
+ * <li>what the node has ended on purpose is never repeated.
  * </ul>
  */
 final class Retry {
 
+	/**
+	 * After this pause, the node must answer before a COMMIT is sent. A COMMIT to a node
+	 * that has died in the pause would be in doubt.
+	 */
+	private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
 	private final SessionHolder sessions;
 
 	private final Transaction transaction;
+
+	private long lastAnswerAt = System.nanoTime();
 
 	Retry(SessionHolder sessions, Transaction transaction) {
 		this.sessions = sessions;
@@ -43,13 +54,21 @@ final class Retry {
 	 */
 	<T> T run(boolean commits, Deadline deadline, Exchange<T> exchange) throws SQLException {
 		Backoff backoff = null;
+		Session waitingOn = null;
+		Deadline busy = Deadline.NEVER;
 		while (true) {
 			boolean inside = this.transaction.isBegun();
 			Session session = null;
 			Exception failure;
 			try {
 				session = session(inside, commits, (backoff != null) ? backoff.leader() : deadline);
+				if (session != waitingOn) {
+					waitingOn = session;
+					busy = this.sessions.takeBusyDeadline();
+				}
+				session.limitLockWait(busy, this.sessions.exchangeDeadline(deadline));
 				T result = exchange.run(session);
+				this.lastAnswerAt = System.nanoTime();
 				this.transaction.updateFrom(session);
 				return result;
 			}
@@ -60,37 +79,56 @@ final class Retry {
 				throw SqlExceptions.data(ex.getMessage(), "22021");
 			}
 			if (backoff == null) {
-				backoff = new Backoff(this.sessions.busyTimeout(), this.sessions.leaderDeadline(deadline));
+				backoff = new Backoff(this.sessions.leaderDeadline(deadline));
 			}
-			if (!mayRepeat(commits, inside, session, failure, deadline, backoff)) {
+			if (!mayRepeat(commits, inside, session, failure, deadline, busy, backoff)) {
 				throw report(commits, inside, failure, deadline);
 			}
 		}
 	}
 
-	private Session session(boolean inside, boolean commits, Deadline deadline) throws SQLException, UnsentException {
+	private Session session(boolean inside, boolean commits, Deadline deadline)
+			throws SQLException, UnsentException, EngineException {
 		if (!inside) {
-			return commits ? this.sessions.sessionForWrite(deadline) : this.sessions.session(deadline);
+			try {
+				return commits ? this.sessions.sessionForWrite(deadline) : this.sessions.session(deadline);
+			}
+			catch (SQLRecoverableException ex) {
+				throw this.transaction.lost(ex);
+			}
 		}
 		Session session = this.sessions.current();
 		if (session == null) {
 			throw new UnsentException("the connection is closed");
 		}
+		if (commits && (System.nanoTime() - this.lastAnswerAt > PAUSE_NANOS || session.needsLeaderCheck())) {
+			requireAnswer(session, deadline);
+		}
 		return session;
 	}
 
+	private void requireAnswer(Session session, Deadline deadline) throws UnsentException, EngineException {
+		try {
+			// a node that answers also says whether it accepts the COMMIT
+			session.isLeader(this.sessions.exchangeDeadline(deadline));
+		}
+		catch (IOException ex) {
+			throw UnsentException.behind(session.node(), ex);
+		}
+	}
+
 	private boolean mayRepeat(boolean commits, boolean inside, @Nullable Session session, Exception failure,
-			Deadline deadline, Backoff backoff) throws SQLException {
+			Deadline deadline, Deadline busy, Backoff backoff) throws SQLException {
 		FailureKind kind = FailureKind.of(failure);
 		try {
 			if (!kind.endsSession()) {
 				if (session != null) {
 					this.transaction.updateFrom(session);
 				}
-				return kind == FailureKind.BUSY && backoff.awaitLock(deadline);
+				return kind == FailureKind.BUSY && backoff.awaitLock(busy.earlier(deadline));
 			}
 			this.sessions.discard();
-			boolean repeatable = !inside && kind != FailureKind.MALFORMED_RESPONSE
+			boolean repeatable = !inside && kind != FailureKind.MALFORMED_RESPONSE && !kind.isDeliberate()
 					&& (!commits || kind.isNotExecuted());
 			return repeatable && !isGivenUp(failure, deadline) && backoff.awaitLeader();
 		}
@@ -104,25 +142,39 @@ final class Retry {
 	}
 
 	private boolean isGivenUp(Exception failure, Deadline deadline) {
-		return failure instanceof IOException ex
-				&& (this.sessions.isCancelled() || SqlExceptions.isTimeout(ex) || deadline.isOver());
+		return this.sessions.isCancelled()
+				|| failure instanceof IOException ex && (SqlExceptions.isTimeout(ex) || deadline.isOver());
 	}
 
 	private SQLException report(boolean commits, boolean inside, Exception failure, Deadline deadline) {
 		if (!FailureKind.of(failure).endsSession()) {
 			EngineException refused = (EngineException) failure;
+			if (refused.kind() == FailureKind.BUSY && deadline.isOver()) {
+				SQLException timeout = SqlExceptions.timedOut(
+						"The query timeout ended while the statement waited for the write lock; nothing was executed",
+						refused);
+				return (this.transaction.isBegun() && !commits) ? this.transaction.broken(timeout) : timeout;
+			}
 			return (this.transaction.isBegun() && !commits) ? this.transaction.failed(refused, deadline)
 					: SqlExceptions.refused(refused, this.sessions.busyTimeout());
 		}
 		if (commits && !FailureKind.of(failure).isNotExecuted()) {
 			return SqlExceptions.outcomeUnknown(inside ? "the COMMIT" : "the write", failure);
 		}
+		if (failure instanceof EngineException ex && ex.kind() == FailureKind.ENDED_BY_NODE) {
+			SQLException ended = SqlExceptions.refused(ex, this.sessions.busyTimeout());
+			return this.transaction.isActive() ? this.transaction.broken(ended) : ended;
+		}
 		SQLException lost = lost(inside, failure, deadline);
+		if (lost instanceof SQLRecoverableException broke
+				&& FailureKind.of(failure) != FailureKind.MALFORMED_RESPONSE) {
+			lost = this.transaction.lost(broke);
+		}
 		return inside ? this.transaction.broken(lost) : lost;
 	}
 
 	private SQLException lost(boolean inside, Exception failure, Deadline deadline) {
-		if (isGivenUp(failure, deadline)) {
+		if (isGivenUp(failure, deadline) || FailureKind.of(failure) == FailureKind.CANCELLED) {
 			return SqlExceptions
 				.timedOut(inside ? "The transaction was rolled back because a statement timed out or was cancelled"
 						: "The statement timed out or was cancelled; nothing was written", failure);
@@ -131,7 +183,7 @@ final class Retry {
 			return SqlExceptions.connectionLost("The connection to the leader was lost; nothing was written", failure);
 		}
 		return (failure instanceof EngineException) ? SqlExceptions.restart("the node lost leadership", failure)
-				: SqlExceptions.connectionLost("The transaction was rolled back because its connection broke", failure);
+				: SqlExceptions.connectionLost("The connection of the transaction broke; nothing was written", failure);
 	}
 
 	/**

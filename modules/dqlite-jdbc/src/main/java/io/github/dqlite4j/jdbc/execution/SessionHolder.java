@@ -3,16 +3,13 @@ package io.github.dqlite4j.jdbc.execution;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
-import io.github.dqlite4j.jdbc.sql.Pragma;
-import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.client.net.UnsentException;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -41,10 +38,15 @@ public final class SessionHolder {
 
 	private Duration busyTimeout;
 
-	/**
-	 * State of the session that a new one would lack, such as a temporary table.
-	 */
-	private final Set<String> changes = new HashSet<>();
+	private Duration initialBusyTimeout;
+
+	private Duration waited = Duration.ZERO;
+
+	private final SessionState state = new SessionState();
+
+	private @Nullable String applicationName;
+
+	private boolean mayIdle;
 
 	private volatile boolean closed;
 
@@ -54,6 +56,8 @@ public final class SessionHolder {
 		this.cluster = cluster;
 		this.readTimeout = cluster.options().readTimeout();
 		this.busyTimeout = cluster.options().busyTimeout();
+		this.initialBusyTimeout = this.busyTimeout;
+		this.applicationName = cluster.options().applicationName();
 	}
 
 	public Cluster cluster() {
@@ -117,6 +121,23 @@ public final class SessionHolder {
 	}
 
 	/**
+	 * Record a wait for other writers, which counts towards the busy timeout of the next
+	 * exchange.
+	 */
+	void waitedForWriters(Duration time) {
+		this.waited = time;
+	}
+
+	/**
+	 * Start to wait for the write lock on the node, and return when to give up.
+	 */
+	Deadline takeBusyDeadline() {
+		Deadline busy = Deadline.within(this.busyTimeout.minus(this.waited));
+		this.waited = Duration.ZERO;
+		return busy;
+	}
+
+	/**
 	 * Return the current session, or open a new one with the leader.
 	 * @param deadline when to give up
 	 * @return the session
@@ -132,24 +153,45 @@ public final class SessionHolder {
 		if (this.closed) {
 			throw SqlExceptions.state("The connection is closed", "08003");
 		}
-		if (!this.changes.isEmpty()) {
-			this.changes.clear();
-			throw SqlExceptions.connectionLost(
-					"The session was lost with its temporary tables or PRAGMA settings; nothing was executed",
+		requireNotCancelled();
+		if (this.state.hasTemporaryTables()) {
+			this.state.forgetTemporaryTables();
+			throw SqlExceptions.connectionLost("The session was lost with its temporary tables; nothing was executed",
 					new IOException("the node lost leadership or the connection broke"));
 		}
 		try {
-			Session opened = this.cluster.openSession(deadline);
+			Session opened = open(deadline);
 			opened.prepareOnNextUse(this.statements);
 			this.session = opened;
-			this.cancelled = false;
 			if (this.closed) {
 				opened.close();
 			}
+			requireNotCancelled();
 			return opened;
 		}
 		catch (IOException ex) {
 			throw SqlExceptions.cannotConnect(ex);
+		}
+	}
+
+	private Session open(Deadline deadline) throws IOException {
+		Session opened = this.cluster.openSession(deadline);
+		try {
+			opened.introduce(this.applicationName, this.mayIdle, exchangeDeadline(deadline));
+			this.state.applyTo(opened, exchangeDeadline(deadline));
+			return opened;
+		}
+		catch (IOException | EngineException ex) {
+			opened.close();
+			throw new IOException(
+					"The settings of the connection could not be made at " + opened.node() + ": " + ex.getMessage(),
+					ex);
+		}
+	}
+
+	private void requireNotCancelled() throws SQLException {
+		if (this.cancelled) {
+			throw SqlExceptions.timedOut("The statement was cancelled", new UnsentException("nothing was written"));
 		}
 	}
 
@@ -205,7 +247,7 @@ public final class SessionHolder {
 			discard();
 			return false;
 		}
-		if (!replace || !this.changes.isEmpty()) {
+		if (!replace || this.state.hasTemporaryTables()) {
 			return false;
 		}
 		try {
@@ -218,30 +260,62 @@ public final class SessionHolder {
 		}
 	}
 
+	SessionState state() {
+		return this.state;
+	}
+
 	/**
-	 * Record that a statement changed the state of the session. Switching foreign keys
-	 * off and on again restores it.
-	 * @param statement the statement
-	 * @param inTransaction whether a transaction is open, in which the engine ignores the
-	 * foreign key setting
+	 * Take the present settings as those that {@link #reset()} returns to.
 	 */
-	void changed(SqlStatement statement, boolean inTransaction) {
-		Pragma pragma = statement.pragma();
-		String change = (pragma != null) ? pragma.name() : "TEMPORARY";
-		if (!statement.enforcesForeignKeys()) {
-			this.changes.add(change);
-		}
-		else if (!inTransaction) {
-			this.changes.remove(change);
+	public void keepSettings() {
+		this.state.keep();
+		this.initialBusyTimeout = this.busyTimeout;
+	}
+
+	/**
+	 * Undo the PRAGMAs since {@link #keepSettings()}. Not all settings can be read, so a
+	 * changed session is replaced.
+	 */
+	public void reset() {
+		this.busyTimeout = this.initialBusyTimeout;
+		if (this.state.reset()) {
+			discard();
 		}
 	}
 
 	/**
-	 * Return whether a new session would have the same state.
+	 * Tell the node who the client is, now and in each new session.
+	 * @param applicationName the name, or {@code null} for that of the options
+	 * @param mayIdle whether transactions are exempt from the limit on idle time
+	 */
+	public void introduce(@Nullable String applicationName, boolean mayIdle) {
+		this.applicationName = (applicationName != null) ? applicationName : this.cluster.options().applicationName();
+		this.mayIdle = mayIdle;
+		Session current = current();
+		try {
+			if (current != null) {
+				current.introduce(this.applicationName, mayIdle, exchangeDeadline(Deadline.NEVER));
+			}
+		}
+		catch (IOException ex) {
+			// the next statement reports what was lost with the session
+			discard();
+		}
+	}
+
+	/**
+	 * Return whether the connection can go on with a new session.
+	 */
+	boolean isReplaceable() {
+		return !this.closed && !this.state.needsTemporaryTables();
+	}
+
+	/**
+	 * Return whether other sessions have the same state.
 	 * @return whether no statement has changed the state
 	 */
 	boolean isUnchanged() {
-		return this.changes.isEmpty();
+		return this.state.isEmpty();
 	}
 
 	/**
@@ -261,12 +335,19 @@ public final class SessionHolder {
 	 * Close the session to cancel its current exchange. Thread-safe.
 	 */
 	public void cancel() {
+		this.cancelled = true;
 		Session current = this.session;
 		if (current != null) {
-			this.cancelled = true;
 			current.close();
-			this.cluster.writeQueue().cancel(this);
 		}
+		this.cluster.writeQueue().cancel(this);
+	}
+
+	/**
+	 * Allow exchanges again after {@link #cancel()}.
+	 */
+	public void resume() {
+		this.cancelled = false;
 	}
 
 	/**

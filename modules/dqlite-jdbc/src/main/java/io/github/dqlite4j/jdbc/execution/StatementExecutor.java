@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLRecoverableException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +28,7 @@ import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.ProtocolException;
 import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.protocol.RowBatch;
+import io.github.dqlite4j.protocol.RowsEncoder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,12 +123,18 @@ public final class StatementExecutor {
 	 * @throws SQLException if it fails
 	 */
 	public RowStream query(SqlStatement statement, Parameters parameters, Deadline deadline) throws SQLException {
+		if (isBusyTimeout(statement)) {
+			List<@Nullable Object[]> rows = new ArrayList<>();
+			rows.add(new Object[] { this.sessions.busyTimeout().toMillis() });
+			return RowStream.of(RowsEncoder.encode(List.of("timeout"), rows));
+		}
 		prepareContext(statement, deadline);
 		if (statement.pragma() != null) {
 			String setting = setting(statement.pragma());
-			if (setting != null) {
-				return query(SqlStatement.ofCatalog(setting, 0), parameters, deadline);
-			}
+			RowStream rows = run((setting != null) ? SqlStatement.ofCatalog(setting, 0) : statement, parameters,
+					deadline);
+			changed(statement);
+			return rows;
 		}
 		if (statement.has(SqlStatement.Trait.ASKS_CONNECTION)) {
 			RowCounters.Answers answers = answers(statement);
@@ -157,13 +165,17 @@ public final class StatementExecutor {
 	}
 
 	/**
-	 * Return a query for the value of a setting that SQLite applications read but the
-	 * engine does not return. The driver stores the first setting; the others are
-	 * constant.
+	 * The driver stores this setting, so that it can be restored in a failed transaction.
 	 */
-	private @Nullable String setting(Pragma pragma) {
+	private static boolean isBusyTimeout(SqlStatement statement) {
+		return statement.pragma() != null && statement.pragma().name().equals("BUSY_TIMEOUT");
+	}
+
+	/**
+	 * Return a query for a constant setting that the engine does not return.
+	 */
+	private static @Nullable String setting(Pragma pragma) {
 		return switch (pragma.name()) {
-			case "BUSY_TIMEOUT" -> "SELECT " + this.sessions.busyTimeout().toMillis() + " AS timeout";
 			case "JOURNAL_MODE" -> "SELECT 'wal' AS journal_mode";
 			case "SYNCHRONOUS" -> "SELECT 2 AS synchronous";
 			default -> null;
@@ -220,14 +232,13 @@ public final class StatementExecutor {
 	 */
 	public Response.Result execute(SqlStatement statement, Parameters parameters, Deadline deadline)
 			throws SQLException {
-		prepareContext(statement, deadline);
-		if (statement.pragma() != null && setting(statement.pragma()) != null) {
-			if (statement.pragma().name().equals("BUSY_TIMEOUT")) {
-				this.sessions.setBusyTimeout(statement.busyTimeout());
-			}
+		if (isBusyTimeout(statement)) {
+			this.sessions.setBusyTimeout(statement.busyTimeout());
 			return new Response.Result(0, 0);
 		}
-		if (statement.kind() == StatementKind.SAVEPOINT && this.transaction.runEarlySavepoint(statement)) {
+		prepareContext(statement, deadline);
+		if (statement.pragma() != null && setting(statement.pragma()) != null
+				|| statement.kind() == StatementKind.SAVEPOINT && this.transaction.runEarlySavepoint(statement)) {
 			return new Response.Result(0, 0);
 		}
 		String sql = text(statement);
@@ -302,9 +313,7 @@ public final class StatementExecutor {
 	}
 
 	private void changed(SqlStatement statement) {
-		if (statement.changesSession()) {
-			this.sessions.changed(statement, this.transaction.isBegun());
-		}
+		this.sessions.state().ran(statement, this.transaction.isBegun());
 	}
 
 	private RowCounters.Answers answers(SqlStatement statement) {
@@ -332,6 +341,9 @@ public final class StatementExecutor {
 		List<Response> outcomes = this.retry.run(false, deadline,
 				(session) -> session.executeBatch(sql, batch, this.sessions.exchangeDeadline(deadline)));
 		this.counters.ranAlone(statement);
+		if (outcomes.stream().anyMatch(Response.Result.class::isInstance)) {
+			changed(statement);
+		}
 		return outcomes;
 	}
 
@@ -393,7 +405,7 @@ public final class StatementExecutor {
 		boolean locked = false;
 		this.transaction.open(false);
 		try {
-			this.transaction.permit(this.permits.acquire(deadline));
+			acquirePermit(deadline);
 			beginWriting(deadline);
 			locked = true;
 		}
@@ -424,7 +436,16 @@ public final class StatementExecutor {
 			}
 		}
 		if (statement.needsWriteLock() && this.transaction.isActive() && !this.transaction.hasPermit()) {
+			acquirePermit(deadline);
+		}
+	}
+
+	private void acquirePermit(Deadline deadline) throws SQLException {
+		try {
 			this.transaction.permit(this.permits.acquire(deadline));
+		}
+		catch (SQLRecoverableException ex) {
+			throw this.transaction.lost(ex);
 		}
 	}
 

@@ -2,6 +2,8 @@ package io.github.dqlite4j.jdbc.execution;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.sql.SQLRecoverableException;
+import java.sql.SQLTransactionRollbackException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -111,10 +113,15 @@ public final class Transaction {
 	 */
 	void requireUsable() throws SQLException {
 		if (this.state == State.BROKEN) {
-			SQLException cause = this.failure;
-			throw new SQLException("The transaction has failed and must be rolled back: "
-					+ ((cause != null) ? cause.getMessage() : "unknown"), "25P02", cause);
+			throw SqlExceptions.inFailedTransaction(this.failure);
 		}
+	}
+
+	/**
+	 * Return whether the transaction has failed in a way that repeating it can mend.
+	 */
+	public boolean mustRestart() {
+		return this.failure instanceof SQLTransactionRollbackException;
 	}
 
 	/**
@@ -231,6 +238,10 @@ public final class Transaction {
 				this.sessions.discard();
 				yield broken(SqlExceptions.restart("the node lost leadership", ex));
 			}
+			case CANCELLED, ENDED_BY_NODE -> {
+				this.sessions.discard();
+				yield broken(refused);
+			}
 			case CONSTRAINT -> isOpen(refused, deadline) ? refused : broken(refused);
 			case STATEMENT -> refused;
 			default -> broken(refused);
@@ -263,6 +274,20 @@ public final class Transaction {
 		}
 		this.sessions.discard();
 		return false;
+	}
+
+	/**
+	 * Determine the effect of a lost session. An open transaction ends, and can be
+	 * repeated on the same connection. It is therefore not reported as a fault of the
+	 * connection, after which a pool would not even let it roll back.
+	 * @param ex the loss, by which nothing was written
+	 * @return the exception to throw
+	 */
+	SQLException lost(SQLRecoverableException ex) {
+		if (!isActive() || !this.sessions.isReplaceable()) {
+			return ex;
+		}
+		return broken(SqlExceptions.restart("it lost the leader", ex));
 	}
 
 	/**

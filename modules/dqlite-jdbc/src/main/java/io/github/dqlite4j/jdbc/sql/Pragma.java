@@ -29,6 +29,19 @@ public record Pragma(String name, boolean hasValue) {
 	private static final Set<String> WRITES = Set.of("USER_VERSION", "APPLICATION_ID", "SCHEMA_VERSION", "AUTO_VACUUM",
 			"DEFER_FOREIGN_KEYS");
 
+	/**
+	 * PRAGMAs that change a setting of the connection and return its new value.
+	 */
+	private static final Set<String> ANSWERED_SETTINGS = Set.of("SECURE_DELETE", "JOURNAL_SIZE_LIMIT", "MMAP_SIZE",
+			"ANALYSIS_LIMIT", "THREADS");
+
+	/**
+	 * Return whether the PRAGMA changes a setting of the connection.
+	 */
+	public boolean isSetting() {
+		return this.hasValue && (kind() == StatementKind.PRAGMA_SETTING || ANSWERED_SETTINGS.contains(this.name));
+	}
+
 	StatementKind kind() {
 		boolean action = ACTIONS.contains(this.name);
 		if (!action && (!this.hasValue || QUERIES_WITH_ARGUMENT.contains(this.name))) {

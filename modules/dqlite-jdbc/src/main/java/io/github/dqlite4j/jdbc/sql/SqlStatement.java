@@ -21,6 +21,12 @@ import org.jspecify.annotations.Nullable;
 public record SqlStatement(String sql, StatementKind kind, List<String> words, @Nullable Pragma pragma,
 		int parameterCount, Set<Trait> traits) {
 
+	/**
+	 * The beginning of a statement that creates a temporary table for one transaction.
+	 * Its creator empties it before the commit, and creates it again if it is missing.
+	 */
+	public static final String CREATE_SCRATCH_TABLE = "create /* scratch */ temporary table if not exists";
+
 	private static final Pattern ON = Pattern.compile("[=(\\s\"'](on|yes|true|1)[\"']?\\s*\\)?$",
 			Pattern.CASE_INSENSITIVE);
 

@@ -14,6 +14,7 @@ import java.sql.SQLTimeoutException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
+import java.util.Map;
 
 import io.github.dqlite4j.client.leader.NoLeaderException;
 import io.github.dqlite4j.client.net.EngineException;
@@ -21,12 +22,16 @@ import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.client.net.UnsentException;
 import io.github.dqlite4j.client.tls.TlsException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates the exceptions of this driver. Frameworks translate them by class and SQLState.
  * The vendor code is the extended result code of the engine.
  */
 public final class SqlExceptions {
+
+	private static final Logger logger = LoggerFactory.getLogger(SqlExceptions.class);
 
 	private static final String OUTCOME_UNKNOWN = "08007";
 
@@ -37,6 +42,24 @@ public final class SqlExceptions {
 	private static final String RESTART = "40001";
 
 	private static final String TIMEOUT = "57014";
+
+	/**
+	 * The SQLStates of errors in values, by the beginning of their message. SQLite gives
+	 * them the same code as mistakes in the statement.
+	 */
+	private static final Map<String, String> DATA_ERRORS = Map.ofEntries(Map.entry("integer overflow", "22003"),
+			Map.entry("malformed JSON", "22P02"), Map.entry("JSON cannot hold BLOB values", "22023"),
+			Map.entry("JSON nested too deep", "22023"), Map.entry("JSON path too deep", "22023"),
+			Map.entry("JSON path error near", "22023"), Map.entry("bad JSON path", "22023"),
+			Map.entry("json_object() labels must be TEXT", "22023"),
+			Map.entry("FLAGS parameter to json_valid()", "22023"), Map.entry("invalid Unicode escape", "22025"),
+			Map.entry("ESCAPE expression must be a single character", "22025"),
+			Map.entry("LIKE or GLOB pattern too complex", "22023"), Map.entry("argument of ntile must be", "22014"),
+			Map.entry("second argument to nth_value must be", "22016"),
+			Map.entry("frame starting offset must be", "22013"), Map.entry("frame ending offset must be", "22013"),
+			Map.entry("fts5: syntax error near", "22023"), Map.entry("fts5: parser stack overflow", "22023"),
+			Map.entry("unterminated string", "22023"), Map.entry("unknown special query", "22023"),
+			Map.entry("malformed MATCH expression", "22023"));
 
 	private SqlExceptions() {
 	}
@@ -55,14 +78,16 @@ public final class SqlExceptions {
 			case 3091 -> new SQLDataException(message, "22018", code);
 			case 1001, 1005 -> new SQLNonTransientException(message, "08P01", code);
 			case 1002 -> new SQLNonTransientException(message, "3D000", code);
+			case 25865 -> new SQLNonTransientException(message, "25P03", code);
+			case 26121 -> new SQLTransactionRollbackException(message, RESTART, code);
+			case 26377 -> new SQLNonTransientException(message, "57P01", code);
 			default -> ofPrimary(code & 0xff, message, code);
 		};
 	}
 
 	private static SQLException ofPrimary(int primary, String message, int code) {
 		return switch (primary) {
-			case 1 -> new SQLSyntaxErrorException(message.startsWith("near \"CALL\"")
-					? message + ": procedures need the URL option versions=true" : message, "42000", code);
+			case 1 -> ofError(message, code);
 			case 5, 6 -> new SQLTransactionRollbackException(message, RESTART, code);
 			case 8 -> new SQLNonTransientException(message, "25006", code);
 			case 9 -> new SQLTimeoutException(message, TIMEOUT, code);
@@ -76,6 +101,16 @@ public final class SqlExceptions {
 		};
 	}
 
+	private static SQLException ofError(String message, int code) {
+		for (Map.Entry<String, String> error : DATA_ERRORS.entrySet()) {
+			if (message.startsWith(error.getKey())) {
+				return new SQLDataException(message, error.getValue(), code);
+			}
+		}
+		return new SQLSyntaxErrorException(message.startsWith("near \"CALL\"")
+				? message + ": procedures need the URL option versions=true" : message, "42000", code);
+	}
+
 	private static SQLException violation(String message, String state, int code) {
 		return new SQLIntegrityConstraintViolationException(message, state, code);
 	}
@@ -84,6 +119,8 @@ public final class SqlExceptions {
 	 * Return the exception for a write or COMMIT that is in doubt.
 	 */
 	public static SQLException outcomeUnknown(String what, Exception cause) {
+		// for the operator, who must learn of it whatever the application does
+		logger.warn("The outcome of {} is unknown (SQLState {}): {}", what, OUTCOME_UNKNOWN, cause.getMessage());
 		return new SQLNonTransientConnectionException(
 				"The outcome of " + what + " is unknown: " + cause.getMessage()
 						+ ". It may have been applied. Do not simply repeat it: check the data first",
@@ -98,6 +135,19 @@ public final class SqlExceptions {
 		return new SQLTransactionRollbackException(
 				"The transaction was rolled back and can be repeated: " + reason + detail(cause), RESTART,
 				vendorCode(cause), visible(cause));
+	}
+
+	/**
+	 * Return the exception for a statement in a transaction that has failed. It is
+	 * transient if the failure was, because frameworks swallow some failures and report
+	 * the next one.
+	 */
+	public static SQLException inFailedTransaction(@Nullable SQLException cause) {
+		String message = "The transaction has failed and must be rolled back: "
+				+ ((cause != null) ? cause.getMessage() : "unknown");
+		return (cause instanceof SQLTransactionRollbackException)
+				? new SQLTransactionRollbackException(message, "25P02", cause)
+				: new SQLException(message, "25P02", cause);
 	}
 
 	/**
