@@ -1,6 +1,7 @@
 package io.github.dqlite4j.hibernate;
 
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 
 import org.hibernate.JDBCException;
 import org.hibernate.QueryTimeoutException;
@@ -38,6 +39,11 @@ final class DqliteExceptionConversion implements SQLExceptionConversionDelegate 
 			case "23502" -> violation(sqlException, message, sql, ConstraintKind.NOT_NULL);
 			case "23514" -> violation(sqlException, message, sql, ConstraintKind.CHECK);
 			case "40001" -> new LockAcquisitionException(message, sqlException, sql);
+			// the only exceptions of Hibernate that Spring regards as transient are those
+			// of locks and timeouts, and a timeout does not end the transaction
+			case "08001" -> (sqlException instanceof SQLTransientConnectionException)
+					? new LockAcquisitionException(message, sqlException, sql)
+					: new JDBCConnectionException(message, sqlException, sql);
 			case "57014" -> new QueryTimeoutException(message, sqlException, sql);
 			default -> state.startsWith("08") ? new JDBCConnectionException(message, sqlException, sql) : null;
 		};

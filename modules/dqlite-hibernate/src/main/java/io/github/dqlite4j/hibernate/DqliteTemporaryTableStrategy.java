@@ -1,12 +1,14 @@
 package io.github.dqlite4j.hibernate;
 
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import org.hibernate.dialect.temptable.StandardLocalTemporaryTableStrategy;
 import org.hibernate.query.sqm.mutation.spi.AfterUseAction;
 
 /**
  * Temporary tables for bulk operations on entities with several tables. They belong to
  * one connection, are kept in the memory of the leader and are not replicated. A
- * connection reuses them.
+ * connection reuses them. They are empty between operations and created again if they are
+ * missing, so the driver may replace a session that has them.
  */
 final class DqliteTemporaryTableStrategy extends StandardLocalTemporaryTableStrategy {
 
@@ -17,7 +19,7 @@ final class DqliteTemporaryTableStrategy extends StandardLocalTemporaryTableStra
 
 	@Override
 	public String getTemporaryTableCreateCommand() {
-		return "create temporary table if not exists";
+		return SqlStatement.CREATE_SCRATCH_TABLE;
 	}
 
 	@Override

@@ -7,12 +7,7 @@ import org.hibernate.dialect.Dialect;
 import org.hibernate.dialect.DmlTargetColumnQualifierSupport;
 import org.hibernate.dialect.NationalizationSupport;
 import org.hibernate.dialect.NullOrdering;
-import org.hibernate.dialect.lock.PessimisticLockStyle;
-import org.hibernate.dialect.lock.internal.LockingSupportSimple;
-import org.hibernate.dialect.lock.spi.ConnectionLockTimeoutStrategy;
-import org.hibernate.dialect.lock.spi.LockTimeoutType;
 import org.hibernate.dialect.lock.spi.LockingSupport;
-import org.hibernate.dialect.lock.spi.OuterJoinLockingType;
 import org.hibernate.dialect.pagination.LimitHandler;
 import org.hibernate.dialect.pagination.LimitOffsetLimitHandler;
 import org.hibernate.engine.jdbc.dialect.spi.DialectResolutionInfo;
@@ -26,8 +21,7 @@ import org.hibernate.engine.jdbc.env.spi.NameQualifierSupport;
  */
 abstract class SqliteCapabilities extends Dialect {
 
-	private static final LockingSupport LOCKING = new LockingSupportSimple(PessimisticLockStyle.CLAUSE,
-			LockTimeoutType.NONE, OuterJoinLockingType.FULL, ConnectionLockTimeoutStrategy.NONE);
+	private static final LockingSupport LOCKING = new DqliteLockingSupport();
 
 	private static final int PARAMETER_LIMIT = 32_766;
 

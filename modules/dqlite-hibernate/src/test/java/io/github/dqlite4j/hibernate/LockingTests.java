@@ -1,14 +1,24 @@
 package io.github.dqlite4j.hibernate;
 
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
+import io.github.dqlite4j.testing.Sql;
 import jakarta.persistence.LockModeType;
+import jakarta.persistence.TypedQuery;
 import org.hibernate.LockMode;
+import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -16,12 +26,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * Tests for lock modes.
  */
 @ExtendWith(DqliteExtension.class)
 class LockingTests {
+
+	private static final String LOCK_TIMEOUT = "jakarta.persistence.lock.timeout";
 
 	@ParameterizedTest
 	@EnumSource(LockModeType.class)
@@ -73,6 +86,47 @@ class LockingTests {
 			executor.shutdownNow();
 		}
 		assertThat(database.query("select salary from Employee")).containsExactly("101");
+	}
+
+	@Test
+	void obeysTheLockTimeoutForOneLock(TestDatabase database) throws SQLException {
+		SessionFactory factory = staff(database);
+		List<BiConsumer<Session, Map<String, Object>>> locks = List.of(
+				(session, hints) -> session.find(Employee.class, 1L, LockModeType.PESSIMISTIC_WRITE, hints),
+				(session, hints) -> session.lock(session.find(Employee.class, 1L), LockModeType.PESSIMISTIC_WRITE,
+						hints),
+				(session, hints) -> session.refresh(session.find(Employee.class, 1L), LockModeType.PESSIMISTIC_WRITE,
+						hints),
+				(session, hints) -> lockingQuery(session, hints).getResultList(),
+				(session, hints) -> lockingQuery(session, hints).getResultStream().forEach(Employee::hashCode));
+		for (BiConsumer<Session, Map<String, Object>> lock : locks) {
+			try (Connection holder = DriverManager.getConnection(database.url() + "?busyTimeout=1m")) {
+				Sql.execute(holder, "begin immediate");
+				for (int millis : List.of(20, 30)) {
+					withSession(factory,
+							(session) -> assertThatException()
+								.isThrownBy(() -> lock.accept(session, Map.of(LOCK_TIMEOUT, millis)))
+								.withStackTraceContaining("busyTimeout of " + millis + " ms"));
+				}
+				Sql.execute(holder, "rollback");
+			}
+			withSession(factory, (session) -> lock.accept(session, Map.of(LOCK_TIMEOUT, 20_000)));
+		}
+	}
+
+	private static TypedQuery<Employee> lockingQuery(Session session, Map<String, Object> hints) {
+		return session.createQuery("from Employee", Employee.class)
+			.setLockMode(LockModeType.PESSIMISTIC_WRITE)
+			.setHint(LOCK_TIMEOUT, hints.get(LOCK_TIMEOUT));
+	}
+
+	private static void withSession(SessionFactory factory, Consumer<Session> work) {
+		factory.inSession((session) -> {
+			session.beginTransaction();
+			work.accept(session);
+			session.doWork((connection) -> assertThat(Sql.number(connection, "pragma busy_timeout")).isEqualTo(5000));
+			session.getTransaction().rollback();
+		});
 	}
 
 	private static SessionFactory staff(TestDatabase database) {
