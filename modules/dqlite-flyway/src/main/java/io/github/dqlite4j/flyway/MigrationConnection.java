@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Intercepts transactions on the connection of Flyway. A transaction acquires the write
  * lock before its first statement. When a migration leaves the transaction while the
- * schema history is locked, a lease replaces the lock.
+ * schema history is locked, a lease replaces the lock. A migration may compute between
+ * its statements, so the node does not take its transactions for idle.
  */
 final class MigrationConnection implements SharedConnection.Interceptor {
 
@@ -17,6 +18,8 @@ final class MigrationConnection implements SharedConnection.Interceptor {
 	private final WriteLock writeLock;
 
 	private @Nullable MigrationLease lease;
+
+	private boolean mayIdle;
 
 	MigrationConnection(Connection target) {
 		this.target = target;
@@ -34,7 +37,11 @@ final class MigrationConnection implements SharedConnection.Interceptor {
 	@Override
 	public boolean intercept(String method, Object @Nullable [] arguments) throws SQLException {
 		switch (method) {
-			case "createStatement", "prepareStatement", "prepareCall" -> this.writeLock.acquire();
+			case "createStatement", "prepareStatement", "prepareCall" -> {
+				mayIdle(true);
+				this.writeLock.acquire();
+			}
+			case "close" -> mayIdle(false);
 			case "commit", "rollback" -> {
 				if (arguments == null) {
 					this.writeLock.released();
@@ -50,6 +57,13 @@ final class MigrationConnection implements SharedConnection.Interceptor {
 			}
 		}
 		return false;
+	}
+
+	private void mayIdle(boolean mayIdle) throws SQLException {
+		if (mayIdle != this.mayIdle && !this.target.isClosed()) {
+			this.target.setClientInfo(io.github.dqlite4j.jdbc.DqliteConnection.MAY_IDLE, mayIdle ? "true" : null);
+			this.mayIdle = mayIdle;
+		}
 	}
 
 	/**

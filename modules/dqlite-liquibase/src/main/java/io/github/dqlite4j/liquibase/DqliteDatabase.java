@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.DqliteConnection;
 import liquibase.CatalogAndSchema;
 import liquibase.database.AbstractJdbcDatabase;
 import liquibase.database.DatabaseConnection;
@@ -234,6 +235,21 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 	}
 
 	/**
+	 * Exempt transactions from the node's limit on idle time, or end the exemption. A
+	 * change may compute between its statements.
+	 */
+	void mayIdle(boolean mayIdle) throws DatabaseException {
+		try {
+			if (getConnection() instanceof JdbcConnection && !connection().isClosed()) {
+				connection().setClientInfo(DqliteConnection.MAY_IDLE, mayIdle ? "true" : null);
+			}
+		}
+		catch (SQLException ex) {
+			throw new DatabaseException(ex);
+		}
+	}
+
+	/**
 	 * Return whether the transaction that holds the write lock is active.
 	 */
 	boolean isLocked() {
@@ -276,6 +292,9 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 		}
 		try {
 			connection().rollback(savepoint);
+			// only a new savepoint fails if the transaction was lost
+			connection().releaseSavepoint(savepoint);
+			this.lastCommit = connection().setSavepoint();
 		}
 		catch (SQLException ex) {
 			this.lastCommit = null;

@@ -109,10 +109,12 @@ public class DqliteLockService extends StandardLockService {
 				return false;
 			}
 			try {
+				dqlite().mayIdle(true);
 				return super.acquireLock();
 			}
 			finally {
 				if (!this.hasChangeLogLock) {
+					dqlite().mayIdle(false);
 					dqlite().unlock();
 					this.database.rollback();
 				}
@@ -130,6 +132,24 @@ public class DqliteLockService extends StandardLockService {
 	 */
 	@Override
 	public void releaseLock() throws LockException {
+		try {
+			commitAndRelease();
+		}
+		finally {
+			endIdling();
+		}
+	}
+
+	private void endIdling() {
+		try {
+			dqlite().mayIdle(false);
+		}
+		catch (DatabaseException ex) {
+			Scope.getCurrentScope().getLog(getClass()).fine("The connection was closed during the update", ex);
+		}
+	}
+
+	private void commitAndRelease() throws LockException {
 		if (!dqlite().isLocked()) {
 			super.releaseLock();
 			return;
