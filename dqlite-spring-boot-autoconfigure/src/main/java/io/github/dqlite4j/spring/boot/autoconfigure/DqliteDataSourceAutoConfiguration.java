@@ -34,8 +34,11 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Primary;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
+import org.springframework.transaction.TransactionExecutionListener;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for connections to dqlite.
@@ -81,6 +84,22 @@ public final class DqliteDataSourceAutoConfiguration {
 	static PoolConnectionsBeanPostProcessor dqlitePoolConnectionsBeanPostProcessor(
 			ObjectProvider<DqliteConnectionDetails> connectionDetails, ConfigurableBeanFactory beans) {
 		return new PoolConnectionsBeanPostProcessor(connectionDetails, beans);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(TransactionExecutionListener.class)
+	@ConditionalOnDatabase({ Kind.CLUSTER, Kind.CONFIGURED_NODE, Kind.DEFAULT_NODE })
+	static class TransactionConfiguration {
+
+		/**
+		 * It throws, so it comes after the application's listeners.
+		 */
+		@Bean
+		@Order(Ordered.LOWEST_PRECEDENCE)
+		TransientBeginFailures dqliteTransientBeginFailures() {
+			return new TransientBeginFailures();
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -21,8 +21,8 @@ import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
 
 /**
  * Passes the connection options that a URL does not contain, such as passwords and the
- * {@code SSLContext}, to the pools that connect to the cluster. Pools that need no such
- * options are left as they are.
+ * {@code SSLContext}, to the pools that connect to the cluster. These pools also reset
+ * their connections when they are returned.
  */
 final class PoolConnectionsBeanPostProcessor implements BeanPostProcessor, PriorityOrdered {
 
@@ -53,6 +53,7 @@ final class PoolConnectionsBeanPostProcessor implements BeanPostProcessor, Prior
 			if (pool != null) {
 				if (DqliteUrl.accepts(String.valueOf(pool.url()))) {
 					this.connectionDetails.ifAvailable((details) -> complete(pool, details.forUrl(pool.url())));
+					pool.resetOnReturn();
 				}
 			}
 			else if (DATA_SOURCE.equals(beanName) && isMadeOfDetails()) {

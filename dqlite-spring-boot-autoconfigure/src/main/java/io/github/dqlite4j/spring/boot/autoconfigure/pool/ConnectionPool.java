@@ -30,6 +30,12 @@ public interface ConnectionPool {
 	void connectBy(HiddenOptions options);
 
 	/**
+	 * Make the pool tell a connection when it is lent and returned, so that it undoes
+	 * what a borrower has left. Must be called last before the pool starts.
+	 */
+	void resetOnReturn();
+
+	/**
 	 * Close idle connections at once and, if the pool supports it, the others when they
 	 * are returned. May wait for the network.
 	 */

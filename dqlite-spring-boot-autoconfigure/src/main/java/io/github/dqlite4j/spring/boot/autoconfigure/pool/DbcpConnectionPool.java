@@ -1,5 +1,8 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.pool;
 
+import java.sql.Driver;
+
+import io.github.dqlite4j.jdbc.DqliteDriver;
 import org.apache.commons.dbcp2.BasicDataSource;
 import org.apache.commons.dbcp2.PoolableConnection;
 import org.apache.commons.pool2.impl.GenericObjectPool;
@@ -35,6 +38,16 @@ record DbcpConnectionPool(BasicDataSource pool) implements ConnectionPool {
 		if (this.pool.getDriver() == null) {
 			this.pool.setDriver(new HiddenOptionsDriver(options));
 		}
+	}
+
+	/**
+	 * The pool must not remember settings, because it does not see them being undone.
+	 */
+	@Override
+	public void resetOnReturn() {
+		Driver driver = this.pool.getDriver();
+		this.pool.setDriver(new DbcpDriver((driver != null) ? driver : new DqliteDriver(), this.pool));
+		this.pool.setCacheState(false);
 	}
 
 	@Override

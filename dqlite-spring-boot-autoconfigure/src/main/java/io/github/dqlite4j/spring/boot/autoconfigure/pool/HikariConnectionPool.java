@@ -1,7 +1,11 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.pool;
 
+import java.sql.SQLException;
+import java.util.Set;
+
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
+import com.zaxxer.hikari.SQLExceptionOverride;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -38,12 +42,38 @@ record HikariConnectionPool(HikariDataSource pool) implements ConnectionPool {
 		}
 	}
 
+	/**
+	 * HikariCP only has a switch for all pools, which each reads when it starts.
+	 */
+	@Override
+	public void resetOnReturn() {
+		System.getProperties().putIfAbsent("com.zaxxer.hikari.enableRequestBoundaries", "true");
+		if (this.pool.getHikariPoolMXBean() == null && this.pool.getExceptionOverride() == null) {
+			this.pool.setExceptionOverride(new KeepUsableConnections());
+		}
+	}
+
 	@Override
 	public void evict() {
 		HikariPoolMXBean connections = this.pool.getHikariPoolMXBean();
 		if (connections != null) {
 			connections.softEvictConnections();
 		}
+	}
+
+	/**
+	 * Keeps a connection after failures from which it recovers. An evicted one can't roll
+	 * back, and Spring would report that in place of the failure.
+	 */
+	private static final class KeepUsableConnections implements SQLExceptionOverride {
+
+		private static final Set<String> STATES = Set.of("08001", "08007", "57P01");
+
+		@java.lang.Override
+		public Override adjudicate(SQLException ex) {
+			return STATES.contains(String.valueOf(ex.getSQLState())) ? Override.DO_NOT_EVICT : Override.CONTINUE_EVICT;
+		}
+
 	}
 
 }

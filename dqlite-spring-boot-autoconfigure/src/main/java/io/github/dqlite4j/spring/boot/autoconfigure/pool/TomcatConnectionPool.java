@@ -1,8 +1,10 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.pool;
 
 import io.github.dqlite4j.jdbc.DqliteDataSource;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.TomcatRequestInterceptor;
 import org.apache.tomcat.jdbc.pool.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.StringUtils;
 
 /**
  * A pool of Tomcat JDBC. It does not validate connections by default, because Boot has no
@@ -31,6 +33,18 @@ record TomcatConnectionPool(DataSource pool) implements ConnectionPool {
 		if (this.pool.getDataSource() == null) {
 			this.pool
 				.setDataSource(new DqliteDataSource(options.complete(this.pool.getUrl(), this.pool.getDbProperties())));
+		}
+	}
+
+	@Override
+	public void resetOnReturn() {
+		String own = TomcatRequestInterceptor.class.getName();
+		String others = this.pool.getJdbcInterceptors();
+		if (!StringUtils.hasText(others)) {
+			this.pool.setJdbcInterceptors(own);
+		}
+		else if (!others.contains(own)) {
+			this.pool.setJdbcInterceptors(own + ";" + others);
 		}
 	}
 

@@ -30,6 +30,11 @@ record UnpooledConnections(SimpleDriverDataSource source) implements ConnectionP
 	}
 
 	@Override
+	public void resetOnReturn() {
+		// no connection is used twice
+	}
+
+	@Override
 	public void evict() {
 		// there are no idle connections
 	}

@@ -1,0 +1,78 @@
+package io.github.dqlite4j.spring.boot.autoconfigure.internal;
+
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.SQLException;
+
+import org.apache.tomcat.jdbc.pool.ConnectionPool;
+import org.apache.tomcat.jdbc.pool.JdbcInterceptor;
+import org.apache.tomcat.jdbc.pool.PoolConfiguration;
+import org.apache.tomcat.jdbc.pool.PooledConnection;
+import org.apache.tomcat.jdbc.pool.interceptor.ConnectionState;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells a connection of Tomcat JDBC when it is lent and returned. The pool creates it by
+ * its name, as the first of its interceptors.
+ */
+public final class TomcatRequestInterceptor extends JdbcInterceptor {
+
+	private static final Logger logger = LoggerFactory.getLogger(TomcatRequestInterceptor.class);
+
+	private @Nullable PooledConnection borrowed;
+
+	@Override
+	public void reset(@Nullable ConnectionPool pool, @Nullable PooledConnection pooled) {
+		this.borrowed = pooled;
+		Connection connection = (pooled != null) ? pooled.getConnection() : null;
+		try {
+			if (connection != null) {
+				connection.beginRequest();
+			}
+		}
+		catch (SQLException ex) {
+			logger.debug("The pool lends a closed connection", ex);
+		}
+	}
+
+	@Override
+	public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
+		PooledConnection pooled = this.borrowed;
+		if (pooled != null && compare(CLOSE_VAL, method)) {
+			this.borrowed = null;
+			endRequest(pooled);
+		}
+		return super.invoke(proxy, method, arguments);
+	}
+
+	private void endRequest(PooledConnection pooled) {
+		Connection connection = pooled.getConnection();
+		if (connection == null) {
+			return;
+		}
+		try {
+			if (commitsOnReturn(pooled.getPoolProperties()) && !connection.getAutoCommit()) {
+				connection.commit();
+			}
+			connection.endRequest();
+		}
+		catch (SQLException ex) {
+			logger.warn("Could not end the transaction of a returned connection, which is closed", ex);
+			pooled.setDiscarded(true);
+		}
+		for (JdbcInterceptor next = getNext(); next != null; next = next.getNext()) {
+			if (next instanceof ConnectionState cache) {
+				// forgets the borrower's settings
+				cache.disconnected(null, pooled, false);
+			}
+		}
+	}
+
+	private static boolean commitsOnReturn(PoolConfiguration pool) {
+		return pool.getCommitOnReturn() && !pool.getRollbackOnReturn()
+				&& Boolean.FALSE.equals(pool.getDefaultAutoCommit());
+	}
+
+}

@@ -1,0 +1,324 @@
+package io.github.dqlite4j.spring.boot.autoconfigure.failover;
+
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.protocol.NodeRole;
+import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.Sql;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.dao.DataAccessResourceFailureException;
+import org.springframework.dao.TransientDataAccessException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.resilience.annotation.EnableResilientMethods;
+import org.springframework.resilience.annotation.Retryable;
+import org.springframework.resilience.retry.MethodRetryEvent;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Tests for the documented {@code @Retryable} with the starter's pool, when the process
+ * of the leader is killed.
+ */
+@Timeout(180)
+class KilledLeaderTests {
+
+	private static final Duration DEADLINE = Duration.ofSeconds(60);
+
+	private static final List<NodeProcess> nodes = new ArrayList<>();
+
+	private static final AtomicInteger databases = new AtomicInteger();
+
+	private final List<Integer> attempts = new ArrayList<>();
+
+	private ConfigurableApplicationContext context;
+
+	private String url;
+
+	private Access access;
+
+	@BeforeAll
+	static void startNodes(@TempDir Path directory) throws Exception {
+		String first = FreePort.address();
+		nodes.add(NodeProcess.launch(directory.resolve("a"), "--address", first).awaitReady());
+		for (String name : List.of("b", "c")) {
+			nodes.add(NodeProcess.launch(directory.resolve(name), "--address", FreePort.address(), "--join", first));
+		}
+		nodes.forEach(NodeProcess::awaitReady);
+	}
+
+	@AfterAll
+	static void stopNodes() {
+		nodes.forEach(NodeProcess::close);
+		nodes.clear();
+	}
+
+	@AfterEach
+	void stopApplication() {
+		if (this.context != null) {
+			this.context.close();
+		}
+	}
+
+	@Test
+	void repeatsATransactionOfJpa() throws Exception {
+		repeatsATransactionThatHasWritten(Access.JPA, "com.zaxxer.hikari.HikariDataSource");
+	}
+
+	@Tag("slow")
+	@ParameterizedTest
+	@CsvSource({ "JDBC, com.zaxxer.hikari.HikariDataSource", "JDBC, org.apache.tomcat.jdbc.pool.DataSource",
+			"JPA, org.apache.commons.dbcp2.BasicDataSource" })
+	void repeatsATransactionThatHasWritten(Access access, String pool) throws Exception {
+		start(access, "spring.datasource.type=" + pool).transact((attempt) -> {
+			addCoin();
+			killLeaderIn(attempt);
+			addCoin();
+		});
+		assertOutcome(2, 2);
+	}
+
+	@Tag("slow")
+	@ParameterizedTest
+	@EnumSource
+	void repeatsATransactionThatOnlyHadToCommit(Access access) throws Exception {
+		start(access).transact((attempt) -> {
+			addCoin();
+			killLeaderIn(attempt);
+			await().atMost(DEADLINE).ignoreExceptions().until(() -> coins() == 0);
+		});
+		assertOutcome(2, 1);
+	}
+
+	@Tag("slow")
+	@Test
+	void repeatsATransactionThatFailsInANestedOne() throws Exception {
+		Till till = start(Access.JDBC);
+		till.transact((attempt) -> till.nested(() -> {
+			addCoin();
+			killLeaderIn(attempt);
+			addCoin();
+		}));
+		assertOutcome(2, 2);
+	}
+
+	@Tag("slow")
+	@Test
+	void doesNotNoticeAfterABulkUpdateAndKeepsTheSettingsOfThePool() throws Exception {
+		Till till = start(Access.JPA, "spring.datasource.hikari.maximum-pool-size=1",
+				"spring.datasource.hikari.connection-init-sql=pragma recursive_triggers = on");
+		Runnable update = () -> entities().createQuery("update Wallet set coins = coins + 1, notes = 1")
+			.executeUpdate();
+		till.transact((attempt) -> update.run());
+		this.attempts.clear();
+		till.transact((attempt) -> {
+			entities().find(Purse.class, 1L);
+			killLeaderIn(attempt);
+			update.run();
+			assertThat(jdbc().queryForObject("pragma recursive_triggers", Integer.class)).isOne();
+		});
+		assertOutcome(1, 2);
+	}
+
+	@Tag("slow")
+	@ParameterizedTest
+	@EnumSource
+	void repeatsATransactionThatGotNoConnection(Access access) throws Exception {
+		Till till = start(access, "spring.datasource.dqlite.leader-timeout=1s",
+				"spring.datasource.hikari.connection-timeout=2500", "spring.datasource.hikari.maximum-pool-size=1");
+		nodes.forEach(NodeProcess::kill);
+		this.context.getBean(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections();
+		this.context.addApplicationListener((event) -> {
+			if (event instanceof MethodRetryEvent) {
+				restartNodes();
+			}
+		});
+		till.transact((attempt) -> addCoin());
+		assertOutcome(1, 1);
+	}
+
+	@Tag("slow")
+	@ParameterizedTest
+	@EnumSource
+	void repeatsATransactionThatFoundNoLeader(Access access) throws Exception {
+		start(access, "spring.datasource.dqlite.leader-timeout=2s").transact((attempt) -> {
+			if (attempt == 1) {
+				nodes.forEach(NodeProcess::kill);
+			}
+			else {
+				restartNodes();
+			}
+			addCoin();
+		});
+		assertOutcome(2, 1);
+	}
+
+	/**
+	 * Without its followers, the leader can't finish the commit.
+	 */
+	@Tag("slow")
+	@ParameterizedTest
+	@EnumSource
+	void neverRepeatsACommitInDoubt(Access access) throws Exception {
+		Till till = start(access);
+		NodeProcess leader = leader();
+		List<NodeProcess> followers = nodes.stream().filter((node) -> node != leader).toList();
+		assertThatExceptionOfType(DataAccessResourceFailureException.class)
+			.isThrownBy(() -> till.transact((attempt) -> {
+				addCoin();
+				followers.forEach(NodeProcess::kill);
+			}))
+			.satisfies((ex) -> assertThat(Stream.<Throwable>iterate(ex, (cause) -> cause != null, Throwable::getCause))
+				.anyMatch((cause) -> cause instanceof SQLException sql && "08007".equals(sql.getSQLState())));
+		assertThat(this.attempts).containsExactly(1);
+	}
+
+	private Till start(Access access, String... properties) throws Exception {
+		restartNodes();
+		this.access = access;
+		this.url = "jdbc:dqlite://" + nodes.stream().map(NodeProcess::address).collect(Collectors.joining(",")) + "/db"
+				+ databases.incrementAndGet();
+		Sql.execute(this.url, "create table purse (id integer primary key, coins integer)",
+				"create table wallet (id integer primary key, notes integer)", "insert into purse values (1, 0)",
+				"insert into wallet values (1, 0)");
+		this.context = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
+			.properties("spring.datasource.url=" + this.url, "spring.flyway.enabled=false",
+					"spring.autoconfigure.exclude=" + access.excluded)
+			.properties(properties)
+			.run();
+		Till till = this.context.getBean(Till.class);
+		till.recordIn(this.attempts);
+		return till;
+	}
+
+	private void addCoin() {
+		if (this.access == Access.JPA) {
+			entities().find(Purse.class, 1L).coins++;
+			entities().flush();
+		}
+		else {
+			jdbc().update("update purse set coins = coins + 1");
+		}
+	}
+
+	private EntityManager entities() {
+		return SharedEntityManagerCreator.createSharedEntityManager(this.context.getBean(EntityManagerFactory.class));
+	}
+
+	private JdbcTemplate jdbc() {
+		return this.context.getBean(JdbcTemplate.class);
+	}
+
+	private long coins() throws SQLException {
+		return Sql.number(this.url, "select coins from purse");
+	}
+
+	private void assertOutcome(int attempts, int coins) throws SQLException {
+		assertThat(this.attempts).hasSize(attempts);
+		assertThat(coins()).isEqualTo(coins);
+	}
+
+	private static void killLeaderIn(int attempt) {
+		if (attempt == 1) {
+			leader().kill();
+		}
+	}
+
+	private static NodeProcess leader() {
+		String leader = await().atMost(DEADLINE)
+			.ignoreExceptions()
+			.until(() -> administration().leader().toString(), (address) -> !address.isEmpty());
+		return nodes.stream().filter((node) -> node.address().equals(leader)).findFirst().orElseThrow();
+	}
+
+	private static void restartNodes() {
+		nodes.parallelStream().filter((node) -> !node.isAlive()).forEach(NodeProcess::restart);
+		await().atMost(DEADLINE)
+			.ignoreExceptions()
+			.until(() -> administration().members()
+				.stream()
+				.filter((node) -> node.role() == NodeRole.VOTER)
+				.count() == 3);
+	}
+
+	private static ClusterAdministration administration() {
+		return new ClusterAdministration(nodes.stream().map((node) -> NodeAddress.parse(node.address())).toList(),
+				DEADLINE);
+	}
+
+	enum Access {
+
+		JPA(""), JDBC("org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration");
+
+		private final String excluded;
+
+		Access(String excluded) {
+			this.excluded = excluded;
+		}
+
+	}
+
+	@SpringBootConfiguration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	@EnableResilientMethods
+	@Import(Till.class)
+	static class Application {
+
+	}
+
+	static class Till {
+
+		private List<Integer> attempts;
+
+		public void recordIn(List<Integer> attempts) {
+			this.attempts = attempts;
+		}
+
+		@Retryable(includes = TransientDataAccessException.class, maxRetries = 3, delay = 10)
+		@Transactional
+		public void transact(IntConsumer work) {
+			this.attempts.add(this.attempts.size() + 1);
+			work.accept(this.attempts.size());
+		}
+
+		@Transactional(propagation = Propagation.NESTED)
+		public void nested(Runnable work) {
+			work.run();
+		}
+
+	}
+
+}
