@@ -1,0 +1,55 @@
+#include "large_messages.h"
+
+#include "../raft/progress.h"
+#include "peer_link.h"
+#include "pulse.h"
+
+enum { LARGE_MESSAGE = 1 << 20, SLOW_DISK_BYTES_PER_MILLISECOND = 50 * 1000 };
+
+static uv_stream_t *link_to(struct raft *r, unsigned i)
+{
+	return peer_link(r->io, r->configuration.servers[i].id, r->configuration.servers[i].address);
+}
+
+static bool probe_must_wait(struct raft *r, unsigned i, raft_index first_index, uint64_t size)
+{
+	struct large_probe *probe = &r->leader_state.progress[i].large_probe;
+	const raft_time now = r->io->time(r->io);
+	if (!peer_link_is_idle(link_to(r, i))) {
+		probe->sent_at = now;
+		return true;
+	}
+	if (probe->first_index == first_index &&
+	    now - probe->sent_at < r->election_timeout + size / SLOW_DISK_BYTES_PER_MILLISECOND) {
+		return true;
+	}
+	*probe = (struct large_probe){ .first_index = first_index, .sent_at = now };
+	return false;
+}
+
+bool large_message_must_wait(struct raft *r, unsigned i, const struct raft_append_entries *message)
+{
+	uint64_t size = 0;
+	for (unsigned entry = 0; entry < message->n_entries; entry++) {
+		size += message->entries[entry].buf.len;
+	}
+	if (size < LARGE_MESSAGE) {
+		return false;
+	}
+	if (progressState(r, i) == PROGRESS__PROBE) {
+		if (probe_must_wait(r, i, message->prev_log_index + 1, size)) {
+			return true;
+		}
+		/* The parts of a message only count as heartbeats for a follower that knows its leader. */
+		pulse_send(r, &r->configuration.servers[i]);
+	}
+	return false;
+}
+
+void large_message_extend_snapshot(struct raft *r, unsigned i)
+{
+	const uv_stream_t *link = link_to(r, i);
+	if (link != NULL && !peer_link_is_idle(link)) {
+		progressUpdateSnapshotLastSend(r, i);
+	}
+}

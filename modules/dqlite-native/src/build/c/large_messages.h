@@ -1,0 +1,22 @@
+#ifndef DQLITE4J_LARGE_MESSAGES_H
+#define DQLITE4J_LARGE_MESSAGES_H
+
+/* Keeps a leader from repeating a large message that is still on its way. `i` is the follower's place in the configuration. */
+
+#include <stdbool.h>
+
+#include "../raft.h"
+
+/* The last large message to a follower whose log the leader does not know yet */
+struct large_probe {
+	raft_index first_index; /* 0 if there is none */
+	raft_time sent_at;
+};
+
+/* Whether a pulse must be sent instead of these entries. If not, the caller must send them now. */
+bool large_message_must_wait(struct raft *r, unsigned i, const struct raft_append_entries *message);
+
+/* Starts the time that a follower has for a snapshot again, as long as the snapshot is being sent. */
+void large_message_extend_snapshot(struct raft *r, unsigned i);
+
+#endif

@@ -1,0 +1,48 @@
+#ifndef DQLITE4J_PEER_LINK_IMPL_H
+#define DQLITE4J_PEER_LINK_IMPL_H
+
+/* Implements peer_link.h. It becomes a part of raft/uv_send.c, because only there the fields of a client are known. */
+
+#include <stddef.h>
+#include <sys/socket.h>
+
+#include "peer_link.h"
+
+uv_stream_t *peer_link(struct raft_io *io, raft_id id, const char *address)
+{
+	struct uv *uv = io->impl;
+	queue *item;
+	QUEUE_FOREACH(item, &uv->clients)
+	{
+		struct uvClient *client = QUEUE_DATA(item, struct uvClient, queue);
+		if (client->id == id) {
+			return strcmp(client->address, address) == 0 ? client->stream : NULL;
+		}
+	}
+	return NULL;
+}
+
+bool peer_link_is_idle(const uv_stream_t *link)
+{
+	return link != NULL && uv_stream_get_write_queue_size(link) == 0;
+}
+
+/* libuv has no call for this, so its record of the write is advanced here as a partial write would advance it. */
+void peer_link_send_next_byte(uv_stream_t *link)
+{
+	char *first_item;
+	memcpy(&first_item, &link->write_queue, sizeof first_item);
+	if (first_item == (char *)&link->write_queue) {
+		return; /* A failed write has left the queue, and its bytes count until its callback has run. */
+	}
+	uv_write_t *oldest = (uv_write_t *)(void *)(first_item - offsetof(uv_write_t, queue));
+	uv_buf_t *rest = &oldest->bufs[oldest->write_index];
+	/* The last byte is left to libuv, which completes the write. */
+	if (rest->len > 1 && send(link->io_watcher.fd, rest->base, 1, MSG_DONTWAIT | MSG_NOSIGNAL) == 1) {
+		rest->base++;
+		rest->len--;
+		link->write_queue_size--;
+	}
+}
+
+#endif

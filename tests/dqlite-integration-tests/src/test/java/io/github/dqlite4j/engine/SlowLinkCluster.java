@@ -1,0 +1,144 @@
+package io.github.dqlite4j.engine;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.protocol.NodeInfo;
+import io.github.dqlite4j.protocol.NodeRole;
+import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.Relay;
+
+/**
+ * Three nodes behind relays that count what the nodes receive, and can slow it down.
+ */
+final class SlowLinkCluster implements AutoCloseable {
+
+	private static final int TERM_IN_METADATA = 16;
+
+	private final List<NodeProcess> nodes = new ArrayList<>();
+
+	private final List<Relay<Relay.Link>> relays = new ArrayList<>();
+
+	private final AtomicLong received = new AtomicLong();
+
+	private volatile long bytesPerSecond = Long.MAX_VALUE;
+
+	void start(Path directory, String... settings) throws IOException {
+		for (int i = 0; i < 3; i++) {
+			String bind = FreePort.address();
+			Relay<Relay.Link> relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"), () -> Relay.socketAddress(bind),
+					SlowLink::new);
+			this.relays.add(relay);
+			List<String> arguments = new ArrayList<>(List.of(settings));
+			arguments.addAll(List.of("--address", relay.address(), "--bind", bind));
+			if (i > 0) {
+				arguments.addAll(List.of("--join", this.relays.get(0).address()));
+			}
+			this.nodes.add(NodeProcess.launch(NodeProcess.Program.NODE, directory.resolve("node" + i), arguments));
+		}
+		this.nodes.forEach(NodeProcess::awaitReady);
+		Awaiting.until("all nodes vote",
+				() -> administration().members().stream().filter((node) -> node.role() == NodeRole.VOTER).count() == 3);
+	}
+
+	String url(String database) {
+		return this.relays.stream()
+			.map(Relay::address)
+			.collect(Collectors.joining(",", "jdbc:dqlite://", "/" + database + "?readTimeout=4m"));
+	}
+
+	void limitLinksTo(long bytesPerSecond) {
+		this.bytesPerSecond = bytesPerSecond;
+	}
+
+	long bytesReceived() {
+		return this.received.get();
+	}
+
+	List<NodeProcess> followers() throws IOException {
+		String leader = administration().leader().toString();
+		return this.nodes.stream().filter((node) -> !node.address().equals(leader)).toList();
+	}
+
+	void transferLeadershipTo(NodeProcess node) {
+		Awaiting.until(node + " leads", () -> {
+			for (NodeInfo member : administration().members()) {
+				if (member.address().equals(node.address()) && followers().contains(node)) {
+					administration().transferLeadership(member.id());
+				}
+			}
+			return !followers().contains(node);
+		});
+	}
+
+	/**
+	 * Return the highest term that a node has stored. Each election raises it.
+	 */
+	long term() throws IOException {
+		long term = 0;
+		for (NodeProcess node : this.nodes) {
+			for (String name : List.of("metadata1", "metadata2")) {
+				Path file = node.directory().resolve(name);
+				if (Files.exists(file)) {
+					ByteBuffer metadata = ByteBuffer.wrap(Files.readAllBytes(file)).order(ByteOrder.LITTLE_ENDIAN);
+					term = Math.max(term, metadata.getLong(TERM_IN_METADATA));
+				}
+			}
+		}
+		return term;
+	}
+
+	String logs() {
+		return this.nodes.stream().map(NodeProcess::log).collect(Collectors.joining("\n"));
+	}
+
+	private ClusterAdministration administration() {
+		return new ClusterAdministration(
+				this.relays.stream().map((relay) -> NodeAddress.parse(relay.address())).toList(),
+				Duration.ofSeconds(30));
+	}
+
+	@Override
+	public void close() throws IOException {
+		this.nodes.forEach(NodeProcess::close);
+		for (Relay<Relay.Link> relay : this.relays) {
+			relay.close();
+		}
+	}
+
+	private final class SlowLink implements Relay.Link {
+
+		@Override
+		public void forwardRequests(InputStream client, OutputStream node) throws IOException {
+			byte[] bytes = new byte[64 * 1024];
+			for (int count = client.read(bytes); count > 0; count = client.read(bytes)) {
+				node.write(bytes, 0, count);
+				SlowLinkCluster.this.received.addAndGet(count);
+				LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(count) / SlowLinkCluster.this.bytesPerSecond);
+			}
+		}
+
+		@Override
+		public void forwardResponses(InputStream node, OutputStream client) throws IOException {
+			node.transferTo(client);
+		}
+
+	}
+
+}
