@@ -3,10 +3,15 @@
 
 #include <sqlite3.h>
 
+#include "notices.h"
+
 /*
- * Checks the pages of a database that was loaded from a snapshot, and not the rules for its rows. Damage is reported on
- * the standard error. The connection must be closed afterwards, because it no longer knows virtual tables.
+ * Checks the pages of a database that was loaded from a snapshot, and not the rules for its rows. Damage is reported as a
+ * notice. The connection must be closed afterwards, because it no longer knows virtual tables.
  */
-int snapshot_check_pages(sqlite3 *conn, const char *database);
+int snapshot_check_pages(sqlite3 *conn, const char *database, struct notices *notices);
+
+/* Reports why a database of a snapshot can't be loaded. */
+void snapshot_check_report(struct notices *notices, const char *database, const char *finding);
 
 #endif

@@ -5,13 +5,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.util.List;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.protocol.NodeInfo;
+import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.RawClient;
 import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,11 +29,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests for the edit {@code loaded-snapshots}.
+ * Tests for the edits {@code loaded-snapshots} and {@code lock-page}.
  */
 class SnapshotLoadTests {
 
-	private static final int THRESHOLD = 16;
+	private static final int THRESHOLD = 8;
 
 	@TempDir
 	private Path directory;
@@ -37,7 +44,14 @@ class SnapshotLoadTests {
 			// as if another version of SQLite had computed a value for the column
 			"CREATE TABLE t (b, c AS (NULL)); INSERT INTO t VALUES ('Abc'); PRAGMA writable_schema = ON;"
 					+ " UPDATE sqlite_schema SET sql = 'CREATE TABLE t (b, c AS (NULL) NOT NULL)'",
-			"CREATE TABLE t (b); CREATE VIRTUAL TABLE f USING fts4(content=t, b); INSERT INTO t VALUES ('Abc')" })
+			"CREATE TABLE t (b); CREATE VIRTUAL TABLE f USING fts4(content=t, b); INSERT INTO t VALUES ('Abc')",
+			"CREATE TABLE t (b); INSERT INTO t VALUES ('Abc'); ALTER TABLE t ADD c TEXT AS (json_extract(b, '$.c'))",
+			// as if another build had these collations and functions
+			"CREATE TABLE t (b); INSERT INTO t VALUES ('Abc'); CREATE TABLE u (a); CREATE INDEX i ON u (a);"
+					+ " PRAGMA writable_schema = ON;"
+					+ " UPDATE sqlite_schema SET sql = 'CREATE INDEX i ON u (a COLLATE other)' WHERE name = 'i'",
+			"CREATE TABLE t (b); INSERT INTO t VALUES ('Abc'); CREATE TABLE u (a); PRAGMA writable_schema = ON;"
+					+ " UPDATE sqlite_schema SET sql = 'CREATE TABLE u (a, c TEXT AS (other(a)))' WHERE name = 'u'" })
 	void loadsRowsThatWereValidWhenTheyWereWritten(String statements) throws Exception {
 		writeSnapshotAfter(statements);
 		try (DqliteNode node = start()) {
@@ -46,10 +60,60 @@ class SnapshotLoadTests {
 	}
 
 	@Test
-	void refusesDamagedPages() throws Exception {
-		writeSnapshotAfter("CREATE TABLE t (b); CREATE TABLE u (b); PRAGMA writable_schema = ON;"
-				+ " UPDATE sqlite_schema SET rootpage = 2 WHERE name = 'u'");
-		assertThatExceptionOfType(NodeStartException.class).isThrownBy(this::start);
+	void joiningNodeLoadsRowsThatNoLongerPassTheirChecks(@TempDir Path other) throws Exception {
+		writeSnapshotAfter("PRAGMA case_sensitive_like = ON; CREATE TABLE t (b CHECK (b NOT LIKE 'a%'));"
+				+ " INSERT INTO t VALUES ('Abc'); ALTER TABLE t ADD c TEXT AS (json_extract(b, '$.c'))");
+		try (DqliteNode first = start();
+				DqliteNode second = DqliteNode.builder(other).join(List.of(first.address().toString())).start()) {
+			ClusterAdministration cluster = new ClusterAdministration(
+					List.of(NodeAddress.parse(first.address().toString())), Awaiting.DEADLINE);
+			Awaiting.until("the second node leads", () -> {
+				NodeInfo joined = cluster.members().get(1);
+				if (joined.role() != NodeRole.VOTER) {
+					cluster.assign(joined.id(), NodeRole.VOTER);
+				}
+				cluster.transferLeadership(joined.id());
+				return cluster.leader().toString().equals(joined.address());
+			});
+			assertThat(snapshots(other)).isPositive();
+			assertThat(Sql.rows(url(second), "SELECT b FROM t")).containsExactly("Abc");
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "INSERT INTO t VALUES ('Abc'); ALTER TABLE t ADD c TEXT AS (json(b));" })
+	void refusesDamagedPagesAndNamesThem(String failingExpression) throws Exception {
+		writeSnapshotAfter("CREATE TABLE t (b); CREATE TABLE u (b);" + failingExpression
+				+ " PRAGMA writable_schema = ON; UPDATE sqlite_schema SET rootpage = 2 WHERE name = 'u'");
+		assertThatExceptionOfType(NodeStartException.class).isThrownBy(this::start)
+			.withMessageContainingAll("The database app of the snapshot can't be loaded", "page 2");
+	}
+
+	/**
+	 * The reader prevents the checkpoint.
+	 */
+	@Test
+	@Tag("slow")
+	@Tag("cost")
+	void loadsADatabaseThatHasPassedOneGigabyteSinceItsLastCheckpoint() throws Exception {
+		String[] settings = { "--log-size", "1100MB", "--reader-backlog", "0" };
+		try (NodeProcess node = NodeProcess.launch(this.directory.resolve("node"), settings).awaitReady()) {
+			String url = "jdbc:dqlite://" + node.address() + "/app";
+			Sql.execute(url, "CREATE TABLE t (b)");
+			try (Connection reader = DriverManager.getConnection(url)) {
+				reader.setReadOnly(true);
+				reader.setAutoCommit(false);
+				assertThat(Sql.number(reader, "SELECT count(*) FROM t")).isZero();
+				for (int i = 0; i < 12; i++) {
+					Sql.execute(url, "INSERT INTO t VALUES (zeroblob(100000000))");
+				}
+				await().atMost(Awaiting.DEADLINE).until(() -> !node.isAlive() || snapshots(node.directory()) > 0);
+			}
+			assertThat(node.isAlive()).isTrue();
+			node.kill();
+			node.restart();
+			assertThat(Sql.number(url, "SELECT sum(length(b)) FROM t")).isEqualTo(1_200_000_000);
+		}
 	}
 
 	private DqliteNode start() throws NodeStartException {
@@ -64,17 +128,17 @@ class SnapshotLoadTests {
 				}
 			}
 			try (Connection other = DriverManager.getConnection("jdbc:dqlite://" + node.address() + "/other")) {
-				for (int i = 0; i < THRESHOLD; i++) {
+				for (int i = 0; i < 4 * THRESHOLD; i++) {
 					Sql.execute(other, "CREATE TABLE t" + i + " (a)");
 				}
 			}
-			await().atMost(Awaiting.DEADLINE).until(this::hasSnapshot);
+			await().atMost(Awaiting.DEADLINE).until(() -> snapshots(this.directory) > 0);
 		}
 	}
 
-	private boolean hasSnapshot() throws IOException {
-		try (Stream<Path> files = Files.list(this.directory)) {
-			return files.anyMatch((file) -> file.getFileName().toString().matches("snapshot-[\\d-]+"));
+	private static long snapshots(Path directory) throws IOException {
+		try (Stream<Path> files = Files.list(directory)) {
+			return files.filter((file) -> file.getFileName().toString().matches("snapshot-[\\d-]+")).count();
 		}
 	}
 
