@@ -2,11 +2,15 @@ package io.github.dqlite4j.node.directory;
 
 import java.io.IOException;
 import java.nio.charset.MalformedInputException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32;
 
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.NodeInfo;
@@ -21,11 +25,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class MembersFile {
 
-	static final String NAME = "dqlite-members.txt";
+	public static final String NAME = "dqlite-members.txt";
 
 	private static final Logger logger = LoggerFactory.getLogger(MembersFile.class);
 
 	private static final int COLUMNS = 3;
+
+	private static final Pattern CHECKSUM = Pattern.compile("Checksum (.*)\n");
 
 	private final Path file;
 
@@ -43,7 +49,13 @@ public final class MembersFile {
 		}
 		List<NodeInfo> members = new ArrayList<>();
 		try {
-			for (String line : Files.readAllLines(this.file)) {
+			String text = Files.readString(this.file);
+			// earlier releases write no checksum
+			Matcher header = CHECKSUM.matcher(text);
+			if (header.find() && !header.group(1).equals(checksum(text.substring(header.end())))) {
+				throw new IllegalArgumentException("its checksum is wrong");
+			}
+			for (String line : text.lines().toList()) {
 				if (!line.isBlank() && !line.startsWith("#")) {
 					members.add(parse(line));
 				}
@@ -75,7 +87,7 @@ public final class MembersFile {
 	 * @throws IOException if the file cannot be written; the old one is unchanged
 	 */
 	public void write(List<NodeInfo> members) throws IOException {
-		StringBuilder text = new StringBuilder("# The last known members of the cluster.\n");
+		StringBuilder text = new StringBuilder();
 		for (NodeInfo member : members) {
 			text.append(Long.toUnsignedString(member.id()))
 				.append(' ')
@@ -84,7 +96,17 @@ public final class MembersFile {
 				.append(member.role().name().toLowerCase(Locale.ROOT))
 				.append('\n');
 		}
-		AtomicFile.write(this.file, text.toString());
+		AtomicFile.write(this.file,
+				"# The last known members of the cluster. Checksum " + checksum(text.toString()) + "\n" + text);
+	}
+
+	/**
+	 * A wrong bit could make an address that of a stranger.
+	 */
+	private static String checksum(String members) {
+		CRC32 crc = new CRC32();
+		crc.update(members.getBytes(StandardCharsets.UTF_8));
+		return Long.toHexString(crc.getValue());
 	}
 
 	public void delete() throws IOException {

@@ -26,11 +26,29 @@ class MembersFileTests {
 		assertThat(new MembersFile(this.directory).read()).isEqualTo(members);
 		new MembersFile(this.directory).write(members.subList(0, 1));
 		assertThat(new MembersFile(this.directory).read()).isEqualTo(members.subList(0, 1));
-		assertThat(this.directory.resolve(MembersFile.NAME)).hasContent("""
-				# The last known members of the cluster.
-				1 app-0:9001 voter
-				""");
+		assertThat(this.directory.resolve(MembersFile.NAME)).content().endsWith("\n1 app-0:9001 voter\n");
 		assertThat(this.directory).isDirectoryNotContaining("glob:**.new");
+	}
+
+	@Test
+	void noWrongBitChangesAMember() throws Exception {
+		List<NodeInfo> members = List.of(new NodeInfo(1, "127.0.0.1:9001", NodeRole.VOTER));
+		MembersFile file = new MembersFile(this.directory);
+		file.write(members);
+		byte[] sound = Files.readAllBytes(this.directory.resolve(MembersFile.NAME));
+		for (int i = 0; i < sound.length; i++) {
+			byte[] bytes = sound.clone();
+			bytes[i] ^= 2;
+			Files.write(this.directory.resolve(MembersFile.NAME), bytes);
+			assertThat(file.read()).isIn(members, List.of());
+		}
+	}
+
+	@Test
+	void readsAFileWithoutChecksum() throws Exception {
+		Files.writeString(this.directory.resolve(MembersFile.NAME), "# The last known members.\n2 app-1:9001 voter\n");
+		assertThat(new MembersFile(this.directory).read())
+			.containsExactly(new NodeInfo(2, "app-1:9001", NodeRole.VOTER));
 	}
 
 	@Test
