@@ -11,7 +11,6 @@ import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.raft.RaftDirectory;
 import io.github.dqlite4j.node.raft.RaftState;
-import io.github.dqlite4j.node.raft.RecoveredEntry;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import org.slf4j.Logger;
@@ -89,7 +88,6 @@ final class AddressChange {
 	 */
 	private void rememberAsOnlyMember(NodeIdentity moved) throws NodeStartException {
 		try {
-			RecoveredEntry.correctTerm(this.directory.path());
 			this.directory.membersFile().write(List.of(new NodeInfo(moved.id(), moved.address(), NodeRole.VOTER)));
 		}
 		catch (IOException ex) {

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.node;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -12,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.node.directory.DirectoryLock;
-import io.github.dqlite4j.node.directory.IdentityFile;
+import io.github.dqlite4j.node.directory.MembersFile;
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.directory.RecoveryMarker;
 import io.github.dqlite4j.node.engine.Engine;
@@ -21,6 +22,7 @@ import io.github.dqlite4j.node.engine.NativeNode;
 import io.github.dqlite4j.node.engine.NativeNode.NativeException;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.raft.RaftDirectory;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Recovers a cluster that has permanently lost more than half of its voters. The node
  * with the most advanced of the remaining data directories becomes the only member. The
- * others then join it with empty directories.
+ * others then join it with empty directories. A damaged directory counts with the part of
+ * its log that can be read, so an only member can be recovered too.
  * <p>
  * All directories stay locked until {@link #close()}. To prevent a split cluster,
  * recovery is refused if a node is running, was recovered before, was removed from the
@@ -67,7 +70,7 @@ public final class ClusterRecovery implements AutoCloseable {
 				recovery.locks.add(DirectoryLock.acquire(path));
 				recovery.nodes.add(StoppedNode.read(path));
 			}
-			recovery.nodes.sort(Comparator.comparing(StoppedNode::last).reversed());
+			recovery.nodes.sort(Comparator.comparing(StoppedNode::last).thenComparing(StoppedNode::isWhole).reversed());
 			recovery.check();
 			usable = true;
 			return recovery;
@@ -96,11 +99,14 @@ public final class ClusterRecovery implements AutoCloseable {
 	}
 
 	/**
-	 * Return the voters whose data directories were not given.
+	 * Return the voters whose data directories were not given, or have lost entries.
 	 * @return the voters, according to the survivor
 	 */
 	public List<NodeInfo> missingVoters() {
-		Set<Long> here = this.nodes.stream().map(StoppedNode::id).collect(Collectors.toSet());
+		Set<Long> here = this.nodes.stream()
+			.filter(StoppedNode::hasAllEntries)
+			.map(StoppedNode::id)
+			.collect(Collectors.toSet());
 		return voters().stream().filter((voter) -> !here.contains(voter.id())).toList();
 	}
 
@@ -111,6 +117,30 @@ public final class ClusterRecovery implements AutoCloseable {
 	 */
 	public boolean hasQuorum() {
 		return 2 * missingVoters().size() < voters().size();
+	}
+
+	/**
+	 * Return whether acknowledged writes may be lost. In a cluster of two, both voters
+	 * have each of them, so one sound directory is enough if the other is not ahead.
+	 * @return {@code false} if the survivor is known to have them all
+	 */
+	public boolean mayLoseData() {
+		StoppedNode survivor = survivor();
+		boolean isPair = voters().size() == 2 && survivor.members().equals(voters()) && this.nodes.size() == 2
+				&& this.nodes.get(1).members().equals(survivor.members());
+		return !hasQuorum() && !(isPair && survivor.hasAllEntries() && lastWritten() == survivor.last().index());
+	}
+
+	/**
+	 * Return how far the longest log went before it was damaged.
+	 * @return an index; greater than the survivor's last one if entries are known to be
+	 * lost
+	 */
+	public long lastWritten() {
+		return this.nodes.stream()
+			.filter((node) -> !node.hasAllEntries())
+			.mapToLong((node) -> node.state().recorded().last())
+			.reduce(survivor().last().index(), Math::max);
 	}
 
 	private List<NodeInfo> voters() {
@@ -127,18 +157,20 @@ public final class ClusterRecovery implements AutoCloseable {
 			}
 			checkMarker(node);
 		}
-		if (!survivor.state().problems().isEmpty()) {
-			throw new IOException("The most advanced directory " + survivor.directory() + " is damaged: "
-					+ String.join(" ", survivor.state().problems())
-					+ " Recover from another one by naming only that, or restore a backup.");
+		if (!survivor.hasAllEntries() && survivor.last().index() == 0) {
+			throw new IOException("No part of the log in " + survivor.directory() + " can be read. "
+					+ String.join(" ", survivor.problems())
+					+ " Restore a backup into a node with an empty directory. Nothing was changed.");
 		}
 		if (survivor.members().isEmpty()) {
 			throw new IOException("The node in " + survivor.directory()
 					+ " has not joined a cluster: there is nothing in" + " its log to recover.");
 		}
-		if (survivor.isAlone()) {
+		if (survivor.isAlone() && survivor.isWhole()) {
 			throw new IOException("The node in " + survivor.directory() + " is the only member of its cluster already:"
-					+ " there is nothing to recover. Start it.");
+					+ " there is nothing to recover. Start it."
+					+ (survivor.problems().isEmpty() ? "" : " " + String.join(" ", survivor.problems())
+							+ " The other files have all data, and the start repairs this."));
 		}
 		for (StoppedNode node : this.nodes) {
 			if (survivor.members().stream().noneMatch((member) -> member.id() == node.id())) {
@@ -150,11 +182,12 @@ public final class ClusterRecovery implements AutoCloseable {
 	}
 
 	/**
-	 * Reject a node that was recovered before, unless other nodes have joined it since.
+	 * Reject a node that was recovered before, unless other nodes have joined it or its
+	 * files were damaged since.
 	 */
 	private static void checkMarker(StoppedNode node) throws IOException {
 		RecoveryMarker marker = RecoveryMarker.read(node.directory());
-		if (marker == null || !node.isAlone()) {
+		if (marker == null || !node.isAlone() || !node.problems().isEmpty()) {
 			return;
 		}
 		if (!marker.done()) {
@@ -176,31 +209,35 @@ public final class ClusterRecovery implements AutoCloseable {
 			throw new IllegalStateException("The recovery has already been run");
 		}
 		StoppedNode survivor = survivor();
-		NodeIdentity identity = new IdentityFile(survivor.directory()).read();
-		if (identity == null) {
-			throw new NodeStartException(Reason.DATA_DIRECTORY_NOT_USABLE,
-					"The file " + IdentityFile.NAME + " in " + survivor.directory() + " has disappeared.",
-					"Find out which process changes the directory.");
-		}
 		Engine engine = EngineLoader.shared().load(library);
 		RecoveryMarker marker = new RecoveryMarker(Instant.now().truncatedTo(ChronoUnit.SECONDS),
 				survivor.last().index(), false);
 		marker.write(survivor.directory());
 		this.changed = true;
-		overwriteMembers(engine, survivor.directory(), identity);
+		DirectoryRepair repair = new DirectoryRepair(survivor.directory());
+		repair.keepReadablePart(survivor);
+		overwriteMembers(engine, survivor.directory(), survivor.identity());
+		if (!survivor.hasAllEntries()) {
+			// until now, it has kept the node from starting with its shortened log
+			repair.setAside(RaftDirectory.PROGRESS);
+		}
 		StoppedNode recovered = StoppedNode.read(survivor.directory());
 		if (!recovered.isAlone()) {
 			throw new IOException("The engine did not change the members in " + survivor.directory() + ": they are "
 					+ recovered.members() + ". Repeat the recovery.");
 		}
+		new MembersFile(survivor.directory()).write(recovered.members());
+		Files.deleteIfExists(survivor.directory().resolve(Rejoin.MARKER));
 		new RecoveryMarker(marker.at(), marker.index(), true).write(survivor.directory());
 	}
 
 	static void overwriteMembers(Engine engine, Path directory, NodeIdentity identity) throws NodeStartException {
 		try (NativeNode node = NativeNode.create(engine, identity.id(), identity.address(), directory)) {
+			node.refuseDamagedFiles();
 			node.recoverAsOnlyMember(identity.id(), identity.address());
+			RaftDirectory.correctRecoveredTerm(directory);
 		}
-		catch (NativeException ex) {
+		catch (NativeException | IOException ex) {
 			throw new NodeStartException(Reason.ENGINE_FAILED,
 					"The members in the log of " + directory + " can't be overwritten. " + ex.getMessage() + ".",
 					"Copy the directory before anything else is tried. Check the free space and the file system; the"

@@ -6,8 +6,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.node.directory.DataDirectory;
 import io.github.dqlite4j.node.directory.DiskReserve;
@@ -16,6 +19,7 @@ import io.github.dqlite4j.node.directory.DiskWatch;
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.engine.Engine;
 import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.membership.Handover;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.protocol.NodeInfo;
 import org.jspecify.annotations.Nullable;
@@ -25,14 +29,20 @@ import org.slf4j.LoggerFactory;
 /**
  * A dqlite node that runs in this process, from {@link Builder#start()} to
  * {@link #close()}. It is suspended while its disk is
- * {@linkplain Builder#diskReserve(long) nearly full}. A process can run several nodes.
- * Thread-safe.
+ * {@linkplain Builder#diskReserve(long) nearly full}, and while it waits for the other
+ * members to replace its damaged data. A process can run several nodes. Thread-safe.
  */
 public final class DqliteNode implements RunningNode {
 
 	private static final Logger logger = LoggerFactory.getLogger(DqliteNode.class);
 
-	private final NodeIdentity identity;
+	private static final Duration REJOIN_PAUSE = Duration.ofMillis(500);
+
+	private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(10);
+
+	private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
+
+	private volatile NodeIdentity identity;
 
 	private final DataDirectory directory;
 
@@ -48,13 +58,28 @@ public final class DqliteNode implements RunningNode {
 
 	private final @Nullable DiskWatch diskWatch;
 
-	/** The running service, or the last one if the node is suspended. */
-	private volatile NodeService service;
+	private final CountDownLatch closing = new CountDownLatch(1);
+
+	/**
+	 * The running service, or the last one if the node is suspended. A node that has
+	 * waited for its data since its start has none.
+	 */
+	private volatile @Nullable NodeService service;
 
 	/** Why the node is suspended, or {@code null}. */
 	private volatile @Nullable String problem;
 
 	private volatile boolean closed;
+
+	private DqliteNode(DataDirectory directory, Engine engine, NodeIdentity identity, @Nullable DiskReserve reserve,
+			NodeStartup restart) {
+		this.identity = identity;
+		this.directory = directory;
+		this.engine = engine;
+		this.restart = restart;
+		this.exitHook = new ExitHook(toString(), this::close);
+		this.diskWatch = (reserve != null) ? new DiskWatch(reserve, new DiskGuarded()) : null;
+	}
 
 	/**
 	 * Create a running node and start to watch its disk.
@@ -63,19 +88,100 @@ public final class DqliteNode implements RunningNode {
 	 * @param service the running service
 	 * @param reserve the reserved disk space, or {@code null} for none
 	 * @param restart starts the node again
+	 * @return the node
 	 */
-	DqliteNode(DataDirectory directory, Engine engine, NodeService service, @Nullable DiskReserve reserve,
-			NodeStartup restart) {
-		this.identity = service.identity();
-		this.directory = directory;
-		this.engine = engine;
-		this.service = service;
-		this.restart = restart;
-		this.exitHook = new ExitHook(toString(), this::close);
-		this.diskWatch = (reserve != null) ? new DiskWatch(reserve, new DiskGuarded()) : null;
+	static DqliteNode running(DataDirectory directory, Engine engine, NodeService service,
+			@Nullable DiskReserve reserve, NodeStartup restart) {
+		DqliteNode node = new DqliteNode(directory, engine, service.identity(), reserve, restart);
+		node.adopt(service);
+		node.watchDisk();
+		return node;
+	}
+
+	/**
+	 * Create a damaged member, which runs as soon as the others have a leader.
+	 * @param directory its directory
+	 * @param engine its engine
+	 * @param identity the identity with which it will join
+	 * @param failure why it has not joined yet
+	 * @param reserve the reserved disk space, or {@code null} for none
+	 * @param restart starts the node
+	 * @return the node
+	 */
+	static DqliteNode waiting(DataDirectory directory, Engine engine, NodeIdentity identity, NodeStartException failure,
+			@Nullable DiskReserve reserve, NodeStartup restart) {
+		DqliteNode node = new DqliteNode(directory, engine, identity, reserve, restart);
+		node.waitBecause(failure.getMessage());
+		Thread thread = new Thread(node::rejoin, "dqlite-rejoin");
+		thread.setDaemon(true);
+		thread.start();
+		return node;
+	}
+
+	private void adopt(NodeService started) {
+		this.identity = started.identity();
+		this.service = started;
+		this.problem = null;
+	}
+
+	private void watchDisk() {
 		if (this.diskWatch != null) {
 			this.diskWatch.start();
 		}
+	}
+
+	private void waitBecause(@Nullable String why) {
+		this.problem = "waiting to get its data from the other members. " + why;
+	}
+
+	private void rejoin() {
+		Deadline silence = Deadline.within(Duration.ZERO);
+		Duration pause = REJOIN_PAUSE;
+		try {
+			while (this.service == null && !this.closed) {
+				if (silence.isOver()) {
+					logger.error("The {} is {} It keeps trying.", this, this.problem);
+					silence = Deadline.within(LOG_INTERVAL);
+				}
+				if (!this.closing.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
+					pause = tryToRejoin();
+				}
+			}
+		}
+		catch (InterruptedException ex) {
+			logger.error("The {} no longer waits for its data: the thread was interrupted", this);
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	/**
+	 * Start the node, and return how long to wait if that has failed.
+	 */
+	private Duration tryToRejoin() {
+		this.lock.lock();
+		try {
+			if (!this.closed) {
+				adopt(this.restart.start());
+				watchDisk();
+			}
+			return REJOIN_PAUSE;
+		}
+		catch (NodeStartException ex) {
+			waitBecause(ex.getMessage());
+			return (ex.reason() == NodeStartException.Reason.JOIN_FAILED) ? REJOIN_PAUSE : PAUSE_AFTER_FAILURE;
+		}
+		catch (RuntimeException ex) {
+			logger.error("The {} could not join its cluster again", this, ex);
+			return PAUSE_AFTER_FAILURE;
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	private boolean isAbandoned() {
+		NodeService last = this.service;
+		return last != null && last.isAbandoned();
 	}
 
 	/**
@@ -136,8 +242,8 @@ public final class DqliteNode implements RunningNode {
 	}
 
 	/**
-	 * Return why the node is suspended: its disk is nearly full. The node restarts by
-	 * itself when there is enough space.
+	 * Return why the node is suspended: its disk is nearly full, or its files are damaged
+	 * and the other members have no leader. The node starts by itself when that is over.
 	 * @return a description of the problem and its remedy, or {@code null} if there is
 	 * none
 	 */
@@ -156,7 +262,8 @@ public final class DqliteNode implements RunningNode {
 	 * @return the members; empty if no leader has reported them yet
 	 */
 	public List<NodeInfo> members() {
-		return this.service.membership().members();
+		NodeService last = this.service;
+		return (last != null) ? last.membership().members() : this.directory.membersFile().read();
 	}
 
 	@Override
@@ -178,7 +285,7 @@ public final class DqliteNode implements RunningNode {
 		this.lock.lock();
 		try {
 			if (!this.closed) {
-				stopForGood(this.service.handover()::run);
+				stopForGood(Handover::run);
 			}
 		}
 		finally {
@@ -201,7 +308,7 @@ public final class DqliteNode implements RunningNode {
 				throw new IllegalStateException(this + " is already closed");
 			}
 			String why = this.problem;
-			stopForGood(() -> leaveCluster(timeout));
+			stopForGood((handover) -> leaveCluster(handover, timeout));
 			if (why != null) {
 				throw new IOException("The " + this + " could not leave its cluster: it was " + why);
 			}
@@ -211,9 +318,9 @@ public final class DqliteNode implements RunningNode {
 		}
 	}
 
-	private void leaveCluster(Duration timeout) throws IOException {
+	private void leaveCluster(Handover handover, Duration timeout) throws IOException {
 		try {
-			this.service.handover().leave(timeout);
+			handover.leave(timeout);
 			this.directory.writeIdentity(this.identity.in(NodeIdentity.State.LEFT));
 			logger.info("The dqlite node {} at {} has left its cluster", this.identity.displayId(), address());
 		}
@@ -223,14 +330,16 @@ public final class DqliteNode implements RunningNode {
 		}
 	}
 
-	private <E extends Exception> void stopForGood(NodeService.BeforeStop<E> before) throws E {
+	private <E extends Exception> void stopForGood(LastAct<E> before) throws E {
 		this.closed = true;
+		this.closing.countDown();
 		if (this.diskWatch != null) {
 			this.diskWatch.close();
 		}
 		try {
-			if (this.problem == null) {
-				this.service.stop(this.databases, before);
+			NodeService running = this.service;
+			if (running != null && this.problem == null) {
+				running.stop(this.databases, () -> before.run(running.handover()));
 			}
 		}
 		finally {
@@ -239,7 +348,7 @@ public final class DqliteNode implements RunningNode {
 	}
 
 	private void release() {
-		if (!this.service.isAbandoned()) {
+		if (!isAbandoned()) {
 			this.directory.close();
 		}
 		this.exitHook.cancel();
@@ -252,6 +361,18 @@ public final class DqliteNode implements RunningNode {
 	}
 
 	/**
+	 * What a running node does before it stops.
+	 *
+	 * @param <E> the exception that it may throw
+	 */
+	@FunctionalInterface
+	private interface LastAct<E extends Exception> {
+
+		void run(Handover handover) throws E;
+
+	}
+
+	/**
 	 * Lets the disk watch suspend and resume the node.
 	 */
 	private final class DiskGuarded implements DiskWatch.Guarded {
@@ -260,9 +381,9 @@ public final class DqliteNode implements RunningNode {
 		public void suspend(String why) {
 			DqliteNode.this.lock.lock();
 			try {
-				if (!DqliteNode.this.closed) {
+				NodeService running = DqliteNode.this.service;
+				if (running != null && !DqliteNode.this.closed) {
 					DqliteNode.this.problem = why;
-					NodeService running = DqliteNode.this.service;
 					running.stop(DqliteNode.this.databases, running.handover()::run);
 				}
 			}
@@ -276,8 +397,7 @@ public final class DqliteNode implements RunningNode {
 			DqliteNode.this.lock.lock();
 			try {
 				if (!DqliteNode.this.closed) {
-					DqliteNode.this.service = startAgain();
-					DqliteNode.this.problem = null;
+					adopt(startAgain());
 				}
 			}
 			catch (NodeStartException ex) {
@@ -291,7 +411,7 @@ public final class DqliteNode implements RunningNode {
 		}
 
 		private NodeService startAgain() throws NodeStartException {
-			if (DqliteNode.this.service.isAbandoned()) {
+			if (isAbandoned()) {
 				throw new NodeStartException(NodeStartException.Reason.ENGINE_FAILED,
 						"The engine did not stop when the disk was nearly full.", "Restart this process.");
 			}
@@ -352,8 +472,10 @@ public final class DqliteNode implements RunningNode {
 		}
 
 		/**
-		 * Start the node and wait until it accepts requests.
-		 * @return the running node
+		 * Start the node and wait until it accepts requests. A member with damaged files
+		 * that finds no leader is returned with a {@linkplain DqliteNode#problem()
+		 * problem}, and keeps trying.
+		 * @return the node
 		 * @throws NodeStartException if it cannot be started; nothing is left behind
 		 */
 		public DqliteNode start() throws NodeStartException {

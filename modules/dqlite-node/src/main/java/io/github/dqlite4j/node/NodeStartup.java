@@ -59,6 +59,9 @@ final class NodeStartup {
 
 	private final DataDirectory directory;
 
+	/** The replacement of a damaged member, until the new one has joined. */
+	private @Nullable Rejoin rejoin;
+
 	private NodeStartup(NodeOptions settings, @Nullable TlsOptions tls, Engine engine, DataDirectory directory) {
 		this.settings = settings;
 		this.tls = tls;
@@ -71,7 +74,7 @@ final class NodeStartup {
 	 * @param settings its settings
 	 * @param tls the TLS options, or {@code null} for plain text
 	 * @param disks finds the disk of its directory
-	 * @return the running node
+	 * @return the node, which runs unless it waits for its data
 	 * @throws NodeStartException if it cannot be started; nothing is left behind
 	 */
 	static DqliteNode run(NodeOptions settings, @Nullable TlsOptions tls, DiskSpace.Finder disks)
@@ -80,12 +83,11 @@ final class NodeStartup {
 		DataDirectory directory = DataDirectory.open(settings.dataDirectory());
 		boolean started = false;
 		try {
+			DirectoryCheck check = DirectoryCheck.of(directory, settings);
 			DiskReserve reserve = directory.reserve(DiskReserve.sizeFor(settings.number(NodeKey.DISK_RESERVE)), disks);
-			NodeService service = new NodeStartup(settings, tls, engine, directory).start();
+			DqliteNode node = new NodeStartup(settings, tls, engine, directory).startFirst(check, reserve);
 			started = true;
-			NodeStartup again = new NodeStartup(settings.with(NodeKey.ADDRESS, service.identity().address()), tls,
-					engine, directory);
-			return new DqliteNode(directory, engine, service, reserve, again);
+			return node;
 		}
 		finally {
 			if (!started) {
@@ -94,17 +96,52 @@ final class NodeStartup {
 		}
 	}
 
+	private DqliteNode startFirst(DirectoryCheck check, @Nullable DiskReserve reserve) throws NodeStartException {
+		Rejoin needed = check.repair();
+		this.rejoin = needed;
+		try {
+			NodeService service = startChecked();
+			this.directory.keep();
+			return DqliteNode.running(this.directory, this.engine, service, reserve, again(service.identity()));
+		}
+		catch (NodeStartException ex) {
+			if (needed == null || ex.reason() != Reason.JOIN_FAILED) {
+				throw ex;
+			}
+			return DqliteNode.waiting(this.directory, this.engine, needed.successor(), ex, reserve,
+					again(needed.successor()));
+		}
+	}
+
+	private NodeStartup again(NodeIdentity identity) {
+		NodeStartup again = new NodeStartup(this.settings.with(NodeKey.ADDRESS, identity.address()), this.tls,
+				this.engine, this.directory);
+		again.rejoin = this.rejoin;
+		return again;
+	}
+
 	/**
 	 * Start the node in its directory, which stays locked if the start fails.
 	 * @return the running service
 	 * @throws NodeStartException if it cannot be started
 	 */
 	NodeService start() throws NodeStartException {
+		if (this.rejoin == null) {
+			this.rejoin = DirectoryCheck.of(this.directory, this.settings).repair();
+		}
+		return startChecked();
+	}
+
+	private NodeService startChecked() throws NodeStartException {
 		Transport transport = (this.tls != null) ? new TlsTransport(this.tls) : new PlainTransport();
 		boolean started = false;
 		try {
 			NodeService service = start(transport);
 			started = true;
+			if (this.rejoin != null) {
+				this.rejoin.finish();
+				this.rejoin = null;
+			}
 			return service;
 		}
 		finally {
@@ -119,14 +156,15 @@ final class NodeStartup {
 		AdvertisedAddress configured = AdvertisedAddress.configured(this.settings);
 		List<NodeAddress> join = parse(this.settings.list(NodeKey.JOIN));
 		NodeIdentity stored = this.directory.readIdentity();
-		if (stored != null) {
-			requireStartable(stored);
-		}
 		AddressSelection selection = new AddressSelection(this.directory, stored, configured);
 		try (PortReservation port = selection.reserve()) {
 			AdvertisedAddress address = selection.select(port);
 			transport.check(address.address());
 			List<NodeAddress> peers = join.stream().filter((peer) -> !address.isSameAs(peer)).distinct().toList();
+			if (this.rejoin != null) {
+				peers = this.rejoin.run(peers, transport);
+				stored = this.directory.readIdentity();
+			}
 			NodeLauncher launcher = new NodeLauncher(this.engine, this.settings, transport);
 			NodeIdentity identity = identify(stored, address, configured != null, peers, deadline, launcher);
 			EngineAddress listen = transport.engineAddress(address.bind());
@@ -161,18 +199,6 @@ final class NodeStartup {
 		return addresses;
 	}
 
-	private void requireStartable(NodeIdentity stored) throws NodeStartException {
-		if (stored.state() != State.CREATED) {
-			this.directory.requireFilesOf(stored);
-		}
-		if (stored.state() == State.LEFT) {
-			throw new NodeStartException(
-					Reason.NO_MEMBER, "The dqlite node " + stored.displayId() + " at " + stored.address() + " in "
-							+ this.directory.path() + " has permanently left its cluster.",
-					"To start a new node here, empty the directory.");
-		}
-	}
-
 	/**
 	 * Return the identity of the node, or create one. It is on disk before other nodes
 	 * learn of it.
@@ -196,7 +222,7 @@ final class NodeStartup {
 		return stored;
 	}
 
-	private static long newId() {
+	static long newId() {
 		return ThreadLocalRandom.current().nextLong(NodeIdentity.FOUNDER + 1, NodeIdentity.ID_LIMIT);
 	}
 

@@ -4,30 +4,37 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.node.directory.IdentityFile;
+import io.github.dqlite4j.node.directory.MembersFile;
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.directory.RecoveryMarker;
 import io.github.dqlite4j.node.raft.LogPosition;
 import io.github.dqlite4j.node.raft.RaftDirectory;
 import io.github.dqlite4j.node.raft.RaftState;
 import io.github.dqlite4j.protocol.NodeInfo;
+import io.github.dqlite4j.protocol.NodeRole;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node as described by its data directory. Reading it changes nothing. The result may
  * be outdated if the node is running.
  *
  * @param directory the directory
- * @param id the id of the node
- * @param address the address of the node
+ * @param identity the identity of the node
+ * @param identityProblem what is wrong with the identity file, if the identity comes from
+ * other files
+ * @param lacksLog whether the node must have had a log, and has left no trace of it
  * @param state the content of its Raft files
  * @param recovered when the members in its log were last overwritten, as an ISO 8601
  * time; empty if never
  */
-public record StoppedNode(Path directory, long id, String address, RaftState state, Optional<String> recovered) {
+public record StoppedNode(Path directory, NodeIdentity identity, Optional<String> identityProblem, boolean lacksLog,
+		RaftState state, Optional<String> recovered) {
 
 	/**
 	 * How deep to search for data directories.
@@ -41,18 +48,45 @@ public record StoppedNode(Path directory, long id, String address, RaftState sta
 	 * @throws IOException if it can't be read, or is not a data directory of this library
 	 */
 	public static StoppedNode read(Path directory) throws IOException {
+		return read(directory, null);
+	}
+
+	/**
+	 * Read a data directory whose node has a configured address.
+	 */
+	static StoppedNode read(Path directory, @Nullable String address) throws IOException {
 		if (!Files.isDirectory(directory)) {
 			throw new NotDirectoryException(directory + " is not a directory");
 		}
 		Path real = directory.toRealPath();
-		NodeIdentity identity = new IdentityFile(real).read();
+		RaftState state = RaftDirectory.read(real);
+		NodeIdentity identity = null;
+		String problem = "The file " + IdentityFile.NAME + " is missing.";
+		try {
+			identity = new IdentityFile(real).read();
+		}
+		catch (IdentityFile.MalformedIdentityException ex) {
+			problem = "The file " + IdentityFile.NAME + " is damaged: " + ex.getMessage() + ".";
+		}
+		Optional<String> identityProblem = Optional.empty();
 		if (identity == null) {
-			throw new IOException("The directory " + real + " has no " + IdentityFile.NAME
-					+ ", so it is not the data directory of a node of this library.");
+			identity = LostIdentity.rebuild(real, state, address, problem);
+			identityProblem = Optional.of(problem);
 		}
 		RecoveryMarker marker = RecoveryMarker.read(real);
-		return new StoppedNode(real, identity.id(), identity.address(), RaftDirectory.read(real),
+		return new StoppedNode(real, identity, identityProblem, lacksLog(real, identity, state), state,
 				Optional.ofNullable(marker).filter(RecoveryMarker::done).map((done) -> done.at().toString()));
+	}
+
+	/**
+	 * Without a record of its progress, only a spare and a new node may have no log.
+	 */
+	private static boolean lacksLog(Path directory, NodeIdentity identity, RaftState state) {
+		return state.last().index() == 0 && state.hasAllEntries() && state.recorded().node() == 0
+				&& identity.state() != NodeIdentity.State.CREATED
+				&& (identity.id() == NodeIdentity.FOUNDER || new MembersFile(directory).read()
+					.stream()
+					.noneMatch((member) -> member.id() == identity.id() && member.role() == NodeRole.SPARE));
 	}
 
 	/**
@@ -66,9 +100,55 @@ public record StoppedNode(Path directory, long id, String address, RaftState sta
 			throw new NotDirectoryException(root + " is not a directory");
 		}
 		try (Stream<Path> files = Files.find(root, DEPTH + 1,
-				(file, attributes) -> file.getFileName().toString().equals(IdentityFile.NAME))) {
-			return files.map((file) -> file.toAbsolutePath().getParent()).sorted().toList();
+				(file, attributes) -> file.endsWith(IdentityFile.NAME) || file.endsWith(MembersFile.NAME))) {
+			return files.map((file) -> file.toAbsolutePath().getParent()).distinct().sorted().toList();
 		}
+	}
+
+	/**
+	 * Return the id of the node.
+	 * @return the id
+	 */
+	public long id() {
+		return this.identity.id();
+	}
+
+	/**
+	 * Return the address of the node.
+	 * @return the address
+	 */
+	public String address() {
+		return this.identity.address();
+	}
+
+	/**
+	 * Return a sentence for each damaged or missing file.
+	 * @return the sentences; empty if there are none
+	 */
+	public List<String> problems() {
+		List<String> problems = new ArrayList<>(this.state.problems());
+		if (this.lacksLog) {
+			problems.add("The log is missing: there is no segment and no snapshot.");
+		}
+		this.identityProblem.ifPresent(problems::add);
+		return problems;
+	}
+
+	/**
+	 * Return whether all entries that the node has written can be read.
+	 * @return {@code true} also if files are damaged that others make up for
+	 */
+	public boolean hasAllEntries() {
+		return this.state.hasAllEntries() && !this.lacksLog;
+	}
+
+	/**
+	 * Return whether the node can start with its own files. Its vote only matters if
+	 * there are other members.
+	 * @return {@code true} also if files are damaged that others make up for
+	 */
+	public boolean isWhole() {
+		return hasAllEntries() && (this.state.findings().lostVote().isEmpty() || isAlone());
 	}
 
 	/**
@@ -91,7 +171,7 @@ public record StoppedNode(Path directory, long id, String address, RaftState sta
 	 * Return whether this node is the only one in its own list of members.
 	 */
 	boolean isAlone() {
-		return members().size() == 1 && members().get(0).id() == this.id;
+		return members().size() == 1 && members().get(0).id() == id();
 	}
 
 }

@@ -13,6 +13,7 @@ import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.directory.NodeIdentity.State;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.raft.RaftDirectory;
 import io.github.dqlite4j.node.transport.NodeClient;
 import io.github.dqlite4j.node.transport.TcpAddress;
 import io.github.dqlite4j.protocol.NodeInfo;
@@ -104,30 +105,22 @@ class CrashTests {
 		assertThat(file.read()).extracting(NodeIdentity::state).isEqualTo(State.MEMBER);
 	}
 
-	@Test
-	void reportsADamagedLogFile() throws Exception {
-		DqliteNode.builder(this.directory).start().close();
-		Path log = Files.writeString(this.directory.resolve("0000000000000001-0000000000000001"), "damaged".repeat(8));
-		assertRefused("load closed segment " + log.getFileName());
-		assertThat(log).hasContent("damaged".repeat(8));
-	}
-
 	/**
 	 * The engine would damage the next node if the failed one were destroyed.
 	 */
 	@Test
 	void failedNodeDoesNotAffectOthers() throws Exception {
 		DqliteNode.builder(this.directory).start().close();
-		Path metadata = Files.writeString(this.directory.resolve("metadata1"), "x".repeat(32));
+		// only the engine fails on a link to itself
+		Files.createSymbolicLink(this.directory.resolve("metadata2"), Path.of("metadata2"));
 		List<Path> before = files();
 		for (int i = 0; i < 3; i++) {
-			assertRefused("a file is malformed|bad format");
+			assertRefused("create the node");
 			try (DqliteNode other = DqliteNode.builder(this.directory.resolve("other")).start()) {
 				assertThat(WireProbe.leaderAt(other.address())).isEqualTo(other.address());
 			}
 		}
 		assertThat(files()).containsAll(before);
-		assertThat(metadata).hasContent("x".repeat(32));
 	}
 
 	/**
@@ -137,12 +130,12 @@ class CrashTests {
 	void releasesThePortAfterAFailedStart() throws Exception {
 		String address = FreePort.address();
 		DqliteNode.builder(this.directory).address(address).start().close();
-		Path log = this.directory.resolve("0000000000000001-0000000000000001");
-		byte[] intact = Files.readAllBytes(log);
-		Files.writeString(log, "damaged");
+		Path progress = this.directory.resolve(RaftDirectory.PROGRESS);
+		Files.delete(progress);
+		Files.createSymbolicLink(progress, Path.of("no/such/directory"));
 		assertRefused("raft_start\\(\\)");
 		assertRefused("raft_start\\(\\)");
-		Files.write(log, intact);
+		Files.delete(progress);
 		assertServes(address);
 	}
 

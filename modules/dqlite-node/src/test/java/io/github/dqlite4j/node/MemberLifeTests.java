@@ -10,14 +10,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.node.directory.IdentityFile;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.protocol.NodeInfo;
@@ -28,14 +26,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for members that were down, and for incomplete data directories.
+ * Tests for members that were down.
  */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
 class MemberLifeTests {
@@ -139,42 +135,6 @@ class MemberLifeTests {
 		assertThat(administration().members()).extracting(NodeInfo::address).containsExactly(founder.address());
 		// it still runs alone
 		DqliteNode.builder(this.directory.resolve("other")).start().close();
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "a", "b" })
-	void refusesADirectoryWithoutLog(String name) throws Exception {
-		assertRefusedCopyOf(name, (file) -> file.equals(IdentityFile.NAME), "incomplete|is missing");
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "a", "b" })
-	void refusesADirectoryWithoutTermAndVote(String name) throws Exception {
-		assertRefusedCopyOf(name, (file) -> !file.startsWith("metadata"), "incomplete: .*metadata1 and metadata2");
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "a", "b" })
-	void refusesADirectoryWithoutIdentity(String name) throws Exception {
-		assertRefusedCopyOf(name, (file) -> !file.equals(IdentityFile.NAME), "but no " + IdentityFile.NAME);
-	}
-
-	private void assertRefusedCopyOf(String name, Predicate<String> copied, String why) throws Exception {
-		start("a");
-		start("b");
-		Path original = this.directory.resolve(name);
-		this.nodes.forEach(DqliteNode::close);
-		Path copy = Files.createDirectory(this.directory.resolve("copy"));
-		for (String file : names(original).stream().filter(copied).toList()) {
-			Files.copy(original.resolve(file), copy.resolve(file));
-		}
-		List<String> before = names(copy);
-		assertThatExceptionOfType(NodeStartException.class).isThrownBy(() -> DqliteNode.builder(copy).start())
-			.satisfies((ex) -> {
-				assertThat(ex.reason()).isEqualTo(Reason.DATA_DIRECTORY_NOT_USABLE);
-				assertThat(ex.problem()).contains(copy.toRealPath().toString()).containsPattern(why);
-			});
-		assertThat(names(copy)).containsAll(before);
 	}
 
 	private DqliteNode start(String name) throws IOException {

@@ -12,7 +12,7 @@ import java.nio.file.StandardOpenOption;
 /**
  * Replaces small files atomically. After a crash, either the old or the new file exists.
  */
-final class AtomicFile {
+public final class AtomicFile {
 
 	private AtomicFile() {
 	}
@@ -23,11 +23,15 @@ final class AtomicFile {
 	 * @param text the content
 	 * @throws IOException if it cannot be written; the old file is unchanged
 	 */
-	static void write(Path file, String text) throws IOException {
+	public static void write(Path file, String text) throws IOException {
+		write(file, text.getBytes(StandardCharsets.UTF_8));
+	}
+
+	public static void write(Path file, byte[] bytes) throws IOException {
 		Path temporary = file.resolveSibling(file.getFileName() + ".new");
 		try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
 				StandardOpenOption.TRUNCATE_EXISTING)) {
-			ByteBuffer content = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
+			ByteBuffer content = ByteBuffer.wrap(bytes);
 			while (content.hasRemaining()) {
 				channel.write(content);
 			}

@@ -28,16 +28,18 @@ public final class DataDirectory implements AutoCloseable {
 	private static final Logger logger = LoggerFactory.getLogger(DataDirectory.class);
 
 	/**
-	 * Term and vote, log segments, snapshots, temporary files and the engine's lock.
+	 * Term and vote, log segments, snapshots, temporary files, and the engine's lock and
+	 * record of its progress.
 	 */
-	private static final Pattern ENGINE_FILE = Pattern
-		.compile("metadata[12]|open-\\d+|\\d{16}-\\d{16}|snapshot-.*|tmp-.*|corrupt-.*|dqlite-lock");
+	private static final Pattern ENGINE_FILE = Pattern.compile(
+			"metadata[12]|open-\\d+|\\d{16}-\\d{16}|snapshot-.*|tmp-.*|corrupt-.*|dqlite-lock|dqlite-node\\.progress");
 
 	/** Exists in the directory of a development node, which keeps SQLite files. */
 	private static final String DEVELOPMENT_NODE = "development-node.lock";
 
 	/** Engine files that contain no log entries. */
-	private static final Pattern WITHOUT_ENTRIES = Pattern.compile("metadata[12]|tmp-.*|dqlite-lock");
+	private static final Pattern WITHOUT_ENTRIES = Pattern
+		.compile("metadata[12]|tmp-.*|dqlite-lock|dqlite-node\\.progress");
 
 	private final Path path;
 
@@ -58,22 +60,13 @@ public final class DataDirectory implements AutoCloseable {
 		this.lock = lock;
 		this.identityFile = new IdentityFile(path);
 		this.membersFile = new MembersFile(path);
-		this.fresh = this.identityFile.read() == null;
+		this.fresh = !Files.exists(path.resolve(IdentityFile.NAME)) && engineFiles().isEmpty();
 		if (Files.exists(path.resolve(DEVELOPMENT_NODE))) {
 			throw new NodeStartException(Reason.DATA_DIRECTORY_NOT_USABLE,
 					"The data directory " + path + " holds the data of a development node, which a dqlite node cannot"
 							+ " read.",
 					"Choose another directory. To keep the data, copy it with 'dqlite backup' from a running"
 							+ " development node and 'dqlite restore' to this one. Nothing was changed.");
-		}
-		if (this.fresh && !engineFiles().isEmpty()) {
-			throw new NodeStartException(Reason.DATA_DIRECTORY_NOT_USABLE,
-					"The data directory " + path + " holds the files of a dqlite node ("
-							+ engineFiles().get(0).getFileName() + " and others), but no " + IdentityFile.NAME
-							+ " that says which node it is"
-							+ (Files.exists(path.resolve("info.yaml")) ? "; another dqlite library wrote them." : "."),
-					"Choose an empty directory, or restore " + IdentityFile.NAME
-							+ " from a backup of this directory. Nothing was changed.");
 		}
 	}
 
@@ -87,7 +80,9 @@ public final class DataDirectory implements AutoCloseable {
 		try {
 			NodeIdentity identity = new IdentityFile(directory).read();
 			return (identity != null) ? identity.state() != NodeIdentity.State.CREATED
-					: Files.exists(directory.resolve(DEVELOPMENT_NODE));
+					: Stream.of(DEVELOPMENT_NODE, MembersFile.NAME, "metadata1")
+						.map(directory::resolve)
+						.anyMatch(Files::exists);
 		}
 		catch (IOException ex) {
 			// a start reports the identity that can't be read
@@ -99,8 +94,8 @@ public final class DataDirectory implements AutoCloseable {
 	 * Open and lock a data directory. Creates it if necessary.
 	 * @param configured the directory
 	 * @return the directory
-	 * @throws NodeStartException if it cannot be created or written, is locked, or holds
-	 * files of unknown origin
+	 * @throws NodeStartException if it cannot be created or written, is locked, or
+	 * belongs to a development node
 	 */
 	public static DataDirectory open(Path configured) throws NodeStartException {
 		Path path = configured.toAbsolutePath().normalize();
@@ -117,13 +112,6 @@ public final class DataDirectory implements AutoCloseable {
 		}
 		catch (NodeStartException ex) {
 			throw ex;
-		}
-		catch (IdentityFile.MalformedIdentityException ex) {
-			throw new NodeStartException(Reason.DATA_DIRECTORY_NOT_USABLE,
-					"The file " + path.resolve(IdentityFile.NAME) + " does not hold the identity of a dqlite node: "
-							+ ex.getMessage() + ".",
-					"Restore it from a backup of this directory, or choose an empty directory. Nothing was changed.",
-					ex);
 		}
 		catch (IOException ex) {
 			throw notWritable(path, ex);
@@ -177,6 +165,14 @@ public final class DataDirectory implements AutoCloseable {
 		return this.path;
 	}
 
+	/**
+	 * Return whether the directory held no node when it was opened, and no other node
+	 * knows this one.
+	 */
+	public boolean isFresh() {
+		return this.fresh;
+	}
+
 	public MembersFile membersFile() {
 		return this.membersFile;
 	}
@@ -199,7 +195,7 @@ public final class DataDirectory implements AutoCloseable {
 		}
 	}
 
-	private List<Path> engineFiles() throws IOException {
+	public List<Path> engineFiles() throws IOException {
 		try (Stream<Path> files = Files.list(this.path)) {
 			return files.filter((file) -> ENGINE_FILE.matcher(file.getFileName().toString()).matches())
 				.sorted()
@@ -226,35 +222,6 @@ public final class DataDirectory implements AutoCloseable {
 		}
 		catch (IOException ex) {
 			throw notWritable(this.path, ex);
-		}
-	}
-
-	/**
-	 * Make sure that the files of a member are complete. The engine does not check this:
-	 * without its log, the founder would found a new cluster; without the files of term
-	 * and vote, a node could vote twice in one term.
-	 * @param identity the node
-	 * @throws NodeStartException if files are missing
-	 */
-	public void requireFilesOf(NodeIdentity identity) throws NodeStartException {
-		boolean logged;
-		boolean voted;
-		try {
-			List<String> names = engineFiles().stream().map((file) -> file.getFileName().toString()).toList();
-			logged = names.stream().anyMatch((name) -> !WITHOUT_ENTRIES.matcher(name).matches());
-			voted = names.stream().anyMatch((name) -> name.startsWith("metadata"));
-		}
-		catch (IOException ex) {
-			throw notWritable(this.path, ex);
-		}
-		if (identity.id() == NodeIdentity.FOUNDER && !logged || logged && !voted) {
-			throw new NodeStartException(Reason.DATA_DIRECTORY_NOT_USABLE,
-					"The data directory " + this.path + " of the dqlite node " + identity.displayId()
-							+ " is incomplete: "
-							+ (logged ? "the files metadata1 and metadata2 are missing." : "there is no log."),
-					"Copy or restore the whole directory, from a node that does not run. If other nodes have the data,"
-							+ " remove this one from the cluster and let it join again with an empty directory. Nothing"
-							+ " was changed.");
 		}
 	}
 

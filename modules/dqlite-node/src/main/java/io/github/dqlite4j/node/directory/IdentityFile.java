@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Properties;
+import java.util.zip.CRC32;
 
 import io.github.dqlite4j.client.net.NodeAddress;
 import org.jspecify.annotations.Nullable;
@@ -42,9 +43,14 @@ public final class IdentityFile {
 			if (id == 0) {
 				throw new MalformedIdentityException("the id is 0", null);
 			}
-			return new NodeIdentity(id, NodeAddress.parse(required(properties, "address")).toString(),
+			NodeIdentity identity = new NodeIdentity(id, NodeAddress.parse(required(properties, "address")).toString(),
 					Boolean.parseBoolean(required(properties, "automatic-address")),
 					NodeIdentity.State.valueOf(required(properties, "state").toUpperCase(Locale.ROOT)));
+			// earlier releases write no checksum
+			if (!properties.getProperty("checksum", checksum(identity)).equals(checksum(identity))) {
+				throw new MalformedIdentityException("its checksum is wrong", null);
+			}
+			return identity;
 		}
 		catch (IllegalArgumentException | CharacterCodingException ex) {
 			throw new MalformedIdentityException(String.valueOf(ex.getMessage()), ex);
@@ -71,9 +77,18 @@ public final class IdentityFile {
 				address=%s
 				automatic-address=%s
 				state=%s
+				checksum=%s
 				""".formatted(identity.displayId(), identity.address(), identity.automatic(),
-				identity.state().name().toLowerCase(Locale.ROOT));
+				identity.state().name().toLowerCase(Locale.ROOT), checksum(identity));
 		AtomicFile.write(this.file, text);
+	}
+
+	private static String checksum(NodeIdentity identity) {
+		CRC32 crc = new CRC32();
+		crc.update((identity.displayId() + " " + NodeAddress.parse(identity.address()) + " " + identity.automatic()
+				+ " " + identity.state())
+			.getBytes(StandardCharsets.UTF_8));
+		return Long.toHexString(crc.getValue());
 	}
 
 	public void delete() throws IOException {
@@ -83,7 +98,7 @@ public final class IdentityFile {
 	/**
 	 * The file exists but does not hold an identity.
 	 */
-	static final class MalformedIdentityException extends IOException {
+	public static final class MalformedIdentityException extends IOException {
 
 		private static final long serialVersionUID = 1L;
 

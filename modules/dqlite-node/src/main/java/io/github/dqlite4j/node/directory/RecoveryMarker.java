@@ -29,16 +29,15 @@ public record RecoveryMarker(Instant at, long index, boolean done) {
 			return null;
 		}
 		Properties properties = new Properties();
-		try (Reader reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
+		try (Reader reader = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1)) {
 			properties.load(reader);
-		}
-		try {
 			return new RecoveryMarker(Instant.parse(properties.getProperty("at", "")),
 					Long.parseLong(properties.getProperty("index", "")),
 					Boolean.parseBoolean(properties.getProperty("done")));
 		}
 		catch (IllegalArgumentException | DateTimeException ex) {
-			throw new IOException("The file " + file + " is damaged: " + ex.getMessage(), ex);
+			// a damaged marker still shows that there was a recovery
+			return new RecoveryMarker(Files.getLastModifiedTime(file).toInstant(), 0, true);
 		}
 	}
 

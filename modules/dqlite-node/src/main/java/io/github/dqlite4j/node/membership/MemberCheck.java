@@ -56,8 +56,6 @@ public final class MemberCheck {
 			this.membership.update(current.get());
 			return;
 		}
-		Optional<NodeRole> role = this.membership.role(this.membership.members());
-		requireLog(logged, role.orElse(NodeRole.VOTER));
 		if (!this.membership.others(logged).isEmpty()) {
 			logger.info("The dqlite node {} in {} is running, but none of {} knows a leader yet",
 					this.identity.displayId(), this.directory.path(), this.membership.others(logged));
@@ -77,15 +75,14 @@ public final class MemberCheck {
 	}
 
 	/**
-	 * Reject an empty log. Only a spare may have one, because it receives no entries.
+	 * Reject an empty log. A member only becomes a voter when it has the entries.
 	 */
 	private void requireLog(List<NodeInfo> logged, NodeRole role) throws NodeStartException {
-		if (logged.isEmpty() && role != NodeRole.SPARE) {
+		if (logged.isEmpty() && role == NodeRole.VOTER) {
 			throw new NodeStartException(Reason.DATA_DIRECTORY_NOT_USABLE,
 					"The log of the dqlite node " + this.identity.displayId() + " in " + this.directory.path()
 							+ " is missing: the engine knows no member of its cluster.",
-					"Restore the directory from a backup. If other nodes have the data, remove this one from the"
-							+ " cluster and let it join again with an empty directory.");
+					"Remove this node from the cluster, and let it join again with an empty directory.");
 		}
 	}
 

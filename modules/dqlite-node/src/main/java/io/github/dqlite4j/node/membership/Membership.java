@@ -74,7 +74,7 @@ public final class Membership {
 	 * @param further members that are known from another source
 	 * @return the addresses, those of known members first
 	 */
-	Set<NodeAddress> others(List<NodeInfo> further) {
+	public Set<NodeAddress> others(List<NodeInfo> further) {
 		Set<NodeAddress> others = new LinkedHashSet<>();
 		this.members.forEach((member) -> others.add(NodeAddress.parse(member.address())));
 		further.forEach((member) -> others.add(NodeAddress.parse(member.address())));

@@ -1,30 +1,38 @@
 package io.github.dqlite4j.node.raft;
 
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.zip.CRC32;
 
 /**
  * The checksum of the Raft library: the CRC-32 polynomial with the highest bit first,
- * starting from zero and not inverted. {@link java.util.zip.CRC32} does not support this
- * variant.
+ * starting from zero and not inverted. {@link CRC32}, which the processor computes, takes
+ * the lowest bit first, so it is given the mirror image of each byte.
  */
 final class Checksum {
 
-	private static final int POLYNOMIAL = 0x04c11db7;
+	/**
+	 * The bytes that take {@link CRC32} from its start value to zero.
+	 */
+	private static final byte[] TO_ZERO = { -1, -1, -1, -1 };
 
-	private static final int[] TABLE = table();
+	private final CRC32 crc = new CRC32();
 
-	private int value;
+	private final ByteBuffer mirrored = ByteBuffer.allocate(4096);
 
-	private static int[] table() {
-		int[] table = new int[256];
-		for (int i = 0; i < table.length; i++) {
-			int remainder = i << 24;
-			for (int bit = 0; bit < Byte.SIZE; bit++) {
-				remainder = (remainder << 1) ^ ((remainder < 0) ? POLYNOMIAL : 0);
-			}
-			table[i] = remainder;
-		}
-		return table;
+	Checksum() {
+		reset();
+	}
+
+	static int of(byte[] bytes, int start, int length) {
+		Checksum checksum = new Checksum();
+		checksum.update(ByteBuffer.wrap(bytes, start, length));
+		return checksum.value();
+	}
+
+	void reset() {
+		this.crc.reset();
+		this.crc.update(TO_ZERO);
 	}
 
 	/**
@@ -32,15 +40,22 @@ final class Checksum {
 	 * @param bytes the remaining bytes of this buffer are consumed
 	 */
 	void update(ByteBuffer bytes) {
-		int crc = this.value;
-		while (bytes.hasRemaining()) {
-			crc = (crc << 8) ^ TABLE[((crc >>> 24) ^ bytes.get()) & 0xff];
+		bytes.order(ByteOrder.LITTLE_ENDIAN);
+		while (bytes.remaining() >= Long.BYTES) {
+			int length = Math.min(bytes.remaining() & -Long.BYTES, this.mirrored.capacity());
+			for (int at = 0; at < length; at += Long.BYTES) {
+				// the other byte order of the target puts the bytes back in their places
+				this.mirrored.putLong(at, Long.reverse(bytes.getLong()));
+			}
+			this.crc.update(this.mirrored.array(), 0, length);
 		}
-		this.value = crc;
+		while (bytes.hasRemaining()) {
+			this.crc.update(Integer.reverse(bytes.get()) >>> 24);
+		}
 	}
 
 	int value() {
-		return this.value;
+		return Integer.reverse(~(int) this.crc.getValue());
 	}
 
 }

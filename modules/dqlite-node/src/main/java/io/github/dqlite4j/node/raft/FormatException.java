@@ -1,6 +1,10 @@
 package io.github.dqlite4j.node.raft;
 
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 
 /**
  * Thrown when a file does not have the expected format.
@@ -11,6 +15,22 @@ final class FormatException extends IOException {
 
 	FormatException(String message) {
 		super(message);
+	}
+
+	/**
+	 * Describe why the content of a file can't be read.
+	 * @return a sentence
+	 * @throws IOException if the failure says nothing about the content, such as a
+	 * missing permission
+	 */
+	static String describe(Path file, IOException failure) throws IOException {
+		if (failure instanceof NoSuchFileException) {
+			return "The file " + file.getFileName() + " is missing.";
+		}
+		if (failure instanceof FileSystemException || failure instanceof ClosedChannelException) {
+			throw failure;
+		}
+		return "The file " + file.getFileName() + " is damaged: " + failure.getMessage() + ".";
 	}
 
 }

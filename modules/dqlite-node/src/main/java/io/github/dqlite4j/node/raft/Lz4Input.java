@@ -1,13 +1,15 @@
 package io.github.dqlite4j.node.raft;
 
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 
 /**
  * Decompresses one LZ4 frame, as the engine writes it for a snapshot. A frame consists of
  * blocks. A compressed block alternates between literal bytes and matches, which repeat
- * earlier output, also that of earlier blocks. Checksums are left to the engine.
+ * earlier output, also that of earlier blocks. The checksum of the content is compared
+ * when the end is read.
  */
 final class Lz4Input extends InputStream {
 
@@ -20,9 +22,14 @@ final class Lz4Input extends InputStream {
 
 	private static final int HAS_CONTENT_SIZE = 0x08;
 
+	private static final int HAS_CONTENT_CHECKSUM = 0x04;
+
 	private static final int HAS_DICTIONARY = 0x01;
 
-	private static final int LARGEST_BLOCK = 4 << 20;
+	/**
+	 * How far back a match can reach.
+	 */
+	private static final int WINDOW = 1 << 16;
 
 	private static final int LONG_LENGTH = 15;
 
@@ -30,28 +37,24 @@ final class Lz4Input extends InputStream {
 
 	private final InputStream frame;
 
-	private final boolean hasBlockChecksums;
+	private final int flags;
+
+	private final XxHash checksum = new XxHash();
+
+	private final byte[] block;
 
 	/**
-	 * The last output, as far back as a match can reach.
+	 * The end of the earlier output, followed by that of the current block.
 	 */
-	private final byte[] window = new byte[1 << 16];
+	private final byte[] output;
 
-	private long position;
-
-	private byte[] block = {};
+	private int blockLength;
 
 	private int blockPosition;
 
-	private int token;
+	private int position;
 
-	private long literals;
-
-	private long matched;
-
-	private int distance;
-
-	private boolean matchFollows;
+	private int end;
 
 	private boolean ended;
 
@@ -62,90 +65,112 @@ final class Lz4Input extends InputStream {
 	Lz4Input(InputStream frame) throws IOException {
 		this.frame = frame;
 		int magic = readInt();
-		int flags = frame.read();
-		if (magic != MAGIC || (flags & HAS_DICTIONARY) != 0) {
+		byte[] header = new byte[2 + Long.BYTES + 1];
+		readFully(header, 0, 2);
+		this.flags = header[0];
+		if (magic != MAGIC || has(HAS_DICTIONARY)) {
 			throw new FormatException("it is not an LZ4 frame without a dictionary");
 		}
-		this.hasBlockChecksums = (flags & HAS_BLOCK_CHECKSUMS) != 0;
-		// the size of blocks, the size of the content, and the checksum of the header
-		frame.skipNBytes(((flags & HAS_CONTENT_SIZE) != 0) ? 2 + Long.BYTES : 2);
+		int length = has(HAS_CONTENT_SIZE) ? 2 + Long.BYTES : 2;
+		readFully(header, 2, length - 1);
+		XxHash hash = new XxHash();
+		hash.update(header, 0, length);
+		if (header[length] != (byte) (hash.value() >> 8)) {
+			throw new FormatException("the checksum of its header is wrong");
+		}
+		this.block = new byte[1 << (8 + 2 * (header[1] >> 4 & 7))];
+		this.output = new byte[WINDOW + this.block.length];
+	}
+
+	private boolean has(int flag) {
+		return (this.flags & flag) != 0;
 	}
 
 	@Override
 	public int read() throws IOException {
-		while (this.literals == 0 && this.matched == 0) {
-			if (this.ended) {
-				return -1;
-			}
-			advance();
-		}
-		int value;
-		if (this.literals > 0) {
-			this.literals--;
-			value = nextOfBlock();
-		}
-		else {
-			this.matched--;
-			value = this.window[inWindow(this.position - this.distance)] & 0xff;
-		}
-		this.window[inWindow(this.position++)] = (byte) value;
-		return value;
+		return fill() ? this.output[this.position++] & 0xff : -1;
 	}
 
 	@Override
 	public long skip(long count) throws IOException {
-		long skipped = 0;
-		while (skipped < count && read() >= 0) {
-			skipped++;
+		long left = count;
+		while (left > 0 && fill()) {
+			int step = (int) Math.min(left, this.end - this.position);
+			this.position += step;
+			left -= step;
 		}
-		return skipped;
+		return count - left;
 	}
 
-	private int inWindow(long index) {
-		return (int) (index & (this.window.length - 1));
-	}
-
-	private void advance() throws IOException {
-		if (this.blockPosition == this.block.length) {
+	private boolean fill() throws IOException {
+		while (this.position == this.end && !this.ended) {
 			readBlock();
 		}
-		else if (this.matchFollows) {
-			this.distance = nextOfBlock() | nextOfBlock() << 8;
-			if (this.distance == 0 || this.distance > this.position) {
-				throw new FormatException("it repeats bytes that it does not contain");
-			}
-			this.matched = length(this.token & 0x0f) + SHORTEST_MATCH;
-			this.matchFollows = false;
-		}
-		else {
-			this.token = nextOfBlock();
-			this.literals = length(this.token >> 4);
-			this.matchFollows = true;
-		}
+		return this.position < this.end;
 	}
 
 	private void readBlock() throws IOException {
 		int header = readInt();
 		if (header == 0) {
 			this.ended = true;
+			if (has(HAS_CONTENT_CHECKSUM) && readInt() != this.checksum.value()) {
+				throw new FormatException("its checksum is wrong");
+			}
 			return;
 		}
-		int size = header & Integer.MAX_VALUE;
-		if (size > LARGEST_BLOCK) {
-			throw new FormatException("it has a block of " + size + " bytes");
+		this.blockLength = header & Integer.MAX_VALUE;
+		if (this.blockLength > this.block.length) {
+			throw new FormatException("it has a block of " + this.blockLength + " bytes");
 		}
-		this.block = readFully(size);
+		readFully(this.block, 0, this.blockLength);
 		this.blockPosition = 0;
-		this.matchFollows = false;
+		int kept = Math.min(this.end, WINDOW);
+		System.arraycopy(this.output, this.end - kept, this.output, 0, kept);
+		this.position = kept;
+		this.end = kept;
 		// the highest bit marks a block that is not compressed
-		this.literals = (header < 0) ? size : 0;
-		if (this.hasBlockChecksums) {
+		if (header < 0) {
+			copyLiterals(this.blockLength);
+		}
+		while (this.blockPosition < this.blockLength) {
+			int token = nextOfBlock();
+			copyLiterals(length(token >> 4));
+			if (this.blockPosition < this.blockLength) {
+				int distance = nextOfBlock() | nextOfBlock() << 8;
+				copyMatch(distance, length(token & 0x0f) + SHORTEST_MATCH);
+			}
+		}
+		this.checksum.update(this.output, kept, this.end - kept);
+		if (has(HAS_BLOCK_CHECKSUMS)) {
 			readInt();
 		}
 	}
 
-	private long length(int start) throws FormatException {
-		long length = start;
+	private void copyLiterals(int count) throws FormatException {
+		if (count > this.blockLength - this.blockPosition || count > this.output.length - this.end) {
+			throw new FormatException("one of its blocks is truncated");
+		}
+		System.arraycopy(this.block, this.blockPosition, this.output, this.end, count);
+		this.blockPosition += count;
+		this.end += count;
+	}
+
+	private void copyMatch(int distance, int count) throws FormatException {
+		if (distance == 0 || distance > this.end || count > this.output.length - this.end) {
+			throw new FormatException("it repeats bytes that it does not contain");
+		}
+		int from = this.end - distance;
+		int target = this.end + count;
+		// a match may repeat its own output, so each step can copy twice as much
+		while (this.end < target) {
+			int step = Math.min(this.end - from, target - this.end);
+			System.arraycopy(this.output, from, this.output, this.end, step);
+			this.end += step;
+		}
+	}
+
+	private int length(int start) throws FormatException {
+		int length = start;
 		boolean continues = start == LONG_LENGTH;
 		while (continues) {
 			int more = nextOfBlock();
@@ -156,23 +181,22 @@ final class Lz4Input extends InputStream {
 	}
 
 	private int nextOfBlock() throws FormatException {
-		if (this.blockPosition == this.block.length) {
+		if (this.blockPosition == this.blockLength) {
 			throw new FormatException("one of its blocks is truncated");
 		}
 		return this.block[this.blockPosition++] & 0xff;
 	}
 
 	private int readInt() throws IOException {
-		byte[] bytes = readFully(Integer.BYTES);
-		return bytes[0] & 0xff | (bytes[1] & 0xff) << 8 | (bytes[2] & 0xff) << 16 | bytes[3] << 24;
+		byte[] bytes = new byte[Integer.BYTES];
+		readFully(bytes, 0, bytes.length);
+		return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getInt();
 	}
 
-	private byte[] readFully(int size) throws IOException {
-		byte[] bytes = this.frame.readNBytes(size);
-		if (bytes.length < size) {
-			throw new EOFException("it is truncated");
+	private void readFully(byte[] bytes, int start, int count) throws IOException {
+		if (this.frame.readNBytes(bytes, start, count) < count) {
+			throw new FormatException("it is truncated");
 		}
-		return bytes;
 	}
 
 }

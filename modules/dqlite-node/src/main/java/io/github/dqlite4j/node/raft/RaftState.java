@@ -1,7 +1,11 @@
 package io.github.dqlite4j.node.raft;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.protocol.DatabaseName;
 
@@ -10,15 +14,94 @@ import io.github.dqlite4j.protocol.DatabaseName;
  *
  * @param term the last term that the node has seen
  * @param vote the id of the node that it voted for in that term, 0 for none
- * @param snapshot the position of the newest snapshot, {@link LogPosition#NONE} if there
- * is none
- * @param last the position of the last entry, or of the snapshot if that is later
+ * @param snapshot the position of the newest sound snapshot, {@link LogPosition#NONE} if
+ * there is none
+ * @param last the position of the last entry that can be reached from there without a
+ * gap, or of the snapshot if that is later
  * @param configuration the newest list of members
  * @param databases the databases changed by the entries that are still in the log
- * @param problems a sentence for each file that could not be read; empty if there are
- * none
+ * @param recorded what the node has recorded about itself
+ * @param findings what is wrong with the files
  */
 public record RaftState(long term, long vote, LogPosition snapshot, LogPosition last, Configuration configuration,
-		Set<DatabaseName> databases, List<String> problems) {
+		Set<DatabaseName> databases, Recorded recorded, Findings findings) {
+
+	/**
+	 * Return a sentence for each damaged or missing file.
+	 * @return the sentences; empty if there are none
+	 */
+	public List<String> problems() {
+		return Stream.of(this.findings.losses(), this.findings.lostVote(), this.findings.flaws())
+			.flatMap(List::stream)
+			.toList();
+	}
+
+	/**
+	 * Return whether all entries that the node has written can be read.
+	 * @return {@code true} also if files are damaged that others make up for
+	 */
+	public boolean hasAllEntries() {
+		return this.findings.losses().isEmpty();
+	}
+
+	/**
+	 * Return files with a term and no vote, for a node that has lost its own. This is
+	 * only safe for an only member, which nobody else asks for a vote.
+	 * @return the content by the name of the file
+	 */
+	public Map<String, byte[]> newVoteFiles() {
+		return Stream.of(1, 2)
+			.map((step) -> new Vote(this.recorded.voteVersion() + step, Math.max(1, this.recorded.term()), 0))
+			.collect(Collectors.toMap(Vote::file, Vote::encode));
+	}
+
+	/**
+	 * What a node has recorded about itself. Earlier releases and other engines record
+	 * nothing.
+	 *
+	 * @param node its id, or 0 if there is no record
+	 * @param last the last entry that it is known to have written
+	 * @param term the highest term in the record and in the log
+	 * @param voteVersion how often it has written term and vote
+	 */
+	public record Recorded(long node, long last, long term, long voteVersion) {
+
+	}
+
+	/**
+	 * What is wrong with the files, in sentences, and what makes the engine load them.
+	 *
+	 * @param losses damage that has cost entries
+	 * @param lostVote damage that has cost the term or the vote
+	 * @param flaws damage that other files make up for
+	 * @param unfinished the remains of a last write
+	 * @param notes what is no damage, and what could not be checked
+	 * @param steps the changes that leave exactly the readable entries. In this order, a
+	 * crash between them hides no loss
+	 */
+	public record Findings(List<String> losses, List<String> lostVote, List<String> flaws, List<String> unfinished,
+			List<String> notes, List<Step> steps) {
+
+		Findings() {
+			this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(),
+					new ArrayList<>());
+		}
+
+	}
+
+	/**
+	 * A change of a file.
+	 *
+	 * @param file its name
+	 * @param length how many bytes to keep, or -1 to take it out of the directory
+	 * @param newName its name afterwards
+	 */
+	public record Step(String file, long length, String newName) {
+
+		static Step setAside(String file) {
+			return new Step(file, -1, file);
+		}
+
+	}
 
 }

@@ -15,7 +15,7 @@ import java.util.Locale;
  * ends with this entry for the oldest one, and delete it together with the log that the
  * snapshot was to replace.
  */
-public final class RecoveredEntry {
+final class RecoveredEntry {
 
 	/** After the format of the segment. */
 	private static final int CHECKSUM = 8;
@@ -38,7 +38,7 @@ public final class RecoveredEntry {
 	 * @param directory a data directory whose members have just been overwritten
 	 * @throws IOException if the entry can't be read or written
 	 */
-	public static void correctTerm(Path directory) throws IOException {
+	static void correctTerm(Path directory) throws IOException {
 		RaftState state = RaftDirectory.read(directory);
 		long term = Math.max(state.term(), state.snapshot().term());
 		if (state.last().term() >= term) {

@@ -1,13 +1,18 @@
 package io.github.dqlite4j.node.raft;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
+import io.github.dqlite4j.node.raft.Segment.Rest;
 
 /**
  * Reads a segment of a log: a format number, followed by batches of entries. A batch
@@ -15,155 +20,260 @@ import org.jspecify.annotations.Nullable;
  * term, type and length for each entry, and the data. The file of an open segment is
  * padded with zeros.
  */
-final class SegmentReader implements Closeable {
+final class SegmentReader {
 
 	private static final int FORMAT = 1;
 
 	private static final int WORD = 8;
+
+	private static final int PREAMBLE = 2 * WORD;
 
 	private static final int ENTRY_HEADER = 16;
 
 	private static final int MAX_ENTRIES = 1 << 20;
 
 	/**
-	 * The type of an entry that changes the members.
+	 * The type of an entry that changes the members, and the highest one.
 	 */
 	private static final int CHANGE = 3;
 
 	/**
-	 * How much to read of other entries: enough to find their database.
+	 * The type of a command with pages of a database.
+	 */
+	private static final int PAGES = 2;
+
+	/**
+	 * Follows the type of the first entry if a batch was written together with the one
+	 * before it. The edit {@code log-progress} of the engine writes this.
+	 */
+	private static final int SAME_WRITE = 0xb59ec7;
+
+	/**
+	 * How much to read of a command: enough to find its database.
 	 */
 	private static final int HEAD = 256;
 
-	private static final int BUFFER_SIZE = 64 * 1024;
+	private static final byte[] ZEROS = new byte[128 * 1024];
 
 	private final FileChannel channel;
 
-	private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_SIZE);
+	private final long size;
 
-	private long position = WORD;
+	private final Checksum checksum = new Checksum();
 
-	SegmentReader(Path file) throws IOException {
-		this.channel = FileChannel.open(file);
+	private final ByteBuffer window = ByteBuffer.allocate(ZEROS.length).order(ByteOrder.LITTLE_ENDIAN).limit(0);
+
+	private final Set<String> databases = new HashSet<>();
+
+	private long windowStart;
+
+	private long position;
+
+	private long entries;
+
+	private long lastTerm;
+
+	private long highestTerm;
+
+	private Configuration configuration = Configuration.UNKNOWN;
+
+	private SegmentReader(FileChannel channel) throws IOException {
+		this.channel = channel;
+		this.size = channel.size();
 	}
 
 	/**
-	 * Read all entries.
-	 * @param visitor receives the entries in order
-	 * @return whether the segment ends properly: at the end of the file or with zeros
-	 * @throws FormatException if the file is not a segment
+	 * Read a segment.
+	 * @param file the file
+	 * @return its readable beginning
+	 * @throws IOException if it can't be opened, which says nothing about its content
 	 */
-	boolean read(Visitor visitor) throws IOException {
-		ByteBuffer format = read(0, WORD);
-		if (format == null || format.getLong(0) == 0) {
-			// a preallocated segment without entries
-			return true;
+	static Segment read(Path file) throws IOException {
+		String name = file.getFileName().toString();
+		try (FileChannel channel = FileChannel.open(file)) {
+			SegmentReader reader = new SegmentReader(channel);
+			Rest rest = reader.readBatches();
+			return new Segment(name, reader.entries, reader.position, reader.lastTerm, reader.highestTerm,
+					reader.configuration, reader.databases, rest);
 		}
-		if (format.getLong(0) != FORMAT) {
-			throw new FormatException("its format is " + format.getLong(0) + " instead of " + FORMAT);
+		catch (NoSuchFileException ex) {
+			// a running node has renamed or removed it
+			return new Segment(name, 0, 0, 0, 0, Configuration.UNKNOWN, Set.of(), Rest.DAMAGED);
 		}
-		while (true) {
-			ByteBuffer preamble = read(this.position, 2 * WORD);
-			if (preamble == null) {
-				return this.position >= this.channel.size();
+	}
+
+	private Rest readBatches() throws ClosedChannelException {
+		try {
+			if (this.size >= WORD && word(0) == FORMAT) {
+				this.position = WORD;
+				for (long end = endOfBatch(WORD); end > 0 && hasSoundData(this.position, end); end = endOfBatch(end)) {
+					readEntries();
+					this.position = end;
+				}
 			}
-			int headerChecksum = preamble.getInt(0);
-			int dataChecksum = preamble.getInt(4);
-			long count = preamble.getLong(WORD);
-			if (count == 0) {
-				return headerChecksum == 0 && dataChecksum == 0;
+			return readRest();
+		}
+		catch (ClosedChannelException ex) {
+			// the thread was interrupted
+			throw ex;
+		}
+		catch (IOException ex) {
+			return Rest.DAMAGED;
+		}
+	}
+
+	private Rest readRest() throws IOException {
+		if (this.position == this.size && this.position != WORD) {
+			return Rest.NOTHING;
+		}
+		if (hasOnlyZerosFrom(this.position)) {
+			return (this.size - this.position < PREAMBLE) ? Rest.PADDING : Rest.ZEROS;
+		}
+		boolean isFollowed = false;
+		Configuration later = this.configuration;
+		long at = this.position;
+		while (at < this.size) {
+			// a batch is skipped, because a stored value in it may look like another one
+			long end = endOfBatch(at);
+			if (end > 0 && hasSoundData(at, end)) {
+				isFollowed |= (int) word(at + PREAMBLE + WORD) >>> Byte.SIZE != SAME_WRITE;
+				later = membersIn(at, this.entries, later);
 			}
-			if (count < 0 || count > MAX_ENTRIES || !readBatch((int) count, headerChecksum, dataChecksum, visitor)) {
+			at = (end > 0) ? end : at + WORD;
+		}
+		if (isFollowed) {
+			// the node needs these members to get its data again
+			this.configuration = later;
+		}
+		return isFollowed ? Rest.DAMAGED : Rest.UNFINISHED;
+	}
+
+	/**
+	 * Return the last list of members in a sound batch, or else an earlier one.
+	 */
+	private Configuration membersIn(long batch, long entriesBefore, Configuration earlier) throws IOException {
+		Configuration members = earlier;
+		long data = dataOf(batch);
+		for (long i = 0; i < word(batch + WORD); i++) {
+			long typeAndLength = word(batch + PREAMBLE + i * ENTRY_HEADER + WORD);
+			long length = typeAndLength >>> Integer.SIZE;
+			if ((byte) typeAndLength == CHANGE) {
+				members = new Configuration(entriesBefore + i + 1, ConfigurationDecoder.decode(bytes(data, length)));
+			}
+			data += length;
+		}
+		return members;
+	}
+
+	/**
+	 * Return where the batch at a position ends, or 0 if there is no sound header.
+	 */
+	private long endOfBatch(long start) throws IOException {
+		long count = (start + PREAMBLE <= this.size) ? word(start + WORD) : 0;
+		if (count <= 0 || count > MAX_ENTRIES || start + PREAMBLE + count * ENTRY_HEADER > this.size) {
+			return 0;
+		}
+		long data = start + PREAMBLE + count * ENTRY_HEADER;
+		long end = data;
+		for (long entry = start + PREAMBLE; entry < data; entry += ENTRY_HEADER) {
+			long typeAndLength = word(entry + WORD);
+			int type = (byte) typeAndLength;
+			if (type < 1 || type > CHANGE) {
+				return 0;
+			}
+			end += typeAndLength >>> Integer.SIZE;
+		}
+		return ((int) word(start) == checksum(start + WORD, data)) ? end : 0;
+	}
+
+	private boolean hasSoundData(long start, long end) throws IOException {
+		return end <= this.size && (int) (word(start) >>> Integer.SIZE) == checksum(dataOf(start), end);
+	}
+
+	private long dataOf(long batch) throws IOException {
+		return batch + PREAMBLE + word(batch + WORD) * ENTRY_HEADER;
+	}
+
+	private void readEntries() throws IOException {
+		this.configuration = membersIn(this.position, this.entries, this.configuration);
+		long data = dataOf(this.position);
+		ByteBuffer headers = ByteBuffer.wrap(bytes(this.position + PREAMBLE, data - this.position - PREAMBLE))
+			.order(ByteOrder.LITTLE_ENDIAN);
+		while (headers.hasRemaining()) {
+			this.lastTerm = headers.getLong();
+			this.highestTerm = Math.max(this.highestTerm, this.lastTerm);
+			this.entries++;
+			boolean change = (byte) headers.getInt() == CHANGE;
+			long length = Integer.toUnsignedLong(headers.getInt());
+			if (!change) {
+				rememberDatabase(bytes(data, Math.min(length, HEAD)));
+			}
+			data += length;
+		}
+	}
+
+	/**
+	 * Remember the database of an entry. An entry with database pages starts with a word
+	 * for its type and the NUL-terminated name.
+	 */
+	private void rememberDatabase(byte[] head) {
+		if (head.length > WORD && head[0] == FORMAT && head[1] == PAGES) {
+			int end = WORD;
+			while (end < head.length && head[end] != 0) {
+				end++;
+			}
+			this.databases.add(new String(head, WORD, end - WORD, StandardCharsets.UTF_8));
+		}
+	}
+
+	private boolean hasOnlyZerosFrom(long start) throws IOException {
+		for (long at = start; at < this.size; at += ZEROS.length) {
+			int length = (int) Math.min(ZEROS.length, this.size - at);
+			int offset = load(at, length);
+			if (!Arrays.equals(this.window.array(), offset, offset + length, ZEROS, 0, length)) {
 				return false;
 			}
 		}
-	}
-
-	private boolean readBatch(int count, int headerChecksum, int dataChecksum, Visitor visitor) throws IOException {
-		ByteBuffer header = read(this.position + WORD, WORD + count * ENTRY_HEADER);
-		if (header == null || crc(header.duplicate()) != headerChecksum) {
-			return false;
-		}
-		long dataStart = this.position + 2 * WORD + (long) count * ENTRY_HEADER;
-		long dataLength = 0;
-		for (int i = 0; i < count; i++) {
-			dataLength += Integer.toUnsignedLong(header.getInt(WORD + i * ENTRY_HEADER + 12));
-		}
-		if (dataStart + dataLength > this.channel.size() || crc(dataStart, dataLength) != dataChecksum) {
-			return false;
-		}
-		long at = dataStart;
-		for (int i = 0; i < count; i++) {
-			int entry = WORD + i * ENTRY_HEADER;
-			int length = header.getInt(entry + 12);
-			boolean change = header.get(entry + 8) == CHANGE;
-			visitor.entry(header.getLong(entry), change, bytes(at, change ? length : Math.min(length, HEAD)));
-			at += Integer.toUnsignedLong(length);
-		}
-		this.position = at;
 		return true;
 	}
 
-	private byte[] bytes(long start, int length) throws IOException {
-		ByteBuffer data = read(start, length);
-		if (data == null) {
-			throw new FormatException("an entry is truncated");
+	private int checksum(long start, long end) throws IOException {
+		this.checksum.reset();
+		for (long at = start; at < end; at += this.window.capacity()) {
+			int length = (int) Math.min(this.window.capacity(), end - at);
+			this.checksum.update(this.window.slice(load(at, length), length));
 		}
-		return data.array();
+		return this.checksum.value();
 	}
 
-	private static int crc(ByteBuffer bytes) {
-		Checksum crc = new Checksum();
-		crc.update(bytes);
-		return crc.value();
-	}
-
-	private int crc(long start, long length) throws IOException {
-		Checksum crc = new Checksum();
-		long at = start;
-		long end = start + length;
-		while (at < end) {
-			this.buffer.clear().limit((int) Math.min(BUFFER_SIZE, end - at));
-			int count = this.channel.read(this.buffer, at);
-			if (count < 0) {
-				return 0;
-			}
-			crc.update(this.buffer.flip());
-			at += count;
+	private byte[] bytes(long start, long count) throws IOException {
+		byte[] bytes = new byte[Math.toIntExact(count)];
+		for (int done = 0; done < count; done += this.window.capacity()) {
+			int length = Math.min(this.window.capacity(), bytes.length - done);
+			this.window.get(load(start + done, length), bytes, done, length);
 		}
-		return crc.value();
+		return bytes;
 	}
 
-	private @Nullable ByteBuffer read(long start, int length) throws IOException {
-		ByteBuffer bytes = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
-		while (bytes.hasRemaining()) {
-			if (this.channel.read(bytes, start + bytes.position()) < 0) {
-				return null;
-			}
-		}
-		return bytes.flip();
-	}
-
-	@Override
-	public void close() throws IOException {
-		this.channel.close();
+	private long word(long start) throws IOException {
+		return this.window.getLong(load(start, WORD));
 	}
 
 	/**
-	 * Receives the entries.
+	 * Bring bytes of the file into the window, and return where they are in it.
 	 */
-	@FunctionalInterface
-	interface Visitor {
-
-		/**
-		 * Called for each entry.
-		 * @param term its term
-		 * @param change whether it changes the members
-		 * @param data the encoded list of members if it does, otherwise the beginning of
-		 * the entry
-		 */
-		void entry(long term, boolean change, byte[] data) throws IOException;
-
+	private int load(long start, int length) throws IOException {
+		if (start < this.windowStart || start + length > this.windowStart + this.window.limit()) {
+			this.windowStart = start;
+			this.window.clear();
+			while (this.window.position() < length) {
+				if (this.channel.read(this.window, start + this.window.position()) < 0) {
+					throw new FormatException("it has become shorter");
+				}
+			}
+			this.window.flip();
+		}
+		return (int) (start - this.windowStart);
 	}
 
 }

@@ -3,12 +3,17 @@ package io.github.dqlite4j.node.raft;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -21,6 +26,8 @@ final class SnapshotReader {
 
 	private static final int WORD = 8;
 
+	private static final int LONGEST_NAME = 1 << 16;
+
 	private SnapshotReader() {
 	}
 
@@ -29,11 +36,7 @@ final class SnapshotReader {
 	 */
 	static List<String> databases(Path file) throws IOException {
 		try (InputStream stored = new BufferedInputStream(Files.newInputStream(file))) {
-			DataInputStream content = new DataInputStream(isCompressed(stored) ? new Lz4Input(stored) : stored);
-			long format = readWord(content);
-			if (format != FORMAT) {
-				throw new FormatException("its format is " + format + " instead of " + FORMAT);
-			}
+			DataInputStream content = open(stored);
 			List<String> names = new ArrayList<>();
 			for (long left = readWord(content); left > 0; left--) {
 				names.add(readName(content));
@@ -43,6 +46,53 @@ final class SnapshotReader {
 			}
 			return names;
 		}
+	}
+
+	/**
+	 * Read a whole snapshot. Only a compressed one has a checksum.
+	 * @throws IOException if it is damaged
+	 */
+	static void verify(Path file) throws IOException {
+		try (InputStream stored = new BufferedInputStream(Files.newInputStream(file))) {
+			DataInputStream content = open(stored);
+			for (long left = readWord(content); left > 0; left--) {
+				readName(content);
+				content.skipNBytes(readWord(content) + readWord(content));
+			}
+			content.transferTo(OutputStream.nullOutputStream());
+		}
+		catch (EOFException ex) {
+			throw new FormatException("it is truncated");
+		}
+	}
+
+	/**
+	 * Return the members in the file that accompanies a snapshot: a format number, a
+	 * checksum, the index of the members, their length, and the members.
+	 */
+	static Configuration configuration(Path meta) throws IOException {
+		byte[] bytes = Files.readAllBytes(meta);
+		ByteBuffer content = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+		if (bytes.length < 4 * WORD || content.getLong(3 * WORD) != bytes.length - 4 * WORD) {
+			throw new FormatException("its length is wrong");
+		}
+		if (content.getLong(0) != FORMAT) {
+			throw new FormatException("its format is unknown");
+		}
+		if (Integer.toUnsignedLong(Checksum.of(bytes, 2 * WORD, bytes.length - 2 * WORD)) != content.getLong(WORD)) {
+			throw new FormatException("its checksum is wrong");
+		}
+		return new Configuration(content.getLong(2 * WORD),
+				ConfigurationDecoder.decode(Arrays.copyOfRange(bytes, 4 * WORD, bytes.length)));
+	}
+
+	private static DataInputStream open(InputStream stored) throws IOException {
+		DataInputStream content = new DataInputStream(isCompressed(stored) ? new Lz4Input(stored) : stored);
+		long format = readWord(content);
+		if (format != FORMAT) {
+			throw new FormatException("its format is " + format + " instead of " + FORMAT);
+		}
+		return content;
 	}
 
 	private static boolean isCompressed(InputStream stored) throws IOException {
@@ -62,6 +112,9 @@ final class SnapshotReader {
 	private static String readName(DataInputStream content) throws IOException {
 		ByteArrayOutputStream name = new ByteArrayOutputStream();
 		for (byte next = content.readByte(); next != 0; next = content.readByte()) {
+			if (name.size() == LONGEST_NAME) {
+				throw new FormatException("the name of a database has no end");
+			}
 			name.write(next);
 		}
 		content.skipNBytes(WORD - 1 - name.size() % WORD);

@@ -35,7 +35,8 @@ public final class SupervisedNode implements RunningNode {
 
 	private final ChildLauncher launcher;
 
-	private final String id;
+	/** Changes if a restart finds damaged files. */
+	private volatile String id;
 
 	private final String address;
 
@@ -189,7 +190,9 @@ public final class SupervisedNode implements RunningNode {
 		Duration wait = first;
 		while (!this.closing.await(wait.toMillis(), TimeUnit.MILLISECONDS)) {
 			try {
-				adopt(this.launcher.launch(this.address));
+				ChildProcess next = this.launcher.launch(this.address);
+				next.awaitAnswer(Duration.ZERO).ifPresent((ready) -> this.id = ready.field(0));
+				adopt(next);
 				return true;
 			}
 			catch (NodeStartException ex) {

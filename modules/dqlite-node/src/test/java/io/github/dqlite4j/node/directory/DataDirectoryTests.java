@@ -17,8 +17,6 @@ import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -103,34 +101,6 @@ class DataDirectoryTests {
 		Path path = Path.of("/proc/dqlite");
 		assertThatExceptionOfType(NodeStartException.class).isThrownBy(() -> DataDirectory.open(path))
 			.satisfies((ex) -> assertThat(ex.reason()).isEqualTo(Reason.DATA_DIRECTORY_NOT_WRITABLE));
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "metadata1", "open-3", "0000000000000001-0000000000000042", "snapshot-1-1024-99.meta" })
-	void refusesFilesOfAnotherLibrary(String name) throws Exception {
-		Files.writeString(this.parent.resolve(name), "data of another node");
-		Files.writeString(this.parent.resolve("info.yaml"), "ID: 1");
-		List<Path> before = files(this.parent);
-		assertThatExceptionOfType(NodeStartException.class).isThrownBy(() -> DataDirectory.open(this.parent))
-			.satisfies((ex) -> {
-				assertThat(ex.reason()).isEqualTo(Reason.DATA_DIRECTORY_NOT_USABLE);
-				assertThat(ex.problem()).contains(this.parent.toString(), name, IdentityFile.NAME,
-						"another dqlite library");
-				assertThat(ex.remedy()).contains("Nothing was changed");
-			});
-		assertThat(files(this.parent)).isEqualTo(before);
-	}
-
-	@Test
-	void refusesAnInvalidIdentity() throws Exception {
-		Path file = Files.writeString(this.parent.resolve(IdentityFile.NAME), "id=one");
-		assertThatExceptionOfType(NodeStartException.class).isThrownBy(() -> DataDirectory.open(this.parent))
-			.satisfies((ex) -> {
-				assertThat(ex.reason()).isEqualTo(Reason.DATA_DIRECTORY_NOT_USABLE);
-				assertThat(ex.problem()).contains(file.toString());
-			});
-		assertThat(files(this.parent)).containsExactly(file);
-		assertThat(file).hasContent("id=one");
 	}
 
 	/**

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
  */
 class Lz4InputTests {
 
-	private static final String HEADER = "04224d18 40 40 00";
+	private static final String HEADER = "04224d18 40 40 c0";
 
 	private static final String END = "00000000";
 
@@ -32,11 +32,12 @@ class Lz4InputTests {
 
 	@Test
 	void checksumsOfBlocksAreSkipped() throws IOException {
-		assertThat(read("04224d18 50 40 00" + "01000080 61 ffffffff" + "01000080 62 ffffffff" + END)).isEqualTo("ab");
+		assertThat(read("04224d18 50 40 c0" + "01000080 61 ffffffff" + "01000080 62 ffffffff" + END)).isEqualTo("ab");
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "00000000 40 40 00", HEADER, HEADER + "05000080 61", HEADER + "02000000 50 61" + END,
+	@ValueSource(strings = { "04224d18 40 40 00" + END, "04224d18 64 40 a7" + "01000080 61" + END + "00000000",
+			"00000000 40 40 00", HEADER, HEADER + "05000080 61", HEADER + "02000000 50 61" + END,
 			HEADER + "04000000 10 61 0200" + END, HEADER + "ffffff7f" })
 	void damagedFrameIsRejected(String frame) {
 		assertThatIOException().isThrownBy(() -> read(frame));

@@ -30,7 +30,8 @@ import picocli.CommandLine.Parameters;
  * {@code recover}: creates a new cluster after the loss of the quorum.
  */
 @Command(name = "recover", description = {
-		"Create a new cluster from the remaining data when more than half of the voters are permanently lost.",
+		"Create a new cluster from the remaining data when more than half of the voters are permanently lost"
+				+ " or damaged, or when the addresses of all nodes change. Of a damaged log, the part that can be read is kept.",
 		"Stop all nodes first and copy all remaining data directories to one machine. The node with the most recent"
 				+ " data becomes the only member of the cluster. The other nodes then join it with empty directories. Run the"
 				+ " command only once." })
@@ -77,24 +78,52 @@ public final class RecoverCommand implements Callable<Integer> {
 		for (StoppedNode node : recovery.nodes()) {
 			this.output.say(node.directory() + ": node " + Long.toUnsignedString(node.id()) + " at " + node.address()
 					+ ", last entry " + node.last());
+			node.problems().forEach((problem) -> this.output.say("  " + problem));
 		}
 		StoppedNode survivor = recovery.survivor();
 		this.output.say("");
 		this.output.say("The most recent data is in " + survivor.directory()
-				+ ". This node becomes the only member of the cluster, at " + survivor.address() + ".");
+				+ ". This node becomes the only member of the cluster.");
 		List<NodeInfo> missing = recovery.missingVoters();
 		if (recovery.hasQuorum()) {
 			this.output
 				.say("The data directories of more than half of the voters are here, so no acknowledged data is lost."
-						+ " If these nodes can be started, start them instead of running a recovery.");
+						+ " If these nodes can be started at their addresses, start them instead of running a recovery.");
+		}
+		else if (!recovery.mayLoseData()) {
+			this.output.say("Both voters have stored each transaction, so no acknowledged data is lost.");
 		}
 		else {
-			this.output.say("DATA LOSS: the data directories of the voters " + addresses(missing)
-					+ " are missing. Transactions that they acknowledged after " + survivor.last()
+			announceLoss(recovery, missing);
+		}
+		if (!others(recovery).isEmpty()) {
+			this.output.say("Never start the other nodes again with their current data.");
+		}
+	}
+
+	private void announceLoss(ClusterRecovery recovery, List<NodeInfo> missing) {
+		StoppedNode survivor = recovery.survivor();
+		long last = survivor.last().index();
+		if (recovery.lastWritten() > last) {
+			this.output.say("DATA LOSS: the log can be read up to entry " + last + ", but went at least to entry "
+					+ recovery.lastWritten() + ". The transactions of these " + (recovery.lastWritten() - last)
+					+ " entries, and all later ones, are lost.");
+		}
+		else if (!survivor.hasAllEntries()) {
+			this.output.say("DATA LOSS: the log can be read up to entry " + last
+					+ ". All later transactions are lost. It is unknown how many there were.");
+		}
+		if (!survivor.hasAllEntries()) {
+			this.output.say("The databases return to their state after entry " + last
+					+ ". The damaged files are kept in " + survivor.directory().resolve("set-aside") + ".");
+		}
+		List<NodeInfo> others = missing.stream().filter((voter) -> voter.id() != survivor.id()).toList();
+		if (!others.isEmpty()) {
+			this.output.say("DATA LOSS: the data directories of the voters " + addresses(others)
+					+ " are missing or damaged. Transactions that they acknowledged after " + survivor.last()
 					+ " without this node are lost. It is unknown whether there were any."
 					+ " If you can save one of their directories, copy it here first.");
 		}
-		this.output.say("Never start the other nodes again with their current data.");
 	}
 
 	private void confirm() {
@@ -117,11 +146,15 @@ public final class RecoverCommand implements Callable<Integer> {
 		StoppedNode survivor = recovery.survivor();
 		this.output.say("");
 		this.output.say("The recovery is complete. Next steps:");
-		this.output.say("1. Start the node in " + survivor.directory() + " at its address " + survivor.address()
-				+ " and check the data.");
+		this.output.say("1. Start the node in " + survivor.directory() + ", at its address " + survivor.address()
+				+ " or at a new one, and check the data.");
+		if (others(recovery).isEmpty()) {
+			this.output.say("2. Check the disk. If a backup is more recent than this data, restore it.");
+			return;
+		}
 		this.output
 			.say("2. On each of the other nodes (" + addresses(others(recovery)) + "), move the data directory away and"
-					+ " start the node with an empty one and --join " + survivor.address() + ".");
+					+ " start the node with an empty one and --join " + survivor.address() + " (or the new address).");
 		this.output.say("3. Delete the old directories when you have checked the application.");
 	}
 
@@ -145,6 +178,8 @@ public final class RecoverCommand implements Callable<Integer> {
 		row.put("address", survivor.address());
 		row.put("last_term", survivor.last().term());
 		row.put("last_index", survivor.last().index());
+		row.put("lost_entries", recovery.mayLoseData() ? recovery.lastWritten() - survivor.last().index() : 0);
+		row.put("problems", recovery.nodes().stream().flatMap((node) -> node.problems().stream()).toList());
 		row.put("quorum_of_directories", recovery.hasQuorum());
 		row.put("missing_voters", recovery.missingVoters().stream().map(NodeInfo::address).toList());
 		row.put("others", others(recovery).stream().map(NodeInfo::address).toList());

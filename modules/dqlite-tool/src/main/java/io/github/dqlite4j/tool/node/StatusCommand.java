@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.node.StoppedNode;
+import io.github.dqlite4j.node.raft.RaftState.Findings;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;
@@ -45,7 +47,7 @@ public final class StatusCommand implements Callable<Integer> {
 			for (Path directory : found) {
 				StoppedNode node = StoppedNode.read(directory);
 				rows.add(describe(node));
-				sound &= node.state().problems().isEmpty();
+				sound &= node.problems().isEmpty();
 			}
 		}
 		if (this.output.isJson()) {
@@ -74,7 +76,10 @@ public final class StatusCommand implements Callable<Integer> {
 		row.put("snapshot_index", node.state().snapshot().index());
 		row.put("members", node.members().stream().map(StatusCommand::describe).toList());
 		row.put("recovered", node.recovered().orElse(null));
-		row.put("problems", node.state().problems());
+		row.put("problems", node.problems());
+		row.put("whole", node.isWhole());
+		Findings findings = node.state().findings();
+		row.put("notes", Stream.concat(findings.unfinished().stream(), findings.notes().stream()).toList());
 		return row;
 	}
 

@@ -140,7 +140,7 @@ class RecoverTests {
 	}
 
 	@Test
-	void damagedFilesAreReported() throws Exception {
+	void damagedFilesAreReportedAndRecovered() throws Exception {
 		try (NodeProcess alone = Servers.start(this.directory.resolve("alone"))) {
 			write(alone, 0, 20);
 			alone.stop();
@@ -157,6 +157,15 @@ class RecoverTests {
 		Tool run = Tool.run("status", this.directory.toString());
 		assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
 		assertThat(run.out()).contains(segment.getFileName().toString()).contains("damaged");
+		assertThat(recover("--dry-run").ok().out()).contains(segment.getFileName().toString(), "DATA LOSS");
+		assertThat(segment).hasBinaryContent(bytes);
+		long lost = recover("--yes", "--json").ok().json().get("lost_entries").asLong();
+		assertThat(lost).isBetween(1L, 19L);
+		assertThat(status().get(0).get("problems")).isEmpty();
+		try (NodeProcess again = Servers.start(this.directory.resolve("alone"));
+				Connection connection = connect(again)) {
+			assertThat(Content.query(connection, "SELECT count(*) FROM t")).containsExactly("" + (20 - lost));
+		}
 	}
 
 }

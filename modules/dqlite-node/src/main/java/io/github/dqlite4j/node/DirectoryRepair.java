@@ -1,0 +1,119 @@
+package io.github.dqlite4j.node;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Map;
+
+import io.github.dqlite4j.node.directory.AtomicFile;
+import io.github.dqlite4j.node.directory.IdentityFile;
+import io.github.dqlite4j.node.raft.RaftState;
+import io.github.dqlite4j.node.raft.RaftState.Step;
+
+/**
+ * Changes the files of a damaged data directory. What it takes away goes to a directory
+ * below {@code set-aside}. Each change is on the disk before the next one begins.
+ */
+final class DirectoryRepair {
+
+	private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSSSSS", Locale.ROOT)
+		.withZone(ZoneOffset.UTC);
+
+	private final Path directory;
+
+	private final Path aside;
+
+	DirectoryRepair(Path directory) {
+		this.directory = directory;
+		this.aside = directory.resolve("set-aside").resolve(TIME.format(Instant.now()));
+	}
+
+	/**
+	 * Leave the engine exactly the entries that can be read, with a term and an identity.
+	 */
+	void keepReadablePart(StoppedNode node) throws IOException {
+		RaftState state = node.state();
+		restoreIdentity(node);
+		for (Step step : state.findings().steps()) {
+			if (step.length() < 0) {
+				setAside(step.file());
+			}
+			else {
+				shorten(step, !state.hasAllEntries());
+			}
+		}
+		if (!state.findings().lostVote().isEmpty()) {
+			for (Map.Entry<String, byte[]> file : state.newVoteFiles().entrySet()) {
+				copyAside(file.getKey());
+				AtomicFile.write(this.directory.resolve(file.getKey()), file.getValue());
+			}
+		}
+	}
+
+	void restoreIdentity(StoppedNode node) throws IOException {
+		if (node.identityProblem().isPresent()) {
+			new IdentityFile(this.directory).write(node.identity());
+		}
+	}
+
+	private void shorten(Step step, boolean losesData) throws IOException {
+		if (losesData) {
+			copyAside(step.file());
+		}
+		Path file = this.directory.resolve(step.file());
+		try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+			channel.truncate(step.length()).force(true);
+		}
+		Files.move(file, this.directory.resolve(step.newName()), StandardCopyOption.ATOMIC_MOVE);
+		sync(this.directory);
+	}
+
+	/**
+	 * Take a file out of the directory, if it exists.
+	 */
+	void setAside(String name) throws IOException {
+		if (Files.exists(this.directory.resolve(name))) {
+			Files.move(this.directory.resolve(name), placeFor(name), StandardCopyOption.ATOMIC_MOVE);
+			sync(this.aside);
+			sync(this.directory);
+		}
+	}
+
+	private void copyAside(String name) throws IOException {
+		if (Files.exists(this.directory.resolve(name))) {
+			sync(Files.copy(this.directory.resolve(name), placeFor(name)));
+			sync(this.aside);
+		}
+	}
+
+	private Path placeFor(String name) throws IOException {
+		if (!Files.exists(this.aside)) {
+			Files.createDirectories(this.aside);
+			sync(this.aside.resolve(".."));
+			sync(this.directory);
+		}
+		return this.aside.resolve(name);
+	}
+
+	private static void sync(Path path) throws IOException {
+		try (FileChannel channel = FileChannel.open(path)) {
+			channel.force(true);
+		}
+	}
+
+	/**
+	 * Return a sentence, after a space, on where the files went, or nothing.
+	 */
+	String describe() {
+		return Files.exists(this.aside) ? " The old files are in " + this.aside + ", which the node no longer needs."
+				: "";
+	}
+
+}

@@ -1,0 +1,140 @@
+package io.github.dqlite4j.node.raft;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import io.github.dqlite4j.node.raft.RaftState.Findings;
+import io.github.dqlite4j.node.raft.RaftState.Step;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the newest sound snapshot in a directory. A snapshot has two files. The engine
+ * writes the one with the members first, and also removes it first.
+ */
+final class Snapshots {
+
+	private static final Pattern NAME = Pattern.compile("(snapshot-(\\d{1,18})-(\\d{1,18})-(\\d{1,18}))(\\.meta)?");
+
+	private static final String META = ".meta";
+
+	private final Path directory;
+
+	private final List<String> names;
+
+	private LogPosition position = LogPosition.NONE;
+
+	private Configuration configuration = Configuration.UNKNOWN;
+
+	private long highestWritten;
+
+	private long highestBegun;
+
+	Snapshots(Path directory, List<String> names) {
+		this.directory = directory;
+		this.names = names;
+	}
+
+	/**
+	 * Return the file of the snapshot that the engine would load, without reading it.
+	 */
+	@Nullable Path newestFile() {
+		return newestFirst().stream()
+			.map(Name::data)
+			.filter((data) -> this.names.contains(data) && this.names.contains(data + META))
+			.findFirst()
+			.map(this.directory::resolve)
+			.orElse(null);
+	}
+
+	private List<Name> newestFirst() {
+		return this.names.stream()
+			.map(NAME::matcher)
+			.filter(Matcher::matches)
+			.map((name) -> new Name(name.group(1),
+					new LogPosition(Long.parseLong(name.group(2)), Long.parseLong(name.group(3))),
+					Long.parseLong(name.group(4))))
+			.distinct()
+			.sorted(Comparator.comparing(Name::position).thenComparing(Name::time).reversed())
+			.toList();
+	}
+
+	void inspect(Findings findings) throws IOException {
+		for (Name name : newestFirst()) {
+			String meta = name.data() + META;
+			this.highestBegun = Math.max(this.highestBegun, name.position().index());
+			if (!this.names.contains(name.data())) {
+				findings.notes().add("The snapshot " + name.data() + " was not finished, or its file is lost.");
+				continue;
+			}
+			this.highestWritten = Math.max(this.highestWritten, name.position().index());
+			if (!this.names.contains(meta) && this.position.index() > 0) {
+				findings.notes().add("The old snapshot " + name.data() + " lacks the file " + meta + ".");
+				continue;
+			}
+			String problem = read(name);
+			if (problem != null) {
+				findings.flaws().add(problem);
+				List.of(meta, name.data())
+					.stream()
+					.filter(this.names::contains)
+					.forEach((file) -> findings.steps().add(Step.setAside(file)));
+			}
+		}
+	}
+
+	private @Nullable String read(Name name) throws IOException {
+		Path file = this.directory.resolve(name.data() + META);
+		try {
+			Configuration members = SnapshotReader.configuration(file);
+			if (this.configuration.members().isEmpty()) {
+				this.configuration = members;
+			}
+			file = this.directory.resolve(name.data());
+			SnapshotReader.verify(file);
+		}
+		catch (IOException ex) {
+			return FormatException.describe(file, ex);
+		}
+		if (this.position.index() == 0) {
+			this.position = name.position();
+		}
+		return null;
+	}
+
+	/**
+	 * Return the position of the newest sound snapshot.
+	 */
+	LogPosition position() {
+		return this.position;
+	}
+
+	/**
+	 * Return the newest readable list of members.
+	 */
+	Configuration configuration() {
+		return this.configuration;
+	}
+
+	/**
+	 * Return the index of the newest snapshot that was once complete.
+	 */
+	long highestWritten() {
+		return this.highestWritten;
+	}
+
+	/**
+	 * Return the index of the newest snapshot that has left a file.
+	 */
+	long highestBegun() {
+		return this.highestBegun;
+	}
+
+	private record Name(String data, LogPosition position, long time) {
+
+	}
+
+}
