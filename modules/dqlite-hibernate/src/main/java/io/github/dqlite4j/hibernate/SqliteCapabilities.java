@@ -1,13 +1,20 @@
 package io.github.dqlite4j.hibernate;
 
+import java.math.BigDecimal;
 import java.sql.DatabaseMetaData;
 
+import jakarta.persistence.Timeout;
 import org.hibernate.dialect.DatabaseVersion;
 import org.hibernate.dialect.Dialect;
 import org.hibernate.dialect.DmlTargetColumnQualifierSupport;
 import org.hibernate.dialect.NationalizationSupport;
 import org.hibernate.dialect.NullOrdering;
+import org.hibernate.dialect.lock.PessimisticLockStyle;
+import org.hibernate.dialect.lock.internal.LockingSupportSimple;
+import org.hibernate.dialect.lock.spi.ConnectionLockTimeoutStrategy;
+import org.hibernate.dialect.lock.spi.LockTimeoutType;
 import org.hibernate.dialect.lock.spi.LockingSupport;
+import org.hibernate.dialect.lock.spi.OuterJoinLockingType;
 import org.hibernate.dialect.pagination.LimitHandler;
 import org.hibernate.dialect.pagination.LimitOffsetLimitHandler;
 import org.hibernate.engine.jdbc.dialect.spi.DialectResolutionInfo;
@@ -17,11 +24,14 @@ import org.hibernate.engine.jdbc.env.spi.NameQualifierSupport;
  * The capabilities of SQLite.
  * <p>
  * Pessimistic locks use {@code for update}. The driver then acquires the write lock of
- * the database before it reads the rows.
+ * the database before it reads the rows. A lock timeout is part of the clause, because
+ * Hibernate would not restore a setting of the connection after a failure. {@code NOWAIT}
+ * and {@code SKIP LOCKED} are left out: they would fail whenever anybody writes any row.
  */
 abstract class SqliteCapabilities extends Dialect {
 
-	private static final LockingSupport LOCKING = new DqliteLockingSupport();
+	private static final LockingSupport LOCKING = new LockingSupportSimple(PessimisticLockStyle.CLAUSE,
+			LockTimeoutType.NONE, OuterJoinLockingType.FULL, ConnectionLockTimeoutStrategy.NONE);
 
 	private static final int PARAMETER_LIMIT = 32_766;
 
@@ -72,6 +82,17 @@ abstract class SqliteCapabilities extends Dialect {
 	@Override
 	public LockingSupport getLockingSupport() {
 		return LOCKING;
+	}
+
+	@Override
+	public String getWriteLockString(Timeout timeout) {
+		int millis = timeout.milliseconds();
+		return getForUpdateString() + ((millis > 0) ? " wait " + BigDecimal.valueOf(millis, 3).toPlainString() : "");
+	}
+
+	@Override
+	public String getReadLockString(Timeout timeout) {
+		return getWriteLockString(timeout);
 	}
 
 	@Override

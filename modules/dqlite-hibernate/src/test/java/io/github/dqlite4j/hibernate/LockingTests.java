@@ -97,6 +97,7 @@ class LockingTests {
 						hints),
 				(session, hints) -> session.refresh(session.find(Employee.class, 1L), LockModeType.PESSIMISTIC_WRITE,
 						hints),
+				(session, hints) -> session.find(Employee.class, 1L, LockModeType.PESSIMISTIC_READ, hints),
 				(session, hints) -> lockingQuery(session, hints).getResultList(),
 				(session, hints) -> lockingQuery(session, hints).getResultStream().forEach(Employee::hashCode));
 		for (BiConsumer<Session, Map<String, Object>> lock : locks) {

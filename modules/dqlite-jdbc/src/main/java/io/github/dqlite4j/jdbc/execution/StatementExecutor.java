@@ -5,8 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -28,7 +30,6 @@ import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.ProtocolException;
 import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.protocol.RowBatch;
-import io.github.dqlite4j.protocol.RowsEncoder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,11 +124,18 @@ public final class StatementExecutor {
 	 * @throws SQLException if it fails
 	 */
 	public RowStream query(SqlStatement statement, Parameters parameters, Deadline deadline) throws SQLException {
-		if (isBusyTimeout(statement)) {
-			List<@Nullable Object[]> rows = new ArrayList<>();
-			rows.add(new Object[] { this.sessions.busyTimeout().toMillis() });
-			return RowStream.of(RowsEncoder.encode(List.of("timeout"), rows));
+		Duration usual = this.sessions.busyTimeout();
+		this.sessions.setBusyTimeout(Objects.requireNonNullElse(statement.lockTimeout(), usual));
+		try {
+			return prepareAndRun(statement, parameters, deadline);
 		}
+		finally {
+			this.sessions.setBusyTimeout(usual);
+		}
+	}
+
+	private RowStream prepareAndRun(SqlStatement statement, Parameters parameters, Deadline deadline)
+			throws SQLException {
 		prepareContext(statement, deadline);
 		if (statement.pragma() != null) {
 			String setting = setting(statement.pragma());
@@ -165,17 +173,11 @@ public final class StatementExecutor {
 	}
 
 	/**
-	 * The driver stores this setting, so that it can be restored in a failed transaction.
+	 * Return a query for a setting that the engine does not return.
 	 */
-	private static boolean isBusyTimeout(SqlStatement statement) {
-		return statement.pragma() != null && statement.pragma().name().equals("BUSY_TIMEOUT");
-	}
-
-	/**
-	 * Return a query for a constant setting that the engine does not return.
-	 */
-	private static @Nullable String setting(Pragma pragma) {
+	private @Nullable String setting(Pragma pragma) {
 		return switch (pragma.name()) {
+			case "BUSY_TIMEOUT" -> "SELECT " + this.sessions.busyTimeout().toMillis() + " AS timeout";
 			case "JOURNAL_MODE" -> "SELECT 'wal' AS journal_mode";
 			case "SYNCHRONOUS" -> "SELECT 2 AS synchronous";
 			default -> null;
@@ -232,11 +234,10 @@ public final class StatementExecutor {
 	 */
 	public Response.Result execute(SqlStatement statement, Parameters parameters, Deadline deadline)
 			throws SQLException {
-		if (isBusyTimeout(statement)) {
-			this.sessions.setBusyTimeout(statement.busyTimeout());
-			return new Response.Result(0, 0);
-		}
 		prepareContext(statement, deadline);
+		if (statement.pragma() != null && statement.pragma().name().equals("BUSY_TIMEOUT")) {
+			this.sessions.setBusyTimeout(statement.busyTimeout());
+		}
 		if (statement.pragma() != null && setting(statement.pragma()) != null
 				|| statement.kind() == StatementKind.SAVEPOINT && this.transaction.runEarlySavepoint(statement)) {
 			return new Response.Result(0, 0);

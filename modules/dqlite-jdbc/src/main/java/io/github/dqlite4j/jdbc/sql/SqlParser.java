@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.sql;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -113,7 +114,7 @@ public final class SqlParser {
 		if (draft.start >= 0) {
 			this.texts.add(this.sql.substring(draft.start, draft.end));
 			this.statements.add(new SqlStatement(draft.text(), draft.kind(), List.copyOf(draft.words), draft.pragma(),
-					draft.parameters.highest(), draft.traits));
+					draft.parameters.highest(), draft.traits, draft.lockTimeout));
 		}
 	}
 
@@ -147,6 +148,8 @@ public final class SqlParser {
 		private final Set<SqlStatement.Trait> traits = EnumSet.noneOf(SqlStatement.Trait.class);
 
 		private boolean mentionsSequence;
+
+		private @Nullable Duration lockTimeout;
 
 		private String pragmaName = "";
 
@@ -265,6 +268,7 @@ public final class SqlParser {
 			}
 			StandardSql translation = new StandardSql(text, this.hasClauses);
 			addTrait(SqlStatement.Trait.LOCKS_ROWS, translation.isLocking());
+			this.lockTimeout = translation.lockTimeout();
 			return translation.text();
 		}
 

@@ -17,9 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param pragma the PRAGMA, or {@code null} if it is another statement
  * @param parameterCount the number of parameters
  * @param traits other properties
+ * @param lockTimeout how long a query waits for the write lock, or {@code null} for the
+ * busy timeout
  */
 public record SqlStatement(String sql, StatementKind kind, List<String> words, @Nullable Pragma pragma,
-		int parameterCount, Set<Trait> traits) {
+		int parameterCount, Set<Trait> traits, @Nullable Duration lockTimeout) {
 
 	/**
 	 * The beginning of a statement that creates a temporary table for one transaction.
@@ -31,6 +33,11 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 			Pattern.CASE_INSENSITIVE);
 
 	private static final Pattern MILLISECONDS = Pattern.compile("[=(]\\s*(\\d{1,9})\\s*\\)?$");
+
+	public SqlStatement(String sql, StatementKind kind, List<String> words, @Nullable Pragma pragma, int parameterCount,
+			Set<Trait> traits) {
+		this(sql, kind, words, pragma, parameterCount, traits, null);
+	}
 
 	/**
 	 * Return an internal query of the driver.
@@ -97,7 +104,8 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 	 * @return the statement
 	 */
 	public SqlStatement withSql(String text) {
-		return new SqlStatement(text, this.kind, this.words, this.pragma, this.parameterCount, this.traits);
+		return new SqlStatement(text, this.kind, this.words, this.pragma, this.parameterCount, this.traits,
+				this.lockTimeout);
 	}
 
 	/**

@@ -1,8 +1,13 @@
 package io.github.dqlite4j.jdbc.sql;
 
+import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the clauses of standard SQL that the engine does not parse or
@@ -31,6 +36,8 @@ final class StandardSql {
 	private static final Map<String, String> CASTS = Map.of("DATE", "date(", "TIME", "strftime('%H:%M:%f000000', ",
 			"TIMESTAMP", "(", "TIMESTAMPTZ", "(", "DATETIME", "(", "UUID", "(", "JSON", "(", "JSONB", "(");
 
+	private static final Pattern SECONDS = Pattern.compile("\\d{1,7}(\\.\\d+)?");
+
 	private final String sql;
 
 	private final SqlTokens tokens;
@@ -40,6 +47,8 @@ final class StandardSql {
 	private int copied;
 
 	private boolean locking;
+
+	private @Nullable Duration lockTimeout;
 
 	/**
 	 * Translate a statement.
@@ -69,6 +78,13 @@ final class StandardSql {
 	 */
 	boolean isLocking() {
 		return this.locking;
+	}
+
+	/**
+	 * Return the time of {@code FOR UPDATE WAIT seconds}, or {@code null} without it.
+	 */
+	@Nullable Duration lockTimeout() {
+		return this.lockTimeout;
 	}
 
 	private void replace(int start, int end, String replacement) {
@@ -196,7 +212,15 @@ final class StandardSql {
 			}
 			while (this.tokens.skip(','));
 		}
-		if (!this.tokens.skip("NOWAIT")) {
+		if (this.tokens.skip("WAIT")) {
+			if (!SECONDS.matcher(this.tokens.text()).matches()) {
+				// the engine reports the syntax error
+				return;
+			}
+			this.lockTimeout = Duration.ofMillis(new BigDecimal(this.tokens.text()).movePointRight(3).longValue());
+			this.tokens.next();
+		}
+		else if (!this.tokens.skip("NOWAIT")) {
 			this.tokens.skip("SKIP", "LOCKED");
 		}
 		replace(start, this.tokens.previousEnd(), "");
