@@ -1,5 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.exception;
 
+import java.sql.SQLTransientException;
+
 import org.springframework.dao.TransientDataAccessException;
 import org.springframework.resilience.annotation.Retryable;
 import org.springframework.stereotype.Service;
@@ -22,7 +24,7 @@ class Bank {
 		this.accounts = accounts;
 	}
 
-	@Retryable(includes = TransientDataAccessException.class, maxRetries = 3, delay = 10)
+	@Retryable(includes = { TransientDataAccessException.class, SQLTransientException.class }, delay = 10)
 	@Transactional
 	public void deposit(long id, int amount) {
 		this.attempts++;

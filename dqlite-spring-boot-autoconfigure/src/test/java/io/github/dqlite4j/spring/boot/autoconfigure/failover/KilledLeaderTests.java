@@ -2,6 +2,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.failover;
 
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.sql.SQLTransientException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,6 +126,20 @@ class KilledLeaderTests {
 
 	@Tag("slow")
 	@Test
+	void repeatsATransactionWhoseFailureSpringDoesNotTranslate() throws Exception {
+		Till till = start(Access.JPA);
+		EntityManager entities = SharedEntityManagerCreator
+			.createSharedEntityManager(this.context.getBean(EntityManagerFactory.class));
+		till.transactWithoutRepository((attempt) -> {
+			addCoin();
+			killLeaderIn(attempt);
+			entities.createQuery("from Wallet", Purse.class).getResultList();
+		});
+		assertOutcome(2, 1);
+	}
+
+	@Tag("slow")
+	@Test
 	void repeatsATransactionThatFailsInANestedOne() throws Exception {
 		Till till = start(Access.JDBC);
 		till.transact((attempt) -> till.nested(() -> {
@@ -140,14 +155,12 @@ class KilledLeaderTests {
 	void doesNotNoticeAfterABulkUpdateAndKeepsTheSettingsOfThePool() throws Exception {
 		Till till = start(Access.JPA, "spring.datasource.hikari.maximum-pool-size=1",
 				"spring.datasource.hikari.connection-init-sql=pragma recursive_triggers = on");
-		Runnable update = () -> entities().createQuery("update Wallet set coins = coins + 1, notes = 1")
-			.executeUpdate();
-		till.transact((attempt) -> update.run());
+		till.transact((attempt) -> purses().fillWallets());
 		this.attempts.clear();
 		till.transact((attempt) -> {
-			entities().find(Purse.class, 1L);
+			purses().findById(1L);
 			killLeaderIn(attempt);
-			update.run();
+			purses().fillWallets();
 			assertThat(jdbc().queryForObject("pragma recursive_triggers", Integer.class)).isOne();
 		});
 		assertOutcome(1, 2);
@@ -216,7 +229,8 @@ class KilledLeaderTests {
 				"insert into wallet values (1, 0)");
 		this.context = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.properties("spring.datasource.url=" + this.url, "spring.flyway.enabled=false",
-					"spring.autoconfigure.exclude=" + access.excluded)
+					"spring.autoconfigure.exclude=" + access.excluded,
+					"spring.data.jpa.repositories.enabled=" + (access == Access.JPA))
 			.properties(properties)
 			.run();
 		Till till = this.context.getBean(Till.class);
@@ -226,16 +240,16 @@ class KilledLeaderTests {
 
 	private void addCoin() {
 		if (this.access == Access.JPA) {
-			entities().find(Purse.class, 1L).coins++;
-			entities().flush();
+			purses().findById(1L).orElseThrow().coins++;
+			purses().flush();
 		}
 		else {
 			jdbc().update("update purse set coins = coins + 1");
 		}
 	}
 
-	private EntityManager entities() {
-		return SharedEntityManagerCreator.createSharedEntityManager(this.context.getBean(EntityManagerFactory.class));
+	private PurseRepository purses() {
+		return this.context.getBean(PurseRepository.class);
 	}
 
 	private JdbcTemplate jdbc() {
@@ -312,6 +326,12 @@ class KilledLeaderTests {
 		public void transact(IntConsumer work) {
 			this.attempts.add(this.attempts.size() + 1);
 			work.accept(this.attempts.size());
+		}
+
+		@Retryable(includes = { TransientDataAccessException.class, SQLTransientException.class }, delay = 10)
+		@Transactional
+		public void transactWithoutRepository(IntConsumer work) {
+			transact(work);
 		}
 
 		@Transactional(propagation = Propagation.NESTED)

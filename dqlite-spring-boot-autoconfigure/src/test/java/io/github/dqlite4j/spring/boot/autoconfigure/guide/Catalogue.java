@@ -1,6 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.guide;
 
 import java.math.BigDecimal;
+import java.sql.SQLTransientException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ class Catalogue {
 		this.transactions = transactions;
 	}
 
-	@Retryable(includes = TransientDataAccessException.class, maxRetries = 3, delay = 10)
+	@Retryable(includes = { TransientDataAccessException.class, SQLTransientException.class }, delay = 10)
 	@Transactional
 	public void raise(String name, BigDecimal amount) {
 		Product product = this.products.findByName(name).orElseThrow();
