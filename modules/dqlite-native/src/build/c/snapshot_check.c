@@ -55,7 +55,9 @@ int snapshot_check_pages(sqlite3 *conn, const char *database, struct notices *no
 	/* Without its module, a virtual table is only checked as the tables that store it. */
 	sqlite3_drop_modules(conn, NULL);
 	sqlite3_stmt *check = NULL;
-	int rv = sqlite3_exec(conn, "PRAGMA ignore_check_constraints = ON", NULL, NULL, NULL);
+	/* The query makes the connection read the new schema now, and not when the check begins to run. */
+	int rv = sqlite3_exec(conn, "PRAGMA ignore_check_constraints = ON; SELECT count(*) FROM sqlite_schema", NULL, NULL,
+			      NULL);
 	if (rv == SQLITE_OK) {
 		rv = sqlite3_prepare_v2(conn, "PRAGMA quick_check", -1, &check, NULL);
 	}
