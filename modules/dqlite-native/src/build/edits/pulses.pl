@@ -35,8 +35,9 @@ change 'src/raft/uv_writer.c', qr/\tiocbs = &req->iocb;\n\K/, <<'C';
 C
 
 # Pages
-include "src/$_.c", 'pulse.h' for qw(command leader vfs);
+include "src/$_.c", 'pulse.h' for qw(command gateway leader vfs);
 change 'src/command.c', qr/\*cursor \+= frames->page_size;\n\K/, "\t\tpulse_after(frames->page_size);\n";
+change 'src/gateway.c', qr/cur \+= file->page_size;\n\K/, "\t\tpulse_after(file->page_size);\n";
 change 'src/leader.c', qr/sqlite3_free\(transaction\.pages\[i\]\);\n\K/, "\t\t\t\t\tpulse_after(db->config->vfs.page_size);\n";
 change 'src/vfs.c', qr/memcpy\(f->page, page, page_size\);\n\K/, "\tpulse_after(page_size);\n";
 change 'src/vfs.c', qr/(?=\tsqlite3_free\(f->page\);)/, "\tpulse_after((size_t)sqlite3_msize(f->page));\n";
