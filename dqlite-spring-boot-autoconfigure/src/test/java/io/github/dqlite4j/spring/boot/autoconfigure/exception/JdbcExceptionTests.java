@@ -1,5 +1,6 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.exception;
 
+import java.sql.SQLNonTransientException;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
@@ -12,9 +13,11 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.BadSqlGrammarException;
+import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -77,6 +80,16 @@ class JdbcExceptionTests {
 		assertThatExceptionOfType(BadSqlGrammarException.class).isThrownBy(() -> this.jdbc.execute("SELEC 1"));
 		assertThatExceptionOfType(BadSqlGrammarException.class)
 			.isThrownBy(() -> this.jdbc.queryForList("SELECT * FROM missing"));
+	}
+
+	@Test
+	void idleTransaction() {
+		TransactionTemplate transaction = new TransactionTemplate(this.transactionManager);
+		Runnable work = () -> transaction.executeWithoutResult((status) -> this.jdbc.execute("SELECT 1"));
+		this.faults.atStatement(new SQLNonTransientException("idle", "25P03"));
+		assertThatExceptionOfType(UncategorizedSQLException.class).isThrownBy(work::run);
+		this.faults.beforeCommit(new SQLNonTransientException("idle", "25P03"));
+		assertThatExceptionOfType(TransactionSystemException.class).isThrownBy(work::run);
 	}
 
 	@ParameterizedTest

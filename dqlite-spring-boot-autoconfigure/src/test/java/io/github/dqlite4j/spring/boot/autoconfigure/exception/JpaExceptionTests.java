@@ -1,5 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.exception;
 
+import java.sql.SQLNonTransientException;
+
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -10,6 +12,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
+import org.springframework.orm.jpa.JpaSystemException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -49,6 +52,14 @@ class JpaExceptionTests {
 		assertThatExceptionOfType(InvalidDataAccessResourceUsageException.class)
 			.isThrownBy(() -> this.accounts.findMissing())
 			.withMessageContaining("no such table: missing");
+	}
+
+	@Test
+	void idleTransaction() {
+		this.faults.atStatement(new SQLNonTransientException("idle", "25P03"));
+		assertThatExceptionOfType(JpaSystemException.class).isThrownBy(() -> this.accounts.findAll());
+		this.faults.beforeCommit(new SQLNonTransientException("idle", "25P03"));
+		assertThatExceptionOfType(JpaSystemException.class).isThrownBy(() -> this.accounts.findAll());
 	}
 
 	@ParameterizedTest
