@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
+import io.github.dqlite4j.client.internal.LeaderReport;
 import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.leader.LeaderProbe;
@@ -233,16 +234,20 @@ public final class ClusterAdministration {
 	}
 
 	/**
-	 * Return the status of the leader.
-	 * @return the status; empty if the leader runs an engine that has none
+	 * Return the status and the connections of the leader.
+	 * @return the report; empty if the leader runs an engine that has none
 	 * @throws NoLeaderException if no leader is found in time
 	 * @throws IOException if the leader can't be asked
-	 * @throws EngineException if it rejects the request
+	 * @throws EngineException if it rejects a request
 	 */
-	public Optional<NodeReport> status() throws IOException, EngineException {
+	public Optional<LeaderReport> leaderReport() throws IOException, EngineException {
 		Deadline deadline = Deadline.after(this.timeout);
 		try (NodeConnection leader = connect(deadline)) {
-			return status(leader, deadline);
+			Optional<NodeReport> status = status(leader, deadline);
+			if (status.isEmpty()) {
+				return Optional.empty();
+			}
+			return Optional.of(new LeaderReport(leader.identity().id(), status.get(), connections(leader, deadline)));
 		}
 	}
 
@@ -325,9 +330,9 @@ public final class ClusterAdministration {
 		if (failure.code() != UNKNOWN_REQUEST) {
 			return failure;
 		}
-		return new EngineException(new Response.Failure(UNKNOWN_REQUEST, node
-				+ " can't list or end connections, because it runs an earlier release, another build of dqlite or the"
-				+ " development node. Run it with the engine of this release"));
+		return new EngineException(new Response.Failure(UNKNOWN_REQUEST,
+				node + " can't list or end connections, because it runs an earlier release or another build of"
+						+ " dqlite. Run it with the engine of this release"));
 	}
 
 	private <T extends Response> T request(NodeAddress node, Request request, Class<T> type, Deadline deadline)

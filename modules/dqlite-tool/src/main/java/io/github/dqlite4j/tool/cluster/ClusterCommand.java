@@ -11,7 +11,6 @@ import java.util.concurrent.Callable;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
-import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.NodeInfo;
@@ -43,7 +42,7 @@ public final class ClusterCommand implements Callable<Integer> {
 		ClusterAdministration administration = new ClusterAdministration(cluster, this.options.timeout());
 		String leader = administration.leader().toString();
 		List<NodeInfo> members = administration.members();
-		Map<Long, Long> lag = administration.status().map(NodeReport::lag).orElse(Map.of());
+		Map<Long, Long> lag = administration.leaderReport().map((report) -> report.status().lag()).orElse(Map.of());
 		List<Map<String, @Nullable Object>> rows = new ArrayList<>();
 		for (NodeInfo member : members) {
 			Response response = ask(cluster, member);

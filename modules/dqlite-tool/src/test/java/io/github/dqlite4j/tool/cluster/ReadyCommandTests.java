@@ -8,6 +8,7 @@ import java.util.List;
 import io.github.dqlite4j.development.DevelopmentNode;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.EarlierEngineProxy;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sql;
@@ -56,14 +57,22 @@ class ReadyCommandTests {
 
 	@Test
 	void engineWithoutAStatusIsReadyAndCannotListConnections() throws Exception {
+		try (EarlierEngineProxy earlier = new EarlierEngineProxy(node.address())) {
+			Tool.run("ready", earlier.address()).ok();
+			Tool.run("cluster", "--nodes", earlier.address()).ok();
+			String refusal = earlier.address() + " can't list or end connections";
+			Tool.run("disconnect", earlier.address(), "1").failed(ExitStatus.FAILED, refusal);
+			Tool.run("connections", "--nodes", earlier.address()).failed(ExitStatus.FAILED, refusal);
+		}
+	}
+
+	@Test
+	void developmentNodeIsReadyAndHasNoRaft() throws Exception {
 		try (DevelopmentNode development = DevelopmentNode.start(this.directory)) {
 			Tool.run("ready", development.address()).ok();
 			JsonNode member = Tool.run("cluster", "--nodes", development.address(), "--json").ok().json().get(0);
 			assertThat(member.get("answers").asBoolean()).isTrue();
 			assertThat(member.get("raft").isNull()).isTrue();
-			String refusal = development.address() + " can't list or end connections";
-			Tool.run("connections", "--nodes", development.address()).failed(ExitStatus.FAILED, refusal);
-			Tool.run("disconnect", development.address(), "1").failed(ExitStatus.FAILED, refusal);
 		}
 	}
 

@@ -1,0 +1,74 @@
+package io.github.dqlite4j.testing;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+
+/**
+ * Makes a node look like one that lacks the requests for its status and its connections.
+ * They get a type that no engine knows, so the refusal is the engine's own.
+ */
+public final class EarlierEngineProxy implements AutoCloseable {
+
+	private static final int WORD = 8;
+
+	private static final int TYPE = 4;
+
+	private static final byte CONNECTIONS = 101;
+
+	private static final byte STATUS = 103;
+
+	private static final byte UNKNOWN = 127;
+
+	private final Relay<Relay.Link> relay;
+
+	/**
+	 * Start a proxy on a free port.
+	 * @param node the {@code host:port} on which the node listens
+	 * @throws IOException if there is no free port
+	 */
+	public EarlierEngineProxy(String node) throws IOException {
+		this.relay = new Relay<>(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+				() -> Relay.socketAddress(node), RenamingLink::new);
+	}
+
+	/**
+	 * Return the address of the proxy.
+	 * @return {@code host:port}
+	 */
+	public String address() {
+		return this.relay.address();
+	}
+
+	@Override
+	public void close() throws IOException {
+		this.relay.close();
+	}
+
+	private static final class RenamingLink implements Relay.Link {
+
+		@Override
+		public void forwardRequests(InputStream client, OutputStream node) throws IOException {
+			// the version of the protocol
+			node.write(client.readNBytes(WORD));
+			for (byte[] head = client.readNBytes(WORD); head.length == WORD; head = client.readNBytes(WORD)) {
+				if (head[TYPE] >= CONNECTIONS && head[TYPE] <= STATUS) {
+					head[TYPE] = UNKNOWN;
+				}
+				node.write(head);
+				node.write(client.readNBytes(WORD * ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN).getInt()));
+			}
+		}
+
+		@Override
+		public void forwardResponses(InputStream node, OutputStream client) throws IOException {
+			node.transferTo(client);
+		}
+
+	}
+
+}
