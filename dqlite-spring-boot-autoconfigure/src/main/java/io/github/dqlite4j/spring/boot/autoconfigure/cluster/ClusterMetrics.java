@@ -36,7 +36,7 @@ final class ClusterMetrics implements MeterBinder {
 				.tag("role", role.name().toLowerCase(Locale.ROOT))
 				.register(registry);
 			Gauge.builder("dqlite.cluster.members.responding", this.monitor, (cluster) -> responding(cluster, role))
-				.description("Number of cluster members that respond to this instance, by role")
+				.description("Number of cluster members that respond to this instance and take part in Raft, by role")
 				.tag("role", role.name().toLowerCase(Locale.ROOT))
 				.register(registry);
 		}
@@ -59,8 +59,8 @@ final class ClusterMetrics implements MeterBinder {
 	}
 
 	private static double responding(ClusterMonitor monitor, NodeRole role) {
-		List<NodeInfo> members = monitor.respondingMembers();
-		return (members != null) ? count(members, role) : Double.NaN;
+		ProbeResult result = monitor.probed();
+		return (result != null) ? count(result.responding(), role) : Double.NaN;
 	}
 
 	private static long count(List<NodeInfo> members, NodeRole role) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -14,7 +15,6 @@ import java.util.function.Consumer;
 
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.protocol.NodeInfo;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +43,8 @@ public final class ClusterMonitor implements SmartLifecycle {
 	private final Duration interval;
 
 	private final Consumer<NodeAddress> leaderListener = this::leaderFound;
+
+	private final List<Consumer<ProbeResult>> probeListeners = new CopyOnWriteArrayList<>();
 
 	private final AtomicLong leaderChanges = new AtomicLong();
 
@@ -82,7 +84,8 @@ public final class ClusterMonitor implements SmartLifecycle {
 			thread.setDaemon(true);
 			return thread;
 		});
-		MemberProbe members = new MemberProbe(cluster);
+		MemberProbe members = new MemberProbe(cluster,
+				(result) -> this.probeListeners.forEach((listener) -> listener.accept(result)));
 		this.probe = members;
 		this.executor = started;
 		cluster.addLeaderListener(this.leaderListener);
@@ -207,12 +210,19 @@ public final class ClusterMonitor implements SmartLifecycle {
 	}
 
 	/**
-	 * Return the members that responded to the last check.
-	 * @return the members, or {@code null} if they were not asked yet
+	 * Call a listener after each check of the members, on the thread of that check.
 	 */
-	@Nullable List<NodeInfo> respondingMembers() {
+	void afterEachProbe(Consumer<ProbeResult> listener) {
+		this.probeListeners.add(listener);
+	}
+
+	/**
+	 * Return the result of the last check of the members.
+	 * @return the result, or {@code null} if they were not asked yet
+	 */
+	@Nullable ProbeResult probed() {
 		MemberProbe members = this.probe;
-		return (members != null) ? members.responding() : null;
+		return (members != null) ? members.result() : null;
 	}
 
 	/**

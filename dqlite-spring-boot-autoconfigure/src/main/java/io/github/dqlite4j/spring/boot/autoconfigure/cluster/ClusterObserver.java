@@ -3,19 +3,23 @@ package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.internal.LeaderReport;
+import io.github.dqlite4j.client.internal.NodeReport;
+import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 
 /**
- * Finds the leader and lists the members of a cluster. Uses its own connections, because
- * the pool may be exhausted when this information is needed.
+ * Asks a cluster for its leader, its members and their state. Uses its own connections,
+ * because the pool may be exhausted when this information is needed.
  */
 public final class ClusterObserver {
 
@@ -87,15 +91,40 @@ public final class ClusterObserver {
 	}
 
 	/**
-	 * Send a member a request that it answers by itself, also without a leader.
+	 * Return the connections of the leader. Takes at most a second.
+	 * @return the connections to all databases
+	 * @throws IOException if no leader is found in time, or it does not respond
+	 * @throws EngineException if the leader rejects the request or can't list them
+	 */
+	public List<OpenConnection> connections() throws IOException, EngineException {
+		return new ClusterAdministration(this.cluster, TIMEOUT).connections();
+	}
+
+	/**
+	 * Return the status and the connections of the leader.
+	 * @param timeout the maximum time
+	 * @return the report; empty if the engine of the leader has none
+	 * @throws IOException if no leader is found in time, or it does not respond
+	 * @throws EngineException if the leader rejects the request
+	 */
+	public Optional<LeaderReport> leaderReport(Duration timeout) throws IOException, EngineException {
+		return new ClusterAdministration(this.cluster, timeout).leaderReport();
+	}
+
+	/**
+	 * Ask a node for its status, which it reports also without a leader.
+	 * @param node the node
+	 * @param timeout the maximum time
+	 * @return the status; empty if the node responds without one
 	 * @throws IOException if it does not respond in time
 	 */
-	void ping(NodeInfo member, Duration timeout) throws IOException {
+	public Optional<NodeReport> status(NodeAddress node, Duration timeout) throws IOException {
 		try {
-			new ClusterAdministration(this.cluster, timeout).describe(NodeAddress.parse(member.address()));
+			return new ClusterAdministration(this.cluster, timeout).status(node);
 		}
 		catch (EngineException ex) {
 			// a refusal is a response too
+			return Optional.empty();
 		}
 	}
 

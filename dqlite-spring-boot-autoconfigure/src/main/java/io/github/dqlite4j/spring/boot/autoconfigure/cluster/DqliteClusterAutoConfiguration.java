@@ -88,6 +88,11 @@ public final class DqliteClusterAutoConfiguration {
 			return new ClusterMetrics(monitor);
 		}
 
+		@Bean
+		MeterBinder dqliteWriteMetrics(ClusterMonitor monitor) {
+			return new WriteMetrics(monitor);
+		}
+
 		/**
 		 * The node is resolved when the meters are bound, and only if it is running.
 		 */

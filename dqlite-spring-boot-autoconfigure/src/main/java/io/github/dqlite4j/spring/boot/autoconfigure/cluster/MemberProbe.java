@@ -2,8 +2,11 @@ package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
@@ -13,17 +16,25 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
+import io.github.dqlite4j.client.internal.LeaderReport;
+import io.github.dqlite4j.client.internal.NodeReport;
+import io.github.dqlite4j.client.internal.OpenConnection;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.NodeInfo;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out which members of a cluster respond. The roles do not tell: a dead voter keeps
- * its role unless another member can replace it. All members are asked at once and on
- * other threads, so that a silent one delays neither events nor meters.
+ * Finds out which members of a cluster respond, and what they report. The roles do not
+ * tell: a dead voter keeps its role unless another member can replace it. All members are
+ * asked at once and on other threads, so that a silent one delays neither events nor
+ * meters.
  */
 final class MemberProbe implements AutoCloseable {
 
@@ -32,6 +43,8 @@ final class MemberProbe implements AutoCloseable {
 	private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
 	private final ClusterObserver cluster;
+
+	private final Consumer<ProbeResult> listener;
 
 	private final ExecutorService executor = Executors.newCachedThreadPool((task) -> {
 		Thread thread = new Thread(task, "dqlite-member-probe");
@@ -43,10 +56,11 @@ final class MemberProbe implements AutoCloseable {
 
 	private volatile Set<Long> silent = Set.of();
 
-	private volatile @Nullable List<NodeInfo> responding;
+	private volatile @Nullable ProbeResult result;
 
-	MemberProbe(ClusterObserver cluster) {
+	MemberProbe(ClusterObserver cluster, Consumer<ProbeResult> listener) {
 		this.cluster = cluster;
+		this.listener = listener;
 	}
 
 	/**
@@ -67,13 +81,16 @@ final class MemberProbe implements AutoCloseable {
 	private void round(List<NodeInfo> members) {
 		try {
 			// the timeout of a request does not cover the lookup of a host name
-			List<Future<NodeInfo>> responses = this.executor.invokeAll(members.stream().map(this::question).toList(),
-					TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+			Deadline deadline = Deadline.after(TIMEOUT);
+			Future<Optional<LeaderReport>> leader = this.executor.submit(() -> this.cluster.leaderReport(TIMEOUT));
+			List<Future<Optional<NodeReport>>> responses = this.executor
+				.invokeAll(members.stream().map(this::question).toList(), TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+			Map<Long, NodeReport> reports = new HashMap<>();
 			List<NodeInfo> found = new ArrayList<>();
 			Set<Long> missing = new HashSet<>();
 			for (int i = 0; i < members.size(); i++) {
 				NodeInfo member = members.get(i);
-				String failure = failure(responses.get(i));
+				String failure = failure(responses.get(i), (report) -> reports.put(member.id(), report));
 				if (failure == null) {
 					found.add(member);
 				}
@@ -83,7 +100,15 @@ final class MemberProbe implements AutoCloseable {
 				logChange(member, failure);
 			}
 			this.silent = missing;
-			this.responding = List.copyOf(found);
+			LeaderReport led = await(leader, deadline);
+			if (led != null) {
+				// the address that the leader advertises may be hidden from this instance
+				reports.put(led.id(), led.status());
+			}
+			ProbeResult next = new ProbeResult(List.copyOf(found), totals(reports),
+					(led != null) ? progress(led, members) : null);
+			this.result = next;
+			this.listener.accept(next);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -96,17 +121,17 @@ final class MemberProbe implements AutoCloseable {
 		}
 	}
 
-	private Callable<NodeInfo> question(NodeInfo member) {
-		return () -> {
-			this.cluster.ping(member, TIMEOUT);
-			return member;
-		};
+	private Callable<Optional<NodeReport>> question(NodeInfo member) {
+		return () -> this.cluster.status(NodeAddress.parse(member.address()), TIMEOUT);
 	}
 
-	private static @Nullable String failure(Future<NodeInfo> response) throws InterruptedException {
+	private static @Nullable String failure(Future<Optional<NodeReport>> response, Consumer<NodeReport> reports)
+			throws InterruptedException {
 		try {
-			response.get();
-			return null;
+			Optional<NodeReport> report = response.get();
+			report.ifPresent(reports);
+			return (report.isPresent() && report.get().raft() == NodeReport.Raft.STOPPED) ? "its Raft has stopped"
+					: null;
 		}
 		catch (CancellationException ex) {
 			return "no response within " + TIMEOUT.toSeconds() + " s";
@@ -115,6 +140,39 @@ final class MemberProbe implements AutoCloseable {
 			Throwable cause = ex.getCause();
 			return String.valueOf(((cause != null) ? cause : ex).getMessage());
 		}
+	}
+
+	private static @Nullable LeaderReport await(Future<Optional<LeaderReport>> response, Deadline deadline)
+			throws InterruptedException {
+		try {
+			return response.get(deadline.remainingMillis(), TimeUnit.MILLISECONDS).orElse(null);
+		}
+		catch (ExecutionException | TimeoutException ex) {
+			response.cancel(true);
+			logger.debug("The leader did not report its status", ex);
+			return null;
+		}
+	}
+
+	private LockTotals totals(Map<Long, NodeReport> reports) {
+		ProbeResult previous = this.result;
+		LockTotals totals = (previous != null) ? previous.locks() : LockTotals.NONE;
+		for (Map.Entry<Long, NodeReport> report : reports.entrySet()) {
+			totals = totals.with(report.getKey(), report.getValue().locks());
+		}
+		return totals;
+	}
+
+	private ProbeResult.Progress progress(LeaderReport leader, List<NodeInfo> members) {
+		Map<String, Long> lag = new HashMap<>();
+		for (NodeInfo member : members) {
+			Long entries = (member.id() == leader.id()) ? Long.valueOf(0) : leader.status().lag().get(member.id());
+			if (entries != null) {
+				lag.put(member.address(), entries);
+			}
+		}
+		return new ProbeResult.Progress(lag, leader.status().stalled(),
+				leader.writerOf(this.cluster.options().database()).map(OpenConnection::lockAge).orElse(Duration.ZERO));
 	}
 
 	private void logChange(NodeInfo member, @Nullable String failure) {
@@ -128,11 +186,11 @@ final class MemberProbe implements AutoCloseable {
 	}
 
 	/**
-	 * Return the members that responded in the last complete round.
-	 * @return the members, or {@code null} before the end of the first round
+	 * Return the result of the last complete round.
+	 * @return the result, or {@code null} before the end of the first round
 	 */
-	@Nullable List<NodeInfo> responding() {
-		return this.responding;
+	@Nullable ProbeResult result() {
+		return this.result;
 	}
 
 	@Override

@@ -1,13 +1,14 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.node.NodeMemory;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -23,8 +24,6 @@ import org.slf4j.LoggerFactory;
 final class NodeMetrics implements MeterBinder {
 
 	private static final Logger logger = LoggerFactory.getLogger(NodeMetrics.class);
-
-	private static final Path PROCESS_STATUS = Path.of("/proc/self/status");
 
 	private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s+(\\d+) kB");
 
@@ -50,13 +49,23 @@ final class NodeMetrics implements MeterBinder {
 			.baseUnit(BaseUnits.BYTES)
 			.strongReference(true)
 			.register(registry);
+		Gauge.builder("dqlite.node.snapshot.size", this, NodeMetrics::snapshotSize)
+			.description("Size of the databases in the largest snapshot; 0 if there is none")
+			.baseUnit(BaseUnits.BYTES)
+			.strongReference(true)
+			.register(registry);
+		Gauge.builder("dqlite.node.disk.total", this, NodeMetrics::diskTotal)
+			.description("Size of the disk of the data directory")
+			.baseUnit(BaseUnits.BYTES)
+			.strongReference(true)
+			.register(registry);
 		Gauge.builder("dqlite.node.disk.free", this, NodeMetrics::diskFree)
 			.description("Free space on the disk of the data directory")
 			.baseUnit(BaseUnits.BYTES)
 			.strongReference(true)
 			.register(registry);
 		Gauge.builder("dqlite.node.process.memory", this, NodeMetrics::processMemory)
-			.description("Resident memory of the process, with the engine and the JVM")
+			.description("Resident memory of the process and its children, with the engine and the JVM")
 			.baseUnit(BaseUnits.BYTES)
 			.strongReference(true)
 			.register(registry);
@@ -68,21 +77,30 @@ final class NodeMetrics implements MeterBinder {
 	}
 
 	private double dataSize() {
-		try (Stream<Path> files = Files.list(this.node.dataDirectory())) {
-			return files.mapToLong(NodeMetrics::size).sum();
-		}
-		catch (IOException ex) {
-			return unknown("size of " + this.node.dataDirectory(), ex);
-		}
+		File directory = this.node.dataDirectory().toFile();
+		return directory.isDirectory() ? size(directory) : Double.NaN;
 	}
 
-	private static long size(Path file) {
+	/**
+	 * Snapshots and segments may be deleted at any time, and then have the length 0.
+	 */
+	private static long size(File file) {
+		File[] content = file.listFiles();
+		if (content == null) {
+			return file.length();
+		}
+		return Stream.of(content)
+			.filter((entry) -> !entry.isDirectory() || !Files.isSymbolicLink(entry.toPath()))
+			.mapToLong(NodeMetrics::size)
+			.sum();
+	}
+
+	private double snapshotSize() {
 		try {
-			return Files.size(file);
+			return NodeMemory.of(this.node.dataDirectory()).databases();
 		}
 		catch (IOException ex) {
-			// snapshots and segments may be deleted at any time
-			return 0;
+			return unknown("snapshot in " + this.node.dataDirectory(), ex);
 		}
 	}
 
@@ -95,19 +113,46 @@ final class NodeMetrics implements MeterBinder {
 		}
 	}
 
+	private double diskTotal() {
+		try {
+			return Files.getFileStore(this.node.dataDirectory()).getTotalSpace();
+		}
+		catch (IOException ex) {
+			return unknown("disk of " + this.node.dataDirectory(), ex);
+		}
+	}
+
+	/**
+	 * The node may run in a child process, which counts against the same limit.
+	 */
 	private double processMemory() {
 		try {
-			List<String> lines = Files.readAllLines(PROCESS_STATUS);
-			return lines.stream()
-				.map(RESIDENT::matcher)
-				.filter(Matcher::matches)
-				.mapToLong((line) -> Long.parseLong(line.group(1)) * KIBIBYTE)
-				.findFirst()
-				.orElseThrow(() -> new IOException(PROCESS_STATUS + " contains no VmRSS"));
+			return resident("self") + ProcessHandle.current().children().mapToLong(NodeMetrics::residentIfAlive).sum();
 		}
 		catch (IOException ex) {
 			return unknown("memory of the process", ex);
 		}
+	}
+
+	private static long residentIfAlive(ProcessHandle child) {
+		try {
+			return resident(Long.toString(child.pid()));
+		}
+		catch (IOException ex) {
+			// it has ended since it was listed
+			return 0;
+		}
+	}
+
+	private static long resident(String process) throws IOException {
+		Path status = Path.of("/proc", process, "status");
+		return Files.readAllLines(status)
+			.stream()
+			.map(RESIDENT::matcher)
+			.filter(Matcher::matches)
+			.mapToLong((line) -> Long.parseLong(line.group(1)) * KIBIBYTE)
+			.findFirst()
+			.orElseThrow(() -> new IOException(status + " contains no VmRSS"));
 	}
 
 	private static double unknown(String what, IOException cause) {
