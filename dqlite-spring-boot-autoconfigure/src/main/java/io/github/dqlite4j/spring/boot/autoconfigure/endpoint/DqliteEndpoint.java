@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 
+import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.NodeInfo;
@@ -17,7 +18,8 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
 /**
- * {@link Endpoint @Endpoint} that shows the leader and the members of the cluster.
+ * {@link Endpoint @Endpoint} that shows the leader, the members and the connections of
+ * the cluster.
  */
 @Endpoint(id = "dqlite")
 public class DqliteEndpoint {
@@ -49,17 +51,25 @@ public class DqliteEndpoint {
 		String engine = (own != null) ? own.engineVersion() : null;
 		try {
 			ClusterState state = cluster.observe();
+			List<ConnectionDescriptor> connections = null;
+			String connectionsProblem = null;
+			try {
+				connections = cluster.connections().stream().map(ConnectionDescriptor::of).toList();
+			}
+			catch (EngineException ex) {
+				connectionsProblem = ex.getMessage();
+			}
 			Versions versions = Versions.ofConnection(cluster.options());
 			List<NodeDescriptor> nodes = state.members()
 				.stream()
 				.map((member) -> NodeDescriptor.of(member, state.leader()))
 				.toList();
 			return new ClusterDescriptor(database, state.leader().toString(), versions.sqlite(), versions.driver(),
-					engine, nodes, null);
+					engine, nodes, null, connections, connectionsProblem);
 		}
 		catch (IOException | EngineException ex) {
 			return new ClusterDescriptor(database, null, null, Versions.ofDriver().driver(), engine, List.of(),
-					ex.getMessage());
+					ex.getMessage(), null, null);
 		}
 	}
 
@@ -74,10 +84,38 @@ public class DqliteEndpoint {
 	 * if there is such a node
 	 * @param nodes the members
 	 * @param problem why the cluster did not respond, if it did not
+	 * @param connections the connections to all databases of the leader, if known
+	 * @param connectionsProblem why the leader did not list them, if it responded
 	 */
 	public record ClusterDescriptor(String database, @Nullable String leader, @Nullable String sqliteVersion,
-			String driverVersion, @Nullable String engineVersion, List<NodeDescriptor> nodes,
-			@Nullable String problem) implements OperationResponseBody {
+			String driverVersion, @Nullable String engineVersion, List<NodeDescriptor> nodes, @Nullable String problem,
+			@Nullable List<ConnectionDescriptor> connections,
+			@Nullable String connectionsProblem) implements OperationResponseBody {
+
+	}
+
+	/**
+	 * Description of a connection to the leader.
+	 *
+	 * @param id its number on this leader
+	 * @param client the name that the client has given
+	 * @param address where it comes from; empty behind TLS
+	 * @param database the database
+	 * @param ageMillis the time since it was opened
+	 * @param state what it does
+	 * @param stateMillis for how long it has done that
+	 * @param lock the lock that it holds: none, read or write
+	 * @param lockMillis for how long it has held that lock
+	 * @param statement the beginning of the current or last statement, without values
+	 */
+	public record ConnectionDescriptor(long id, String client, String address, String database, long ageMillis,
+			String state, long stateMillis, String lock, long lockMillis, String statement) {
+
+		static ConnectionDescriptor of(OpenConnection open) {
+			return new ConnectionDescriptor(open.id(), open.client(), open.address(), open.database(),
+					open.age().toMillis(), open.state(), open.stateAge().toMillis(), open.lock(),
+					open.lockAge().toMillis(), open.statement());
+		}
 
 	}
 

@@ -1,13 +1,17 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.endpoint;
 
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.endpoint.DqliteEndpoint.ClusterDescriptor;
 import io.github.dqlite4j.spring.boot.autoconfigure.endpoint.DqliteEndpoint.NodeDescriptor;
+import io.github.dqlite4j.testing.EarlierEngineProxy;
 import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -40,6 +44,42 @@ class DqliteEndpointAutoConfigurationTests {
 					assertThat(cluster.nodes())
 						.containsExactly(new NodeDescriptor(node.id(), node.address(), "voter", true));
 					assertThat(cluster.problem()).isNull();
+				});
+		}
+	}
+
+	@Test
+	void listsConnectionsWithoutTheirValues(@TempDir Path directory) throws Exception {
+		try (DqliteNode node = DqliteNode.builder(directory).start();
+				Connection holder = DriverManager.getConnection("jdbc:dqlite://" + node.address() + "/orders")) {
+			Sql.execute(holder, "CREATE TABLE account (pin TEXT)");
+			holder.setAutoCommit(false);
+			Sql.execute(holder, "INSERT INTO account VALUES ('secret')");
+			this.contextRunner.withPropertyValues("spring.datasource.dqlite.nodes=" + node.address()).run((context) -> {
+				ClusterDescriptor cluster = context.getBean(DqliteEndpoint.class).cluster();
+				assertThat(cluster.connectionsProblem()).isNull();
+				assertThat(cluster.connections()).singleElement().satisfies((listed) -> {
+					assertThat(listed.database()).isEqualTo("orders");
+					assertThat(listed.state()).isEqualTo("idle in transaction");
+					assertThat(listed.lock()).isEqualTo("write");
+					assertThat(listed.ageMillis()).isGreaterThanOrEqualTo(listed.lockMillis());
+					assertThat(listed.statement()).isEqualTo("INSERT INTO account VALUES (?)");
+				});
+			});
+		}
+	}
+
+	@Test
+	void saysThatAnotherEngineCannotListConnections(@TempDir Path directory) throws Exception {
+		try (DqliteNode node = DqliteNode.builder(directory).start();
+				EarlierEngineProxy earlier = new EarlierEngineProxy(node.address())) {
+			this.contextRunner.withPropertyValues("spring.datasource.dqlite.nodes=" + earlier.address())
+				.run((context) -> {
+					ClusterDescriptor cluster = context.getBean(DqliteEndpoint.class).cluster();
+					assertThat(cluster.leader()).isEqualTo(node.address());
+					assertThat(cluster.problem()).isNull();
+					assertThat(cluster.connections()).isNull();
+					assertThat(cluster.connectionsProblem()).contains("can't list or end connections");
 				});
 		}
 	}
