@@ -1,5 +1,9 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.health;
 
+import java.io.IOException;
+import java.time.Duration;
+
+import io.github.dqlite4j.client.internal.NodeReport.Raft;
 import io.github.dqlite4j.node.NodeMemory;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.NodeStatus;
@@ -10,10 +14,12 @@ import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
 /**
- * Reports UP while the cluster has a leader. Does not use the pool and responds within
- * two seconds.
+ * Reports UP while the cluster can commit and the embedded node takes part in it. Does
+ * not use the pool and responds within four seconds.
  */
 final class DqliteHealthIndicator extends AbstractHealthIndicator {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
 	private final ObjectProvider<ClusterObserver> observer;
 
@@ -39,8 +45,36 @@ final class DqliteHealthIndicator extends AbstractHealthIndicator {
 		if (problem != null) {
 			builder.withDetail("memory", problem);
 		}
+		builder.up();
+		boolean stopped = own != null && hasStopped(cluster, own, builder);
 		ClusterState state = cluster.observe();
-		builder.up().withDetail("leader", state.leader().toString()).withDetail("nodes", state.members().size());
+		builder.withDetail("leader", state.leader().toString()).withDetail("nodes", state.members().size());
+		if (!stopped) {
+			cluster.leaderReport(TIMEOUT)
+				.ifPresent((leader) -> CommitCheck.judge(leader, cluster.options().database(), builder));
+		}
+	}
+
+	/**
+	 * Check the embedded node. One that is not running, as on a full disk, comes back by
+	 * itself and is only a warning.
+	 * @return whether its Raft has stopped
+	 */
+	private static boolean hasStopped(ClusterObserver cluster, LocalNode own, Health.Builder builder) {
+		try {
+			if (cluster.status(own.address(), TIMEOUT).filter((node) -> node.raft() == Raft.STOPPED).isEmpty()) {
+				return false;
+			}
+			builder.down()
+				.withDetail("problem", "The Raft of this instance's node has stopped: it neither votes nor receives"
+						+ " data. The log says why. Restart the instance.");
+			return true;
+		}
+		catch (IOException ex) {
+			builder.status(CommitCheck.WARNING)
+				.withDetail("problem", "The node of this instance does not respond: " + ex.getMessage());
+			return false;
+		}
 	}
 
 }

@@ -40,6 +40,15 @@ class DqliteHealthContributorAutoConfigurationTests {
 	}
 
 	@Test
+	void isUpOnAnEngineWithoutAStatus(@TempDir Path directory) {
+		this.contextRunner
+			.withPropertyValues("spring.datasource.dqlite.node.data-dir=" + directory,
+					"spring.datasource.dqlite.node.engine=development")
+			.run((context) -> assertThat(context.getBean(DqliteHealthIndicator.class).health().getStatus())
+				.isEqualTo(Status.UP));
+	}
+
+	@Test
 	void isDownWithoutALeader() throws Exception {
 		String address = FreePort.address();
 		this.contextRunner.withPropertyValues("spring.datasource.dqlite.nodes=" + address).run((context) -> {

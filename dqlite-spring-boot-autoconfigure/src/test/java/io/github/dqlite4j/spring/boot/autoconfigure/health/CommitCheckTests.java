@@ -1,0 +1,41 @@
+package io.github.dqlite4j.spring.boot.autoconfigure.health;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+import io.github.dqlite4j.client.internal.LeaderReport;
+import io.github.dqlite4j.client.internal.NodeReport;
+import io.github.dqlite4j.client.internal.NodeReport.LockUse;
+import io.github.dqlite4j.client.internal.OpenConnection;
+import io.github.dqlite4j.protocol.DatabaseName;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.health.contributor.Health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for the limits of {@link CommitCheck}. The tests of the alarms reach the lower
+ * ones on real nodes.
+ */
+class CommitCheckTests {
+
+	@ParameterizedTest
+	@CsvSource({ "app, write, 9999, 9999, UP", "app, write, 10000, 0, WARNING", "app, write, 86400000, 0, WARNING",
+			"app, read, 86400000, 0, UP", "other, write, 86400000, 0, UP", "app, none, 0, 10000, WARNING",
+			"app, none, 0, 59999, WARNING", "app, none, 0, 60000, DOWN", "app, write, 60000, 60000, DOWN" })
+	void status(String database, String lock, long lockMillis, long stalledMillis, String expected) {
+		Duration age = Duration.ofMillis(lockMillis);
+		OpenConnection connection = new OpenConnection("db1:9001", 7, "shop", "", database, age, "running", age, lock,
+				age, "DELETE FROM note");
+		NodeReport status = new NodeReport(NodeReport.Raft.LEADER, Duration.ofMillis(stalledMillis), LockUse.NONE,
+				Map.of());
+		Health.Builder builder = Health.up();
+		CommitCheck.judge(new LeaderReport(1, status, List.of(connection)), new DatabaseName("app"), builder);
+		Health health = builder.build();
+		assertThat(health.getStatus().getCode()).isEqualTo(expected);
+		assertThat(health.getDetails().containsKey("problem")).isEqualTo(!expected.equals("UP"));
+	}
+
+}
