@@ -1,17 +1,15 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
+import io.github.dqlite4j.spring.boot.autoconfigure.alarm.Alarm;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
@@ -30,12 +28,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Evaluates the alarm "missing voter" of {@code docs/operations.md} on three nodes.
+ * Evaluates the alarm "missing voter" of {@code docs/monitoring.md} on three nodes.
  */
 class MissingVoterAlarmTests {
-
-	private static final Pattern ALARM = Pattern
-		.compile("\\| missing voter \\| `(?<meter>[\\w.]+)\\{role=\"(?<role>\\w+)\"}` below (?<limit>\\d+)");
 
 	private static final String RESPONDING = "dqlite.cluster.members.responding";
 
@@ -50,9 +45,7 @@ class MissingVoterAlarmTests {
 
 	@Test
 	void firesWhileANodeIsDeadOrHangs() throws IOException {
-		Matcher alarm = ALARM.matcher(Files.readString(Path.of("../docs/operations.md")));
-		assertThat(alarm.find()).as("the alarm is documented").isTrue();
-		int limit = Integer.parseInt(alarm.group("limit"));
+		Alarm alarm = Alarm.named("missing voter");
 		try (DqliteNode first = DqliteNode.builder(this.directory.resolve("a")).start();
 				NodeProcess third = NodeProcess.launch(this.directory.resolve("c"), "--address", FreePort.address(),
 						"--join", first.address());
@@ -64,17 +57,19 @@ class MissingVoterAlarmTests {
 				.withPropertyValues("spring.datasource.dqlite.nodes=" + first.address() + "," + second.address())
 				.run((context) -> {
 					MeterRegistry meters = context.getBean(MeterRegistry.class);
-					Gauge watched = gauge(meters, alarm.group("meter"), alarm.group("role"));
-					awaitValue(watched, limit);
+					Gauge watched = gauge(meters, RESPONDING, "voter");
+					awaitValue(watched, 3);
+					assertThat(alarm.fires(context)).isFalse();
 					third.kill();
-					awaitValue(watched, limit - 1);
+					awaitValue(watched, 2);
+					assertThat(alarm.fires(context)).isTrue();
 					assertThat(gauge(meters, "dqlite.cluster.members", "voter").value()).isEqualTo(3);
 					third.restart();
-					awaitValue(watched, limit);
+					awaitValue(watched, 3);
 					third.pause();
-					awaitValue(watched, limit - 1);
+					awaitValue(watched, 2);
 					third.resume();
-					awaitValue(watched, limit);
+					awaitValue(watched, 3);
 				});
 		}
 	}
