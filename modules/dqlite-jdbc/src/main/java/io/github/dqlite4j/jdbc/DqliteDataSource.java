@@ -11,6 +11,7 @@ import javax.net.ssl.SSLContext;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,8 @@ public final class DqliteDataSource implements DataSource, DqliteWrapper {
 	private volatile @Nullable SSLContext sslContext;
 
 	private volatile @Nullable PrintWriter logWriter;
+
+	private volatile int loginTimeout;
 
 	/**
 	 * Create a data source. Call {@link #setUrl(String)} before using it.
@@ -91,7 +94,7 @@ public final class DqliteDataSource implements DataSource, DqliteWrapper {
 		if (current == null) {
 			throw new SQLNonTransientConnectionException("The data source has no URL: call setUrl first", "08001");
 		}
-		return DqliteConnection.connect(withContext(current, this.sslContext));
+		return DqliteDriver.connect(withContext(current, this.sslContext), this.loginTimeout);
 	}
 
 	/**
@@ -112,14 +115,22 @@ public final class DqliteDataSource implements DataSource, DqliteWrapper {
 		this.logWriter = out;
 	}
 
+	/**
+	 * Limit how long {@link #getConnection()} searches for a leader. The option
+	 * {@code leaderTimeout} also applies.
+	 * @param seconds the limit, or 0 for none
+	 */
 	@Override
 	public void setLoginTimeout(int seconds) throws SQLException {
-		throw new SQLFeatureNotSupportedException("Set leaderTimeout in the URL instead of the login timeout");
+		if (seconds < 0) {
+			throw SqlExceptions.state("The login timeout " + seconds + " is negative: use 0 for no limit", "HY024");
+		}
+		this.loginTimeout = seconds;
 	}
 
 	@Override
 	public int getLoginTimeout() {
-		return 0;
+		return this.loginTimeout;
 	}
 
 	@Override

@@ -1,5 +1,7 @@
 package io.github.dqlite4j.jdbc;
 
+import java.io.IOException;
+import java.lang.ref.Reference;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
@@ -7,12 +9,16 @@ import java.sql.DriverPropertyInfo;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLNonTransientConnectionException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Properties;
 import java.util.logging.Logger;
 
+import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.OptionKey;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +48,31 @@ public final class DqliteDriver implements Driver {
 	 */
 	@Override
 	public @Nullable Connection connect(String url, @Nullable Properties info) throws SQLException {
-		return acceptsURL(url) ? DqliteConnection.connect(parse(url, info)) : null;
+		return acceptsURL(url) ? connect(parse(url, info), DriverManager.getLoginTimeout()) : null;
+	}
+
+	/**
+	 * Connect within a login timeout. It only limits the first search for a leader, so it
+	 * does not become a part of the options.
+	 * @param loginTimeout the seconds, or 0 to rely on the leader timeout
+	 */
+	static Connection connect(ConnectionOptions options, int loginTimeout) throws SQLException {
+		Duration limit = Duration.ofSeconds(loginTimeout);
+		if (loginTimeout <= 0 || limit.compareTo(options.leaderTimeout()) >= 0) {
+			return DqliteConnection.connect(options);
+		}
+		Cluster cluster = Cluster.shared(options);
+		try {
+			cluster.openSession(Deadline.after(limit)).close();
+			return DqliteConnection.connect(options);
+		}
+		catch (IOException ex) {
+			throw SqlExceptions.cannotConnect(ex);
+		}
+		finally {
+			// the connection begins with the leader that was found
+			Reference.reachabilityFence(cluster);
+		}
 	}
 
 	static ConnectionOptions parse(String url, @Nullable Properties info) throws SQLException {
