@@ -40,6 +40,8 @@ public final class NativeSocket implements Closeable {
 
 	private static final int MSG_NOSIGNAL = 0x4000;
 
+	private static final int MSG_DONTWAIT = 0x40;
+
 	private static final int SHUT_WR = 1;
 
 	private static final int SHUT_RDWR = 2;
@@ -139,6 +141,30 @@ public final class NativeSocket implements Closeable {
 	 */
 	public OutputStream output() {
 		return new Output();
+	}
+
+	/**
+	 * Write as much as fits without waiting.
+	 * @return the number of bytes written
+	 */
+	int offer(byte[] bytes, int length) throws IOException {
+		if (!enter()) {
+			throw closedFailure();
+		}
+		try {
+			int most = Math.min(length, BUFFER_SIZE);
+			this.outgoing.write(0, bytes, 0, most);
+			int count = this.library
+				.send(this.descriptor, this.outgoing, new NativeLong(most), MSG_NOSIGNAL | MSG_DONTWAIT)
+				.intValue();
+			if (count < 0 && Native.getLastError() != EAGAIN && Native.getLastError() != EINTR) {
+				throw failure("Writing to the local socket failed");
+			}
+			return Math.max(count, 0);
+		}
+		finally {
+			leave();
+		}
 	}
 
 	/**

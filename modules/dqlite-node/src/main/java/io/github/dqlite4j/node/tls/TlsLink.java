@@ -36,6 +36,8 @@ final class TlsLink implements Closeable {
 
 	private final NativeSocket local;
 
+	private final EngineFeed feed;
+
 	private final TlsLinks links;
 
 	private final AtomicInteger directions = new AtomicInteger(2);
@@ -46,6 +48,7 @@ final class TlsLink implements Closeable {
 		this.peer = peer;
 		this.remote = remote;
 		this.local = local;
+		this.feed = new EngineFeed(local, (task) -> links.start(task, "dqlite-tls-backlog"));
 		this.links = links;
 	}
 
@@ -53,14 +56,17 @@ final class TlsLink implements Closeable {
 	 * Copy data from the network to the engine until the connection ends.
 	 */
 	void decrypt() {
-		carry(() -> copy(this.remote.tls().getInputStream(), this.local.output()), this.local::shutdownOutput);
+		carry(() -> copy(this.remote.tls().getInputStream(), this.feed::write), this.feed::end);
 	}
 
 	/**
 	 * Copy data from the engine to the network until the connection ends.
 	 */
 	void encrypt() {
-		carry(() -> copy(this.local.input(), this.remote.tls().getOutputStream()), this.remote.tls()::shutdownOutput);
+		carry(() -> {
+			OutputStream out = this.remote.tls().getOutputStream();
+			copy(this.local.input(), (bytes, length) -> out.write(bytes, 0, length));
+		}, this.remote.tls()::shutdownOutput);
 	}
 
 	private void carry(Action copy, Action end) {
@@ -89,11 +95,10 @@ final class TlsLink implements Closeable {
 		}
 	}
 
-	private static void copy(InputStream in, OutputStream out) throws IOException {
+	private static void copy(InputStream in, Sink out) throws IOException {
 		byte[] buffer = new byte[BUFFER_SIZE];
 		for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-			out.write(buffer, 0, count);
-			out.flush();
+			out.write(buffer, count);
 		}
 	}
 
@@ -104,6 +109,7 @@ final class TlsLink implements Closeable {
 		if (pending != null) {
 			pending.cancel(false);
 		}
+		this.feed.close();
 		this.local.close();
 		try {
 			this.remote.close();
@@ -111,6 +117,16 @@ final class TlsLink implements Closeable {
 		catch (IOException ex) {
 			logger.debug("The connection with {} can't be closed", this.peer, ex);
 		}
+	}
+
+	/**
+	 * Takes the first bytes of a buffer.
+	 */
+	@FunctionalInterface
+	private interface Sink {
+
+		void write(byte[] bytes, int length) throws IOException;
+
 	}
 
 	/**
