@@ -1,13 +1,13 @@
 package io.github.dqlite4j.development;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.protocol.Frame;
@@ -59,21 +59,35 @@ final class ClientConnection {
 
 	private final ResponseBuffer response;
 
+	private final ClientInput input;
+
+	private final Client client;
+
+	/** The connections of the node, which this one leaves when it ends. */
+	private final Collection<ClientConnection> all;
+
 	private final Thread thread;
+
+	private volatile boolean sendingRows;
 
 	private volatile @Nullable Session session;
 
-	ClientConnection(Socket socket, DataDirectory directory, String nodeAddress, Consumer<ClientConnection> onEnd) {
+	ClientConnection(long id, Socket socket, DataDirectory directory, String nodeAddress,
+			Collection<ClientConnection> all) {
 		this.socket = socket;
 		this.directory = directory;
 		this.nodeAddress = nodeAddress;
 		this.response = new ResponseBuffer(socket);
+		this.all = all;
+		this.input = new ClientInput(socket, this::closeEndedSession);
+		this.client = new Client(id, socket.getInetAddress().getHostAddress() + ":" + socket.getPort(),
+				this.input::hasEnded);
 		this.thread = new Thread(() -> {
 			try {
 				serve();
 			}
 			finally {
-				onEnd.accept(this);
+				all.remove(this);
 			}
 		}, "dqlite-development-client-" + socket.getPort());
 		// not a virtual thread: statements are native
@@ -88,11 +102,11 @@ final class ClientConnection {
 	private void serve() {
 		try (this.socket) {
 			this.socket.setTcpNoDelay(true);
-			InputStream in = this.socket.getInputStream();
-			if (Arrays.equals(in.readNBytes(HANDSHAKE.length), HANDSHAKE)) {
+			if (Arrays.equals(this.input.readNBytes(HANDSHAKE.length), HANDSHAKE)) {
 				FrameReader requests = new FrameReader(LARGEST_REQUEST);
 				while (true) {
-					answer(requests.read(in));
+					answer(requests.read(this.input));
+					closeEndedSession();
 				}
 			}
 		}
@@ -113,7 +127,9 @@ final class ClientConnection {
 			fail(ex);
 		}
 		catch (SQLException ex) {
-			fail(RequestFailure.of(ex));
+			RequestFailure failure = RequestFailure.of(ex);
+			RequestFailure end = this.client.end();
+			fail((end != null && failure.code() == Codes.SQLITE_INTERRUPT) ? end : failure);
 		}
 		catch (ProtocolException ex) {
 			fail(new RequestFailure(MALFORMED, ex.getMessage()));
@@ -158,7 +174,16 @@ final class ClientConnection {
 			case 18 -> this.response.putLong(0).putLong(0).send(10);
 			case 100 -> {
 				Database source = database(request.getText());
-				database(request.getText()).restore(source);
+				database(request.getText()).restore(source, this.client);
+				sendEmpty();
+			}
+			case 101 -> sendConnections();
+			case 102 -> endConnection(request.getLong());
+			case 104 -> {
+				String name = request.getText();
+				// there is no limit on idle time to be exempt from
+				request.getLong();
+				this.client.introduce(name, request.hasMore() ? request.getLong() : Long.MAX_VALUE);
 				sendEmpty();
 			}
 			default -> throw new RequestFailure(MALFORMED, "unrecognized request type");
@@ -166,6 +191,7 @@ final class ClientConnection {
 	}
 
 	private Session session(long database) throws RequestFailure {
+		this.client.requireNotEnded();
 		Session opened = this.session;
 		if (opened == null || database != 0) {
 			throw new RequestFailure(Codes.SQLITE_NOTFOUND, "no database opened");
@@ -174,10 +200,12 @@ final class ClientConnection {
 	}
 
 	private void open(String name) throws IOException, SQLException, RequestFailure {
+		this.client.requireNotEnded();
 		if (this.session != null) {
 			throw new RequestFailure(Codes.SQLITE_BUSY, "a database for this connection is already open");
 		}
-		this.session = new Session(database(name));
+		this.session = new Session(database(name), this.client);
+		this.client.uses(name);
 		this.response.putLong(0).send(4);
 	}
 
@@ -205,6 +233,36 @@ final class ClientConnection {
 		this.response.putText(name + "-wal").putLong(0).send(9);
 	}
 
+	private void sendConnections() throws IOException {
+		String[] declared = new String[Client.COLUMNS.size()];
+		Arrays.fill(declared, "");
+		this.response.putLong(declared.length);
+		Client.COLUMNS.forEach(this.response::putText);
+		for (Client each : this.all.stream()
+			.map((connection) -> connection.client)
+			.sorted(Comparator.comparingLong(Client::id))
+			.toList()) {
+			Object[] row = each.row();
+			if (row != null) {
+				this.response.putRow(row, declared);
+			}
+		}
+		this.response.putLong(LAST_BATCH).send(ROWS);
+	}
+
+	private void endConnection(long id) throws IOException, RequestFailure {
+		ClientConnection target = this.all.stream()
+			.filter((connection) -> connection.client.id() == id && connection.session != null)
+			.findAny()
+			.orElseThrow(() -> new RequestFailure(Codes.SQLITE_NOTFOUND, "there is no connection " + id));
+		target.client.endByOperator();
+		if (target.sendingRows) {
+			// its client may never read on
+			target.socket.close();
+		}
+		sendEmpty();
+	}
+
 	private void sendResult(Session opened) throws IOException, SQLException {
 		this.response.putLong(opened.lastInsertId()).putLong(opened.changes()).send(6);
 	}
@@ -216,14 +274,14 @@ final class ClientConnection {
 	private void query(Session opened, SqliteStatement statement, @Nullable Object[] values)
 			throws IOException, SQLException, RequestFailure {
 		try {
-			sendRows(statement, opened.begin(statement, values));
+			sendRows(opened, statement, opened.begin(statement, values));
 		}
 		finally {
 			opened.end(statement);
 		}
 	}
 
-	private void sendRows(SqliteStatement statement, boolean first) throws IOException, SQLException {
+	private void sendRows(Session opened, SqliteStatement statement, boolean first) throws IOException, SQLException {
 		List<String> names = statement.columnNames();
 		String[] declared = statement.declaredTypes();
 		boolean more = first;
@@ -235,17 +293,47 @@ final class ClientConnection {
 				this.response.putRow(statement.row(), declared);
 				more = statement.next();
 			}
-			this.response.putLong(more ? MORE_BATCHES : LAST_BATCH).send(ROWS);
+			if (more) {
+				sendBatch(opened, statement);
+			}
 		}
 		while (more);
+		this.response.putLong(LAST_BATCH).send(ROWS);
+	}
+
+	private void sendBatch(Session opened, SqliteStatement statement) throws IOException {
+		this.client.is("sending");
+		this.sendingRows = true;
+		try {
+			this.response.putLong(MORE_BATCHES).send(ROWS);
+		}
+		catch (IOException ex) {
+			opened.abandon(statement);
+			throw ex;
+		}
+		finally {
+			this.sendingRows = false;
+		}
+		this.client.is("running");
+		if (this.client.mustStop()) {
+			opened.interrupt();
+		}
 	}
 
 	private void fail(RequestFailure failure) throws IOException {
 		this.response.discard().putLong(failure.code()).putText(String.valueOf(failure.getMessage())).send(0);
 	}
 
+	private void closeEndedSession() {
+		if (this.client.end() != null) {
+			closeSession();
+		}
+	}
+
 	private void closeSession() {
 		Session opened = this.session;
+		this.session = null;
+		this.client.uses(null);
 		try {
 			if (opened != null) {
 				opened.close();

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
+import org.jspecify.annotations.Nullable;
 import org.sqlite.Function;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConfig.JournalMode;
@@ -27,6 +28,8 @@ final class Database {
 
 	/** Prevents two connections from creating the file at the same time. */
 	private final ReentrantLock opening = new ReentrantLock();
+
+	private volatile @Nullable Client holder;
 
 	private boolean checked;
 
@@ -50,6 +53,7 @@ final class Database {
 			SQLiteConnection connection = (SQLiteConnection) config.createConnection("jdbc:sqlite:" + this.file);
 			Function.create(connection, "soundex", new Soundex(), 1, Function.FLAG_DETERMINISTIC);
 			Function.create(connection, "dqlite_columns", new ResultColumns(connection), 1, 0);
+			RefusedFunction.refusePointers(connection);
 			if (!this.checked) {
 				StaleIndexes.rebuild(connection, this.file);
 				this.checked = true;
@@ -62,33 +66,59 @@ final class Database {
 	}
 
 	/**
-	 * Return the write lock. A writer holds it until its transaction has ended, while
-	 * others wait in a queue.
+	 * Return whether the current thread holds the write lock.
 	 */
-	ReentrantLock turn() {
-		return this.turn;
+	boolean hasTurn() {
+		return this.turn.isHeldByCurrentThread();
 	}
 
 	/**
-	 * Wait for the write lock, unless the current thread already holds it.
+	 * Wait for the write lock, unless the current thread already holds it. A writer holds
+	 * it until its transaction has ended.
 	 */
-	void awaitTurn() throws RequestFailure {
+	void awaitTurn(Client client) throws RequestFailure {
+		if (hasTurn()) {
+			return;
+		}
+		client.is("waiting for lock");
+		long end = System.nanoTime()
+				+ TimeUnit.MILLISECONDS.toNanos(Math.min(BUSY_TIMEOUT_MILLIS, client.lockWaitMillis()));
+		long interval = TimeUnit.MILLISECONDS.toNanos(2L * ClientInput.INTERVAL_MILLIS);
 		try {
-			if (!this.turn.isHeldByCurrentThread() && !this.turn.tryLock(BUSY_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
-				throw new RequestFailure(Codes.SQLITE_BUSY, "database is locked");
+			while (!this.turn.tryLock(Math.min(end - System.nanoTime(), interval), TimeUnit.NANOSECONDS)) {
+				if (client.mustStop()) {
+					client.requireNotEnded();
+				}
+				if (end - System.nanoTime() <= 0) {
+					Client other = this.holder;
+					throw new RequestFailure(Codes.SQLITE_BUSY,
+							"database is locked" + ((other != null) ? " by " + other.asHolder() : ""));
+				}
 			}
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 			throw new RequestFailure(Codes.SQLITE_INTERRUPT, "interrupted");
 		}
+		client.holds("write");
+		this.holder = client;
+	}
+
+	/**
+	 * Release the write lock, if the current thread holds it.
+	 */
+	void endTurn() {
+		if (hasTurn()) {
+			this.holder = null;
+			this.turn.unlock();
+		}
 	}
 
 	/**
 	 * Replace the content of this database by that of another one.
 	 */
-	void restore(Database source) throws SQLException, RequestFailure {
-		awaitTurn();
+	void restore(Database source, Client client) throws SQLException, RequestFailure {
+		awaitTurn(client);
 		try (SQLiteConnection connection = connect()) {
 			int code = connection.getDatabase().restore("main", source.file.toString(), null);
 			if (code != Codes.SQLITE_OK) {
@@ -96,7 +126,7 @@ final class Database {
 			}
 		}
 		finally {
-			this.turn.unlock();
+			endTurn();
 		}
 	}
 

@@ -81,6 +81,12 @@ public final class DevelopmentNode implements RunningNode {
 			acceptor.setDaemon(true);
 			acceptor.start();
 			started = true;
+			if (!listener.getInetAddress().isLoopbackAddress()) {
+				logger.warn(
+						"The development node listens on {} without TLS: anyone who reaches this port can read and"
+								+ " change all data. Set a loopback address, such as 127.0.0.1",
+						listener.getLocalSocketAddress());
+			}
 			logger.info("Started {}", node);
 			return node;
 		}
@@ -124,11 +130,12 @@ public final class DevelopmentNode implements RunningNode {
 	}
 
 	private void accept() {
+		long id = 0;
 		while (!this.listener.isClosed()) {
 			try {
 				Socket socket = this.listener.accept();
-				ClientConnection connection = new ClientConnection(socket, this.directory, this.address,
-						this.connections::remove);
+				ClientConnection connection = new ClientConnection(++id, socket, this.directory, this.address,
+						this.connections);
 				this.connections.add(connection);
 				if (this.listener.isClosed()) {
 					connection.close();

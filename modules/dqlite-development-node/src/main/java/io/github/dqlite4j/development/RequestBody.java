@@ -26,6 +26,10 @@ final class RequestBody {
 		this.schema = frame.schema();
 	}
 
+	boolean hasMore() {
+		return this.bytes.hasRemaining();
+	}
+
 	int getInt() throws ProtocolException {
 		need(Integer.BYTES);
 		return this.bytes.getInt();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
 import org.jspecify.annotations.Nullable;
+import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConnection;
 import org.sqlite.core.Codes;
 
@@ -16,7 +17,12 @@ import org.sqlite.core.Codes;
  */
 final class Session implements AutoCloseable {
 
+	/** The instructions of SQLite between two looks at the client. */
+	private static final int STEPS = 1000;
+
 	private final Database database;
+
+	private final Client client;
 
 	private final SQLiteConnection connection;
 
@@ -30,10 +36,23 @@ final class Session implements AutoCloseable {
 
 	private boolean closed;
 
-	Session(Database database) throws SQLException {
+	Session(Database database, Client client) throws SQLException {
+		this.client = client;
 		this.database = database;
 		this.connection = database.connect();
 		this.lastInsertId = new SqliteStatement(this.connection, "SELECT last_insert_rowid()");
+		ProgressHandler.setHandler(this.connection, STEPS, new ProgressHandler() {
+
+			@Override
+			protected int progress() {
+				if (Session.this.running && client.mustStop()) {
+					interrupt();
+				}
+				// any other result also fails a statement that has just committed
+				return 0;
+			}
+
+		});
 	}
 
 	/**
@@ -139,9 +158,15 @@ final class Session implements AutoCloseable {
 	 * @return whether there is a row
 	 */
 	boolean begin(SqliteStatement statement, @Nullable Object[] values) throws SQLException, RequestFailure {
+		this.client.runs(statement.sql());
 		if (statement.isWriting()) {
-			this.database.awaitTurn();
+			this.database.awaitTurn(this.client);
 		}
+		else if (!this.database.hasTurn()) {
+			this.client.holds("read");
+		}
+		this.client.requireNotEnded();
+		this.client.is("running");
 		this.running = true;
 		return statement.run(values);
 	}
@@ -152,8 +177,26 @@ final class Session implements AutoCloseable {
 	void end(SqliteStatement statement) throws SQLException {
 		this.running = false;
 		statement.reset();
-		if (this.database.turn().isHeldByCurrentThread() && !isInTransaction()) {
-			this.database.turn().unlock();
+		if (isInTransaction()) {
+			this.client.is("idle in transaction");
+		}
+		else {
+			this.database.endTurn();
+			this.client.holds("none");
+			this.client.is("idle");
+		}
+	}
+
+	/**
+	 * Undo a statement whose rows can't be sent. {@link #end} alone would commit it.
+	 */
+	void abandon(SqliteStatement statement) {
+		interrupt();
+		try {
+			statement.next();
+		}
+		catch (SQLException ex) {
+			// the interrupt has rolled it back
 		}
 	}
 
@@ -216,9 +259,7 @@ final class Session implements AutoCloseable {
 		}
 		finally {
 			this.closing.unlock();
-			if (this.database.turn().isHeldByCurrentThread()) {
-				this.database.turn().unlock();
-			}
+			this.database.endTurn();
 		}
 	}
 

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -27,6 +28,12 @@ final class SqlText {
 
 	private static final List<String> READ_ONLY = List.of("journal_mode", "page_size", "wal_autocheckpoint",
 			"synchronous");
+
+	private static final Pattern VALUE = Pattern.compile("(?s)'.*|\\d.*");
+
+	private static final Pattern VALUE_IN_PARTS = Pattern.compile("(?:\\b[xX])?\\.?\\?(?:\\.?\\?)*");
+
+	private static final int SHOWN = 250;
 
 	private SqlText() {
 	}
@@ -56,6 +63,20 @@ final class SqlText {
 					.map(MatchResult::end)
 					.filter((end) -> !skipEmpty(sql.substring(end)).isEmpty())
 					.iterator();
+	}
+
+	/**
+	 * Return the beginning of a statement, without its comments and with a question mark
+	 * for each value.
+	 */
+	static String withoutValues(String sql) {
+		StringBuilder text = new StringBuilder();
+		Matcher token = TOKEN.matcher(sql);
+		while (text.length() < SHOWN && token.find()) {
+			String part = token.group();
+			text.append(BLANK.matcher(part).matches() ? " " : VALUE.matcher(part).matches() ? "?" : part);
+		}
+		return VALUE_IN_PARTS.matcher(text.substring(0, Math.min(text.length(), SHOWN))).replaceAll("?").strip();
 	}
 
 	/**

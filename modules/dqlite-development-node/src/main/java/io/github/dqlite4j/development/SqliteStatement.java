@@ -70,6 +70,10 @@ final class SqliteStatement implements AutoCloseable {
 		return operation.equals("Vacuum") || operation.equals("Transaction") && program.column_int(pointer, 3) != 0;
 	}
 
+	String sql() {
+		return this.sql;
+	}
+
 	int parameterCount() {
 		return this.parameterCount;
 	}
