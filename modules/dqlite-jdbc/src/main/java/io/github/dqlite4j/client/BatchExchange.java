@@ -3,10 +3,12 @@ package io.github.dqlite4j.client;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.client.net.NodeConnection;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.ProtocolException;
@@ -17,6 +19,9 @@ import io.github.dqlite4j.protocol.Response;
  * Sends the executions of a batch in a sliding window: each response allows one more
  * request. The window is limited in requests and in bytes. Without a limit, the server
  * stops reading requests when its responses are not read, and both sides block.
+ * <p>
+ * Nothing more is sent after a failure that may have ended the transaction. The remaining
+ * executions get that failure.
  */
 final class BatchExchange {
 
@@ -35,9 +40,10 @@ final class BatchExchange {
 		Queue<Integer> outstanding = new ArrayDeque<>(WINDOW);
 		int outstandingBytes = 0;
 		int sent = 0;
-		while (outcomes.size() < batch.size()) {
-			while (sent < batch.size() && outstanding.size() < WINDOW
-					&& (outstanding.isEmpty() || outstandingBytes < WINDOW_BYTES)) {
+		Response fatal = null;
+		while (outcomes.size() < ((fatal != null) ? sent : batch.size())) {
+			while (fatal == null && sent < batch.size() && outstanding.size() < WINDOW && (outstanding.isEmpty()
+					|| outstandingBytes < WINDOW_BYTES && batch.get(sent).length() < WINDOW_BYTES)) {
 				int before = this.connection.pendingBytes();
 				append(Request.execute(statementId, batch.get(sent++)), outstanding.size(), deadline);
 				int size = this.connection.pendingBytes() - before;
@@ -48,11 +54,17 @@ final class BatchExchange {
 				this.connection.send(deadline);
 			}
 			do {
-				outcomes.add(outcome(this.connection.receive(deadline)));
+				Response outcome = outcome(this.connection.receive(deadline));
+				if (fatal == null && outcome instanceof Response.Failure failure
+						&& FailureKind.of(failure).mayEndTransaction()) {
+					fatal = failure;
+				}
+				outcomes.add(outcome);
 				outstandingBytes -= outstanding.remove();
 			}
 			while (!outstanding.isEmpty() && this.connection.hasReceived());
 		}
+		outcomes.addAll(Collections.nCopies(batch.size() - sent, fatal));
 		return outcomes;
 	}
 

@@ -3,11 +3,13 @@ package io.github.dqlite4j.client;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
+import io.github.dqlite4j.client.net.NodeConnection;
 import io.github.dqlite4j.client.net.UnsentException;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Request;
@@ -23,12 +25,22 @@ import io.github.dqlite4j.protocol.ValueType;
  * error. Any other failure rolls back the group. If a failure has ended the transaction,
  * later writes may have committed separately and are in doubt. All writes are in doubt if
  * the connection breaks.
+ * <p>
+ * If a write is cancelled, the bundled engine rolls back the group and confirms that. The
+ * other connections then repeat their writes.
  */
 public final class GroupCommit {
 
 	private final Session session;
 
 	private final Supplier<Deadline> deadlines;
+
+	private final ReentrantLock lock = new ReentrantLock();
+
+	/**
+	 * Whether the writes have been answered. Guarded by the lock.
+	 */
+	private boolean answered;
 
 	/**
 	 * Create a group.
@@ -72,9 +84,10 @@ public final class GroupCommit {
 	 * @param writes the writes; all are settled when this method returns
 	 */
 	public void run(List<GroupedWrite> writes) {
-		try {
+		try (NodeConnection.Committing committing = this.session.connection().committing(true)) {
+			writes.forEach((write) -> write.runsIn(this));
 			List<GroupedWrite> group = prepare(writes);
-			end(group, this.session.exchange(requests(group), this.deadlines));
+			end(group, exchange(group));
 		}
 		catch (UnsentException | IllegalArgumentException ex) {
 			rollBack();
@@ -85,11 +98,43 @@ public final class GroupCommit {
 			unsettled(writes).forEach((write) -> write.inDoubt(ex));
 		}
 		finally {
+			markAnswered();
 			if (!unsettled(writes).isEmpty()) {
 				this.session.close();
 				IOException failure = new IOException("the thread that ran the group commit has failed");
 				unsettled(writes).forEach((write) -> write.inDoubt(failure));
 			}
+		}
+	}
+
+	private List<Response> exchange(List<GroupedWrite> group) throws IOException {
+		List<Response> responses = this.session.exchange(requests(group), this.deadlines);
+		markAnswered();
+		return responses;
+	}
+
+	private void markAnswered() {
+		this.lock.lock();
+		try {
+			this.answered = true;
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	/**
+	 * Interrupt the writes, unless that would leave them in doubt. Thread-safe.
+	 */
+	void abandon() {
+		this.lock.lock();
+		try {
+			if (!this.answered && this.session.isBundledEngine()) {
+				this.session.close();
+			}
+		}
+		finally {
+			this.lock.unlock();
 		}
 	}
 
@@ -200,7 +245,10 @@ public final class GroupCommit {
 		for (int i = 0; i < group.size(); i++) {
 			boolean failed = responses.get(i) instanceof Response.Failure failure
 					&& FailureKind.of(failure) != FailureKind.OUTCOME_UNKNOWN;
-			if (open || failed) {
+			if (open && failed && this.session.connection().isOverdue()) {
+				group.get(i).timedOut();
+			}
+			else if (open || failed) {
 				group.get(i).notExecuted();
 			}
 			else {

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.client;
 
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Response;
@@ -21,13 +22,19 @@ public final class GroupedWrite {
 	 */
 	private static final int MAX_LENGTH = 4 * 1024;
 
+	private static final long CANCEL_CHECK_MILLIS = 100;
+
 	private final Session session;
 
 	private final String sql;
 
 	private final Parameters parameters;
 
-	private final CompletableFuture<Void> settled = new CompletableFuture<>();
+	private final CountDownLatch settled = new CountDownLatch(1);
+
+	private volatile @Nullable GroupCommit group;
+
+	private boolean overdue;
 
 	private Response.@Nullable Result result;
 
@@ -67,31 +74,71 @@ public final class GroupedWrite {
 		return !this.session.isClosed();
 	}
 
+	/**
+	 * Return about how many bytes the request has.
+	 */
+	long length() {
+		return this.sql.length() + this.parameters.length();
+	}
+
+	void runsIn(GroupCommit running) {
+		this.group = running;
+	}
+
+	void timedOut() {
+		this.overdue = true;
+		notExecuted();
+	}
+
+	/**
+	 * Return whether the write was interrupted after the read timeout, and not applied.
+	 */
+	public boolean isTimedOut() {
+		return this.overdue;
+	}
+
 	void committed(Response.Result response, long nodeId) {
 		this.result = response;
 		this.leader = nodeId;
-		this.settled.complete(null);
+		this.settled.countDown();
 	}
 
 	void notExecuted() {
-		this.settled.complete(null);
+		this.settled.countDown();
 	}
 
 	void inDoubt(Exception cause) {
 		this.doubt = cause;
-		this.settled.complete(null);
+		this.settled.countDown();
 	}
 
 	boolean isSettled() {
-		return this.settled.isDone();
+		return this.settled.getCount() == 0;
 	}
 
 	/**
 	 * Wait until the write is settled. No timeout is needed, because the thread that runs
-	 * it has deadlines. An interrupt is restored afterwards.
+	 * it has deadlines. An interrupt is restored afterwards. If the write is cancelled,
+	 * its group is abandoned.
 	 */
 	void awaitSettled() {
-		this.settled.join();
+		boolean interrupted = false;
+		while (!isSettled()) {
+			try {
+				if (!this.settled.await(CANCEL_CHECK_MILLIS, TimeUnit.MILLISECONDS) && !mayRun()) {
+					GroupCommit running = this.group;
+					if (running != null) {
+						running.abandon();
+					}
+				}
+			}
+			catch (InterruptedException ex) {
+				interrupted = true;
+			}
+		}
+		if (interrupted) {
+			Thread.currentThread().interrupt();
+		}
 	}
 
 	/**

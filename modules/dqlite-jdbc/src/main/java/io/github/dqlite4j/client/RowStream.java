@@ -48,6 +48,8 @@ public final class RowStream implements Closeable {
 
 	private boolean complete;
 
+	private volatile boolean arriving;
+
 	private @Nullable List<String> renamed;
 
 	private @Nullable Exception failure;
@@ -63,6 +65,7 @@ public final class RowStream implements Closeable {
 		this.received = first;
 		this.deadlines = deadlines;
 		this.room = session.maxBufferedResult();
+		this.arriving = !isReceived();
 	}
 
 	private RowStream(RowBatch whole) {
@@ -144,6 +147,14 @@ public final class RowStream implements Closeable {
 			// the reader of the rows gets the failure
 			return false;
 		}
+	}
+
+	/**
+	 * Return whether the statement still runs on the node. Thread-safe.
+	 * @return whether more rows will arrive
+	 */
+	public boolean isArriving() {
+		return this.arriving;
 	}
 
 	/**
@@ -240,6 +251,7 @@ public final class RowStream implements Closeable {
 		Session source = Objects.requireNonNull(this.session);
 		try {
 			this.received = source.receiveFollowing(this.received, this.deadlines.get());
+			this.arriving = !isReceived();
 		}
 		catch (EngineException ex) {
 			finish();
@@ -262,6 +274,7 @@ public final class RowStream implements Closeable {
 	}
 
 	private void finish() {
+		this.arriving = false;
 		this.complete = true;
 		if (this.session != null) {
 			this.session.finished(this);
@@ -269,6 +282,7 @@ public final class RowStream implements Closeable {
 	}
 
 	private void closeSession() {
+		this.arriving = false;
 		this.complete = true;
 		if (this.session != null) {
 			this.session.close();

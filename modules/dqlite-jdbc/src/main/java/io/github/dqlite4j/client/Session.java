@@ -79,6 +79,7 @@ public final class Session implements Closeable {
 		cluster.learn(SessionOpening.open(connection, cluster.options().database(), introduction, deadline));
 		connection.interruptible(false);
 		logger.debug("Opened the database {} at {}", cluster.options().database(), connection.address());
+		cluster.writeQueue().allowOvertaking(connection.isBundledEngine());
 		connection.observeBy(cluster.leaderWatch());
 		return new Session(cluster, connection, introduction);
 	}
@@ -380,8 +381,22 @@ public final class Session implements Closeable {
 	 * committed
 	 */
 	public void commit(Deadline deadline) throws IOException, EngineException {
-		expect(Response.Result.class, exchange(COMMIT, deadline));
+		this.unread.settle(deadline);
+		try (NodeConnection.Committing committing = committing()) {
+			expect(Response.Result.class, exchange(COMMIT, deadline));
+		}
 		this.inTransaction = false;
+	}
+
+	/**
+	 * Begin exchanges that may commit, as {@link NodeConnection#committing} does.
+	 */
+	public NodeConnection.Committing committing() {
+		return this.connection.committing(false);
+	}
+
+	NodeConnection connection() {
+		return this.connection;
 	}
 
 	/**
@@ -517,7 +532,7 @@ public final class Session implements Closeable {
 	}
 
 	private EngineException failed(Response.Failure failure) {
-		EngineException exception = new EngineException(failure);
+		EngineException exception = new EngineException(this.cluster.writeQueue().nameHolder(failure));
 		if (exception.kind() == FailureKind.NOT_LEADER) {
 			this.cluster.suspect(node());
 		}
@@ -562,11 +577,12 @@ public final class Session implements Closeable {
 	}
 
 	/**
-	 * Close the connection. The server rolls back an open transaction.
+	 * Close the connection. The server rolls back an open transaction. The bundled engine
+	 * also ends a running statement, and still tells the outcome of one that commits.
 	 */
 	@Override
 	public void close() {
-		this.connection.close();
+		this.connection.cancel();
 	}
 
 }

@@ -5,29 +5,67 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.StringJoiner;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.client.net.FailureKind;
+import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the writers of a data source write one at a time, in the order of their arrival.
- * The engine also has a queue, but waiting there can't be cancelled. The writer that
- * holds the permit can run small writes of others together with its own.
+ * The engine also has a queue, but cancelling a wait there costs the session. The writer
+ * that holds the permit can run small writes of others together with its own.
+ * <p>
+ * A writer that keeps others waiting for a second is overtaken: the next one gets a
+ * permit too, and waits on the node. Only then can the node see that writers are blocked,
+ * and end a transaction that was forgotten.
  */
 public final class WriteQueue {
+
+	private static final long OVERTAKING_MILLIS = 1000;
+
+	/**
+	 * The end of the stream, which cancels a group, must fit into the node's socket
+	 * behind the requests.
+	 */
+	private static final long MAX_GROUP_LENGTH = 64 * 1024;
+
+	private static final int MOST_NAMED = 3;
 
 	private final ReentrantLock lock = new ReentrantLock();
 
 	private final Queue<Waiter> waiters = new ArrayDeque<>();
 
-	private @Nullable Thread holder;
+	/**
+	 * The permits that are open, oldest first.
+	 */
+	private final List<Permit> permits = new ArrayList<>();
+
+	/**
+	 * The permit that the waiters wait for.
+	 */
+	private @Nullable Permit holder;
+
+	private volatile boolean overtaking;
+
+	/**
+	 * Set whether long writers are overtaken. Other engines than the bundled one gain
+	 * nothing by it.
+	 */
+	void allowOvertaking(boolean allowed) {
+		this.overtaking = allowed;
+	}
 
 	/**
 	 * Wait for the permit to write.
@@ -59,17 +97,18 @@ public final class WriteQueue {
 		Thread current = Thread.currentThread();
 		this.lock.lock();
 		try {
-			if (this.holder == null) {
-				this.holder = current;
-				return new Permit();
+			for (Permit open : this.permits) {
+				if (open.thread == current) {
+					throw new SelfDeadlockException();
+				}
 			}
-			if (current.equals(this.holder)) {
-				throw new SelfDeadlockException();
+			if (this.holder == null) {
+				return grant(current);
 			}
 			Waiter waiter = new Waiter(connection, current, write, this.lock.newCondition());
 			this.waiters.add(waiter);
 			if (await(waiter, deadline) == Outcome.PERMIT) {
-				return new Permit();
+				return waiter.permit;
 			}
 		}
 		finally {
@@ -83,11 +122,18 @@ public final class WriteQueue {
 		try {
 			while (waiter.outcome == null) {
 				long remaining = deadline.remainingMillis();
-				if (remaining <= 0) {
-					this.waiters.remove(waiter);
-					throw new TimeoutException("other writers of this process were ahead in the write queue");
+				long patience = this.overtaking ? OVERTAKING_MILLIS - Objects.requireNonNull(this.holder).ageMillis()
+						: Long.MAX_VALUE;
+				if (patience <= 0) {
+					passOn();
 				}
-				waiter.wakeUp.await(remaining, TimeUnit.MILLISECONDS);
+				else if (remaining <= 0) {
+					this.waiters.remove(waiter);
+					throw new TimeoutException(writersAhead());
+				}
+				else {
+					waiter.wakeUp.await(Math.min(remaining, patience), TimeUnit.MILLISECONDS);
+				}
 			}
 		}
 		catch (InterruptedException ex) {
@@ -100,6 +146,65 @@ public final class WriteQueue {
 			throw new CancellationException("the wait in the write queue was cancelled");
 		}
 		return waiter.outcome;
+	}
+
+	private Permit grant(Thread thread) {
+		Permit permit = new Permit(thread);
+		this.permits.add(permit);
+		this.holder = permit;
+		return permit;
+	}
+
+	private void passOn() {
+		this.holder = null;
+		Waiter next = this.waiters.poll();
+		if (next != null) {
+			next.permit = grant(next.thread);
+			next.end(Outcome.PERMIT);
+		}
+	}
+
+	private String writersAhead() {
+		StringJoiner text = new StringJoiner("; ", "other writers of this process were ahead in the write queue: ", "");
+		this.permits.stream()
+			.limit(MOST_NAMED)
+			.forEach((permit) -> text
+				.add(permit + ((permit.refusal != null) ? ", and was told: " + permit.refusal : "")));
+		return text.toString();
+	}
+
+	/**
+	 * Add to the node's message about a lock which thread of this process holds it, and
+	 * keep the message for the writers that wait behind the current thread.
+	 * @return the failure to report; other failures are returned as they are
+	 */
+	Response.Failure nameHolder(Response.Failure failure) {
+		if (FailureKind.of(failure) != FailureKind.BUSY) {
+			return failure;
+		}
+		this.lock.lock();
+		try {
+			String message = failure.message();
+			for (Permit permit : this.permits) {
+				Session session = permit.session.get();
+				if (permit.thread == Thread.currentThread()) {
+					permit.refusal = new EngineException(failure).getMessage();
+				}
+				else if (session != null && names(failure, session)) {
+					message += "; in this process, " + permit;
+				}
+			}
+			return new Response.Failure(failure.code(), message);
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	private static boolean names(Response.Failure failure, Session session) {
+		return Pattern.compile(", " + Pattern.quote(session.connection().localAddress()) + "[,)]")
+			.matcher(failure.message())
+			.find();
 	}
 
 	/**
@@ -148,6 +253,8 @@ public final class WriteQueue {
 
 		private @Nullable Outcome outcome;
 
+		private @Nullable Permit permit;
+
 		private Waiter(Object connection, Thread thread, @Nullable GroupedWrite write, Condition wakeUp) {
 			this.connection = connection;
 			this.thread = thread;
@@ -171,9 +278,31 @@ public final class WriteQueue {
 	 */
 	public final class Permit implements AutoCloseable {
 
-		private final AtomicBoolean released = new AtomicBoolean();
+		private final Thread thread;
 
-		private Permit() {
+		private final long grantedAt = System.nanoTime();
+
+		private volatile Supplier<@Nullable Session> session = () -> null;
+
+		/**
+		 * The node's last message about the holder of the lock.
+		 */
+		private @Nullable String refusal;
+
+		private Permit(Thread thread) {
+			this.thread = thread;
+		}
+
+		/**
+		 * Set the writer's session, by which it is recognized in messages of the node.
+		 * @param session supplies the current session, for any thread
+		 */
+		public void usedBy(Supplier<@Nullable Session> session) {
+			this.session = session;
+		}
+
+		private long ageMillis() {
+			return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - this.grantedAt);
 		}
 
 		/**
@@ -196,7 +325,14 @@ public final class WriteQueue {
 		 * them
 		 */
 		public List<GroupedWrite> takeFollowers(int most) {
-			return take(most, Waiter::mayJoinGroup, Outcome.TAKEN).stream().map((waiter) -> waiter.write).toList();
+			AtomicLong length = new AtomicLong();
+			return take(most,
+					(waiter) -> waiter.mayJoinGroup()
+							&& length.getAndAdd(Objects.requireNonNull(waiter.write).length()) < MAX_GROUP_LENGTH,
+					Outcome.TAKEN)
+				.stream()
+				.map((waiter) -> waiter.write)
+				.toList();
 		}
 
 		/**
@@ -204,19 +340,22 @@ public final class WriteQueue {
 		 */
 		@Override
 		public void close() {
-			if (this.released.compareAndSet(false, true)) {
-				WriteQueue.this.lock.lock();
-				try {
-					Waiter next = WriteQueue.this.waiters.poll();
-					WriteQueue.this.holder = (next != null) ? next.thread : null;
-					if (next != null) {
-						next.end(Outcome.PERMIT);
-					}
-				}
-				finally {
-					WriteQueue.this.lock.unlock();
+			WriteQueue.this.lock.lock();
+			try {
+				WriteQueue.this.permits.remove(this);
+				if (WriteQueue.this.holder == this) {
+					passOn();
 				}
 			}
+			finally {
+				WriteQueue.this.lock.unlock();
+			}
+		}
+
+		@Override
+		public String toString() {
+			String name = this.thread.getName().isEmpty() ? this.thread.toString() : this.thread.getName();
+			return "the thread '" + name + "' began to write " + ageMillis() + " ms ago";
 		}
 
 	}

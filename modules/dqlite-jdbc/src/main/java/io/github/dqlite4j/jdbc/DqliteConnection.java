@@ -238,10 +238,6 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 		}
 	}
 
-	long[] runBatch(int size, Action<long[]> action) throws SQLException {
-		return runBatch(size, Deadline.NEVER, action);
-	}
-
 	/**
 	 * Run a batch. In auto-commit mode, either all executions are committed or none. If
 	 * one fails, all are rolled back and reported as failed.

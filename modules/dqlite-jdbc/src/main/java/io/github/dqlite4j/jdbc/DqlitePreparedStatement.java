@@ -155,7 +155,7 @@ public final class DqlitePreparedStatement extends DqliteStatement implements Pr
 		RoundingGuard.check(this.statement.get(0), executions, connection());
 		Deadline deadline = deadline();
 		PreparedBatch prepared = new PreparedBatch(connection(), this.statement.get(0), batchKeys);
-		return connection().runBatch(executions.size(), () -> prepared.run(executions, deadline));
+		return runBatch(executions.size(), deadline, () -> prepared.run(executions, deadline));
 	}
 
 	@Override

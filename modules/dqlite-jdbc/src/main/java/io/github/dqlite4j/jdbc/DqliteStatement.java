@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
@@ -57,7 +58,17 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 
 	private GeneratedKeys generatedKeys = GeneratedKeys.none();
 
-	private volatile boolean running;
+	/**
+	 * Keeps {@link #cancel()} from hitting a later statement of the connection.
+	 */
+	private final ReentrantLock ending = new ReentrantLock();
+
+	private volatile @Nullable Thread runner;
+
+	/**
+	 * The last result whose rows had not all arrived when it was opened.
+	 */
+	private volatile @Nullable RowStream streamed;
 
 	private volatile boolean closed;
 
@@ -93,8 +104,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 		closeResults();
 		this.generatedKeys = keys;
 		Deadline deadline = deadline();
-		this.connection.enter();
-		this.running = true;
+		boolean outermost = enter();
 		try {
 			if (this.connection.executor().defineTogether(statements, deadline)) {
 				this.connection.origins().clear();
@@ -109,21 +119,69 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 			throw ForeignSql.explain(ex, statements.get(this.results.size()).sql());
 		}
 		finally {
-			this.running = false;
+			try {
+				if (this.results.size() < statements.size()) {
+					this.connection.textFailed(statements.subList(0, this.results.size()));
+				}
+			}
+			finally {
+				leave(outermost);
+			}
+		}
+	}
+
+	/**
+	 * Run a batch, which can be cancelled as a whole.
+	 */
+	final long[] runBatch(int size, Deadline deadline, DqliteConnection.Action<long[]> action) throws SQLException {
+		boolean outermost = enter();
+		try {
+			return this.connection.runBatch(size, deadline, action);
+		}
+		finally {
+			leave(outermost);
+		}
+	}
+
+	/**
+	 * Begin an execution.
+	 * @return {@code false} if it is a part of a batch
+	 */
+	private boolean enter() throws SQLException {
+		this.connection.enter();
+		boolean outermost = this.runner == null;
+		this.runner = Thread.currentThread();
+		return outermost;
+	}
+
+	private void leave(boolean outermost) {
+		this.ending.lock();
+		try {
+			this.runner = outermost ? null : this.runner;
+		}
+		finally {
+			this.ending.unlock();
 			this.connection.leave();
 		}
 	}
 
 	/**
-	 * Cancel the current execution. The engine can't interrupt a statement, so the
-	 * connection to the server is closed. The server rolls back an open transaction, and
-	 * the next statement uses a new connection.
+	 * Cancel the current execution, which lasts until the last rows have arrived. The
+	 * session ends: the node interrupts the statement and rolls back an open transaction.
+	 * The next statement uses a new session.
 	 */
 	@Override
 	public void cancel() throws SQLException {
 		requireOpen();
-		if (this.running) {
-			this.connection.cancel();
+		this.ending.lock();
+		try {
+			RowStream rows = this.streamed;
+			if (this.runner != null || rows != null && rows.isArriving()) {
+				this.connection.cancel();
+			}
+		}
+		finally {
+			this.ending.unlock();
 		}
 	}
 
@@ -164,6 +222,9 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	}
 
 	final DqliteResultSet open(@Nullable SqlStatement query, RowStream rows, long limit) throws SQLException {
+		if (rows.isArriving()) {
+			this.streamed = rows;
+		}
 		ResultCursor cursor = this.scrollable ? new ScrollCursor(this, rows, limit)
 				: new ForwardCursor(this, rows, limit);
 		this.openCursors.add(cursor);
@@ -174,6 +235,9 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 
 	void closed(ResultCursor cursor) throws SQLException {
 		this.openCursors.remove(cursor);
+		if (this.openCursors.isEmpty()) {
+			this.streamed = null;
+		}
 		if (this.closeOnCompletion && this.openCursors.isEmpty() && !this.closed) {
 			close();
 		}
@@ -315,7 +379,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 		requireOpen();
 		List<String> texts = List.copyOf(this.batch);
 		this.batch.clear();
-		return this.connection.runBatch(texts.size(), () -> {
+		return runBatch(texts.size(), deadline(), () -> {
 			long[] counts = new long[texts.size()];
 			for (int i = 0; i < counts.length; i++) {
 				try {
@@ -403,6 +467,10 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	@Override
 	public void close() throws SQLException {
 		if (!this.closed) {
+			Thread running = this.runner;
+			if (running != null && running != Thread.currentThread()) {
+				cancel();
+			}
 			this.closed = true;
 			this.connection.closed(this);
 			closeResults();

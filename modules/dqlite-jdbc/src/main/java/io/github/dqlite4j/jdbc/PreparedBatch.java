@@ -94,7 +94,8 @@ final class PreparedBatch {
 		}
 		Response.Failure failure = null;
 		int index = from;
-		for (Response outcome : this.executor.executeBatch(this.statement, values, deadline)) {
+		List<Response> outcomes = this.executor.executeBatch(this.statement, values, deadline);
+		for (Response outcome : outcomes) {
 			if (outcome instanceof Response.Result result) {
 				counts[index] = this.statement.kind().countsRows() ? result.rowsAffected() : 0;
 				this.keys.add(result);
@@ -104,7 +105,8 @@ final class PreparedBatch {
 			}
 			index++;
 		}
-		return (failure != null) ? this.executor.failedInTransaction(failure, deadline) : null;
+		return (failure != null)
+				? this.executor.failedInTransaction(RewrittenBatch.gravest(failure, outcomes), deadline) : null;
 	}
 
 	/**

@@ -54,6 +54,13 @@ class BatchExchangeTests extends AbstractSessionTests {
 	}
 
 	@Test
+	void nothingMoreIsSentAfterAFailureThatMayEndTheTransaction() throws Exception {
+		this.server.always("INSERT", Answer.failure(13, "database or disk is full"));
+		assertThat(run(batch(1000))).hasSize(1000).containsOnly(new Response.Failure(13, "database or disk is full"));
+		assertThat(this.server.count("INSERT")).isEqualTo(64);
+	}
+
+	@Test
 	void limitsOutstandingRequests() throws Exception {
 		AtomicInteger waiting = new AtomicInteger();
 		AtomicInteger most = new AtomicInteger();

@@ -2,6 +2,7 @@ package io.github.dqlite4j.client;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -32,6 +33,11 @@ class WriteQueueGroupTests extends AbstractSessionTests {
 
 		String get() throws Exception {
 			return this.outcome.get(20, TimeUnit.SECONDS);
+		}
+
+		void awaitTaken() {
+			Await.until("the writer waits for its group", () -> Arrays.stream(this.thread.getStackTrace())
+				.anyMatch((frame) -> frame.getMethodName().equals("awaitSettled")));
 		}
 
 		void awaitState(Thread.State state) {
@@ -93,7 +99,7 @@ class WriteQueueGroupTests extends AbstractSessionTests {
 		try (WriteQueue.Permit permit = this.queue.acquire(Deadline.NEVER)) {
 			Writer writer = start(true, Deadline.after(Duration.ofSeconds(2)));
 			List<GroupedWrite> group = permit.takeFollowers(3);
-			writer.awaitState(Thread.State.WAITING);
+			writer.awaitTaken();
 			settle(group);
 			assertThat(writer.get()).isEqualTo("settled 0");
 		}
@@ -115,7 +121,7 @@ class WriteQueueGroupTests extends AbstractSessionTests {
 			Writer writer = start(true, Deadline.NEVER);
 			List<GroupedWrite> group = permit.takeFollowers(3);
 			writer.thread().interrupt();
-			writer.awaitState(Thread.State.WAITING);
+			writer.awaitTaken();
 			settle(group);
 			assertThat(writer.get()).isEqualTo("settled 0, interrupted");
 		}

@@ -129,6 +129,13 @@ public enum FailureKind {
 	}
 
 	/**
+	 * Return whether later requests may no longer run in the transaction.
+	 */
+	public boolean mayEndTransaction() {
+		return this.endsSession || this == TRANSACTION_ENDED;
+	}
+
+	/**
 	 * Return whether the session was ended on purpose. The request must then not be
 	 * repeated without telling the application.
 	 */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * interrupted exchange closes the connection, because later responses could no longer be
  * matched to their requests.
  * <p>
- * Not thread-safe, except for {@link #close()}.
+ * Not thread-safe, except for {@link #cancel()} and {@link #close()}.
  */
 public final class NodeConnection implements Closeable {
 
@@ -60,6 +60,8 @@ public final class NodeConnection implements Closeable {
 	private final FrameWriter writer;
 
 	private final FrameReader reader;
+
+	private final Cancellation cancellation;
 
 	/**
 	 * The deadline of the current exchange, as {@link Deadline#nanoTime()}.
@@ -97,6 +99,7 @@ public final class NodeConnection implements Closeable {
 		this.address = address;
 		this.socket = socket;
 		this.tls = tls;
+		this.cancellation = new Cancellation(socket, tls);
 		Socket used = (tls != null) ? tls : socket;
 		this.in = new ResponseInputStream(used.getInputStream(), socket, tls != null);
 		this.out = used.getOutputStream();
@@ -136,7 +139,10 @@ public final class NodeConnection implements Closeable {
 	 * Record that the node runs the bundled engine, which ends a statement when its
 	 * client leaves.
 	 */
-	public void markBundledEngine() {
+	public void markBundledEngine() throws IOException {
+		// unlike the end of the stream, a reset overtakes the requests that the node has
+		// not read yet, also if this process is killed
+		this.socket.setSoLinger(true, 0);
 		this.bundledEngine = true;
 	}
 
@@ -171,18 +177,22 @@ public final class NodeConnection implements Closeable {
 	public Response exchange(Request request, Deadline deadline) throws IOException {
 		requireOpen();
 		this.writer.append(request);
+		boolean sent = false;
 		boolean settled = false;
 		begin(deadline);
 		try {
 			this.writer.flushTo(this.out);
+			sent = true;
 			this.in.requestSent();
 			Response response = Response.decode(this.reader.read(this.in));
 			settled = true;
-			return response;
+			return this.cancellation.check(response);
 		}
 		catch (IOException ex) {
 			settled = true;
-			throw broken(ex);
+			// the node does not run a request whose end is missing
+			boolean cutOff = !sent && this.cancellation.isCancelled() && !this.closed;
+			throw cutOff ? UnsentException.behind(this.address, broken(ex)) : broken(ex);
 		}
 		finally {
 			end(settled);
@@ -190,9 +200,29 @@ public final class NodeConnection implements Closeable {
 	}
 
 	private void requireOpen() throws UnsentException {
-		if (this.closed) {
-			throw new UnsentException("The connection to " + this.address + " is closed");
+		if (isClosed()) {
+			throw (this.cancellation.isCancelled() && isOverdue()) ? UnsentException.behind(this.address, timeout())
+					: new UnsentException("The connection to " + this.address + " is closed");
 		}
+	}
+
+	private SocketTimeoutException timeout() {
+		return new SocketTimeoutException("The node " + this.address + " did not answer in time");
+	}
+
+	/**
+	 * Begin exchanges that may commit. If they are cancelled or overdue, they still get
+	 * the answer of the bundled engine.
+	 * @param shared whether they write for other connections too
+	 * @return what to close after them
+	 */
+	public Committing committing(boolean shared) {
+		boolean entered = this.bundledEngine && this.cancellation.enter(shared);
+		return () -> {
+			if (entered && !this.cancellation.leave()) {
+				close();
+			}
+		};
 	}
 
 	/**
@@ -271,7 +301,7 @@ public final class NodeConnection implements Closeable {
 	 * Wait for the next response.
 	 */
 	public Response receive(Deadline deadline) throws IOException {
-		return guarded(deadline, () -> Response.decode(this.reader.read(this.in)));
+		return guarded(deadline, () -> this.cancellation.check(Response.decode(this.reader.read(this.in))));
 	}
 
 	/**
@@ -285,7 +315,8 @@ public final class NodeConnection implements Closeable {
 	 * Wait for the next batch of rows.
 	 */
 	public Response receiveFollowing(RowBatch previous, Deadline deadline) throws IOException {
-		return guarded(deadline, () -> Response.decodeFollowing(this.reader.read(this.in), previous));
+		return guarded(deadline,
+				() -> this.cancellation.check(Response.decodeFollowing(this.reader.read(this.in), previous)));
 	}
 
 	/**
@@ -340,8 +371,7 @@ public final class NodeConnection implements Closeable {
 			return new IOException("The request to " + this.address + " was abandoned: " + this.giveUpReason, failure);
 		}
 		if (this.dueAt.get() == OVERDUE) {
-			SocketTimeoutException timeout = new SocketTimeoutException(
-					"The node " + this.address + " did not answer in time");
+			SocketTimeoutException timeout = timeout();
 			timeout.initCause(failure);
 			return timeout;
 		}
@@ -423,13 +453,34 @@ public final class NodeConnection implements Closeable {
 
 	void closeIfOverdue(long now) {
 		long due = this.dueAt.get();
-		if (due != IDLE && due != OVERDUE && due - now <= 0 && this.dueAt.compareAndSet(due, OVERDUE)) {
+		boolean overdue = due != IDLE && due != OVERDUE && due - now <= 0 && this.dueAt.compareAndSet(due, OVERDUE);
+		if (overdue && !this.cancellation.cancel(true) || this.cancellation.isGraceOver()) {
 			close();
 		}
 	}
 
+	/**
+	 * Return whether an exchange has passed its deadline.
+	 */
+	public boolean isOverdue() {
+		return this.dueAt.get() == OVERDUE;
+	}
+
+	/**
+	 * Return whether no more requests can be sent.
+	 */
 	public boolean isClosed() {
-		return this.closed;
+		return this.closed || this.cancellation.isCancelled();
+	}
+
+	/**
+	 * Close the connection, but let exchanges that are {@link #committing} learn their
+	 * outcome.
+	 */
+	public void cancel() {
+		if (!this.cancellation.cancel(false)) {
+			close();
+		}
 	}
 
 	/**
@@ -440,6 +491,9 @@ public final class NodeConnection implements Closeable {
 	public void close() {
 		this.closed = true;
 		try (Socket underneath = this.socket) {
+			if (this.bundledEngine && this.waitingSince.get() == IDLE) {
+				underneath.setSoLinger(false, 0);
+			}
 			if (this.tls != null && this.dueAt.compareAndSet(IDLE, Deadline.after(CLOSE_TIMEOUT).nanoTime())) {
 				this.tls.close();
 			}
@@ -461,6 +515,17 @@ public final class NodeConnection implements Closeable {
 	private interface Step<T> {
 
 		T run() throws IOException;
+
+	}
+
+	/**
+	 * The time of exchanges that may commit.
+	 */
+	@FunctionalInterface
+	public interface Committing extends AutoCloseable {
+
+		@Override
+		void close();
 
 	}
 

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeoutException;
 
 import io.github.dqlite4j.client.GroupCommit;
 import io.github.dqlite4j.client.GroupedWrite;
@@ -16,6 +17,7 @@ import io.github.dqlite4j.client.WriteQueue;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
+import io.github.dqlite4j.client.net.NodeConnection;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
@@ -63,7 +65,11 @@ final class AutoCommitWrites {
 	 */
 	<T> T run(Deadline deadline, Exchange<T> exchange) throws SQLException {
 		try (WriteQueue.Permit permit = this.permits.acquire(deadline)) {
-			return this.retry.run(true, deadline, exchange);
+			return this.retry.run(true, deadline, (session) -> {
+				try (NodeConnection.Committing committing = session.committing()) {
+					return exchange.run(session);
+				}
+			});
 		}
 	}
 
@@ -78,8 +84,11 @@ final class AutoCommitWrites {
 	 */
 	Response.Result run(SqlStatement statement, String sql, Parameters parameters, Deadline deadline)
 			throws SQLException {
-		Exchange<Response.Result> alone = (session) -> session.execute(sql, parameters,
-				this.sessions.exchangeDeadline(deadline));
+		Exchange<Response.Result> alone = (session) -> {
+			try (NodeConnection.Committing committing = session.committing()) {
+				return session.execute(sql, parameters, this.sessions.exchangeDeadline(deadline));
+			}
+		};
 		GroupedWrite write = isSuitable(statement, deadline)
 				? GroupedWrite.offer(this.sessions.session(deadline), sql, parameters) : null;
 		try (WriteQueue.Permit permit = this.permits.acquire(write, deadline)) {
@@ -129,6 +138,10 @@ final class AutoCommitWrites {
 		if (doubt != null) {
 			throw SqlExceptions.outcomeUnknown("the write", doubt);
 		}
+		if (write.isTimedOut()) {
+			throw SqlExceptions.timedOut("The statement timed out; nothing was written", new TimeoutException(
+					"it ran for longer than the readTimeout of " + this.sessions.readTimeout().toMillis() + " ms"));
+		}
 		Response.Result result = write.result();
 		if (result != null) {
 			this.counters.ranInGroup(statement, result);
@@ -146,7 +159,9 @@ final class AutoCommitWrites {
 	private void lead(WriteQueue.Permit permit, GroupedWrite own, Deadline deadline) throws SQLException {
 		Session session = this.sessions.sessionForWrite(deadline);
 		GroupCommit group = new GroupCommit(session, () -> this.sessions.exchangeDeadline(deadline));
+		Deadline busy = this.sessions.takeBusyDeadline();
 		try {
+			session.limitLockWait(busy, this.sessions.exchangeDeadline(deadline));
 			if (group.begin(rules())) {
 				List<GroupedWrite> writes = new ArrayList<>(permit.takeFollowers(MAX_GROUP_SIZE - 1));
 				writes.add(own);
@@ -154,7 +169,10 @@ final class AutoCommitWrites {
 			}
 		}
 		catch (EngineException | IOException ex) {
-			if (FailureKind.of(ex) != FailureKind.BUSY) {
+			if (FailureKind.of(ex) == FailureKind.BUSY) {
+				this.sessions.waitedForWriters(this.sessions.busyTimeout().minusMillis(busy.remainingMillis()));
+			}
+			else {
 				this.sessions.discard();
 			}
 		}

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.sql.MultiRowInsert;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -165,7 +166,7 @@ public final class RewrittenBatch {
 		}
 		for (int i = 0; i < outcomes.size(); i++) {
 			if (outcomes.get(i) instanceof Response.Failure failure) {
-				SQLException cause = this.executor.failedInTransaction(failure, deadline);
+				SQLException cause = this.executor.failedInTransaction(gravest(failure, outcomes), deadline);
 				if (!this.executor.transaction().isUsable()) {
 					long[] counts = new long[values.size()];
 					Arrays.fill(counts, Statement.EXECUTE_FAILED);
@@ -179,6 +180,20 @@ public final class RewrittenBatch {
 			}
 		}
 		return true;
+	}
+
+	/**
+	 * Return the failure that decides what becomes of the transaction.
+	 * @param first the first failure
+	 * @param outcomes the outcomes of all executions
+	 */
+	public static Response.Failure gravest(Response.Failure first, List<Response> outcomes) {
+		for (Response outcome : outcomes) {
+			if (outcome instanceof Response.Failure failure && FailureKind.of(failure).mayEndTransaction()) {
+				return failure;
+			}
+		}
+		return first;
 	}
 
 	private static Parameters join(List<Parameters> rows) {

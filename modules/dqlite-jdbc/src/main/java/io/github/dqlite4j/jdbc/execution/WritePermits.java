@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.execution;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeoutException;
@@ -43,8 +44,13 @@ final class WritePermits {
 	 * @throws SQLException if the wait exceeds the busy timeout
 	 */
 	WriteQueue.@Nullable Permit acquire(@Nullable GroupedWrite write, Deadline deadline) throws SQLException {
+		requireNotCancelled();
 		try {
-			return await(write, deadline);
+			WriteQueue.Permit permit = await(write, deadline);
+			if (permit != null) {
+				permit.usedBy(this.sessions::current);
+			}
+			return permit;
 		}
 		catch (WriteQueue.SelfDeadlockException ex) {
 			throw SqlExceptions.state("Can't begin a second write transaction: " + ex.getMessage(), "25001");
@@ -62,6 +68,12 @@ final class WritePermits {
 		}
 	}
 
+	private void requireNotCancelled() throws SQLException {
+		if (this.sessions.isCancelled()) {
+			throw SqlExceptions.timedOut("The statement was cancelled", new UnsentException("nothing was written"));
+		}
+	}
+
 	/**
 	 * Wait in the write queue. While there is no leader, all writers wait for a new one,
 	 * so that the leader timeout applies instead of the busy timeout.
@@ -72,9 +84,17 @@ final class WritePermits {
 		long start = System.nanoTime();
 		Deadline leader = this.sessions.leaderDeadline(deadline);
 		try {
-			return cluster.writeQueue().acquire(this.sessions, this.sessions.busyDeadline(deadline), write);
+			WriteQueue.Permit permit = cluster.writeQueue()
+				.acquire(this.sessions, this.sessions.busyDeadline(deadline), write);
+			if (permit != null && !cluster.isSuspectedSince(start)) {
+				this.sessions.waitedForWriters(Duration.ofNanos(System.nanoTime() - start));
+			}
+			return permit;
 		}
 		catch (TimeoutException ex) {
+			if (deadline.isOver()) {
+				throw queryTimeout(ex);
+			}
 			boolean leaderLost = cluster.isSuspectedSince(start) || cluster.isLookingForLeader();
 			if (!leaderLost || leader.isOver()) {
 				throw SqlExceptions.locked(this.sessions.busyTimeout().toMillis(), ex);
@@ -84,12 +104,20 @@ final class WritePermits {
 			return cluster.writeQueue().acquire(this.sessions, leader, write);
 		}
 		catch (TimeoutException ex) {
+			if (deadline.isOver()) {
+				throw queryTimeout(ex);
+			}
 			throw SqlExceptions.connectionLost(
 					"The write waited for a leader, and for other writers of this process, for longer than the "
 							+ "leaderTimeout of " + cluster.options().leaderTimeout().toMillis()
 							+ " ms; nothing was executed",
 					ex);
 		}
+	}
+
+	private static SQLException queryTimeout(TimeoutException cause) {
+		return SqlExceptions.timedOut(
+				"The query timeout ended while the statement waited for the write lock; nothing was executed", cause);
 	}
 
 }
