@@ -156,7 +156,7 @@ class ServerRollbackTests {
 			this.connection.setAutoCommit(true);
 			assertThatExceptionOfType(SQLException.class)
 				.isThrownBy(() -> statement.execute("BEGIN; " + harmless + ";" + failing));
-			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> statement.executeUpdate(harmless));
+			assertThat(number(this.connection, COUNT)).isEqualTo(before);
 			statement.execute("ROLLBACK");
 			assertThat(number(this.observer, COUNT)).isEqualTo(before);
 		}
