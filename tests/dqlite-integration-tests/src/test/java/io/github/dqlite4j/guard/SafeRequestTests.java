@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.sql.Statement;
@@ -329,7 +330,7 @@ class SafeRequestTests {
 		node.attempt((connection) -> {
 			for (boolean autoCommit : new boolean[] { true, false }) {
 				connection.setAutoCommit(autoCommit);
-				assertThatExceptionOfType(SQLSyntaxErrorException.class).isThrownBy(() -> number(connection, sql))
+				assertThatExceptionOfType(SQLDataException.class).isThrownBy(() -> number(connection, sql))
 					.withMessage(message);
 				assertThat(number(connection, "SELECT 1")).isOne();
 			}
