@@ -4,10 +4,14 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLClientInfoException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Properties;
+import java.util.stream.LongStream;
 
+import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,6 +34,25 @@ class ConnectionStateTests extends AbstractMetadataTests {
 		this.connection.setNetworkTimeout(null, 1234);
 		assertThat(this.connection.getNetworkTimeout()).isEqualTo(1234);
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> this.connection.setNetworkTimeout(null, -1));
+	}
+
+	@Test
+	@DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
+	void nodeKnowsTheApplicationNameInEachSession() throws Exception {
+		ClusterAdministration administration = new ClusterAdministration(
+				DqliteUrl.parse(this.metadata.getURL()).nodes(), Duration.ofSeconds(60));
+		this.connection.setClientInfo("ApplicationName", "billing");
+		long first = idsOf("billing", administration).max().orElseThrow();
+		this.connection.unwrap(DqliteConnection.class).cancel();
+		Sql.number(this.connection, "select 1");
+		assertThat(idsOf("billing", administration).max().orElseThrow()).isGreaterThan(first);
+	}
+
+	private static LongStream idsOf(String name, ClusterAdministration administration) throws Exception {
+		return administration.connections()
+			.stream()
+			.filter((open) -> open.client().startsWith(name))
+			.mapToLong((open) -> open.id());
 	}
 
 	@Test
