@@ -8,8 +8,12 @@ import java.util.Map;
 import io.github.dqlite4j.chaos.cluster.Topology;
 import io.github.dqlite4j.chaos.fault.FaultKind;
 import io.github.dqlite4j.chaos.history.Outcome;
+import io.github.dqlite4j.chaos.workload.SetWorkload;
 import io.github.dqlite4j.node.LoadedEngine;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +43,18 @@ class ChaosTests {
 		for (Map<Outcome, Long> outcomes : results.outcomes().values()) {
 			assertThat(outcomes).as(report).containsKey(Outcome.OK);
 		}
+	}
+
+	@Tag("slow")
+	@ParameterizedTest
+	@CsvSource({ "WRITE_CACHES, POWER", "PLAIN, DAMAGED_QUORUM", "SMALL_LIMITS, RUNAWAY", "SMALL_LIMITS, PAUSED_CLIENT",
+			"SMALL_LIMITS, KILLED_CLIENT", "SMALL_LIMITS, LARGE_TRANSACTION" })
+	void survivesOneFaultOfADiskOrAnApplication(Topology topology, FaultKind fault) throws Exception {
+		long seed = Long.getLong("dqlite.chaos.seed", System.currentTimeMillis());
+		Results results = new ChaosRun(seed, Path.of("target", "chaos", fault.name()))
+			.round(new Scenario(topology, 3, List.of(SetWorkload::new), List.of(fault), Duration.ZERO));
+		assertThat(results.violations()).as(Report.of(results, seed, LoadedEngine.version())).isEmpty();
+		assertThat(results.faults()).containsEntry(fault, 1L);
 	}
 
 	private static Scenario scenario(Topology topology, FaultKind... faults) {
