@@ -8,9 +8,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
@@ -74,15 +77,17 @@ public final class WriteCache {
 			undoName(change);
 			losses.add(String.join(" ", change.fields()).replace(this.data + "/", "").trim());
 		}
-		for (Change change : changes) {
-			for (Path file : change.isOfName() ? List.<Path>of() : filesWithInode(change.number(1))) {
-				long bytes = undoContent(change, file, random);
-				if (bytes > 0) {
-					losses.add(change.kind() + " of " + file.getFileName() + " at " + change.number(2) + ": " + bytes
-							+ " bytes");
-				}
+		Map<Object, Path> files = filesByInode();
+		Map<String, Long> bytes = new TreeMap<>();
+		// the kernel may have written the older changes on its own
+		for (Change change : random.nextBoolean() ? changes : changes.subList(0, random.nextInt(changes.size() + 1))) {
+			Path file = change.isOfName() ? null : files.get(change.number(1));
+			if (file != null) {
+				bytes.merge(change.kind() + " " + file.getFileName(), undoContent(change, file, random), Long::sum);
 			}
 		}
+		bytes.values().removeIf((count) -> count == 0);
+		bytes.forEach((what, count) -> losses.add(what + ": " + count + " bytes"));
 		return losses;
 	}
 
@@ -97,13 +102,11 @@ public final class WriteCache {
 		return changes;
 	}
 
-	private List<Path> filesWithInode(long inode) throws IOException {
-		List<Path> found = new ArrayList<>();
+	private Map<Object, Path> filesByInode() throws IOException {
+		Map<Object, Path> found = new HashMap<>();
 		try (Stream<Path> files = Files.walk(this.data)) {
 			for (Path file : files.filter(Files::isRegularFile).toList()) {
-				if (Files.getAttribute(file, "unix:ino").equals(inode)) {
-					found.add(file);
-				}
+				found.put(Files.getAttribute(file, "unix:ino"), file);
 			}
 		}
 		return found;
