@@ -53,6 +53,9 @@ public enum Anomaly {
 	/** A client had no service although all nodes were running. */
 	HANG,
 
+	/** A node reported damage to files that no fault had damaged. */
+	FALSE_ALARM,
+
 	/** A node crashed. */
 	NODE_DIED,
 

@@ -3,6 +3,8 @@ package io.github.dqlite4j.chaos.cluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.testing.Awaiting;
@@ -21,6 +23,8 @@ public final class Member {
 
 	private static final int NO_STATUS = -1;
 
+	private static final Pattern DAMAGE = Pattern.compile("(is|was) damaged[.,]");
+
 	private final int number;
 
 	private final List<NodeCrash> crashes = new ArrayList<>();
@@ -29,6 +33,9 @@ public final class Member {
 
 	/** Whether the process should be running. */
 	private boolean started = true;
+
+	/** Whether the process was started with files that a fault had damaged. */
+	private boolean damaged;
 
 	Member(int number, NodeProcess process) {
 		this.number = number;
@@ -84,8 +91,8 @@ public final class Member {
 	 * Restart the node with its data.
 	 */
 	public void start() {
-		this.started = true;
-		this.process.restart();
+		launch();
+		this.process.awaitReady();
 	}
 
 	/**
@@ -93,7 +100,24 @@ public final class Member {
 	 */
 	public void launch() {
 		this.started = true;
+		this.damaged = false;
 		this.process.relaunch();
+	}
+
+	/**
+	 * Restart the node with damaged files, without waiting for it.
+	 */
+	public void launchDamaged() {
+		launch();
+		this.damaged = true;
+	}
+
+	/**
+	 * Return the line in which the running node calls its files damaged, unless they
+	 * were.
+	 */
+	public Optional<String> falseAlarm() {
+		return this.damaged ? Optional.empty() : this.process.log().lines().filter(DAMAGE.asPredicate()).findFirst();
 	}
 
 	/**
@@ -128,6 +152,7 @@ public final class Member {
 	void replaceBy(NodeProcess process) {
 		this.process = process;
 		this.started = true;
+		this.damaged = false;
 	}
 
 	@Override

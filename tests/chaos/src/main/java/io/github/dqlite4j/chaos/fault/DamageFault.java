@@ -32,7 +32,7 @@ final class DamageFault implements Fault {
 		}
 		// now the others have all commits, so even the last write of a victim may be lost
 		cluster.mark();
-		victims.forEach(Member::launch);
+		victims.forEach(Member::launchDamaged);
 		cluster.awaitWhole();
 	}
 

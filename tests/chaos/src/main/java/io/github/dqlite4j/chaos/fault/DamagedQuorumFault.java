@@ -42,7 +42,7 @@ final class DamagedQuorumFault implements Fault {
 		victim.kill();
 		sound.forEach(Member::kill);
 		logger.info("{} are behind. {}: {}", behind, victim, damage.inflict(random));
-		victim.launch();
+		victim.launchDamaged();
 		behind.forEach(Member::start);
 		// they may elect a leader if the damage has cost no commit
 		Victim.last(ELECTION_MILLIS);

@@ -70,6 +70,9 @@ public final class Nemesis {
 		for (Member member : this.cluster.members()) {
 			member.revive();
 			member.awaitAnswer();
+			member.falseAlarm()
+				.ifPresent((line) -> this.incidents.violation(Anomaly.FALSE_ALARM,
+						"after the fault " + kind + ", " + member + " has logged: " + line));
 		}
 	}
 
