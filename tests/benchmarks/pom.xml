@@ -22,6 +22,7 @@
 		<comparison.args/>
 		<jmh.args/>
 		<streaming.rows>5000000</streaming.rows>
+		<large.megabytes>50 50:25MB 500</large.megabytes>
 	</properties>
 
 	<dependencies>
@@ -235,6 +236,31 @@
 								<configuration>
 									<executable>java</executable>
 									<commandlineArgs>-Xmx64m -cp %classpath io.github.dqlite4j.benchmarks.StreamingCheck ${streaming.rows}</commandlineArgs>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
+			<!-- mvn verify -pl :benchmarks -am -DskipTests -Plarge: time and memory of large transactions -->
+			<id>large</id>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>exec-maven-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>run-large-transaction-check</id>
+								<phase>verify</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+								<configuration>
+									<executable>java</executable>
+									<commandlineArgs>-cp %classpath io.github.dqlite4j.benchmarks.LargeTransactionCheck ${large.megabytes}</commandlineArgs>
 								</configuration>
 							</execution>
 						</executions>

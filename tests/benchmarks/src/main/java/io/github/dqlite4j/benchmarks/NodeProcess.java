@@ -1,6 +1,7 @@
 package io.github.dqlite4j.benchmarks;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,14 +36,17 @@ final class NodeProcess implements AutoCloseable {
 	/**
 	 * Start a cluster of three nodes.
 	 * @param directory the directory for the data directories
+	 * @param settings further arguments of each node
 	 * @throws IOException if a node does not start
 	 */
-	static List<NodeProcess> startCluster(Path directory) throws IOException {
+	static List<NodeProcess> startCluster(Path directory, String... settings) throws IOException {
 		List<String> addresses = List.of(FreePort.address(), FreePort.address(), FreePort.address());
 		List<ChildProcess> processes = new ArrayList<>();
 		for (String address : addresses) {
-			processes.add(launch("--data-dir", directory.resolve(address.replace(':', '-')).toString(), "--address",
-					address, "--join", String.join(",", addresses)));
+			List<String> arguments = new ArrayList<>(List.of(settings));
+			arguments.addAll(List.of("--data-dir", directory.resolve(address.replace(':', '-')).toString()));
+			arguments.addAll(List.of("--address", address, "--join", String.join(",", addresses)));
+			processes.add(launch(arguments.toArray(String[]::new)));
 		}
 		List<NodeProcess> nodes = new ArrayList<>();
 		for (ChildProcess process : processes) {
@@ -78,6 +82,25 @@ final class NodeProcess implements AutoCloseable {
 	 */
 	CpuClock cpuClock() {
 		return new CpuClock(this.process.pid());
+	}
+
+	/**
+	 * Return the CPU time of the node, including threads that have ended.
+	 */
+	Duration cpuTime() {
+		return ProcessHandle.of(this.process.pid()).flatMap((node) -> node.info().totalCpuDuration()).orElseThrow();
+	}
+
+	/**
+	 * Return the most resident memory that the node has had since the last call.
+	 * @return the memory in bytes
+	 * @throws IOException if the process has ended
+	 */
+	long takePeakMemory() throws IOException {
+		Path process = Path.of("/proc", Long.toString(this.process.pid()));
+		String kilobytes = Files.readString(process.resolve("status")).replaceFirst("(?s).*VmHWM:\\s*(\\d+).*", "$1");
+		Files.writeString(process.resolve("clear_refs"), "5");
+		return 1024 * Long.parseLong(kilobytes);
 	}
 
 	@Override
