@@ -2,6 +2,7 @@ package io.github.dqlite4j.node;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.raft.RaftDirectory;
+import io.github.dqlite4j.node.supervisor.SupervisedNode;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
@@ -265,6 +267,20 @@ class DamagedMemberTests {
 		kill("a");
 		assertThat(StoppedNode.read(path("a")).problems()).isEmpty();
 		assertThat(start("a").id()).isEqualTo(id);
+	}
+
+	@Test
+	@Tag("slow")
+	void supervisedNodeReportsItsNewId() throws Exception {
+		form("a", "b", "c");
+		stop("c");
+		try (SupervisedNode node = SupervisedNode.builder(path("c")).diskReserve(0).start()) {
+			long oldId = node.id();
+			Files.write(path("c").resolve(DirectoryImage.of(path("c")).newest(CLOSED)), new byte[0]);
+			ProcessHandle.of(node.state().pid()).orElseThrow().destroyForcibly();
+			Awaiting.until("the node is restarted", () -> node.state().restarts() == 1 && node.state().running());
+			assertThat(administration().members()).extracting(NodeInfo::id).contains(node.id()).doesNotContain(oldId);
+		}
 	}
 
 	private void form(String... names) throws Exception {

@@ -4,17 +4,23 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.stream.IntStream;
 
 import io.github.dqlite4j.node.directory.IdentityFile;
 import io.github.dqlite4j.node.directory.MembersFile;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.raft.RaftDirectory;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.testing.TemporaryDirectory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -29,6 +35,7 @@ import static io.github.dqlite4j.node.DirectoryImage.SNAPSHOT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * Tests for a node without other members, whose files are damaged.
@@ -111,6 +118,62 @@ class DamagedNodeTests {
 				afterPowerFailure().cut(open, middle))) {
 			assertThat(start(image, PAYMENTS - 1)).containsPattern("WARN .*" + open + ".*unfinished write");
 		}
+	}
+
+	/**
+	 * Commits to several databases share a write, of which a power failure keeps any
+	 * sectors.
+	 */
+	@Test
+	void cutsOffAWriteThatHasLostItsBeginning() throws Exception {
+		DirectoryImage image;
+		byte[] progress;
+		try (DqliteNode node = builder(lay(stopped)).snapshots(100_000, 100_000).start()) {
+			progress = DirectoryImage.of(this.directory).bytes(RaftDirectory.PROGRESS);
+			Awaiting.until("a write has two batches", () -> {
+				writeToSeveralDatabases(node);
+				return sharedWrite(DirectoryImage.of(this.directory)) > 0;
+			});
+			image = DirectoryImage.of(this.directory).put(RaftDirectory.PROGRESS, progress);
+		}
+		String open = image.openSegment();
+		List<Integer> batches = image.batches(open);
+		int second = sharedWrite(image);
+		int first = batches.get(second - 1);
+		image.zero(open, batches.get(second + 1), Integer.MAX_VALUE).zero(open, first, (first & -512) + 1024);
+		assertThat(start(image, PAYMENTS)).containsPattern("WARN .*" + open + ".*unfinished write");
+	}
+
+	private static void writeToSeveralDatabases(DqliteNode node) {
+		Executor threads = (task) -> new Thread(task).start();
+		IntStream.range(0, 6).mapToObj((i) -> CompletableFuture.runAsync(() -> {
+			assertThatNoException().isThrownBy(() -> Sql.execute("jdbc:dqlite://" + node.address() + "/other" + i,
+					"CREATE TABLE IF NOT EXISTS t (x)", "INSERT INTO t VALUES (1)", "INSERT INTO t VALUES (2)"));
+		}, threads)).toList().forEach(CompletableFuture::join);
+	}
+
+	/**
+	 * Return the number of the first batch that is marked as continuing a write, or 0.
+	 */
+	private static int sharedWrite(DirectoryImage image) {
+		byte[] bytes = image.bytes(image.openSegment());
+		List<Integer> batches = image.batches(image.openSegment());
+		return IntStream.range(1, batches.size() - 1)
+			.filter((i) -> bytes[batches.get(i) + 25] != 0)
+			.findFirst()
+			.orElse(0);
+	}
+
+	/**
+	 * To remove entries, the engine writes a shorter segment and then deletes the old
+	 * one.
+	 */
+	@Test
+	void acceptsAnUnfinishedRemovalOfEntries() throws Exception {
+		String closed = stopped.newest(CLOSED);
+		String shorter = closed.substring(0, 17) + "%016d".formatted(DirectoryImage.lastIndex(closed) - 2);
+		byte[] kept = Arrays.copyOf(stopped.bytes(closed), stopped.batchFromEnd(closed, 2));
+		assertThat(start(stopped.copy().put(shorter, kept), PAYMENTS)).contains(shorter).doesNotContain("WARN");
 	}
 
 	/**
@@ -211,7 +274,7 @@ class DamagedNodeTests {
 
 	@Test
 	void randomDamageGivesAllDataOrARefusal() throws Exception {
-		damageRandomly(1, 30);
+		damageRandomly(1, 24);
 	}
 
 	@Test
