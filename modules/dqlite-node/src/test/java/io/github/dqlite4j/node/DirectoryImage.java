@@ -2,9 +2,11 @@ package io.github.dqlite4j.node;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,6 +40,13 @@ final class DirectoryImage {
 					files.put(directory.relativize(file).toString(), Content.of(bytes, bytes.length));
 				}
 			}
+		}
+		catch (NoSuchFileException | UncheckedIOException ex) {
+			if (!Files.isDirectory(directory)) {
+				throw ex;
+			}
+			// a running node has renamed a file
+			return of(directory);
 		}
 		return new DirectoryImage(files);
 	}

@@ -105,7 +105,7 @@ class RaftDirectoryTests {
 	}
 
 	@Test
-	void ignoresAnIncompleteEntryAfterACrash() throws Exception {
+	void reportsADamagedLastEntryAfterACrash() throws Exception {
 		Path data = this.directory.resolve("torn");
 		try (NodeProcess server = Servers.start(data)) {
 			write(server.address(), 50);
@@ -128,7 +128,7 @@ class RaftDirectoryTests {
 		Files.write(segment, bytes);
 		RaftState torn = RaftDirectory.read(data);
 		assertThat(torn.last().index()).isEqualTo(before.index() - 1);
-		assertThat(torn.problems()).isEmpty();
+		assertThat(torn.problems()).singleElement().asString().contains(segment.getFileName().toString());
 	}
 
 }
