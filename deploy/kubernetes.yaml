@@ -1,6 +1,7 @@
 # Three nodes. Each pod is a member under its stable host name, because its IP address changes.
 #   kubectl apply -f deploy/kubernetes.yaml
-# dqlite has no users and passwords, so the NetworkPolicy restricts who can connect.
+# dqlite has no users and passwords, and the nodes warn that they run without TLS. The NetworkPolicy restricts who can
+# connect, if the network plugin of your cluster enforces it.
 apiVersion: v1
 kind: Service
 metadata:
@@ -24,8 +25,10 @@ metadata:
 spec:
   serviceName: dqlite
   replicas: 3
-  # one pod after the other: the first creates the cluster, and the others join it
-  podManagementPolicy: OrderedReady
+  # No pod is ready without a second one, so none may wait for another. Updates still replace one pod at a time.
+  podManagementPolicy: Parallel
+  # time for a pod to catch up before an update takes the next one
+  minReadySeconds: 30
   selector:
     matchLabels:
       app: dqlite
@@ -54,31 +57,43 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            # all pods: the first founds a cluster only if all the others answer and have none
             - name: DQLITE_NODES
               value: dqlite-0.dqlite:9001,dqlite-1.dqlite:9001,dqlite-2.dqlite:9001
           command: ["/bin/sh", "-c"]
           args:
             - |
-              join="--join $DQLITE_NODES"
-              # The first pod creates the cluster. If it has lost its volume, it must not create a second one: it joins
-              # the others if they have a leader.
-              if [ "$POD_NAME" = dqlite-0 ] && ! [ -e /var/lib/dqlite/data/dqlite-node.properties ] \
-                  && ! dqlite leader --timeout 10s; then join=; fi
-              exec dqlite server --data-dir /var/lib/dqlite/data --address "$POD_NAME.dqlite:9001" $join
+              data=/var/lib/dqlite/data
+              address="$POD_NAME.dqlite:9001"
+              # A pod that has lost its volume joins as a new member, in place of the one with its address. If the
+              # others have no leader now, its start fails once they have one, and the next start gets here again.
+              if ! [ -e "$data/dqlite-node.properties" ] && ! [ -e "$data/metadata1" ]; then
+                echo "The volume is empty. Removing $address from the cluster, if there is one."
+                dqlite remove "$address" --timeout 5s || echo "Nothing was removed, as is normal for a new cluster."
+              fi
+              # the pod's own name is in /etc/hosts, while DNS may still have the IP address of its predecessor
+              exec dqlite server --data-dir "$data" --address "$address" --bind "$POD_NAME:9001" \
+                --join "$DQLITE_NODES" --join-timeout 50m
           ports:
             - name: dqlite
               containerPort: 9001
-          # ready if the node responds and the cluster has a leader
+          # A node does not listen while it loads its data, waits to found the cluster, or waits for a leader to replace
+          # its damaged files. It gets an hour, in which the other probes do not run, and then starts again.
+          startupProbe:
+            tcpSocket:
+              port: dqlite
+            periodSeconds: 5
+            failureThreshold: 720
+          # ready if the node of this pod works and the cluster has a leader
           readinessProbe:
             exec:
-              command: ["dqlite", "leader", "--timeout", "3s"]
+              command: ["/bin/sh", "-c", "exec dqlite ready \"$POD_NAME.dqlite:9001\" --timeout 3s"]
             periodSeconds: 10
-            timeoutSeconds: 8
+            timeoutSeconds: 10
           # alive if it accepts connections: a restart does not help a cluster without a leader
           livenessProbe:
             tcpSocket:
               port: dqlite
-            initialDelaySeconds: 30
             periodSeconds: 10
           lifecycle:
             preStop:
@@ -91,7 +106,8 @@ spec:
               # includes the whole database
               memory: 512Mi
             limits:
-              memory: 1Gi
+              # above what one statement may take (--statement-memory), so that it fails and not the pod
+              memory: 2Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

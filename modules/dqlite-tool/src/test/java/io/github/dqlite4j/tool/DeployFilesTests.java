@@ -3,7 +3,6 @@ package io.github.dqlite4j.tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -87,13 +86,13 @@ class DeployFilesTests {
 	@Test
 	void kubernetesUsesExistingCommands() throws IOException {
 		String yaml = read("kubernetes.yaml");
-		Matcher server = Pattern.compile("exec dqlite (server .*) \\$join").matcher(yaml);
+		Matcher server = Pattern.compile("exec dqlite (server .*)").matcher(yaml.replace("\\\n", ""));
 		assertThat(server.find()).isTrue();
-		assertThat(parse(server.group(1)).subcommand().commandSpec().name()).isEqualTo("server");
-		Matcher probe = Pattern.compile("command: \\[\"dqlite\", (.*)]").matcher(yaml);
+		assertThat(parse(server.group(1)).subcommand().hasMatchedOption("--join")).isTrue();
+		Matcher probe = Pattern.compile("\"exec dqlite (ready .*)\"]").matcher(yaml);
 		assertThat(probe.find()).isTrue();
-		String[] words = Arrays.stream(probe.group(1).split(",\\s*")).toArray(String[]::new);
-		assertThat(parse(String.join(" ", words)).subcommand().commandSpec().name()).isEqualTo("leader");
+		assertThat(parse(probe.group(1).replace("\\", "")).subcommand().hasMatchedPositional(0)).isTrue();
+		assertThat(yaml).contains("podManagementPolicy: Parallel");
 		Matcher stop = Pattern.compile("\"dqlite (transfer .*?) \\|\\| true\"").matcher(yaml);
 		assertThat(stop.find()).isTrue();
 		assertThat(parse(stop.group(1).replace("\\", "")).subcommand().hasMatchedOption("--from")).isTrue();
