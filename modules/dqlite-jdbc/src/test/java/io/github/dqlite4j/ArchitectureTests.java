@@ -49,6 +49,7 @@ class ArchitectureTests {
 			Map.entry("client.leader", "protocol client.tls client.net"),
 			Map.entry("client", "protocol client.tls client.net client.leader client.internal"),
 			Map.entry("client.internal", "protocol"), Map.entry("client.backup", "protocol client.net client"),
+			Map.entry("jdbc.internal.backup", ""),
 			Map.entry("jdbc.type", "protocol client.tls client.net client.leader"),
 			Map.entry("jdbc.sql", "protocol jdbc.type"), Map.entry("jdbc.metadata", "protocol jdbc.sql"),
 			Map.entry("jdbc.execution", "protocol client.net client jdbc.type jdbc.sql"),

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
@@ -12,6 +11,7 @@ import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.backup.BackupListener;
 import io.github.dqlite4j.client.backup.BackupResult;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
+import io.github.dqlite4j.jdbc.internal.backup.FileCheck;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.tool.cli.ClusterOptions;
 import io.github.dqlite4j.tool.cli.ExitStatus;
@@ -96,18 +96,19 @@ public final class BackupCommand implements Callable<Integer> {
 		};
 	}
 
-	private static void check(DatabaseName database, Path copy) throws IOException {
+	private void check(DatabaseName database, Path copy) throws IOException {
 		try (SourceFile file = SourceFile.open(copy)) {
-			List<String> problems = file.integrityProblems();
-			if (!problems.isEmpty()) {
+			FileCheck check = FileCheck.full(file.connection());
+			if (!check.damage().isEmpty()) {
 				throw new IOException("The backup of database '" + database + "' is damaged and was deleted: "
-						+ problems + ". Use --no-check to keep it.");
+						+ check.damage() + ". Use --no-check to keep it.");
 			}
 			if (file.hasTable(RestoreTarget.JOURNAL)) {
 				throw new IOException(
 						"A restore of database '" + database + "' was not finished, so the backup was deleted."
 								+ " Run the restore again, or use --no-check to keep the backup.");
 			}
+			check.warnings().forEach((warning) -> this.output.err().println("Warning: " + warning));
 		}
 		catch (SQLException ex) {
 			throw new IOException("The backup of database '" + database + "' can't be read: " + ex.getMessage(), ex);

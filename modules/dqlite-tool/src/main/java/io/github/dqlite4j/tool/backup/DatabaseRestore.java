@@ -4,11 +4,13 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 
 import io.github.dqlite4j.tool.backup.SchemaObject.Kind;
 import io.github.dqlite4j.tool.cli.CommandFailure;
@@ -16,16 +18,11 @@ import io.github.dqlite4j.tool.cli.Progress;
 
 /**
  * Copies a SQLite file into a database of the cluster with SQL statements, in
- * transactions of limited size. Tables come first, then rows, then indexes, views and
+ * transactions of limited size. Tables and views come first, then rows, then indexes and
  * triggers. Indexes of large tables are created before the rows, because creating them
  * later would be one huge transaction.
  */
 final class DatabaseRestore {
-
-	/**
-	 * An index on more rows would be a single transaction of tens of megabytes.
-	 */
-	private static final long LARGE_TABLE = 200_000;
 
 	private final SourceFile source;
 
@@ -33,7 +30,12 @@ final class DatabaseRestore {
 
 	private final Progress progress;
 
-	DatabaseRestore(SourceFile source, RestoreTarget target, Progress progress) {
+	private final Consumer<String> violations;
+
+	private long copied;
+
+	DatabaseRestore(SourceFile source, RestoreTarget target, Progress progress, Consumer<String> violations) {
+		this.violations = violations;
 		this.source = source;
 		this.target = target;
 		this.progress = progress;
@@ -48,37 +50,52 @@ final class DatabaseRestore {
 	 */
 	RestoreResult run() throws SQLException {
 		List<SchemaObject> objects = this.source.objects();
-		List<SourceTable> tables = new ArrayList<>();
+		List<TableCopy> copies = new ArrayList<>();
+		Set<String> indexedFirst = new HashSet<>();
 		for (SchemaObject object : objects) {
 			if (object.kind() == Kind.TABLE || object.kind() == Kind.SHADOW_TABLE) {
-				tables.add(this.source.table(object));
+				TableCopy copy = new TableCopy(this.source, this.target, object, this.violations);
+				copies.add(copy);
+				if (copy.needsIndexesFirst()) {
+					indexedFirst.add(object.name());
+				}
 			}
 		}
-		Set<String> large = tables.stream()
-			.filter((table) -> table.rows() > LARGE_TABLE)
-			.map(SourceTable::name)
-			.collect(Collectors.toSet());
-		List<SchemaObject> early = objects.stream()
-			.filter((object) -> object.kind() == Kind.INDEX && large.contains(object.table()))
-			.toList();
+		List<SourceTable> tables = copies.stream().map(TableCopy::table).toList();
+		List<SchemaObject> indexes = ofKind(objects, Kind.INDEX);
 		clear(this.target);
-		create(objects.stream().filter((object) -> object.kind() == Kind.TABLE).toList());
-		create(objects.stream().filter((object) -> object.kind() == Kind.VIRTUAL_TABLE).toList());
-		create(early);
-		long rows = copyRows(tables);
+		createTables(objects);
+		create(indexes.stream().filter((index) -> indexedFirst.contains(index.table())).toList());
+		copyRows(copies);
 		copyCounters();
-		List<SchemaObject> late = new ArrayList<>();
-		for (Kind kind : List.of(Kind.INDEX, Kind.VIEW, Kind.TRIGGER)) {
-			objects.stream().filter((object) -> object.kind() == kind && !early.contains(object)).forEach(late::add);
+		for (SchemaObject index : indexes) {
+			if (!indexedFirst.contains(index.table())) {
+				create(List.of(index));
+			}
 		}
-		for (SchemaObject object : late) {
-			create(List.of(object));
-		}
+		create(ofKind(objects, Kind.TRIGGER));
 		copyStatistics();
 		copyNumbers();
 		verify(tables);
-		return new RestoreResult((int) tables.stream().filter((table) -> !table.shadow()).count(), rows,
-				late.size() + early.size(), compareViolations());
+		return new RestoreResult((int) tables.stream().filter((table) -> !table.shadow()).count(), this.copied,
+				indexes.size() + ofKind(objects, Kind.VIEW).size() + ofKind(objects, Kind.TRIGGER).size(),
+				compareViolations(tables));
+	}
+
+	private static List<SchemaObject> ofKind(List<SchemaObject> objects, Kind kind) {
+		return objects.stream().filter((object) -> object.kind() == kind).toList();
+	}
+
+	private void createTables(List<SchemaObject> objects) throws SQLException {
+		create(ofKind(objects, Kind.TABLE));
+		// a full-text index may take its columns from a view
+		create(ofKind(objects, Kind.VIEW));
+		create(ofKind(objects, Kind.VIRTUAL_TABLE));
+		// some are only created on demand, and others only have the name of one
+		List<String> existing = this.target.names("table");
+		create(ofKind(objects, Kind.SHADOW_TABLE).stream()
+			.filter((table) -> !existing.contains(table.name()))
+			.toList());
 	}
 
 	/**
@@ -86,18 +103,18 @@ final class DatabaseRestore {
 	 * @param target the database with the unfinished restore
 	 */
 	static void clear(RestoreTarget target) throws SQLException {
-		for (String type : List.of("trigger", "view")) {
-			for (String name : target.names(type)) {
-				drop(target, type, name);
-			}
+		for (String name : target.names("trigger")) {
+			drop(target, "trigger", name);
 		}
-		// virtual tables first: this also drops their shadow tables
+		// this also drops their shadow tables, and may need their content
 		for (String name : target
 			.texts("SELECT name FROM sqlite_schema WHERE type = 'table' AND sql LIKE 'CREATE VIRTUAL%'")) {
 			drop(target, "table", name);
 		}
-		for (String name : target.names("table")) {
-			drop(target, "table", name);
+		for (String type : List.of("view", "table")) {
+			for (String name : target.names(type)) {
+				drop(target, type, name);
+			}
 		}
 	}
 
@@ -123,52 +140,29 @@ final class DatabaseRestore {
 		});
 	}
 
-	private long copyRows(List<SourceTable> tables) throws SQLException {
-		long total = tables.stream().mapToLong(SourceTable::rows).sum();
-		long copied = 0;
-		boolean utf8 = this.source.isUtf8();
-		for (SourceTable table : tables) {
-			if (table.shadow()) {
-				this.target.inTransaction((connection) -> RestoreTarget.execute(connection,
-						"DELETE FROM " + SchemaObject.quote(table.name())));
+	private void copyRows(List<TableCopy> copies) throws SQLException {
+		long total = copies.stream().mapToLong((copy) -> copy.table().rows()).sum();
+		for (TableCopy copy : copies) {
+			String name = copy.table().name();
+			try {
+				copy.run((rows) -> {
+					this.copied += rows;
+					this.progress.show("restore " + name, this.copied, total, "rows");
+				});
 			}
-			RowBatchBuffer buffer = new RowBatchBuffer(table, utf8);
-			try (Statement statement = this.source.connection().createStatement();
-					ResultSet rows = statement.executeQuery(table.selectSql())) {
-				while (rows.next()) {
-					buffer.add(rows);
-					if (buffer.isFull()) {
-						copied = flush(table, buffer, copied);
-						this.progress.show("restore " + table.name(), copied, total, "rows");
-					}
-				}
+			catch (SQLException ex) {
+				throw named("Rows can't be written to the table '" + name + "'", ex);
 			}
-			copied = flush(table, buffer, copied);
-			this.progress.show("restore " + table.name(), copied, total, "rows");
 		}
-		return copied;
-	}
-
-	private long flush(SourceTable table, RowBatchBuffer buffer, long copied) throws SQLException {
-		if (buffer.isEmpty()) {
-			return copied;
-		}
-		int size = buffer.size();
-		try {
-			this.target.inTransaction(buffer::writeTo);
-		}
-		catch (SQLException ex) {
-			throw named("Rows can't be written to the table '" + table.name() + "'", ex);
-		}
-		buffer.clear();
-		return copied + size;
 	}
 
 	/**
 	 * Restore the last keys of AUTOINCREMENT, including those of deleted rows.
 	 */
 	private void copyCounters() throws SQLException {
-		if (this.source.hasTable("sqlite_sequence")) {
+		// the file keeps this table after the last one with AUTOINCREMENT was dropped
+		if (this.source.hasTable("sqlite_sequence")
+				&& this.target.number("SELECT count(*) FROM sqlite_schema WHERE name = 'sqlite_sequence'") > 0) {
 			copyInternal("sqlite_sequence", List.of("name", "seq"));
 		}
 	}
@@ -191,7 +185,7 @@ final class DatabaseRestore {
 		}
 		this.target.inTransaction((connection) -> {
 			RestoreTarget.execute(connection, "DELETE FROM " + name);
-			buffer.writeTo(connection);
+			buffer.writeTo(connection, 0, buffer.size());
 		});
 	}
 
@@ -215,9 +209,18 @@ final class DatabaseRestore {
 		}
 	}
 
-	private long compareViolations() throws SQLException {
-		long before = this.source.texts("PRAGMA foreign_key_check").size();
-		long after = this.target.texts("PRAGMA foreign_key_check").size();
+	private long compareViolations(List<SourceTable> tables) throws SQLException {
+		long before = 0;
+		long after = 0;
+		for (SourceTable table : tables) {
+			// SQLite can't check a foreign key to columns that are not unique
+			String count = "SELECT count(*) FROM pragma_foreign_key_check(" + SourceFile.literal(table.name()) + ")";
+			OptionalLong inFile = this.source.numberIfComputable(count);
+			if (inFile.isPresent()) {
+				before += inFile.getAsLong();
+				after += this.target.number(count);
+			}
+		}
 		if (before != after) {
 			throw new CommandFailure(after + " rows violate a foreign key after the restore, but " + before
 					+ " in the file. Another client writes to the database: stop it and run the restore again.");

@@ -9,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
+import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.OptionKey;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
+import io.github.dqlite4j.jdbc.internal.backup.FileCheck;
 import io.github.dqlite4j.tool.cli.ClusterOptions;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;
@@ -58,7 +60,8 @@ public final class RestoreCommand implements Callable<Integer> {
 	@Option(names = "--force", description = "Delete everything in the database first.")
 	private boolean force;
 
-	@Option(names = "--no-check", description = "Do not run PRAGMA integrity_check on the file first.")
+	@Option(names = "--no-check",
+			description = "Do not check the indexes of the file, and restore it also if it is damaged.")
 	private boolean unchecked;
 
 	@Option(names = "--convert-dates",
@@ -96,7 +99,8 @@ public final class RestoreCommand implements Callable<Integer> {
 		Progress progress = new Progress(this.output.err(), this.output.isJson());
 		try (SourceFile source = SourceFile.open(file);
 				RestoreTarget target = new RestoreTarget(new DqliteDataSource(options))) {
-			check(source);
+			TargetEngines engines = new TargetEngines(new Cluster(options), this.cluster.timeout());
+			check(source, engines);
 			if (this.convertDates) {
 				source.convertDates();
 			}
@@ -104,7 +108,11 @@ public final class RestoreCommand implements Callable<Integer> {
 			sequences.addAll(this.withoutCounters ? List.of() : SequencesRestore.statements(source));
 			prepare(target, options);
 			target.begin(name);
-			RestoreResult result = new DatabaseRestore(source, target, progress).run();
+			RestoreResult result = new DatabaseRestore(source, target, progress, (violation) -> {
+				engines.requireTolerant("The restore is not finished. " + violation);
+				progress.clear();
+				warn(violation + " They are restored as they are.");
+			}).run();
 			target.inTransaction((connection) -> {
 				for (String sequence : sequences) {
 					RestoreTarget.execute(connection, sequence);
@@ -120,19 +128,25 @@ public final class RestoreCommand implements Callable<Integer> {
 		}
 	}
 
-	private void check(SourceFile source) throws SQLException {
+	private void check(SourceFile source, TargetEngines engines) throws SQLException {
 		if (source.hasTable(RestoreTarget.JOURNAL)) {
 			throw new CommandFailure("The file " + source.path() + " is a backup of an unfinished restore."
 					+ " Restore the original file instead.");
 		}
-		if (this.unchecked) {
-			return;
+		FileCheck check = this.unchecked ? FileCheck.quick(source.connection()) : FileCheck.full(source.connection());
+		if (!this.unchecked && !check.damage().isEmpty()) {
+			throw new CommandFailure("The file " + source.path() + " is damaged, nothing was restored: "
+					+ check.damage() + ". Use --no-check to restore it anyway.");
 		}
-		List<String> problems = source.problemsOfRows();
-		if (!problems.isEmpty()) {
-			throw new CommandFailure("The file " + source.path() + " is damaged, nothing was restored: " + problems
-					+ ". Use --no-check to restore it anyway.");
+		if (!check.rowFindings().isEmpty()) {
+			engines.requireTolerant(
+					"Nothing was restored. SQLite's check objects to rows of the file: " + check.rowFindings() + ".");
 		}
+		check.warnings().forEach(this::warn);
+	}
+
+	private void warn(String sentence) {
+		this.output.err().println("Warning: " + sentence);
 	}
 
 	private void prepare(RestoreTarget target, ConnectionOptions options) throws SQLException {

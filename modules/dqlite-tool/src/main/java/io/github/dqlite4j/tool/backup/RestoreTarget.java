@@ -3,6 +3,7 @@ package io.github.dqlite4j.tool.backup;
 import java.io.Closeable;
 import java.io.IOException;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -14,6 +15,7 @@ import java.util.Set;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -118,8 +120,9 @@ final class RestoreTarget implements Closeable {
 				// has no effect inside a transaction, and ends with the session
 				execute(current, "PRAGMA foreign_keys = OFF");
 				current.setAutoCommit(false);
-				work.run(current);
+				// after a write, the driver can't continue in another session
 				execute(current, "UPDATE " + JOURNAL + " SET step = " + next);
+				work.run(current);
 				current.commit();
 				this.step = next;
 			});
@@ -141,12 +144,13 @@ final class RestoreTarget implements Closeable {
 			attempt.run();
 		}
 		catch (SQLException ex) {
+			// the failed work may have left settings in the session
+			disconnect();
 			boolean repeatable = UNKNOWN.equals(ex.getSQLState()) || NOT_APPLIED.contains(ex.getSQLState());
 			if (!repeatable || deadline.isOver()) {
 				throw ex;
 			}
 			logger.info("Repeating a transaction of the restore: {}", ex.getMessage());
-			disconnect();
 		}
 		finally {
 			endTransaction();
@@ -197,6 +201,17 @@ final class RestoreTarget implements Closeable {
 		}
 	}
 
+	/**
+	 * Change a setting of the session, also one that the driver refuses to applications.
+	 * @param setting what follows PRAGMA
+	 */
+	static void set(Connection connection, String setting) throws SQLException {
+		try (PreparedStatement pragma = connection.unwrap(CatalogConnection.class)
+			.prepareCatalogQuery("PRAGMA " + setting, 0)) {
+			pragma.execute();
+		}
+	}
+
 	private Connection connect() throws SQLException {
 		Connection current = this.connection;
 		if (current == null) {
@@ -206,7 +221,10 @@ final class RestoreTarget implements Closeable {
 		return current;
 	}
 
-	private void disconnect() throws SQLException {
+	/**
+	 * End the session. The next statement opens a new one.
+	 */
+	void disconnect() throws SQLException {
 		Connection current = this.connection;
 		this.connection = null;
 		if (current != null) {

@@ -45,10 +45,6 @@ final class RowBatchBuffer {
 		return this.rows.size() >= MAX_ROWS || this.bytes >= MAX_BYTES;
 	}
 
-	boolean isEmpty() {
-		return this.rows.isEmpty();
-	}
-
 	int size() {
 		return this.rows.size();
 	}
@@ -91,15 +87,16 @@ final class RowBatchBuffer {
 	}
 
 	/**
-	 * Write the rows.
+	 * Write some of the rows.
+	 * @param from the index of the first one
+	 * @param to the index after the last one
 	 */
-	void writeTo(Connection connection) throws SQLException {
-		int start = 0;
-		while (start < this.rows.size()) {
+	void writeTo(Connection connection, int from, int to) throws SQLException {
+		int start = from;
+		while (start < to) {
 			boolean[] form = this.rows.get(start).asBytes();
 			int end = start;
-			while (end < this.rows.size() && end - start < BATCH_ROWS
-					&& Arrays.equals(this.rows.get(end).asBytes(), form)) {
+			while (end < to && end - start < BATCH_ROWS && Arrays.equals(this.rows.get(end).asBytes(), form)) {
 				end++;
 			}
 			write(connection, form, this.rows.subList(start, end));

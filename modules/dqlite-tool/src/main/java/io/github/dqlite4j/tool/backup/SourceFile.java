@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -29,11 +30,10 @@ final class SourceFile implements Closeable {
 
 	private static final List<String> ROW_ID_NAMES = List.of("rowid", "_rowid_", "oid");
 
-	private static final String TABLES_WITHOUT_COMPUTED_INDEXES = """
-			SELECT t.name FROM sqlite_schema t WHERE t.type = 'table' AND NOT EXISTS (
-				SELECT 1 FROM pragma_index_list(t.name) i CROSS JOIN pragma_index_info(i.name) k
-				WHERE i.partial OR k.cid = -2
-					OR k.cid IN (SELECT cid FROM pragma_table_xinfo(t.name) WHERE hidden = 2))""";
+	private static final String HAS_UNIQUE_INDEX_AND_LIKE = """
+			SELECT EXISTS (SELECT 1 FROM pragma_index_list(%1$s) WHERE "unique")
+				AND EXISTS (SELECT 1 FROM sqlite_schema
+					WHERE tbl_name = %1$s AND type <> 'trigger' AND sql LIKE '%%like%%')""";
 
 	private final Path path;
 
@@ -83,6 +83,10 @@ final class SourceFile implements Closeable {
 		this.convertsDates = true;
 	}
 
+	boolean convertsDates() {
+		return this.convertsDates;
+	}
+
 	Path path() {
 		return this.path;
 	}
@@ -92,42 +96,43 @@ final class SourceFile implements Closeable {
 	}
 
 	/**
-	 * Check the integrity of the file.
-	 * @return the problems; empty if there are none
+	 * Return whether a table has a unique index, and its indexes were computed under
+	 * {@code PRAGMA case_sensitive_like}. Its rows may not be unique otherwise.
 	 */
-	List<String> integrityProblems() throws SQLException {
-		return problems("PRAGMA integrity_check");
+	boolean needsCaseSensitiveLike(String table) throws SQLException {
+		if (number(HAS_UNIQUE_INDEX_AND_LIKE.formatted(literal(table))) == 0 || fitsItsIndexes(table)) {
+			return false;
+		}
+		RestoreTarget.execute(this.connection, "PRAGMA case_sensitive_like = ON");
+		try {
+			return fitsItsIndexes(table);
+		}
+		finally {
+			RestoreTarget.execute(this.connection, "PRAGMA case_sensitive_like = OFF");
+		}
+	}
+
+	private boolean fitsItsIndexes(String table) throws SQLException {
+		RestoreTarget.execute(this.connection, "PRAGMA ignore_check_constraints = ON");
+		try {
+			return numberIfComputable(
+					"SELECT count(*) FROM pragma_integrity_check(" + literal(table) + ") WHERE integrity_check <> 'ok'")
+				.orElse(1) == 0;
+		}
+		finally {
+			RestoreTarget.execute(this.connection, "PRAGMA ignore_check_constraints = OFF");
+		}
 	}
 
 	/**
-	 * Check the integrity of the file, except for indexes whose entries are computed.
-	 * Another version of SQLite may have computed other entries, and a restore computes
-	 * them again.
-	 * @return the problems; empty if there are none
+	 * Return the bytes that a table takes, without its indexes.
 	 */
-	List<String> problemsOfRows() throws SQLException {
-		List<String> problems = integrityProblems();
-		if (problems.isEmpty() || !problems("PRAGMA quick_check").isEmpty()) {
-			return problems;
-		}
-		List<String> remaining = new ArrayList<>();
-		for (String table : texts(TABLES_WITHOUT_COMPUTED_INDEXES)) {
-			remaining.addAll(problems("PRAGMA integrity_check(" + SchemaObject.quote(table) + ")"));
-		}
-		return remaining;
+	long size(String table) throws SQLException {
+		return number("SELECT pgsize FROM dbstat WHERE aggregate = TRUE AND name = " + literal(table));
 	}
 
-	private List<String> problems(String check) throws SQLException {
-		try {
-			List<String> lines = texts(check);
-			return lines.equals(List.of("ok")) ? List.of() : lines;
-		}
-		catch (SQLException ex) {
-			if (ex.getErrorCode() == SQLiteErrorCode.SQLITE_CORRUPT.code) {
-				return List.of(String.valueOf(ex.getMessage()));
-			}
-			throw ex;
-		}
+	static String literal(String text) {
+		return "'" + text.replace("'", "''") + "'";
 	}
 
 	/**
@@ -229,6 +234,22 @@ final class SourceFile implements Closeable {
 	long number(String sql) throws SQLException {
 		try (Statement statement = this.connection.createStatement(); ResultSet rows = statement.executeQuery(sql)) {
 			return rows.next() ? rows.getLong(1) : 0;
+		}
+	}
+
+	/**
+	 * Run a query that may fail because of the schema or the rows.
+	 * @return the number, or empty if the query fails in this way
+	 */
+	OptionalLong numberIfComputable(String sql) throws SQLException {
+		try {
+			return OptionalLong.of(number(sql));
+		}
+		catch (SQLException ex) {
+			if (ex.getErrorCode() != SQLiteErrorCode.SQLITE_ERROR.code) {
+				throw ex;
+			}
+			return OptionalLong.empty();
 		}
 	}
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A table to copy.
  *
  * @param name the name of the table
- * @param columns the columns, except for generated ones
+ * @param columns the columns whose values are copied
  * @param conversions expressions that replace quoted columns
  * @param rowId a name for the rowid that is not the name of a column, or {@code null} if
  * there is none
@@ -33,6 +33,15 @@ record SourceTable(String name, List<String> columns, Map<String, String> conver
 		}
 		this.columns.forEach((column) -> values.add(SchemaObject.quote(column)));
 		return values;
+	}
+
+	/**
+	 * Return this table with more columns to copy.
+	 */
+	SourceTable with(List<String> more) {
+		List<String> all = new ArrayList<>(this.columns);
+		all.addAll(more);
+		return new SourceTable(this.name, all, this.conversions, this.rowId, this.rows, this.shadow);
 	}
 
 	String selectSql() {

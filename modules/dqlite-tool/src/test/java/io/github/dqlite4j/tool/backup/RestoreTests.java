@@ -187,9 +187,9 @@ class RestoreTests {
 	@Test
 	void interruptedRestoreIsReportedAndCanBeRepeated(TestInfo test) throws Exception {
 		Path broken = this.directory.resolve("broken.db");
-		Content.create(broken, "CREATE TABLE a (x)", "INSERT INTO a VALUES (1)", "CREATE TABLE b (x CHECK (x > 0))",
-				"PRAGMA ignore_check_constraints = ON", "INSERT INTO b VALUES (-1)");
-		run(test, "restore", broken, "--no-check").failed(ExitStatus.FAILED, "'b'");
+		Content.create(broken, "CREATE TABLE a (x)", "INSERT INTO a VALUES (1)",
+				"CREATE TABLE b (x DATE CHECK (typeof(x) = 'integer'))", "INSERT INTO b VALUES (1795271400500)");
+		run(test, "restore", broken, "--convert-dates").failed(ExitStatus.FAILED, "'b'");
 		Path copy = this.directory.resolve("half.db");
 		run(test, "backup", copy).failed(ExitStatus.FAILED, "was not finished");
 		assertThat(copy).doesNotExist();

@@ -31,6 +31,7 @@ import org.sqlite.SQLiteConfig;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -124,6 +125,18 @@ class DqliteBackupAutoConfigurationTests {
 		}
 		assertThatIOException().isThrownBy(() -> new IntegrityCheck().complete(new DatabaseName("app"), file))
 			.withMessageContaining("is damaged");
+	}
+
+	@Test
+	void keepsABackupWithRowsThatSqliteObjectsTo() throws Exception {
+		Path file = this.directory.resolve("sound.db");
+		try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
+				Statement statement = connection.createStatement()) {
+			statement.execute("CREATE TABLE note (text TEXT)");
+			statement.execute("CREATE VIRTUAL TABLE words USING fts4(content=note, text)");
+			statement.execute("INSERT INTO note VALUES ('not indexed')");
+		}
+		assertThatNoException().isThrownBy(() -> new IntegrityCheck().complete(new DatabaseName("app"), file));
 	}
 
 	@Test
