@@ -85,10 +85,15 @@ class StatefulSetTests {
 		assertThat(third.passes("livenessProbe")).isFalse();
 
 		killPods();
+		Files.delete(third.volume().resolve("data/metadata1"));
+		Files.deleteIfExists(third.volume().resolve("data/metadata2"));
 		second.start();
+		third.start();
 		Awaiting.until("a pod without a leader has started", () -> second.passes("startupProbe"));
 		assertThat(second.passes("livenessProbe")).isTrue();
 		assertThat(second.isReady()).isFalse();
+		Awaiting.until("the damaged pod waits for a leader", () -> third.log().contains("have no leader"));
+		assertThat(third.passes("startupProbe")).isFalse();
 		awaitAllReady();
 		sql("INSERT INTO t VALUES (2)");
 
