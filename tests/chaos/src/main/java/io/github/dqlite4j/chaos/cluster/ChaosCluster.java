@@ -200,10 +200,12 @@ public final class ChaosCluster implements AutoCloseable {
 	 * @throws IOException if a node does not answer
 	 */
 	public void compareReplicas() throws IOException {
+		logger.info("Comparing the members");
 		awaitWhole();
 		for (String database : this.databases) {
 			new Replicas(addresses()).awaitEqual(database, TIMEOUT);
 		}
+		logger.info("All members have the same pages");
 	}
 
 	/**

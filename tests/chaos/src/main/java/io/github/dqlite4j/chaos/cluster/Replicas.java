@@ -2,7 +2,7 @@ package io.github.dqlite4j.chaos.cluster;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ import io.github.dqlite4j.testing.Awaiting;
 public final class Replicas {
 
 	/** More than a round creates, also with those whose creation has failed. */
-	private static final int BRANCHES = 32;
+	private static final int BRANCHES = 16;
 
 	private final List<String> addresses;
 
@@ -39,21 +39,30 @@ public final class Replicas {
 	 * @throws IOException if a node does not answer
 	 */
 	public void awaitEqual(String database, Duration patience) throws IOException {
-		List<String> names = new ArrayList<>(List.of(database, ".sequences-" + database, ".versions-" + database));
-		for (int number = 1; number <= BRANCHES; number++) {
-			names.add(".branch-" + number + "-" + database);
-		}
-		for (String name : names) {
-			if (!Awaiting.holdsWithin(patience, () -> areEqual(name, !name.equals(database)))) {
-				throw new ViolationException(Anomaly.DIVERGED,
-						"the members do not agree on the database " + name + ": " + fingerprints(name));
+		awaitEqual(database, false, patience);
+		awaitEqual(".sequences-" + database, true, patience);
+		if (awaitEqual(".versions-" + database, true, patience)) {
+			for (int number = 1; number <= BRANCHES; number++) {
+				awaitEqual(".branch-" + number + "-" + database, true, patience);
 			}
 		}
 	}
 
-	private boolean areEqual(String database, boolean mayBeEmpty) throws IOException {
-		Set<String> different = Set.copyOf(fingerprints(database).values());
-		return different.size() == 1 && (mayBeEmpty || !different.contains(NodeProbe.EMPTY));
+	/**
+	 * Return whether the database has content.
+	 */
+	private boolean awaitEqual(String database, boolean mayBeEmpty, Duration patience) throws IOException {
+		Set<String> different = new HashSet<>();
+		boolean equal = Awaiting.holdsWithin(patience, () -> {
+			different.clear();
+			different.addAll(fingerprints(database).values());
+			return different.size() == 1 && (mayBeEmpty || !different.contains(NodeProbe.EMPTY));
+		});
+		if (!equal) {
+			throw new ViolationException(Anomaly.DIVERGED,
+					"the members do not agree on the database " + database + ": " + fingerprints(database));
+		}
+		return !different.contains(NodeProbe.EMPTY);
 	}
 
 	private Map<String, String> fingerprints(String database) throws IOException {

@@ -27,6 +27,8 @@ class ReplicasTests {
 			execute(one, "bank", "CREATE TABLE account AS SELECT 100 AS balance");
 			execute(other, "bank", "CREATE TABLE account AS SELECT 100 AS balance");
 			replicas.awaitEqual("bank", Duration.ZERO);
+			execute(one, ".versions-bank", "CREATE TABLE branch (name)");
+			execute(other, ".versions-bank", "CREATE TABLE branch (name)");
 			execute(one, ".branch-2-bank", "CREATE TABLE account (balance)");
 			assertDiffer(replicas, ".branch-2-bank");
 			execute(one, "bank", "UPDATE account SET balance = 60");
