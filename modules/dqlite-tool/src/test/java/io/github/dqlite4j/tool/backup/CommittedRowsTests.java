@@ -6,12 +6,15 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.development.DevelopmentNode;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.NodeOptions;
 import io.github.dqlite4j.node.RunningNode;
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.EarlierEngineProxy;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.testing.Content;
@@ -193,6 +196,26 @@ class CommittedRowsTests {
 		Content.create(file, NULL_IN_NOT_NULL);
 		try (RunningNode development = DevelopmentNode.start(this.directory.resolve("development"))) {
 			assertRestored(file, "jdbc:dqlite://" + development.address() + "/app");
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void keepsSuchRowsFromAMemberWithAnotherEngine() throws Exception {
+		Path nulls = this.directory.resolve("null.db");
+		Content.create(nulls, NULL_IN_NOT_NULL);
+		Path check = this.directory.resolve("check.db");
+		Content.create(check, "CREATE TABLE b (x CHECK (x > 0))", "PRAGMA ignore_check_constraints = ON",
+				"INSERT INTO b VALUES (-1)");
+		try (DqliteNode leader = DqliteNode.builder(this.directory.resolve("node")).voters(1).standbys(0).start();
+				EarlierEngineProxy spare = new EarlierEngineProxy(node.address())) {
+			new ClusterAdministration(List.of(NodeAddress.parse(leader.address())), Awaiting.DEADLINE).add(2,
+					NodeAddress.parse(spare.address()));
+			String url = "jdbc:dqlite://" + leader.address() + "/app";
+			run("restore", url, nulls, "--no-check").failed(ExitStatus.FAILED, "[" + spare.address() + "] run an");
+			assertThat(Sql.number(url, "SELECT count(*) FROM sqlite_schema")).isZero();
+			run("restore", url, check).failed(ExitStatus.FAILED, "[" + spare.address() + "] run an");
+			assertThat(Sql.number(url, "SELECT count(*) FROM b")).isZero();
 		}
 	}
 
