@@ -1,10 +1,12 @@
 #include "large_messages.h"
 
+#include "../raft/log.h"
 #include "../raft/progress.h"
 #include "peer_link.h"
 #include "pulse.h"
 
-enum { LARGE_MESSAGE = 1 << 20, SLOW_DISK_BYTES_PER_MILLISECOND = 50 * 1000 };
+/* A follower has some election timeouts, and the time of a slow disk, to confirm what has left the leader. */
+enum { LARGE_MESSAGE = 1 << 20, TIMEOUTS = 5, SLOW_DISK_BYTES_PER_MILLISECOND = 50 * 1000 };
 
 static uv_stream_t *link_to(struct raft *r, unsigned i)
 {
@@ -20,10 +22,10 @@ static bool probe_must_wait(struct raft *r, unsigned i, raft_index first_index, 
 		return true;
 	}
 	if (probe->first_index == first_index &&
-	    now - probe->sent_at < r->election_timeout + size / SLOW_DISK_BYTES_PER_MILLISECOND) {
+	    now - probe->sent_at < TIMEOUTS * r->election_timeout + size / SLOW_DISK_BYTES_PER_MILLISECOND) {
 		return true;
 	}
-	*probe = (struct large_probe){ .first_index = first_index, .sent_at = now };
+	*probe = (struct large_probe){ .first_index = first_index, .next_index = logLastIndex(r->log) + 1, .sent_at = now };
 	return false;
 }
 
@@ -44,6 +46,14 @@ bool large_message_must_wait(struct raft *r, unsigned i, const struct raft_appen
 		pulse_send(r, &r->configuration.servers[i]);
 	}
 	return false;
+}
+
+void large_message_skip_probe(struct raft *r, unsigned i)
+{
+	const struct large_probe *probe = &r->leader_state.progress[i].large_probe;
+	if (probe->first_index != 0 && probe->next_index > progressNextIndex(r, i)) {
+		progressOptimisticNextIndex(r, i, probe->next_index);
+	}
 }
 
 void large_message_extend_snapshot(struct raft *r, unsigned i)
