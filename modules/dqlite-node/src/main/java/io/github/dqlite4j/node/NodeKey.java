@@ -76,7 +76,7 @@ public enum NodeKey {
 					+ " of the database."),
 
 	TRANSACTION_SIZE("transaction-size", sizeLimit("The transaction size"), "1GB",
-			"Size of the pages that one transaction may change, 0 for no limit."),
+			"Size of the pages that one transaction may change, 0 for the most that is possible (2000MB)."),
 
 	LOG_SIZE("log-size", sizeLimit("The log size"), "256MB",
 			"Size of the log at which the node takes a snapshot and drops older entries, 0 for no limit."),

@@ -119,8 +119,8 @@ final class NodeLauncher {
 	private NodeStartException failure(NativeException ex, Path directory, NodeIdentity identity) {
 		String remedy = "Check the free space and the file system of the directory; the engine is " + this.engine + ".";
 		if (identity.state() == State.MEMBER) {
-			remedy += " If files are damaged, restore the directory from a backup; if other nodes have the data, remove"
-					+ " this one from the cluster and let it join again with an empty directory.";
+			remedy += " 'dqlite status' checks its files. If other nodes have the data, remove this one from the"
+					+ " cluster and let it join again with an empty directory.";
 		}
 		return new NodeStartException(Reason.ENGINE_FAILED, "The dqlite node " + identity.displayId() + " in "
 				+ directory + " cannot start at " + identity.address() + ". " + ex.getMessage() + ".", remedy, ex);

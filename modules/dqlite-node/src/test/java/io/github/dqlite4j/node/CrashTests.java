@@ -144,7 +144,7 @@ class CrashTests {
 			.satisfies((ex) -> {
 				assertThat(ex.reason()).isEqualTo(Reason.ENGINE_FAILED);
 				assertThat(ex.problem()).contains(this.directory.toString()).containsPattern(why);
-				assertThat(ex.remedy()).contains("restore the directory from a backup");
+				assertThat(ex.remedy()).contains("'dqlite status' checks its files");
 			});
 	}
 
