@@ -201,6 +201,9 @@ final class ConnectionOptionsFactory {
 	private Properties settings() {
 		Properties settings = new Properties();
 		PropertyMapper map = PropertyMapper.get();
+		map.from(this.properties::getApplicationName)
+			.whenHasText()
+			.to((value) -> settings.setProperty("applicationName", value));
 		map.from(this.properties::getConnectTimeout)
 			.as(ConnectionOptionsFactory::millis)
 			.to((value) -> settings.setProperty("connectTimeout", value));

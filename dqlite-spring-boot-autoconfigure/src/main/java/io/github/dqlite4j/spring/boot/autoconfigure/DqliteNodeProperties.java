@@ -110,7 +110,8 @@ public class DqliteNodeProperties {
 	private @Nullable DataSize statementMemory;
 
 	/**
-	 * Size of the pages that one transaction may change. Zero means the most that is possible, 2000MB.
+	 * Size of the pages that one transaction may change. Zero means the most that is
+	 * possible, 2000MB.
 	 */
 	private DataSize transactionSize = DataSize.ofGigabytes(1);
 

@@ -37,6 +37,12 @@ public class DqliteProperties {
 	private @Nullable String database;
 
 	/**
+	 * Name of the application in the node's list of connections, its warnings and lock
+	 * timeouts.
+	 */
+	private @Nullable String applicationName;
+
+	/**
 	 * Comma-separated list of hosts ("db1:9001", or "db1" for all its ports) and networks
 	 * ("10.0.0.0/8") that the driver may connect to in addition to "nodes" when the
 	 * cluster reports them. An empty value allows none. When not set, all are allowed.
@@ -136,6 +142,14 @@ public class DqliteProperties {
 
 	public void setDatabase(@Nullable String database) {
 		this.database = database;
+	}
+
+	public @Nullable String getApplicationName() {
+		return this.applicationName;
+	}
+
+	public void setApplicationName(@Nullable String applicationName) {
+		this.applicationName = applicationName;
 	}
 
 	public @Nullable List<String> getAllowedNodes() {
