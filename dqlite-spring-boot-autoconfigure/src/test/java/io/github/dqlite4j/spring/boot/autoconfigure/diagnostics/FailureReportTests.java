@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.node.DqliteNode;
@@ -135,8 +136,11 @@ class FailureReportTests {
 	void dataDirectoryOfAnotherAddress() throws IOException {
 		// no other process listens there
 		String address = "127.77.7.7:9001";
-		DqliteNode.builder(this.directory).address(address).start().close();
-		assertThat(report("node.data-dir=" + this.directory, "node.address=127.0.0.1:9001")).contains(address)
+		Path member = this.directory.resolve("member");
+		try (DqliteNode founder = DqliteNode.builder(this.directory.resolve("founder")).start()) {
+			DqliteNode.builder(member).address(address).join(List.of(founder.address())).start().close();
+		}
+		assertThat(report("node.data-dir=" + member, "node.address=127.0.0.1:9001")).contains(address)
 			.contains("127.0.0.1:9001")
 			.contains("spring.datasource.dqlite.node.address");
 	}
