@@ -8,7 +8,6 @@ import java.sql.SQLRecoverableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -124,18 +123,10 @@ public final class StatementExecutor {
 	 * @throws SQLException if it fails
 	 */
 	public RowStream query(SqlStatement statement, Parameters parameters, Deadline deadline) throws SQLException {
-		Duration usual = this.sessions.busyTimeout();
-		this.sessions.setBusyTimeout(Objects.requireNonNullElse(statement.lockTimeout(), usual));
-		try {
-			return prepareAndRun(statement, parameters, deadline);
+		Duration lockTimeout = statement.lockTimeout();
+		if (lockTimeout != null && !lockTimeout.equals(this.sessions.busyTimeout())) {
+			return queryWithLockTimeout(lockTimeout, statement, parameters, deadline);
 		}
-		finally {
-			this.sessions.setBusyTimeout(usual);
-		}
-	}
-
-	private RowStream prepareAndRun(SqlStatement statement, Parameters parameters, Deadline deadline)
-			throws SQLException {
 		prepareContext(statement, deadline);
 		if (statement.pragma() != null) {
 			String setting = setting(statement.pragma());
@@ -151,6 +142,18 @@ public final class StatementExecutor {
 			return rows;
 		}
 		return run(statement, parameters, deadline);
+	}
+
+	private RowStream queryWithLockTimeout(Duration lockTimeout, SqlStatement statement, Parameters parameters,
+			Deadline deadline) throws SQLException {
+		Duration usual = this.sessions.busyTimeout();
+		this.sessions.setBusyTimeout(lockTimeout);
+		try {
+			return query(statement, parameters, deadline);
+		}
+		finally {
+			this.sessions.setBusyTimeout(usual);
+		}
 	}
 
 	/**
