@@ -15,7 +15,7 @@
 #include "responses.h"
 #include "statement_text.h"
 
-static struct dqlite_node *node_of(const struct gateway *g)
+struct dqlite_node *node_of(const struct gateway *g)
 {
 	return CONTAINER_OF(g->config, struct dqlite_node, config);
 }

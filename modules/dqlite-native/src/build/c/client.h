@@ -10,6 +10,7 @@
 #include "statement_run.h"
 
 struct conn;
+struct dqlite_node;
 struct exec;
 struct gateway;
 struct handle;
@@ -52,6 +53,7 @@ struct client {
 	} end;
 };
 
+struct dqlite_node *node_of(const struct gateway *g);
 uint64_t client_now(const struct gateway *g);
 
 void client_connected(struct conn *c);

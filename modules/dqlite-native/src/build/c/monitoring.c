@@ -11,14 +11,6 @@
 #include "responses.h"
 #include "statement_text.h"
 
-/* A driver that waits for the write lock asks again well within this time. */
-#define STILL_WANTED_NANOSECONDS ((uint64_t)10 * 1000 * 1000 * 1000)
-
-static struct dqlite_node *node_of(const struct gateway *g)
-{
-	return CONTAINER_OF(g->config, struct dqlite_node, config);
-}
-
 /* Returns NULL unless the connection has a database. */
 static struct gateway *open_gateway(queue *item)
 {
@@ -106,23 +98,6 @@ int handle_end_connection(struct gateway *g, struct handle *req)
 	return 0;
 }
 
-static uint64_t longest_blockade_ns(struct registry *registry)
-{
-	const uint64_t now = uv_hrtime();
-	uint64_t longest = 0;
-	queue *item;
-	QUEUE_FOREACH(item, &registry->dbs)
-	{
-		const struct db *db = QUEUE_DATA(item, struct db, queue);
-		const bool blocks = db->active_leader != NULL && db->lock.first_wanted_ns != 0 &&
-				    (!queue_empty(&db->pending_queue) || now - db->lock.last_wanted_ns < STILL_WANTED_NANOSECONDS);
-		if (blocks && now - db->lock.first_wanted_ns > longest) {
-			longest = now - db->lock.first_wanted_ns;
-		}
-	}
-	return longest;
-}
-
 static uint64_t write_ahead_bytes(struct registry *registry)
 {
 	uint64_t bytes = 0;
@@ -155,17 +130,13 @@ int handle_status(struct gateway *g, struct handle *req)
 	static const char *const columns[] = { "name", "node", "value" };
 	struct table table = table_begin(req, columns, sizeof columns / sizeof *columns);
 	struct raft *raft = g->raft;
-	const struct node_watch *watch = &node_of(g)->watch;
-	const raft_index due = raft_state(raft) == RAFT_LEADER ? raft_last_index(raft) : raft->commit_index;
-	const bool is_stalled = raft_last_applied(raft) < due && raft_last_applied(raft) == watch->applied_index;
 	const struct lock_meters *locks = &g->config->lock_meters;
 	add_value(&table, "raft_state", 0, (uint64_t)raft_state(raft));
 	add_value(&table, "term", 0, raft->current_term);
 	add_value(&table, "last_index", 0, raft_last_index(raft));
 	add_value(&table, "commit_index", 0, raft->commit_index);
 	add_value(&table, "applied_index", 0, raft_last_applied(raft));
-	add_value(&table, "stalled_ms", 0, is_stalled ? client_now(g) - watch->progress_at : 0);
-	add_value(&table, "blocked_ms", 0, longest_blockade_ns(g->registry) / 1000000);
+	add_value(&table, "stalled_ms", 0, node_watch_stalled(node_of(g)));
 	add_value(&table, "write_ahead_bytes", 0, write_ahead_bytes(g->registry));
 	add_value(&table, "lock_waits", 0, locks->waits);
 	add_value(&table, "lock_wait_us", 0, locks->wait_ns / 1000);

@@ -95,6 +95,19 @@ static void watch_client(struct conn *c, struct file_state file, uint64_t now)
 	}
 }
 
+/* Whether entries are due, and none was applied since the last look. */
+static bool is_stalled(struct dqlite_node *node)
+{
+	struct raft *raft = &node->raft;
+	const raft_index due = raft_state(raft) == RAFT_LEADER ? raft_last_index(raft) : raft->commit_index;
+	return raft_last_applied(raft) < due && raft_last_applied(raft) == node->watch.applied_index;
+}
+
+uint64_t node_watch_stalled(struct dqlite_node *node)
+{
+	return is_stalled(node) ? uv_now(&node->loop) - node->watch.progress_at : 0;
+}
+
 static void watch_raft(struct dqlite_node *node, uint64_t now)
 {
 	struct raft *raft = &node->raft;
@@ -107,8 +120,7 @@ static void watch_raft(struct dqlite_node *node, uint64_t now)
 			    node->config.address, (uint64_t)raft_last_applied(raft),
 			    raft_errmsg(raft)[0] != '\0' ? raft_errmsg(raft) : "the engine does not say why");
 	}
-	const raft_index due = raft_state(raft) == RAFT_LEADER ? raft_last_index(raft) : raft->commit_index;
-	if (raft_last_applied(raft) >= due || raft_last_applied(raft) != watch->applied_index) {
+	if (!is_stalled(node)) {
 		watch->applied_index = raft_last_applied(raft);
 		watch->progress_at = now;
 	}

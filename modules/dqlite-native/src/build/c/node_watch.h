@@ -20,4 +20,7 @@ struct node_watch {
 void node_watch_start(struct dqlite_node *node);
 void node_watch_close(struct dqlite_node *node);
 
+/* For how many milliseconds entries have waited while none was applied, or 0 */
+uint64_t node_watch_stalled(struct dqlite_node *node);
+
 #endif

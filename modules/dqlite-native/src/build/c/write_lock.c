@@ -17,19 +17,14 @@ void write_lock_give(struct db *db, struct leader *holder)
 		db->config->lock_meters.hold_ns += now - db->lock.held_since_ns;
 	}
 	db->active_leader = holder;
-	const uint64_t wanted = queue_empty(&db->pending_queue) ? 0 : now;
-	db->lock = (struct write_lock){ .held_since_ns = now, .first_wanted_ns = wanted, .last_wanted_ns = wanted };
+	db->lock = (struct write_lock){ .held_since_ns = now, .last_wanted_ns = queue_empty(&db->pending_queue) ? 0 : now };
 }
 
 void write_lock_wait_begins(struct leader *waiter)
 {
 	struct gateway *g = waiter->data;
-	struct write_lock *lock = &waiter->db->lock;
 	g->client.waiting_since_ns = uv_hrtime();
-	lock->last_wanted_ns = g->client.waiting_since_ns;
-	if (lock->first_wanted_ns == 0) {
-		lock->first_wanted_ns = lock->last_wanted_ns;
-	}
+	waiter->db->lock.last_wanted_ns = g->client.waiting_since_ns;
 }
 
 void write_lock_wait_ends(struct leader *waiter, int status)

@@ -12,7 +12,6 @@ struct leader;
 /* Of the current holder. Times are those of uv_hrtime, and 0 if nobody has waited. */
 struct write_lock {
 	uint64_t held_since_ns;
-	uint64_t first_wanted_ns;
 	uint64_t last_wanted_ns;
 };
 
