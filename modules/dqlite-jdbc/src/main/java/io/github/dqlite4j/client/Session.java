@@ -54,6 +54,8 @@ public final class Session implements Closeable {
 
 	private boolean beginsWithNext;
 
+	private Request begin = BEGIN;
+
 	private boolean inTransaction;
 
 	private long lastAnswerAt = System.nanoTime();
@@ -174,7 +176,17 @@ public final class Session implements Closeable {
 	 * no lock, the statement does.
 	 */
 	public void beginWithNext() {
+		beginWithNext(BEGIN);
+	}
+
+	/**
+	 * Like {@link #beginWithNext()}, with another request that begins a transaction and
+	 * takes no lock.
+	 * @param begin the request, such as a SAVEPOINT
+	 */
+	public void beginWithNext(Request begin) {
 		this.beginsWithNext = true;
+		this.begin = begin;
 	}
 
 	/**
@@ -214,7 +226,7 @@ public final class Session implements Closeable {
 	}
 
 	private Response exchangeWithBegin(Request request, Deadline deadline) throws IOException, EngineException {
-		this.connection.append(List.of(BEGIN, request));
+		this.connection.append(List.of(this.begin, request));
 		this.connection.send(deadline);
 		Response begun = receive(deadline);
 		Response response = receive(deadline);
@@ -244,7 +256,7 @@ public final class Session implements Closeable {
 		int id = this.statements.prepareIfUsedAgain(sql, this, deadline);
 		Request request = (id >= 0) ? Request.query(id, parameters) : Request.query(sql, parameters);
 		if (begins) {
-			return read(List.of(BEGIN, request), 0, deadlines);
+			return read(List.of(this.begin, request), 0, deadlines);
 		}
 		this.unread.settle(deadline);
 		Response response = this.connection.exchange(request, deadline);
@@ -283,7 +295,7 @@ public final class Session implements Closeable {
 		boolean alone = !begins && !this.inTransaction;
 		List<Request> requests = new ArrayList<>();
 		if (begins || alone) {
-			requests.add(BEGIN);
+			requests.add(alone ? BEGIN : this.begin);
 		}
 		requests.add(SchemaCheck.request());
 		requests.add(query);
