@@ -5,7 +5,9 @@ import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -15,6 +17,8 @@ import java.util.concurrent.TimeUnit;
  * A child process with a line-based protocol.
  */
 final class ChildProcess implements AutoCloseable {
+
+	private static final String LIBRARY = "dqlite.library.path";
 
 	private final String name;
 
@@ -34,6 +38,34 @@ final class ChildProcess implements AutoCloseable {
 		this.process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
 		this.in = this.process.outputWriter(StandardCharsets.UTF_8);
 		this.out = this.process.inputReader(StandardCharsets.UTF_8);
+	}
+
+	/**
+	 * Return the command that runs a class of this class path, with the engine that the
+	 * system property names for this process.
+	 * @param main the main class
+	 * @param options further options of the JVM
+	 * @return the command, to which arguments can be added
+	 */
+	static List<String> java(Class<?> main, String... options) {
+		List<String> command = new ArrayList<>(
+				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
+						System.getProperty("java.class.path")));
+		String library = System.getProperty(LIBRARY);
+		if (library != null) {
+			command.add("-D" + LIBRARY + "=" + library);
+		}
+		command.addAll(List.of(options));
+		command.add(main.getName());
+		return command;
+	}
+
+	/**
+	 * Stop the remaining child processes when this process ends, such as by a signal.
+	 */
+	static void stopAllAtExit() {
+		Runtime.getRuntime()
+			.addShutdownHook(new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroy)));
 	}
 
 	long pid() {
@@ -67,6 +99,13 @@ final class ChildProcess implements AutoCloseable {
 		finally {
 			watchdog.cancel(false);
 		}
+	}
+
+	/**
+	 * Send SIGKILL, without waiting for the end of the process.
+	 */
+	void kill() {
+		this.process.toHandle().destroyForcibly();
 	}
 
 	/**

@@ -25,7 +25,7 @@ public final class Comparison {
 
 	private final PrintStream out;
 
-	private final Results results = new Results();
+	private final Results<Workload> results = new Results<>();
 
 	private final List<Contender> contenders = new ArrayList<>();
 
@@ -60,7 +60,7 @@ public final class Comparison {
 	 * Run a comparison with new nodes.
 	 * @return the results, which are printed too
 	 */
-	static Results run(ComparisonOptions options, PrintStream out)
+	static Results<Workload> run(ComparisonOptions options, PrintStream out)
 			throws IOException, SQLException, InterruptedException {
 		Comparison comparison = new Comparison(options, out);
 		int rows = Workload.SCAN.operations(options.scale());

@@ -76,6 +76,16 @@ final class Database implements AutoCloseable {
 	}
 
 	/**
+	 * Return the URL for the clients that stand for one of several processes. Connections
+	 * share a write queue and what they know of the leader only if their URLs are equal.
+	 * @param addresses the addresses of the nodes, separated by commas
+	 * @param process the index of the process
+	 */
+	static String url(String addresses, int process) {
+		return url(addresses) + "&applicationName=process-" + process;
+	}
+
+	/**
 	 * Return the item for an operation.
 	 * @param operation the index of the operation
 	 * @param rows the number of items

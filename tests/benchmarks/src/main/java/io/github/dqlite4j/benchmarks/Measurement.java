@@ -10,15 +10,20 @@ package io.github.dqlite4j.benchmarks;
  * @param busy the number of "database is locked" errors
  * @param nodeShare the CPU usage of the node in processors; not a number if it was not
  * measured
+ * @param latencies the times of the operations, if they were measured
  */
-record Measurement(long operations, long nanos, long checksum, long busy, double nodeShare) {
+record Measurement(long operations, long nanos, long checksum, long busy, double nodeShare, Latencies latencies) {
 
 	Measurement(long operations, long nanos, long checksum, long busy) {
-		this(operations, nanos, checksum, busy, Double.NaN);
+		this(operations, nanos, checksum, busy, Double.NaN, Latencies.NONE);
+	}
+
+	Measurement(long nanos, Latencies latencies) {
+		this(latencies.count(), nanos, 0, 0, Double.NaN, latencies);
 	}
 
 	Measurement withNodeShare(double share) {
-		return new Measurement(this.operations, this.nanos, this.checksum, this.busy, share);
+		return new Measurement(this.operations, this.nanos, this.checksum, this.busy, share, this.latencies);
 	}
 
 	double perSecond() {

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.node.DqliteNodeMain;
 import io.github.dqlite4j.testing.FreePort;
@@ -15,13 +17,15 @@ import io.github.dqlite4j.testing.FreePort;
  */
 final class NodeProcess implements AutoCloseable {
 
-	private final ChildProcess process;
+	private final List<String> arguments;
 
-	private final String address;
+	private ChildProcess process;
 
-	private NodeProcess(ChildProcess process, String address) {
-		this.process = process;
-		this.address = address;
+	private String address = "";
+
+	private NodeProcess(List<String> arguments) throws IOException {
+		this.arguments = arguments;
+		this.process = launch();
 	}
 
 	/**
@@ -30,7 +34,9 @@ final class NodeProcess implements AutoCloseable {
 	 * @throws IOException if it does not start
 	 */
 	static NodeProcess start(Path directory) throws IOException {
-		return ready(launch("--data-dir", directory.toString()));
+		NodeProcess node = new NodeProcess(List.of("--data-dir", directory.toString()));
+		node.awaitReady();
+		return node;
 	}
 
 	/**
@@ -40,37 +46,87 @@ final class NodeProcess implements AutoCloseable {
 	 * @throws IOException if a node does not start
 	 */
 	static List<NodeProcess> startCluster(Path directory, String... settings) throws IOException {
-		List<String> addresses = List.of(FreePort.address(), FreePort.address(), FreePort.address());
-		List<ChildProcess> processes = new ArrayList<>();
-		for (String address : addresses) {
-			List<String> arguments = new ArrayList<>(List.of(settings));
-			arguments.addAll(List.of("--data-dir", directory.resolve(address.replace(':', '-')).toString()));
-			arguments.addAll(List.of("--address", address, "--join", String.join(",", addresses)));
-			processes.add(launch(arguments.toArray(String[]::new)));
-		}
-		List<NodeProcess> nodes = new ArrayList<>();
-		for (ChildProcess process : processes) {
-			nodes.add(ready(process));
-		}
-		return nodes;
+		List<String> addresses = addresses();
+		return startCluster(directory, addresses, addresses, settings);
 	}
 
-	private static ChildProcess launch(String... arguments) throws IOException {
-		List<String> command = new ArrayList<>(
-				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
-						System.getProperty("java.class.path"), DqliteNodeMain.class.getName()));
-		command.addAll(List.of(arguments));
+	/**
+	 * Start a cluster.
+	 * @param directory the directory for the data directories
+	 * @param addresses the addresses at which the nodes reach each other
+	 * @param binds the addresses where they listen
+	 * @param settings further arguments of each node
+	 * @throws IOException if a node does not start
+	 */
+	static List<NodeProcess> startCluster(Path directory, List<String> addresses, List<String> binds,
+			String... settings) throws IOException {
+		List<NodeProcess> nodes = new ArrayList<>();
+		try {
+			for (int i = 0; i < addresses.size(); i++) {
+				List<String> arguments = new ArrayList<>(List.of(settings));
+				arguments.addAll(List.of("--data-dir", directory.resolve("node-" + i).toString()));
+				arguments.addAll(List.of("--address", addresses.get(i), "--bind", binds.get(i)));
+				arguments.addAll(List.of("--join", String.join(",", addresses)));
+				nodes.add(new NodeProcess(arguments));
+			}
+			for (NodeProcess node : nodes) {
+				node.awaitReady();
+			}
+			return nodes;
+		}
+		catch (IOException ex) {
+			nodes.forEach(NodeProcess::close);
+			throw ex;
+		}
+	}
+
+	/**
+	 * Return free addresses for three nodes.
+	 */
+	static List<String> addresses() throws IOException {
+		return List.of(FreePort.address(), FreePort.address(), FreePort.address());
+	}
+
+	/**
+	 * Return the arguments for settings of a node.
+	 */
+	static String[] flags(Map<String, String> settings) {
+		return settings.entrySet()
+			.stream()
+			.flatMap((setting) -> Stream.of("--" + setting.getKey(), setting.getValue()))
+			.toArray(String[]::new);
+	}
+
+	private ChildProcess launch() throws IOException {
+		List<String> command = ChildProcess.java(DqliteNodeMain.class);
+		command.addAll(this.arguments);
 		return new ChildProcess(command);
 	}
 
-	private static NodeProcess ready(ChildProcess process) throws IOException {
+	private void awaitReady() throws IOException {
 		try {
-			return new NodeProcess(process, process.await("ready ", Duration.ofMinutes(1)));
+			this.address = this.process.await("ready ", Duration.ofMinutes(1));
 		}
 		catch (IOException ex) {
-			process.close();
+			this.process.close();
 			throw ex;
 		}
+	}
+
+	/**
+	 * Start the node again after {@link #close()}.
+	 * @throws IOException if it does not start
+	 */
+	void restart() throws IOException {
+		this.process = launch();
+		awaitReady();
+	}
+
+	/**
+	 * Send SIGKILL, without waiting for the end of the process.
+	 */
+	void kill() {
+		this.process.kill();
 	}
 
 	String address() {

@@ -6,82 +6,179 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Objects;
 
 import io.github.dqlite4j.testing.TemporaryDirectory;
 
 /**
- * Compares three dqlite nodes with PostgreSQL and two standbys. The same JDBC code runs
- * alternately on both.
+ * Compares three dqlite nodes with PostgreSQL and two standbys. The same code runs
+ * alternately on both. Each table is measured on new servers.
  */
 public final class ReplicatedComparison {
 
-	private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+	private final String script;
 
-	private ReplicatedComparison() {
+	private final ReplicatedOptions options;
+
+	private final PrintStream out;
+
+	ReplicatedComparison(String script, ReplicatedOptions options, PrintStream out) {
+		this.script = script;
+		this.options = options;
+		this.out = out;
 	}
 
 	/**
-	 * Run the comparison.
-	 * @param args the script that starts PostgreSQL, and the options of
-	 * {@link Comparison}
+	 * Run the comparison. Exits with status 2 if the arguments are invalid.
+	 * @param args the script that starts PostgreSQL, and the options that
+	 * {@link ReplicatedOptions#USAGE} describes
 	 * @throws IOException if a server does not start
 	 * @throws SQLException if a statement failed
 	 * @throws InterruptedException if the main thread is interrupted
 	 */
 	public static void main(String[] args) throws IOException, SQLException, InterruptedException {
-		List<String> words = List.of(args);
-		ComparisonOptions options = ComparisonOptions.parse(words.subList(1, words.size()).toArray(String[]::new));
-		int rows = Workload.SCAN.operations(options.scale());
-		PrintStream out = System.out;
-		Path directory = Files.createTempDirectory("replicated-comparison");
-		List<NodeProcess> nodes = NodeProcess.startCluster(directory);
-		try (ChildProcess postgresql = new ChildProcess(List.of("sh", args[0]))) {
-			String addresses = nodes.stream().map(NodeProcess::address).collect(Collectors.joining(","));
-			String port = postgresql.await("ready ", START_TIMEOUT);
-			String url = "jdbc:postgresql://127.0.0.1:" + port + "/" + Database.NAME
-					+ "?user=benchmark&reWriteBatchedInserts=true";
-			out.print(Report.ofReplicated(compare(options, rows, Database.url(addresses), url)));
+		ReplicatedOptions options = Arguments.parseOrExit(ReplicatedOptions.USAGE,
+				List.of(args).subList(1, args.length), ReplicatedOptions::of);
+		ChildProcess.stopAllAtExit();
+		new ReplicatedComparison(args[0], options, System.out).run();
+	}
+
+	void run() throws IOException, SQLException, InterruptedException {
+		if (!this.options.transactions().isEmpty()) {
+			for (Duration betweenNodes : this.options.betweenNodes()) {
+				transactions(betweenNodes);
+			}
+		}
+		if (!this.options.statements().isEmpty()) {
+			statements();
+		}
+	}
+
+	private Each<Servers> start(Duration betweenNodes) throws IOException, SQLException {
+		return new Each<>(this.options.peers(),
+				(peer) -> new Servers(peer, betweenNodes, this.script, this.options.nodeSettings()));
+	}
+
+	private void transactions(Duration betweenNodes) throws IOException, SQLException, InterruptedException {
+		this.out.printf("%nTransactions. Round trip between the servers: %s. To a far client: %s.%n%n",
+				betweenNodes.isZero() ? "no delay" : ping(betweenNodes), ping(Route.FAR.roundTrip()));
+		this.out.print(Report.loadHeader());
+		try (Each<Servers> servers = start(betweenNodes)) {
+			Duration warmUp = this.options.duration().multipliedBy(2);
+			for (TransactionWorkload workload : this.options.transactions()) {
+				try (Each<Load> loads = new Each<>(this.options.peers(),
+						(peer) -> new TransactionLoad(workload, servers.of(peer), this.options.processes()))) {
+					measure(workload, loads, warmUp);
+				}
+				// from now on, most of the code is compiled
+				warmUp = this.options.duration().dividedBy(2);
+			}
+		}
+	}
+
+	private static String ping(Duration roundTrip) throws IOException {
+		Path directory = Files.createTempDirectory("relay");
+		try {
+			return String.format(Locale.ROOT, "%.2f ms (measured without load: %.2f ms)", roundTrip.toNanos() / 1e6,
+					RelayProcess.ping(directory, roundTrip).millis(50));
 		}
 		finally {
-			nodes.forEach(NodeProcess::close);
 			TemporaryDirectory.remove(directory);
 		}
 	}
 
-	private static Results compare(ComparisonOptions options, int rows, String dqlite, String postgresql)
+	/**
+	 * Run a warm-up and all rounds of a load, and print its row.
+	 */
+	private void measure(Load.Shape shape, Each<Load> loads, Duration warmUp)
 			throws SQLException, InterruptedException {
-		Results results = new Results();
-		try (Database first = Database.create(dqlite, rows);
-				Database second = Database.create(postgresql, rows);
-				JdbcContender driver = new JdbcContender(Peer.JDBC, dqlite, rows);
-				JdbcContender peer = new JdbcContender(Peer.POSTGRESQL, postgresql, rows)) {
-			Map<JdbcContender, Database> databases = Map.of(driver, first, peer, second);
-			for (Workload workload : options.workloads()) {
-				for (int round = 0; round <= options.rounds(); round++) {
-					List<JdbcContender> order = new ArrayList<>(List.of(driver, peer));
-					if (round % 2 == 0) {
-						Collections.reverse(order);
-					}
-					for (JdbcContender contender : order) {
-						int operations = workload.operations(options.scale());
-						databases.get(contender).prepare();
-						Measurement measurement = contender.run(workload, operations);
+		Results<Load.Shape> results = new Results<>();
+		for (int round = 0; round <= this.options.rounds(); round++) {
+			for (Peer peer : this.options.order(round)) {
+				Measurement measurement = loads.of(peer)
+					.run(shape.clients(), (round > 0) ? this.options.duration() : warmUp);
+				if (round > 0) {
+					results.add(shape, peer, measurement);
+				}
+			}
+		}
+		this.out.print(Report.ofLoads(results));
+	}
+
+	private void statements() throws IOException, SQLException, InterruptedException {
+		int rows = Workload.SCAN.operations(this.options.scale());
+		List<Peer> peers = this.options.peers();
+		Results<Workload> results = new Results<>();
+		try (Each<Servers> servers = start(Duration.ZERO);
+				Each<Database> databases = new Each<>(peers,
+						(peer) -> Database.create(servers.of(peer).url(Route.DIRECT, 0), rows));
+				Each<Contender> contenders = new Each<>(peers,
+						(peer) -> new JdbcContender(peer, servers.of(peer).url(Route.DIRECT, 0), rows))) {
+			for (Workload workload : this.options.statements()) {
+				int operations = workload.operations(this.options.scale());
+				for (int round = 0; round <= this.options.rounds(); round++) {
+					for (Peer peer : this.options.order(round)) {
+						databases.of(peer).prepare();
+						Measurement measurement = contenders.of(peer).run(workload, operations);
 						if (workload.inserts()) {
-							databases.get(contender).verify(operations);
+							databases.of(peer).verify(operations);
 						}
 						if (round > 0) {
-							results.add(workload, contender.peer(), measurement);
+							results.add(workload, peer, measurement);
 						}
 					}
 				}
 			}
 		}
-		return results;
+		this.out.printf("%nStatements.%n%n%s", Report.ofReplicated(results));
+	}
+
+	/**
+	 * A resource for each of the databases.
+	 */
+	private static final class Each<T extends AutoCloseable> implements AutoCloseable {
+
+		private final Map<Peer, T> resources = new EnumMap<>(Peer.class);
+
+		Each(List<Peer> peers, Opener<T> opener) throws IOException, SQLException {
+			try {
+				for (Peer peer : peers) {
+					this.resources.put(peer, opener.open(peer));
+				}
+			}
+			catch (IOException | SQLException | RuntimeException ex) {
+				close();
+				throw ex;
+			}
+		}
+
+		T of(Peer peer) {
+			return Objects.requireNonNull(this.resources.get(peer));
+		}
+
+		@Override
+		public void close() {
+			for (T resource : this.resources.values()) {
+				try {
+					resource.close();
+				}
+				catch (Exception ex) {
+					throw new IllegalStateException("Can't close " + resource, ex);
+				}
+			}
+		}
+
+	}
+
+	@FunctionalInterface
+	private interface Opener<T> {
+
+		T open(Peer peer) throws IOException, SQLException;
+
 	}
 
 }

@@ -8,15 +8,15 @@ import java.util.stream.Collectors;
  */
 final class Report {
 
-	private final Results results;
+	private final Results<Workload> results;
 
 	private final StringBuilder text = new StringBuilder();
 
-	private Report(Results results) {
+	private Report(Results<Workload> results) {
 		this.results = results;
 	}
 
-	static String of(Results results) {
+	static String of(Results<Workload> results) {
 		Report report = new Report(results);
 		report.separate();
 		report.inProcess();
@@ -25,15 +25,34 @@ final class Report {
 		return report.text.toString();
 	}
 
-	static String ofReplicated(Results results) {
+	static String ofReplicated(Results<Workload> results) {
 		Report report = new Report(results);
 		report.row("", "three dqlite nodes /s", "PostgreSQL with two standbys /s", "dqlite ÷ PostgreSQL");
 		report.row("---", "---:", "---:", "---:");
 		for (Workload workload : results.workloads()) {
-			report.row(workload.title(), report.speed(workload, Peer.JDBC), report.speed(workload, Peer.POSTGRESQL),
-					report.ratio(workload, Peer.JDBC, Peer.POSTGRESQL));
+			report.row(workload.title(), speed(results, workload, Peer.JDBC), speed(results, workload, Peer.POSTGRESQL),
+					ratio(results, workload, Peer.JDBC, Peer.POSTGRESQL));
 		}
 		return report.text.toString();
+	}
+
+	static String loadHeader() {
+		return line("work", "clients", "dqlite /s", "PostgreSQL /s", "dqlite ÷ PostgreSQL", "dqlite median ms",
+				"dqlite 99 % ms", "PostgreSQL median ms", "PostgreSQL 99 % ms") + "|---" + "|---:".repeat(8) + "|\n";
+	}
+
+	/**
+	 * Return the rows below {@link #loadHeader()}.
+	 */
+	static String ofLoads(Results<Load.Shape> results) {
+		StringBuilder rows = new StringBuilder();
+		for (Load.Shape load : results.workloads()) {
+			rows.append(line(load.title(), Integer.toString(load.clients()), speed(results, load, Peer.JDBC),
+					speed(results, load, Peer.POSTGRESQL), ratio(results, load, Peer.JDBC, Peer.POSTGRESQL),
+					millis(results, load, Peer.JDBC, 50), millis(results, load, Peer.JDBC, 99),
+					millis(results, load, Peer.POSTGRESQL, 50), millis(results, load, Peer.POSTGRESQL, 99)));
+		}
+		return rows.toString();
 	}
 
 	/**
@@ -44,8 +63,9 @@ final class Report {
 				"driver ÷ go-dqlite", "target");
 		row("---", "---:", "---:", "---:", "---:", "---:", "---");
 		for (Workload workload : this.results.workloads()) {
-			row(workload.title(), speed(workload, Peer.WIRE), speed(workload, Peer.JDBC), speed(workload, Peer.GO),
-					ratio(workload, Peer.JDBC, Peer.WIRE), ratio(workload, Peer.JDBC, Peer.GO), targets(workload));
+			row(workload.title(), speed(this.results, workload, Peer.WIRE), speed(this.results, workload, Peer.JDBC),
+					speed(this.results, workload, Peer.GO), ratio(this.results, workload, Peer.JDBC, Peer.WIRE),
+					ratio(this.results, workload, Peer.JDBC, Peer.GO), targets(workload));
 		}
 		this.text.append('\n');
 	}
@@ -55,9 +75,10 @@ final class Report {
 				"driver ÷ driver with separate node");
 		row("---", "---:", "---:", "---:", "---:");
 		for (Workload workload : this.results.workloads()) {
-			row(workload.title(), speed(workload, Peer.WIRE_IN_PROCESS), speed(workload, Peer.JDBC_IN_PROCESS),
-					ratio(workload, Peer.JDBC_IN_PROCESS, Peer.WIRE_IN_PROCESS),
-					ratio(workload, Peer.JDBC_IN_PROCESS, Peer.JDBC));
+			row(workload.title(), speed(this.results, workload, Peer.WIRE_IN_PROCESS),
+					speed(this.results, workload, Peer.JDBC_IN_PROCESS),
+					ratio(this.results, workload, Peer.JDBC_IN_PROCESS, Peer.WIRE_IN_PROCESS),
+					ratio(this.results, workload, Peer.JDBC_IN_PROCESS, Peer.JDBC));
 		}
 		this.text.append('\n');
 	}
@@ -96,18 +117,25 @@ final class Report {
 		}
 	}
 
-	private String speed(Workload workload, Peer peer) {
-		if (!this.results.has(workload, peer)) {
+	private static <W> String speed(Results<W> results, W workload, Peer peer) {
+		if (!results.has(workload, peer)) {
 			return "–";
 		}
-		return String.format(Locale.ROOT, "%,.0f", this.results.median(workload, peer, Measurement::perSecond));
+		return String.format(Locale.ROOT, "%,.0f", results.median(workload, peer, Measurement::perSecond));
 	}
 
-	private String ratio(Workload workload, Peer dividend, Peer divisor) {
-		if (!this.results.has(workload, dividend) || !this.results.has(workload, divisor)) {
+	private static <W> String millis(Results<W> results, W workload, Peer peer, int percent) {
+		if (!results.has(workload, peer)) {
 			return "–";
 		}
-		Results.Ratio ratio = this.results.ratio(workload, dividend, divisor);
+		return String.format(Locale.ROOT, "%.2f", results.latencies(workload, peer).millis(percent));
+	}
+
+	private static <W> String ratio(Results<W> results, W workload, Peer dividend, Peer divisor) {
+		if (!results.has(workload, dividend) || !results.has(workload, divisor)) {
+			return "–";
+		}
+		Results.Ratio ratio = results.ratio(workload, dividend, divisor);
 		return String.format(Locale.ROOT, "%.2f (%.2f … %.2f)", ratio.median(), ratio.min(), ratio.max());
 	}
 
@@ -130,7 +158,11 @@ final class Report {
 	}
 
 	private void row(String... cells) {
-		this.text.append("| ").append(String.join(" | ", cells)).append(" |\n");
+		this.text.append(line(cells));
+	}
+
+	static String line(String... cells) {
+		return "| " + String.join(" | ", cells) + " |\n";
 	}
 
 }

@@ -3,31 +3,34 @@ package io.github.dqlite4j.benchmarks;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
  * The measurements by workload, contender and round.
+ *
+ * @param <W> the type of the workloads
  */
-final class Results {
+final class Results<W> {
 
-	private final Map<Workload, Map<Peer, List<Measurement>>> measurements = new EnumMap<>(Workload.class);
+	private final Map<W, Map<Peer, List<Measurement>>> measurements = new LinkedHashMap<>();
 
 	/**
 	 * Add the measurement of the next round.
 	 */
-	void add(Workload workload, Peer peer, Measurement measurement) {
+	void add(W workload, Peer peer, Measurement measurement) {
 		this.measurements.computeIfAbsent(workload, (key) -> new EnumMap<>(Peer.class))
 			.computeIfAbsent(peer, (key) -> new ArrayList<>())
 			.add(measurement);
 	}
 
-	Iterable<Workload> workloads() {
+	Iterable<W> workloads() {
 		return this.measurements.keySet();
 	}
 
-	boolean has(Workload workload, Peer peer) {
+	boolean has(W workload, Peer peer) {
 		return this.measurements.getOrDefault(workload, Map.of()).containsKey(peer);
 	}
 
@@ -35,8 +38,16 @@ final class Results {
 	 * Return the median of a measured value.
 	 * @throws IllegalArgumentException if the contender did not run the workload
 	 */
-	double median(Workload workload, Peer peer, ToDoubleFunction<Measurement> value) {
+	double median(W workload, Peer peer, ToDoubleFunction<Measurement> value) {
 		return Ratio.median(rounds(workload, peer).stream().mapToDouble(value).toArray());
+	}
+
+	/**
+	 * Return the times of the operations of all rounds.
+	 * @throws IllegalArgumentException if the contender did not run the workload
+	 */
+	Latencies latencies(W workload, Peer peer) {
+		return Latencies.join(rounds(workload, peer).stream().map(Measurement::latencies).toList());
 	}
 
 	/**
@@ -44,7 +55,7 @@ final class Results {
 	 * machine may vary between rounds.
 	 * @throws IllegalArgumentException if one of them did not run the workload
 	 */
-	Ratio ratio(Workload workload, Peer dividend, Peer divisor) {
+	Ratio ratio(W workload, Peer dividend, Peer divisor) {
 		List<Measurement> above = rounds(workload, dividend);
 		List<Measurement> below = rounds(workload, divisor);
 		double[] ratios = new double[above.size()];
@@ -52,7 +63,7 @@ final class Results {
 		return Ratio.of(ratios);
 	}
 
-	private List<Measurement> rounds(Workload workload, Peer peer) {
+	private List<Measurement> rounds(W workload, Peer peer) {
 		if (!has(workload, peer)) {
 			throw new IllegalArgumentException(peer.title() + " did not run the workload " + workload);
 		}

@@ -10,6 +10,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /**
  * Distributes the operations of a run over several threads.
@@ -29,41 +31,41 @@ final class Writers {
 	 */
 	static Measurement run(int operations, Write write) throws InterruptedException {
 		AtomicInteger next = new AtomicInteger();
-		List<Callable<Long>> tasks = new ArrayList<>();
-		for (int i = 0; i < Workload.THREADS; i++) {
-			int writer = i;
-			tasks.add(() -> {
-				long busy = 0;
-				for (int operation = next.incrementAndGet(); operation <= operations; operation = next
-					.incrementAndGet()) {
-					busy += write.run(writer, operation);
-				}
-				return busy;
-			});
-		}
-		ExecutorService threads = Executors.newFixedThreadPool(Workload.THREADS);
+		long start = System.nanoTime();
+		List<Long> errors = inThreads(Workload.THREADS, (writer) -> () -> {
+			long busy = 0;
+			for (int operation = next.incrementAndGet(); operation <= operations; operation = next.incrementAndGet()) {
+				busy += write.run(writer, operation);
+			}
+			return busy;
+		});
+		long nanos = System.nanoTime() - start;
+		return new Measurement(operations, nanos, 0, errors.stream().mapToLong(Long::longValue).sum());
+	}
+
+	/**
+	 * Run tasks at the same time.
+	 * @param count the number of tasks
+	 * @param tasks returns the task for an index
+	 * @return their results
+	 * @throws InterruptedException if the thread was interrupted
+	 * @throws IllegalStateException if a task failed
+	 */
+	static <T> List<T> inThreads(int count, IntFunction<Callable<T>> tasks) throws InterruptedException {
+		ExecutorService threads = Executors.newFixedThreadPool(count);
 		try {
-			long start = System.nanoTime();
-			List<Future<Long>> finished = threads.invokeAll(tasks);
-			long nanos = System.nanoTime() - start;
-			return new Measurement(operations, nanos, 0, sum(finished));
+			List<T> results = new ArrayList<>();
+			for (Future<T> future : threads.invokeAll(IntStream.range(0, count).mapToObj(tasks).toList())) {
+				results.add(future.get());
+			}
+			return results;
+		}
+		catch (ExecutionException ex) {
+			throw new IllegalStateException("A writer failed: " + ex.getCause(), ex);
 		}
 		finally {
 			threads.shutdown();
 		}
-	}
-
-	private static long sum(List<Future<Long>> finished) throws InterruptedException {
-		long busy = 0;
-		for (Future<Long> future : finished) {
-			try {
-				busy += future.get();
-			}
-			catch (ExecutionException ex) {
-				throw new IllegalStateException("A writer failed: " + ex.getCause(), ex);
-			}
-		}
-		return busy;
 	}
 
 	/**

@@ -20,7 +20,7 @@ class ComparisonTests {
 	void allContendersRunAllWorkloads() throws Exception {
 		Path goPeer = Path.of(System.getProperty("benchmarks.go"));
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-		Results results;
+		Results<Workload> results;
 		try (PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8)) {
 			results = Comparison
 				.run(ComparisonOptions.parse("--rounds", "2", "--scale", "0.002", "--go", goPeer.toString()), out);

@@ -1,5 +1,7 @@
 package io.github.dqlite4j.benchmarks;
 
+import java.util.stream.LongStream;
+
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ResultsTests {
 
-	private final Results results = new Results();
+	private final Results<Workload> results = new Results<>();
 
 	private void add(Peer peer, long... nanosByRound) {
 		for (long nanos : nanosByRound) {
@@ -43,6 +45,19 @@ class ResultsTests {
 	void reportsTheCpuUsageOfTheNode() {
 		this.results.add(Workload.SCAN, Peer.WIRE, new Measurement(1000, 10, 0, 0).withNodeShare(0.964));
 		assertThat(Report.of(this.results)).contains("| scan | 0.96 | – | – |");
+	}
+
+	@Test
+	void reportsTheLatenciesOfAllRounds() {
+		Results<Load.Shape> loads = new Results<>();
+		for (long first : new long[] { 101, 1 }) {
+			Latencies latencies = new Latencies(
+					LongStream.range(first, first + 100).map((millis) -> millis * 1_000_000).toArray());
+			loads.add(TransactionWorkload.SAVE_16, Peer.JDBC, new Measurement(1_000_000_000, latencies));
+			loads.add(TransactionWorkload.SAVE_16, Peer.POSTGRESQL, new Measurement(5_000_000, new Latencies(250_000)));
+		}
+		assertThat(Report.ofLoads(loads))
+			.isEqualTo("| save | 16 | 100 | 200 | 0.50 (0.50 … 0.50) | 100.00 | 198.00 | 0.25 | 0.25 |\n");
 	}
 
 	@Test

@@ -1,0 +1,95 @@
+package io.github.dqlite4j.benchmarks;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Options of the comparison with PostgreSQL.
+ *
+ * @param statements the workloads of single statements to run
+ * @param transactions the workloads of transactions to run
+ * @param peers the databases to measure
+ * @param rounds the number of rounds
+ * @param scale the fraction of the default number of single statements
+ * @param duration how long transactions run in a round
+ * @param betweenNodes the round trips between the servers, for transactions
+ * @param processes the number of processes that the clients of transactions stand for
+ * @param nodeSettings the settings of the dqlite nodes
+ */
+record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> transactions, List<Peer> peers,
+		int rounds, double scale, Duration duration, List<Duration> betweenNodes, int processes,
+		Map<String, String> nodeSettings) {
+
+	static final String USAGE = """
+			usage: ReplicatedComparison SCRIPT [options]
+			  --workloads A,B        workloads to run, or groups of them (default: all)
+			                         transactions: save_1, save_16, tpcb_16, save_far, tpcb_far, save_relay
+			                         statements: point_select, read_only_transaction, range_select, autocommit_insert,
+			                           row_insert, batch_insert, scan, concurrent_writers, concurrent_readers
+			  --databases A,B        dqlite, postgresql (default: both)
+			  --rounds NUMBER        number of rounds (default: 3)
+			  --seconds NUMBER       duration of a round of transactions (default: 2)
+			  --scale FRACTION       fraction of the default number of statements, at most 1 (default: 1)
+			  --between-nodes MS,MS  round trips between the servers, for transactions (default: 0,2)
+			  --processes NUMBER     number of processes that the clients of transactions stand for (default: 3)
+			  --node KEY=VALUE       setting of the dqlite nodes, such as library=FILE; can be repeated
+			""";
+
+	/**
+	 * Read the options.
+	 * @throws IllegalArgumentException if an argument is invalid
+	 */
+	static ReplicatedOptions of(Arguments arguments) {
+		List<String> known = new ArrayList<>(List.of("statements", "transactions"));
+		Stream.<Enum<?>[]>of(Workload.values(), TransactionWorkload.values())
+			.flatMap(Stream::of)
+			.forEach((workload) -> known.add(name(workload)));
+		List<String> names = arguments.choices("--workloads", "statements,transactions", known);
+		List<Peer> peers = arguments.choices("--databases", "dqlite,postgresql", List.of("dqlite", "postgresql"))
+			.stream()
+			.distinct()
+			.map((name) -> name.equals("dqlite") ? Peer.JDBC : Peer.POSTGRESQL)
+			.toList();
+		double scale = arguments.positive("--scale", 1);
+		if (scale > 1) {
+			throw Arguments.invalid("--scale", scale, "at most 1");
+		}
+		return new ReplicatedOptions(chosen(Workload.values(), "statements", names),
+				chosen(TransactionWorkload.values(), "transactions", names), peers, arguments.count("--rounds", 3),
+				scale, millis(1000 * arguments.positive("--seconds", 2)),
+				arguments.numbers("--between-nodes", "0,2").stream().map(ReplicatedOptions::millis).toList(),
+				arguments.count("--processes", 3), arguments.settings("--node"));
+	}
+
+	private static <W extends Enum<W>> List<W> chosen(W[] workloads, String group, List<String> names) {
+		return Stream.of(workloads)
+			.filter((workload) -> names.contains(group) || names.contains(name(workload)))
+			.toList();
+	}
+
+	private static String name(Enum<?> workload) {
+		return workload.name().toLowerCase(Locale.ROOT);
+	}
+
+	private static Duration millis(double millis) {
+		return Duration.ofNanos(Math.round(millis * 1e6));
+	}
+
+	/**
+	 * Return the databases in the order of a round, which is the reverse of the previous
+	 * one.
+	 */
+	List<Peer> order(int round) {
+		List<Peer> order = new ArrayList<>(this.peers);
+		if (round % 2 == 0) {
+			Collections.reverse(order);
+		}
+		return order;
+	}
+
+}

@@ -1,0 +1,95 @@
+package io.github.dqlite4j.benchmarks;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.TemporaryDirectory;
+
+/**
+ * Three dqlite nodes, or PostgreSQL with two standbys, and the relays that lead to them.
+ */
+final class Servers implements AutoCloseable {
+
+	private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+
+	private final Peer peer;
+
+	private final Path directory = Files.createTempDirectory("replicated-comparison");
+
+	private final Map<Route, List<String>> addresses = new EnumMap<>(Route.class);
+
+	private final Deque<Runnable> stops = new ArrayDeque<>();
+
+	/**
+	 * Start the servers.
+	 * @param peer the database
+	 * @param betweenNodes the round trip between two servers; zero for no relay
+	 * @param script the script that starts PostgreSQL
+	 * @param nodeSettings the settings of dqlite nodes
+	 * @throws IOException if a server does not start
+	 */
+	Servers(Peer peer, Duration betweenNodes, String script, Map<String, String> nodeSettings) throws IOException {
+		this.peer = peer;
+		try {
+			List<String> direct = (peer == Peer.POSTGRESQL) ? List.of(FreePort.address()) : NodeProcess.addresses();
+			List<String> forServers = betweenNodes.isZero() ? direct : relay(betweenNodes, direct);
+			if (peer == Peer.POSTGRESQL) {
+				ChildProcess postgresql = new ChildProcess(
+						List.of("sh", script, RelayProcess.port(direct.get(0)), RelayProcess.port(forServers.get(0))));
+				this.stops.push(postgresql::close);
+				postgresql.await("ready", START_TIMEOUT);
+			}
+			else {
+				List<NodeProcess> nodes = NodeProcess.startCluster(this.directory, forServers, direct,
+						NodeProcess.flags(nodeSettings));
+				nodes.forEach((node) -> this.stops.push(node::close));
+				// a handover would only take time
+				nodes.forEach((node) -> this.stops.push(node::kill));
+			}
+			for (Route route : Route.values()) {
+				this.addresses.put(route, (route == Route.DIRECT) ? direct : relay(route.roundTrip(), direct));
+			}
+		}
+		catch (IOException ex) {
+			close();
+			throw ex;
+		}
+	}
+
+	private List<String> relay(Duration roundTrip, List<String> targets) throws IOException {
+		RelayProcess relay = new RelayProcess(this.directory, roundTrip, targets);
+		this.stops.push(relay::close);
+		return relay.addresses();
+	}
+
+	/**
+	 * Return the URL for a client.
+	 * @param route its way to the servers
+	 * @param process the index of the process that it stands for
+	 */
+	String url(Route route, int process) {
+		String hosts = String.join(",", Objects.requireNonNull(this.addresses.get(route)));
+		if (this.peer == Peer.POSTGRESQL) {
+			return "jdbc:postgresql://" + hosts + "/" + Database.NAME + "?user=benchmark&reWriteBatchedInserts=true";
+		}
+		// without allowedNodes, the driver would leave the route for the address that the
+		// leader advertises
+		return Database.url(hosts, process) + "&allowedNodes=";
+	}
+
+	@Override
+	public void close() throws IOException {
+		this.stops.forEach(Runnable::run);
+		TemporaryDirectory.remove(this.directory);
+	}
+
+}
