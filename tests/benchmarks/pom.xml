@@ -20,6 +20,7 @@
 		<jmh.version>1.37</jmh.version>
 		<go.directory>${project.build.directory}/go</go.directory>
 		<comparison.args/>
+		<failover.args/>
 		<jmh.args/>
 		<streaming.rows>5000000</streaming.rows>
 		<large.megabytes>50 50:25MB 500</large.megabytes>
@@ -133,7 +134,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- mvn verify -pl :benchmarks -am -DskipTests -Ppostgresql: the first table of docs/benchmarks.md -->
+			<!-- mvn verify -pl :benchmarks -am -DskipTests -Ppostgresql: the comparison with PostgreSQL in docs/benchmarks.md -->
 			<id>postgresql</id>
 			<dependencies>
 				<dependency>
@@ -157,6 +158,31 @@
 								<configuration>
 									<executable>java</executable>
 									<commandlineArgs>-cp %classpath io.github.dqlite4j.benchmarks.ReplicatedComparison ${project.basedir}/src/build/run-postgresql.sh ${comparison.args}</commandlineArgs>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
+			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pfailover: the time without commits when the leader ends -->
+			<id>failover</id>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>exec-maven-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>run-failover-check</id>
+								<phase>verify</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+								<configuration>
+									<executable>java</executable>
+									<commandlineArgs>-cp %classpath io.github.dqlite4j.benchmarks.FailoverCheck ${failover.args}</commandlineArgs>
 								</configuration>
 							</execution>
 						</executions>
