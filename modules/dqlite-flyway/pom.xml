@@ -62,6 +62,7 @@
 			<!-- longer runs: the leader dies 20 times in the middle of migrations -->
 			<id>soak</id>
 			<properties>
+				<test.tags>any() | none()</test.tags>
 				<argLine>-Ddqlite.test.repetitions=10</argLine>
 			</properties>
 		</profile>

@@ -149,6 +149,7 @@
 			<!-- longer runs: 20,000 writes, every failure of a leader 20 times; about half an hour -->
 			<id>soak</id>
 			<properties>
+				<test.tags>any() | none()</test.tags>
 				<forkCount>1</forkCount>
 				<argLine>-Ddqlite.test.rows-per-writer=200 -Ddqlite.test.repetitions=20
 					-Ddqlite.test.least-ratio=1 -Ddqlite.test.longest-failover-millis=1000</argLine>

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,6 +96,7 @@ class ClusterMigrationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void rollsBackAMigrationWhenTheLeaderIsKilledBeforeTheCommit() throws SQLException {
 		this.database.script("V1__log.sql", "create table log(entry text)")
 			.script("V3__after.sql", "insert into log values ('after')")
@@ -117,6 +119,7 @@ class ClusterMigrationTests {
 	 * The leader is killed at a random time.
 	 */
 	@RepeatedTest(2)
+	@Tag("slow")
 	void migrationsAreAtomicWhenTheLeaderIsKilled(RepetitionInfo repetition) throws Exception {
 		for (int version = 1; version <= STEPS; version++) {
 			String insert = "insert into step" + version + " values (1);\n";

@@ -17,6 +17,7 @@ import io.github.dqlite4j.node.transport.TcpAddress;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -96,6 +97,7 @@ class NearlyFullDiskTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void reportsWhyItCannotRestart() throws Exception {
 		DqliteNode node = start("a", this.left);
 		this.left.set(0);

@@ -19,11 +19,12 @@ import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.JavaProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -75,17 +76,27 @@ class ProcessExitTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, exit", "2, end", "0, term" })
+	@Tag("slow")
 	void exitsWhileTheClusterIsInUse(int index, String how) throws Exception {
 		end(this.processes.get(index), how);
 		awaitProgress();
 	}
 
+	@Test
+	void exitsWhileConnectingToALostNode() throws Exception {
+		endWhileConnectingToALostNode("exit");
+	}
+
+	@Test
+	@Tag("slow")
+	void endsWhileConnectingToALostNode() throws Exception {
+		endWhileConnectingToALostNode("end");
+	}
+
 	/**
 	 * The thread that connects to the lost node runs Java code for seconds.
 	 */
-	@ParameterizedTest
-	@ValueSource(strings = { "exit", "end" })
-	void exitsWhileConnectingToALostNode(String how) throws Exception {
+	private void endWhileConnectingToALostNode(String how) throws Exception {
 		JavaProcess lost = this.processes.get(2);
 		lost.kill();
 		lost.awaitEnd();

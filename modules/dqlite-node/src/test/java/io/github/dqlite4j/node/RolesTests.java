@@ -23,6 +23,7 @@ import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.JavaProcess;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,6 +78,7 @@ class RolesTests {
 	 * one could fail.
 	 */
 	@Test
+	@Tag("slow")
 	void votersAreNotDemotedWithoutReplacement() throws Exception {
 		startAll();
 		Map<NodeRole, List<String>> addresses = addresses();
@@ -100,6 +102,7 @@ class RolesTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void pausedVoterIsReplaced() throws Exception {
 		startAll();
 		String victim = follower();
@@ -113,6 +116,7 @@ class RolesTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void votesAreSpreadOverFailureDomains() throws Exception {
 		List<String> domains = List.of("a", "a", "a", "b", "c");
 		for (String domain : domains) {

@@ -21,6 +21,7 @@ import io.github.dqlite4j.node.transport.NodeClient;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.JavaProcess;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -101,6 +102,7 @@ class TlsIsolationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void closedConnectionsLeakNoThreadsOrDescriptors() throws Exception {
 		try (DqliteNode node = start()) {
 			connect(node, AT_ONCE);

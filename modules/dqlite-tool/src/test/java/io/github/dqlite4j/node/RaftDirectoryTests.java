@@ -22,6 +22,7 @@ import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.testing.Servers;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,7 @@ class RaftDirectoryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void readsSnapshotAndOpenSegments() throws Exception {
 		Path data = this.directory.resolve("killed");
 		try (NodeProcess server = Servers.start(data)) {

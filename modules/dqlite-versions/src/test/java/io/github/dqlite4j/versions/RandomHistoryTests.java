@@ -1,5 +1,6 @@
 package io.github.dqlite4j.versions;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -14,7 +15,17 @@ class RandomHistoryTests {
 
 	@Test
 	void mergesAndEarlierStatesHaveTheExpectedRows() {
-		node.repeat(20,
+		runHistories(8);
+	}
+
+	@Test
+	@Tag("slow")
+	void mergesAndEarlierStatesHaveTheExpectedRowsInMoreHistories() {
+		runHistories(20);
+	}
+
+	private void runHistories(int count) {
+		node.repeat(count,
 				(random) -> new RandomHistory(random, (branch) -> node.connect("?branch=" + branch), node.connect())
 					.run());
 	}

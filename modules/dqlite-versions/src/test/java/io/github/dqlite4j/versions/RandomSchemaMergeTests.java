@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -42,7 +43,17 @@ class RandomSchemaMergeTests {
 
 	@Test
 	void rowsWithDifferentColumnsAreMerged() {
-		node.repeat(8, (random) -> {
+		runHistories(3);
+	}
+
+	@Test
+	@Tag("slow")
+	void rowsWithDifferentColumnsAreMergedInMoreHistories() {
+		runHistories(8);
+	}
+
+	private void runHistories(int count) {
+		node.repeat(count, (random) -> {
 			this.random = random;
 			run();
 		});

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -34,7 +35,17 @@ class RandomSchemaTests {
 
 	@Test
 	void earlierStatesCanBeReadAndRestored() {
-		node.repeat(15, (random) -> {
+		runHistories(6);
+	}
+
+	@Test
+	@Tag("slow")
+	void earlierStatesCanBeReadAndRestoredInMoreHistories() {
+		runHistories(15);
+	}
+
+	private void runHistories(int count) {
+		node.repeat(count, (random) -> {
 			this.random = random;
 			run(node.connect(), node.connect(""));
 		});

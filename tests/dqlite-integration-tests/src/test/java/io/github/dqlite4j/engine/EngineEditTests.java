@@ -88,6 +88,7 @@ class EngineEditTests {
 	 * kept-follower: otherwise a follower reads the whole schema for each write.
 	 */
 	@Test
+	@Tag("slow")
 	void followersUseLessCpuThanTheLeader() throws Exception {
 		ClusterProcesses cluster = this.nodes.cluster();
 		try (Connection connection = DriverManager.getConnection(cluster.url("app"));
@@ -376,6 +377,7 @@ class EngineEditTests {
 	@ParameterizedTest
 	@Tag("cost")
 	@ValueSource(strings = { "SELECT count(*) FROM n", "INSERT INTO t SELECT i FROM n WHERE i < 0" })
+	@Tag("slow")
 	void slowStatementDoesNotBlockOthers(String sql) throws Exception {
 		String url = url();
 		try (Connection connection = DriverManager.getConnection(url);

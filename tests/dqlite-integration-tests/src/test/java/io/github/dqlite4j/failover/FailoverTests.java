@@ -16,6 +16,7 @@ import io.github.dqlite4j.testing.Nodes;
 import io.github.dqlite4j.testing.ProxiedCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,7 @@ class FailoverTests {
 
 	@ParameterizedTest
 	@MethodSource("repetitions")
+	@Tag("slow")
 	void continuesAfterTheLeaderIsKilledWithTls() throws Exception {
 		failAndRecover("killed, TLS", this.nodes.tls(Certificates.make(this.directory).node()).cluster(),
 				NodeProcess::kill, NodeProcess::restart);

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,8 +56,6 @@ class RewrittenBatchTests {
 
 	private static final List<String> VERBS = List.of("INSERT", "INSERT", "INSERT", "REPLACE", "INSERT OR IGNORE",
 			"INSERT OR REPLACE", "INSERT OR FAIL", "INSERT OR ABORT", "INSERT OR ROLLBACK");
-
-	private static final int RUNS = 24;
 
 	@RegisterExtension
 	static final Nodes nodes = new Nodes();
@@ -211,9 +210,20 @@ class RewrittenBatchTests {
 	@ParameterizedTest
 	@FieldSource("SCHEMAS")
 	void outcomeIsTheSameAsWithoutRewriting(List<String> schema) throws SQLException {
+		compareOutcomes(schema, 6);
+	}
+
+	@ParameterizedTest
+	@FieldSource("SCHEMAS")
+	@Tag("slow")
+	void outcomeIsTheSameInMoreBatches(List<String> schema) throws SQLException {
+		compareOutcomes(schema, 24);
+	}
+
+	private void compareOutcomes(List<String> schema, int runs) throws SQLException {
 		executeOnBoth(schema.toArray(String[]::new));
 		Random random = new Random(SCHEMAS.indexOf(schema));
-		for (int run = 0; run < RUNS; run++) {
+		for (int run = 0; run < runs; run++) {
 			String sql = VERBS.get(random.nextInt(VERBS.size())) + ((random.nextBoolean())
 					? " INTO t (a, b) VALUES (?, ?)" : " INTO \"t\" (id, a, b, c) VALUES (NULL, ?, ?, -1.5)");
 			List<@Nullable Object[]> rows = rows(random, 1 + random.nextInt(400));

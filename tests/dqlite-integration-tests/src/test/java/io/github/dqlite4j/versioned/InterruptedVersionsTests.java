@@ -14,6 +14,7 @@ import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.MergeOptions;
 import io.github.dqlite4j.versions.Versions;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -51,6 +52,7 @@ class InterruptedVersionsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void mergesOnceDespiteTransfersOfLeadership() throws SQLException {
 		ClusterProcesses cluster = this.nodes.cluster();
 		try (Connection main = connect(cluster.url("db"))) {
@@ -87,6 +89,7 @@ class InterruptedVersionsTests {
 	 * The first steps read all branches, in a transaction of their registry.
 	 */
 	@Test
+	@Tag("slow")
 	void createsABranchDespiteATransferOfLeadership() throws SQLException {
 		ClusterProcesses cluster = this.nodes.cluster();
 		try (Connection main = connect(cluster.url("db"))) {

@@ -14,6 +14,7 @@ import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.tls.NodeCertificates;
 import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ class SupervisedTlsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void keepsRenewedCertificatesWhenItsProcessIsRestarted() throws Exception {
 		RenewableSslContext context = context("node", "root");
 		try (SupervisedNode node = builder(context).start()) {

@@ -18,6 +18,7 @@ import io.github.dqlite4j.tool.testing.Servers;
 import io.github.dqlite4j.tool.testing.Tool;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -165,6 +166,7 @@ class ClusterCommandsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void restoreSurvivesALeaderChange(@TempDir Path directory) throws Exception {
 		Path file = directory.resolve("rows.db");
 		Content.create(file, "CREATE TABLE r (id INTEGER PRIMARY KEY, data BLOB)",

@@ -15,6 +15,7 @@ import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.testing.Content;
 import io.github.dqlite4j.tool.testing.Servers;
 import io.github.dqlite4j.tool.testing.Tool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -54,6 +55,7 @@ class RecoverTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void recoversFromTheOnlySurvivor() throws Exception {
 		NodeProcess one = Servers.start(this.directory.resolve("one"));
 		NodeProcess two = Servers.start(this.directory.resolve("two"), "--join", one.address());
@@ -124,6 +126,7 @@ class RecoverTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void rejectsUnnecessaryRecoveries() throws Exception {
 		recover("--yes").failed(ExitStatus.FAILED, "No data directory");
 		try (NodeProcess alone = Servers.start(this.directory.resolve("alone"))) {

@@ -16,10 +16,9 @@ import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.NodeStatus;
 import io.github.dqlite4j.testing.JavaProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
@@ -91,9 +90,18 @@ class DevelopmentNodeTests {
 		assertThat(this.directory).isEmptyDirectory();
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "Mac OS X", "Windows 11" })
-	void replacesTheEngineOnOtherSystems(String system) throws Exception {
+	@Test
+	void replacesTheEngineOnMacOs() throws Exception {
+		assertReplacesTheEngine("Mac OS X");
+	}
+
+	@Test
+	@Tag("slow")
+	void replacesTheEngineOnWindows() throws Exception {
+		assertReplacesTheEngine("Windows 11");
+	}
+
+	private void assertReplacesTheEngine(String system) throws Exception {
 		String output = runOn(system, "", 0);
 		assertThat(output).contains(LaptopApplication.READ + "hello")
 			.containsOnlyOnce(WARNING)
@@ -104,6 +112,7 @@ class DevelopmentNodeTests {
 	 * For example on Alpine.
 	 */
 	@Test
+	@Tag("slow")
 	void replacesAnEngineThatCannotBeLoaded() throws Exception {
 		for (String platform : List.of("linux-x86-64", "linux-aarch64")) {
 			Path engines = this.directory.resolve("io/github/dqlite4j/native").resolve(platform);
@@ -116,6 +125,7 @@ class DevelopmentNodeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void doesNotReplaceTheEngineInACluster() throws Exception {
 		assertThat(runOn("Mac OS X", "", 1, "--spring.datasource.dqlite.node.join=127.0.0.1:9002"))
 			.contains("APPLICATION FAILED TO START", "A dqlite node cannot run on Mac OS X",
@@ -125,6 +135,7 @@ class DevelopmentNodeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void suggestsTheMissingModule() throws Exception {
 		assertThat(runOn("Mac OS X", MODULE, 1)).contains("APPLICATION FAILED TO START",
 				"add the optional dependency io.github.dqlite4j:" + MODULE);

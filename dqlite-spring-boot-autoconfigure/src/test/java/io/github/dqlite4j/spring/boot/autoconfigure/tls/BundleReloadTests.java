@@ -12,6 +12,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -112,6 +113,7 @@ class BundleReloadTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void nodeInASeparateProcessIsRenewed() throws Exception {
 		ConfigurableApplicationContext application = start("node.isolation=process");
 		JdbcTemplate jdbc = application.getBean(JdbcTemplate.class);
