@@ -18,9 +18,10 @@ import org.springframework.boot.health.contributor.Status;
 final class CommitCheck {
 
 	/**
-	 * Boot leaves a status that it does not know out of the health of a group.
+	 * Reads work, but nothing commits. Boot answers a status that it does not know with
+	 * HTTP 200, and leaves it out of the health of a group.
 	 */
-	static final Status WARNING = new Status("WARNING");
+	static final Status BLOCKED = new Status("BLOCKED");
 
 	/**
 	 * Twice the default of {@code busyTimeout}: other writers are failing by then.
@@ -41,7 +42,7 @@ final class CommitCheck {
 	static void judge(LeaderReport leader, DatabaseName database, Health.Builder health) {
 		leader.writerOf(database)
 			.filter((holder) -> holder.lockAge().compareTo(SLOW) >= 0)
-			.ifPresent((holder) -> health.status(WARNING)
+			.ifPresent((holder) -> health.status(BLOCKED)
 				.withDetail("problem",
 						"One transaction has held the write lock for " + holder.lockAge().toSeconds()
 								+ " s, so no other can write. To end it: dqlite disconnect " + holder.node() + " "
@@ -49,7 +50,7 @@ final class CommitCheck {
 				.withDetail("holder", describe(holder)));
 		Duration stalled = leader.status().stalled();
 		if (stalled.compareTo(SLOW) >= 0) {
-			health.status((stalled.compareTo(STUCK) >= 0) ? Status.DOWN : WARNING)
+			health.status((stalled.compareTo(STUCK) >= 0) ? Status.DOWN : BLOCKED)
 				.withDetail("problem", "The leader has entries to commit, but has applied none for "
 						+ stalled.toSeconds() + " s. Check the disks and the network of the voters.");
 		}

@@ -5,6 +5,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.NodeStatus;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.endpoint.web.AdditionalPathsMapper;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -13,6 +14,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthContributor;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} of the health check of the dqlite
@@ -29,6 +31,17 @@ public final class DqliteHealthContributorAutoConfiguration {
 	HealthContributor dqliteHealthContributor(ObjectProvider<ClusterObserver> observer, ObjectProvider<NodeStatus> node,
 			ObjectProvider<LocalNode> local) {
 		return new DqliteHealthIndicator(observer, node, local);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(AdditionalPathsMapper.class)
+	static class OverallStatusConfiguration {
+
+		@Bean
+		OverallStatusPostProcessor dqliteOverallStatusPostProcessor() {
+			return new OverallStatusPostProcessor();
+		}
+
 	}
 
 }

@@ -12,12 +12,15 @@ import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterState;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.Status;
 
 /**
  * Reports UP while the cluster can commit and the embedded node takes part in it. Does
  * not use the pool and responds within four seconds.
  */
 final class DqliteHealthIndicator extends AbstractHealthIndicator {
+
+	private static final Status WARNING = new Status("WARNING");
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -71,7 +74,7 @@ final class DqliteHealthIndicator extends AbstractHealthIndicator {
 			return true;
 		}
 		catch (IOException ex) {
-			builder.status(CommitCheck.WARNING)
+			builder.status(WARNING)
 				.withDetail("problem", "The node of this instance does not respond: " + ex.getMessage());
 			return false;
 		}

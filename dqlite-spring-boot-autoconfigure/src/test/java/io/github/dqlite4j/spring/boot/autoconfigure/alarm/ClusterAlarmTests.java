@@ -118,7 +118,7 @@ class ClusterAlarmTests {
 			CompletableFuture<Integer> write = CompletableFuture
 				.supplyAsync(() -> jdbc.update("INSERT INTO note VALUES (1)"), (task) -> new Thread(task).start());
 			stalled.awaitFiring(application);
-			Monitored.awaitHealth(application, Monitored.WARNING, "has applied none");
+			Monitored.awaitHealth(application, Monitored.BLOCKED, "has applied none");
 			follower.resume();
 			assertThat(write).succeedsWithin(Awaiting.DEADLINE);
 			stalled.awaitSilence(application);

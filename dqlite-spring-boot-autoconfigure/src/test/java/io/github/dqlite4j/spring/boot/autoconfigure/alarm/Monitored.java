@@ -31,6 +31,8 @@ import static org.awaitility.Awaitility.await;
  */
 final class Monitored {
 
+	static final Status BLOCKED = new Status("BLOCKED");
+
 	static final Status WARNING = new Status("WARNING");
 
 	private Monitored() {

@@ -80,19 +80,20 @@ class WriterAlarmTests {
 					HealthContributorAutoConfiguration.class, HealthEndpointAutoConfiguration.class))
 			.withPropertyValues("management.endpoint.health.group.readiness.include=ping,dqlite",
 					"management.endpoint.health.group.alarms.include=ping,dqlite",
-					"management.endpoint.health.group.alarms.status.order=down,out-of-service,warning,up",
+					"management.endpoint.health.group.alarms.status.order=down,out-of-service,blocked,warning,up",
 					"management.endpoints.web.exposure.include=health")
 			.run((application) -> {
 				blocked.awaitSilence(application);
 				try (Connection holder = hold(application)) {
 					blocked.awaitFiring(application);
-					Health health = Monitored.awaitHealth(application, new Status(blocked.names("WARNING")),
+					Health health = Monitored.awaitHealth(application, new Status(blocked.names("BLOCKED")),
 							"dqlite disconnect " + application.getBean(LocalNode.class).address());
 					assertThat(health.getDetails().get("holder")).asString()
 						.contains("state=idle in transaction", "statement=INSERT INTO note VALUES (?)");
 					HealthEndpoint endpoint = application.getBean(HealthEndpoint.class);
 					assertThat(endpoint.healthForPath("readiness").getStatus()).isEqualTo(Status.UP);
-					assertThat(endpoint.healthForPath("alarms").getStatus()).isEqualTo(Monitored.WARNING);
+					assertThat(endpoint.healthForPath("alarms").getStatus()).isEqualTo(Monitored.BLOCKED);
+					assertThat(endpoint.health().getStatus()).isEqualTo(Monitored.BLOCKED);
 					holder.commit();
 				}
 				blocked.awaitSilence(application);

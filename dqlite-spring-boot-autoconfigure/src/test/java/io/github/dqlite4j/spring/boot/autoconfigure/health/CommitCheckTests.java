@@ -22,9 +22,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 class CommitCheckTests {
 
 	@ParameterizedTest
-	@CsvSource({ "app, write, 9999, 9999, UP", "app, write, 10000, 0, WARNING", "app, write, 86400000, 0, WARNING",
-			"app, read, 86400000, 0, UP", "other, write, 86400000, 0, UP", "app, none, 0, 10000, WARNING",
-			"app, none, 0, 59999, WARNING", "app, none, 0, 60000, DOWN", "app, write, 60000, 60000, DOWN" })
+	@CsvSource({ "app, write, 9999, 9999, UP", "app, write, 10000, 0, BLOCKED", "app, write, 86400000, 0, BLOCKED",
+			"app, read, 86400000, 0, UP", "other, write, 86400000, 0, UP", "app, none, 0, 10000, BLOCKED",
+			"app, none, 0, 59999, BLOCKED", "app, none, 0, 60000, DOWN", "app, write, 60000, 60000, DOWN" })
 	void status(String database, String lock, long lockMillis, long stalledMillis, String expected) {
 		Duration age = Duration.ofMillis(lockMillis);
 		OpenConnection connection = new OpenConnection("db1:9001", 7, "shop", "", database, age, "running", age, lock,
