@@ -1,3 +1,5 @@
+server:
+  address: 127.0.0.1
 spring:
   datasource:
     dqlite:

@@ -78,13 +78,15 @@ class AdvertisedAddressTests {
 	}
 
 	@Test
-	void canListenOnAllInterfaces() throws Exception {
+	void listensAtItsBindAddress() throws Exception {
 		int free = FreePort.next();
-		DqliteNode founder = start("localhost:" + free, "0.0.0.0:" + free, List.of());
+		DqliteNode founder = start("localhost:" + free, "127.0.0.1:" + free, List.of());
 		DqliteNode second = start(name(), null, List.of(founder.address()));
 		assertThat(founder.address()).isEqualTo("localhost:" + free);
-		assertThat(WireProbe.leaderAt("127.0.0.2:" + free)).isEqualTo(founder.address());
+		assertThat(WireProbe.leaderAt("127.0.0.1:" + free)).isEqualTo(founder.address());
 		assertVotes(second);
+		DqliteNode elsewhere = start(name(), "127.0.0.2:" + free, List.of());
+		assertThat(WireProbe.leaderAt("127.0.0.2:" + free)).isEqualTo(elsewhere.address());
 	}
 
 	@Test

@@ -109,7 +109,7 @@ class TlsRefusalTests {
 		String address = FreePort.address();
 		try (DqliteNode node = DqliteNode.builder(this.directory.resolve("node"))
 			.address(address)
-			.bind(address.replace("127.0.0.1", "0.0.0.0"))
+			.bind(address.replace("127.0.0.1", host))
 			.tls(certificates.options("node", "root"))
 			.start()) {
 			String dialled = node.address().replace("127.0.0.1", host);

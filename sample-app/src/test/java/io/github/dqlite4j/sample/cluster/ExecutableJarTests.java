@@ -31,7 +31,8 @@ class ExecutableJarTests {
 		Path temporary = Files.createDirectory(this.directory.resolve("tmp"));
 		Path log = this.directory.resolve("log");
 		Process application = new ProcessBuilder(JavaProcess.command("-Djava.io.tmpdir=" + temporary, "-jar",
-				jar().toString(), "--server.port=0", "--spring.datasource.dqlite.node.isolation=process",
+				jar().toString(), "--server.address=127.0.0.1", "--server.port=0",
+				"--spring.datasource.dqlite.node.isolation=process",
 				"--spring.datasource.dqlite.node.data-dir=" + this.directory.resolve("data")))
 			.redirectErrorStream(true)
 			.redirectOutput(log.toFile())

@@ -1,10 +1,16 @@
 package io.github.dqlite4j.node.transport;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -20,6 +26,28 @@ class TcpAddressTests {
 	@Test
 	void resolvesAName() throws Exception {
 		assertThat(TcpAddress.resolve("localhost:9002").host().isLoopbackAddress()).isTrue();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "0.0.0.0:9001", "[::]:9001" })
+	void givesTheEngineAWildcardToListenOn(String bind) throws Exception {
+		TcpAddress address = TcpAddress.bind(bind);
+		assertThat(address.host().isAnyLocalAddress()).isTrue();
+		assertThat(address.port()).isEqualTo(9001);
+		assertThat(new PlainTransport().engineAddress(address)).isEqualTo(address);
+	}
+
+	/**
+	 * The listener stands for a node that listens on all interfaces.
+	 */
+	@Test
+	void reachesAWildcardThroughLoopback() throws Exception {
+		try (ServerSocket node = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+				NodeChannel channel = TcpAddress.bind("0.0.0.0:" + node.getLocalPort()).connect(Awaiting.DEADLINE);
+				Socket accepted = node.accept()) {
+			accepted.getOutputStream().write(7);
+			assertThat(channel.input().read()).isEqualTo(7);
+		}
 	}
 
 	@ParameterizedTest

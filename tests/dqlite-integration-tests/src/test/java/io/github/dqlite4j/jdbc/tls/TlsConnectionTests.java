@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.tls;
 
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -197,7 +198,7 @@ class TlsConnectionTests {
 
 	@Test
 	void handshakeTimesOut() throws Exception {
-		try (ServerSocket silent = new ServerSocket(0)) {
+		try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
 			assertThatExceptionOfType(SQLException.class)
 				.isThrownBy(() -> Sql.connect("127.0.0.1:" + silent.getLocalPort(),
 						root() + "&connectTimeout=300ms&leaderTimeout=5s"))

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.tls;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -136,7 +137,7 @@ class TlsFailureTests {
 
 	@Test
 	void reportsThatTheServerDoesNotUseTls() throws Exception {
-		try (ServerSocket other = new ServerSocket(0)) {
+		try (ServerSocket other = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
 			Thread greeter = new Thread(() -> greet(other));
 			greeter.setDaemon(true);
 			greeter.start();
@@ -160,7 +161,7 @@ class TlsFailureTests {
 
 	@Test
 	void closedHandshakeIsTransient() throws Exception {
-		try (ServerSocket closing = new ServerSocket(0)) {
+		try (ServerSocket closing = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
 			Thread closer = new Thread(() -> close(closing));
 			closer.setDaemon(true);
 			closer.start();
