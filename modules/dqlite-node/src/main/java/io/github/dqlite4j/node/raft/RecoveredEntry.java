@@ -11,9 +11,9 @@ import java.util.Locale;
 
 /**
  * The entry that the engine appends when it overwrites the list of members. The engine
- * gives it the term 1, and orders snapshots by their terms. It would take a snapshot that
- * ends with this entry for the oldest one, and delete it together with the log that the
- * snapshot was to replace.
+ * gives it the term 1. Other builds order snapshots by their terms, and would take one
+ * that ends with this entry for the oldest one, and delete it together with the log that
+ * the snapshot was to replace.
  */
 final class RecoveredEntry {
 

@@ -50,6 +50,10 @@ final class Snapshots {
 			.orElse(null);
 	}
 
+	/**
+	 * The term does not count: the entry of a recovery may have a lower one than those
+	 * before it.
+	 */
 	private List<Name> newestFirst() {
 		return this.names.stream()
 			.map(NAME::matcher)
@@ -58,7 +62,9 @@ final class Snapshots {
 					new LogPosition(Long.parseLong(name.group(2)), Long.parseLong(name.group(3))),
 					Long.parseLong(name.group(4))))
 			.distinct()
-			.sorted(Comparator.comparing(Name::position).thenComparing(Name::time).reversed())
+			.sorted(Comparator.comparingLong((Name name) -> name.position().index())
+				.thenComparing(Name::time)
+				.reversed())
 			.toList();
 	}
 
