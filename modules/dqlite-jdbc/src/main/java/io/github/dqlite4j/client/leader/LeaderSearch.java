@@ -36,9 +36,15 @@ public final class LeaderSearch {
 	private static final ExecutorService PROBES = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 5, TimeUnit.SECONDS,
 			new SynchronousQueue<>(), LeaderSearch::newThread);
 
-	private static final long FIRST_PAUSE_MILLIS = 20;
+	private static final long FIRST_PAUSE_MILLIS = 5;
 
 	private static final long MAX_PAUSE_MILLIS = 200;
+
+	/**
+	 * A pause is this part of the time that the search has taken, so that it adds little
+	 * to a handover and to an election alike.
+	 */
+	private static final int PAUSE_PART = 8;
 
 	/**
 	 * The initial time to wait for a named leader. It is shorter than an election, after
@@ -47,7 +53,8 @@ public final class LeaderSearch {
 	private static final Duration PATIENCE = Duration.ofMillis(500);
 
 	/**
-	 * The maximum time to wait for a named leader. The time grows during a search.
+	 * The maximum time to wait for a named leader. The time grows whenever it was too
+	 * short.
 	 */
 	private static final Duration MAX_PATIENCE = Duration.ofMinutes(1);
 
@@ -63,6 +70,8 @@ public final class LeaderSearch {
 	private final BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
 
 	private final Map<String, String> reasons = new HashMap<>();
+
+	private final long start = System.nanoTime();
 
 	private volatile boolean finished;
 
@@ -93,12 +102,11 @@ public final class LeaderSearch {
 	 * or if the thread was interrupted
 	 */
 	public NodeConnection run(Collection<NodeAddress> nodes, Deadline deadline) throws NoLeaderException {
-		long start = System.nanoTime();
 		nodes.forEach((node) -> this.candidates.put(node, new Candidate()));
 		try {
 			while (!deadline.isOver()) {
 				this.candidates.forEach((node, candidate) -> askIfDue(node, candidate, deadline));
-				Answer answer = this.answers.poll(Math.min(FIRST_PAUSE_MILLIS, deadline.remainingMillis()),
+				Answer answer = this.answers.poll(Math.min(pauseMillis() / 2, deadline.remainingMillis()),
 						TimeUnit.MILLISECONDS);
 				if (answer != null && answer.connection() != null) {
 					return answer.connection();
@@ -125,7 +133,15 @@ public final class LeaderSearch {
 				this.reasons.putIfAbsent(node.toString(), "has not answered yet");
 			}
 		});
-		throw new NoLeaderException(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start), this.reasons);
+		throw new NoLeaderException(elapsedMillis(), this.reasons);
+	}
+
+	private long elapsedMillis() {
+		return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - this.start);
+	}
+
+	private long pauseMillis() {
+		return Math.max(FIRST_PAUSE_MILLIS, Math.min(elapsedMillis() / PAUSE_PART, MAX_PAUSE_MILLIS));
 	}
 
 	private void askIfDue(NodeAddress node, Candidate candidate, Deadline deadline) {
@@ -134,7 +150,6 @@ public final class LeaderSearch {
 		}
 		candidate.asking = true;
 		Duration wait = candidate.patience;
-		candidate.patience = (wait.compareTo(MAX_PATIENCE) < 0) ? wait.multipliedBy(2) : wait;
 		inBackground(() -> {
 			this.answers.add(ask(node, wait, deadline));
 			if (this.finished) {
@@ -160,9 +175,12 @@ public final class LeaderSearch {
 	private void recordFailure(NodeAddress node, IOException failure, Duration waited) {
 		Candidate candidate = this.candidates.get(node);
 		candidate.asking = false;
-		candidate.pause = Math.min(2 * candidate.pause, MAX_PAUSE_MILLIS);
-		candidate.dueAt = System.nanoTime() + TimeUnit.MILLISECONDS
-			.toNanos(candidate.pause / 2 + ThreadLocalRandom.current().nextLong(candidate.pause / 2 + 1));
+		long half = pauseMillis() / 2;
+		candidate.dueAt = System.nanoTime()
+				+ TimeUnit.MILLISECONDS.toNanos(half + ThreadLocalRandom.current().nextLong(half + 1));
+		if (waited.compareTo(candidate.patience.dividedBy(2)) >= 0 && candidate.patience.compareTo(MAX_PATIENCE) < 0) {
+			candidate.patience = candidate.patience.multipliedBy(2);
+		}
 		if (!isTimeout(failure) || waited.compareTo(PATIENCE) >= 0 || !this.reasons.containsKey(node.toString())) {
 			candidate.failedPermanently = failure instanceof TlsException || failure instanceof RefusedNodeException;
 			this.reasons.put(node.toString(), describe(failure));
@@ -211,8 +229,6 @@ public final class LeaderSearch {
 	private static final class Candidate {
 
 		private Duration patience = PATIENCE;
-
-		private long pause = FIRST_PAUSE_MILLIS;
 
 		private long dueAt = System.nanoTime();
 
