@@ -8,7 +8,6 @@ import io.github.dqlite4j.node.internal.indexes.IndexUpgrade;
 import io.github.dqlite4j.node.membership.Handover;
 import io.github.dqlite4j.node.membership.Membership;
 import io.github.dqlite4j.node.membership.NodeAgent;
-import io.github.dqlite4j.node.membership.WriteFence;
 import io.github.dqlite4j.node.transport.Transport;
 import io.github.dqlite4j.protocol.DatabaseName;
 
@@ -35,12 +34,16 @@ record NodeService(NodeIdentity identity, NativeNode engine, Transport transport
 	<E extends Exception> void stop(Collection<DatabaseName> databases, BeforeStop<E> before) throws E {
 		this.agent.close();
 		this.indexes.close();
-		try (WriteFence fence = this.handover.holdBackWriters(databases)) {
+		this.handover.holdBackWriters(databases);
+		try {
+			before.run();
+		}
+		finally {
 			try {
-				before.run();
+				stopEngine();
 			}
 			finally {
-				stopEngine();
+				this.handover.releaseWriters();
 			}
 		}
 	}

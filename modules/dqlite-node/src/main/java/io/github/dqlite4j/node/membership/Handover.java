@@ -20,6 +20,7 @@ import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.protocol.Response;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,6 +69,10 @@ public final class Handover {
 
 	private final NodeClient self;
 
+	private Collection<DatabaseName> databases = List.of();
+
+	private @Nullable WriteFence fence;
+
 	/**
 	 * Create the handover of a node.
 	 * @param identity the node
@@ -82,12 +87,28 @@ public final class Handover {
 	}
 
 	/**
-	 * Hold back writes to databases if the node is the leader.
+	 * Name the databases whose writers are held back if the node is the leader. They go
+	 * on while the members are asked and a replacement gets the data.
 	 * @param databases the databases
-	 * @return the fence; closing it lets the writes continue
 	 */
-	public WriteFence holdBackWriters(Collection<DatabaseName> databases) {
-		return new WriteFence(this.endpoint, leads() ? databases : List.of(), FENCE_TIMEOUT);
+	public void holdBackWriters(Collection<DatabaseName> databases) {
+		this.databases = databases;
+	}
+
+	/**
+	 * Let the writers continue, or close their fence after the node has stopped.
+	 */
+	public void releaseWriters() {
+		if (this.fence != null) {
+			this.fence.close();
+			this.fence = null;
+		}
+	}
+
+	private void raiseFence() {
+		if (this.fence == null && leads()) {
+			this.fence = new WriteFence(this.endpoint, this.databases, FENCE_TIMEOUT);
+		}
 	}
 
 	private boolean leads() {
@@ -112,6 +133,9 @@ public final class Handover {
 			logger.warn("The dqlite node at {} stops without a complete handover: {}", this.identity.address(),
 					ex.getMessage());
 		}
+		finally {
+			raiseFence();
+		}
 	}
 
 	/**
@@ -121,7 +145,15 @@ public final class Handover {
 	 * quorum
 	 */
 	public void leave(Duration timeout) throws IOException {
-		Deadline deadline = Deadline.within(timeout);
+		try {
+			leave(Deadline.within(timeout));
+		}
+		finally {
+			raiseFence();
+		}
+	}
+
+	private void leave(Deadline deadline) throws IOException {
 		List<NodeAddress> others = this.self.members()
 			.stream()
 			.filter((member) -> member.id() != this.identity.id())
@@ -258,6 +290,7 @@ public final class Handover {
 				.map(MemberState::info), replacement.stream())
 			.toList();
 		for (NodeInfo candidate : candidates) {
+			raiseFence();
 			try {
 				Duration remaining = Duration.ofMillis(deadline.remainingMillis() + 1);
 				new NodeClient(this.endpoint, remaining).transferLeadership(candidate.id());
