@@ -2,9 +2,12 @@ package io.github.dqlite4j.chaos;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicReference;
 
 import io.github.dqlite4j.chaos.cluster.SmallDisk;
 import io.github.dqlite4j.chaos.cluster.Topology;
@@ -12,7 +15,8 @@ import io.github.dqlite4j.chaos.fault.FaultKind;
 import io.github.dqlite4j.node.LoadedEngine;
 
 /**
- * Runs rounds with all topologies and faults for a given time and prints a report.
+ * Runs rounds with all topologies and faults for a given time and prints a report,
+ * also when it is stopped by a signal.
  */
 public final class ChaosMain {
 
@@ -46,22 +50,31 @@ public final class ChaosMain {
 		List<Scenario> scenarios = scenarios(options);
 		ChaosRun run = new ChaosRun(options.seed(), options.directory());
 		Results results = new Results();
+		long start = System.nanoTime();
+		AtomicReference<String> report = new AtomicReference<>("");
+		Thread stopped = new Thread(() -> out.printf(Locale.ROOT,
+				"Stopped after %.1f minutes. The report is that of the finished rounds.%n%s",
+				Report.minutes(System.nanoTime() - start), report.get()));
+		Runtime.getRuntime().addShutdownHook(stopped);
 		for (int round = 0; !isDone(options, results); round++) {
-			results = run.round(scenarios.get(round % scenarios.size()));
+			Duration left = options.duration().minusNanos(results.elapsedNanos());
+			results = run.round(scenarios.get(round % scenarios.size()).within(left));
+			report.set(Report.of(results, options.seed(), LoadedEngine.version()));
 		}
-		out.print(Report.of(results, options.seed(), LoadedEngine.version()));
+		Runtime.getRuntime().removeShutdownHook(stopped);
+		out.print(report.get());
 		return (results.violations().isEmpty() && results.transfers() >= options.transfers()) ? 0 : FAILED;
 	}
 
 	private static boolean isDone(ChaosOptions options, Results results) {
-		return results.nanos() >= options.duration().toNanos()
+		return results.elapsedNanos() >= options.duration().toNanos()
 				|| (options.transfers() > 0 && results.transfers() >= options.transfers());
 	}
 
 	private static List<Scenario> scenarios(ChaosOptions options) {
 		List<Scenario> scenarios = new ArrayList<>();
-		for (int size : options.sizes()) {
-			for (Topology topology : Topology.values()) {
+		for (Topology topology : Topology.values()) {
+			for (int size : options.sizes()) {
 				List<FaultKind> faults = Scenario.faults(topology).stream().filter(options.faults()::contains).toList();
 				if (!faults.isEmpty()
 						&& (topology != Topology.SMALL_DISKS || SmallDisk.isSupported(options.directory()))) {

@@ -15,7 +15,7 @@ import io.github.dqlite4j.chaos.fault.FaultKind;
 /**
  * Options of a run.
  *
- * @param duration the total time under load
+ * @param duration the time of the whole run; the round that is then running is finished
  * @param round the time under load in one round
  * @param seed the seed for all random decisions
  * @param directory the directory for data and logs of the nodes

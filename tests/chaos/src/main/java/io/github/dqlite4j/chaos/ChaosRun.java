@@ -41,6 +41,7 @@ final class ChaosRun {
 	 * @throws InterruptedException if this thread is interrupted
 	 */
 	Results round(Scenario scenario) throws IOException, InterruptedException {
+		long start = System.nanoTime();
 		this.rounds++;
 		logger.info("Round {} of the run with seed {}: {}", this.rounds, this.seed, scenario);
 		Path place = this.directory.resolve(ProcessHandle.current().pid() + "-round" + this.rounds);
@@ -51,6 +52,9 @@ final class ChaosRun {
 		else {
 			logger.error("Data and logs of the nodes are kept in {}", place);
 		}
+		this.results.addElapsed(System.nanoTime() - start);
+		logger.info("After round {}: {} acknowledged transactions, {} violations", this.rounds,
+				this.results.acknowledged(), this.results.violations().size());
 		return this.results;
 	}
 

@@ -39,15 +39,22 @@ final class Report {
 		return report.text.toString();
 	}
 
+	static double minutes(long nanos) {
+		return nanos / (double) TimeUnit.MINUTES.toNanos(1);
+	}
+
 	private void summary(long seed, String engine) {
 		line("seed %d, engine %s", seed, engine);
-		line("duration: %.1f minutes in %d rounds: %s", this.results.nanos() / (double) TimeUnit.MINUTES.toNanos(1),
+		line("duration: %.1f minutes, %.1f of them under load and faults", minutes(this.results.elapsedNanos()),
+				minutes(this.results.nanos()));
+		line("rounds: %d (%s)",
 				this.results.rounds().values().stream().mapToLong(Long::longValue).sum(),
 				this.results.rounds()
 					.entrySet()
 					.stream()
 					.map((round) -> round.getValue() + " x " + round.getKey())
 					.collect(Collectors.joining(", ")));
+		line("acknowledged transactions: %d", this.results.acknowledged());
 		line("longest transaction: %d ms", TimeUnit.NANOSECONDS.toMillis(this.results.longestNanos()));
 		line("violations: %d", this.results.violations().size());
 		line("of these, crashed nodes: %d", this.results.deaths());

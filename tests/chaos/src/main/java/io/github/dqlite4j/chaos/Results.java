@@ -30,6 +30,8 @@ final class Results {
 
 	private long nanos;
 
+	private long elapsedNanos;
+
 	private long longestNanos;
 
 	private long transfers;
@@ -43,6 +45,10 @@ final class Results {
 
 	void addTime(long nanos) {
 		this.nanos += nanos;
+	}
+
+	void addElapsed(long nanos) {
+		this.elapsedNanos += nanos;
 	}
 
 	void addFaults(Map<FaultKind, Long> counts, long transfers) {
@@ -87,6 +93,20 @@ final class Results {
 
 	List<Violation> violations() {
 		return this.violations;
+	}
+
+	/**
+	 * Return the number of acknowledged operations.
+	 */
+	long acknowledged() {
+		return this.outcomes.values().stream().mapToLong((counts) -> counts.getOrDefault(Outcome.OK, 0L)).sum();
+	}
+
+	/**
+	 * Return the time of all rounds in nanoseconds, with their starts and final checks.
+	 */
+	long elapsedNanos() {
+		return this.elapsedNanos;
 	}
 
 	/**

@@ -70,19 +70,11 @@ final class Round {
 	private void run(ChaosCluster cluster) throws IOException, InterruptedException {
 		Nemesis nemesis = new Nemesis(cluster, this.scenario.faults(), this.random, this.incidents);
 		List<WorkloadRun> runs = new ArrayList<>();
-		long start = System.nanoTime();
 		try {
 			this.scenario.workloads()
 				.forEach((workload) -> runs
 					.add(new WorkloadRun(workload.get(), (name) -> urls(cluster, name), this.random, this.incidents)));
-			long end = System.nanoTime() + this.scenario.duration().toNanos();
-			do {
-				awaitService(runs);
-				TimeUnit.MILLISECONDS.sleep(this.random.nextInt(REST_MILLIS));
-				nemesis.strike();
-			}
-			while (System.nanoTime() < end);
-			awaitService(runs);
+			strike(nemesis, runs);
 			for (WorkloadRun run : runs) {
 				run.verify();
 			}
@@ -90,10 +82,25 @@ final class Round {
 		}
 		finally {
 			nemesis.noteCrashes("after all faults");
-			this.results.addTime(System.nanoTime() - start);
 			this.results.addFaults(nemesis.counts(), cluster.transfers());
 			runs.forEach((run) -> this.results.addOutcomes(run.name(), run.outcomes()));
 			runs.forEach(WorkloadRun::close);
+		}
+	}
+
+	private void strike(Nemesis nemesis, List<WorkloadRun> runs) throws IOException, InterruptedException {
+		long start = System.nanoTime();
+		try {
+			do {
+				awaitService(runs);
+				TimeUnit.MILLISECONDS.sleep(this.random.nextInt(REST_MILLIS));
+				nemesis.strike();
+			}
+			while (System.nanoTime() - start < this.scenario.duration().toNanos());
+			awaitService(runs);
+		}
+		finally {
+			this.results.addTime(System.nanoTime() - start);
 		}
 	}
 

@@ -54,6 +54,14 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 		return this.workloads.stream().map((workload) -> workload.get().name()).toList();
 	}
 
+	/**
+	 * Return this scenario with at most the given time under load.
+	 */
+	Scenario within(Duration time) {
+		return (time.compareTo(this.duration) < 0)
+				? new Scenario(this.topology, this.size, this.workloads, this.faults, time) : this;
+	}
+
 	@Override
 	public String toString() {
 		return this.size + " nodes " + this.topology + ", " + this.duration.toSeconds() + " s";
