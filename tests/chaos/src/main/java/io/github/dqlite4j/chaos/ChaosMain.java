@@ -15,8 +15,8 @@ import io.github.dqlite4j.chaos.fault.FaultKind;
 import io.github.dqlite4j.node.LoadedEngine;
 
 /**
- * Runs rounds with all topologies and faults for a given time and prints a report,
- * also when it is stopped by a signal.
+ * Runs rounds with all topologies and faults for a given time and prints a report, also
+ * when it is stopped by a signal.
  */
 public final class ChaosMain {
 
@@ -48,6 +48,11 @@ public final class ChaosMain {
 			return WRONG_ARGUMENTS;
 		}
 		List<Scenario> scenarios = scenarios(options);
+		if (scenarios.isEmpty()) {
+			err.println("None of the faults " + options.faults() + " is possible with nodes " + options.topologies()
+					+ ": change --faults or --topologies.");
+			return WRONG_ARGUMENTS;
+		}
 		ChaosRun run = new ChaosRun(options.seed(), options.directory());
 		Results results = new Results();
 		long start = System.nanoTime();
@@ -73,10 +78,11 @@ public final class ChaosMain {
 
 	private static List<Scenario> scenarios(ChaosOptions options) {
 		List<Scenario> scenarios = new ArrayList<>();
-		for (Topology topology : Topology.values()) {
+		for (Topology topology : options.topologies()) {
 			for (int size : options.sizes()) {
 				List<FaultKind> faults = Scenario.faults(topology).stream().filter(options.faults()::contains).toList();
-				if (!faults.isEmpty()
+				boolean onlyBackground = faults.equals(List.of(FaultKind.SLOW_DISK)) && options.faults().size() > 1;
+				if (!faults.isEmpty() && !onlyBackground
 						&& (topology != Topology.SMALL_DISKS || SmallDisk.isSupported(options.directory()))) {
 					scenarios.add(new Scenario(topology, size, Scenario.ALL_WORKLOADS, faults, options.round()));
 				}

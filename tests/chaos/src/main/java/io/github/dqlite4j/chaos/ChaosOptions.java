@@ -5,11 +5,14 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.chaos.cluster.Topology;
 import io.github.dqlite4j.chaos.fault.FaultKind;
 
 /**
@@ -20,17 +23,16 @@ import io.github.dqlite4j.chaos.fault.FaultKind;
  * @param seed the seed for all random decisions
  * @param directory the directory for data and logs of the nodes
  * @param faults the faults to inject, where the topology allows them
+ * @param topologies the topologies, which are used in turn
  * @param sizes the numbers of nodes
  * @param transfers the required number of leadership transfers. The run ends as soon as
  * it is reached, and fails if it is not reached in time. With 0 the run takes the full
  * time.
  */
 record ChaosOptions(Duration duration, Duration round, long seed, Path directory, Set<FaultKind> faults,
-		List<Integer> sizes, long transfers) {
+		Set<Topology> topologies, List<Integer> sizes, long transfers) {
 
 	private static final int SMALLEST = 3;
-
-	private static final Duration ROUND = Duration.ofSeconds(90);
 
 	/**
 	 * Parse the arguments.
@@ -39,38 +41,35 @@ record ChaosOptions(Duration duration, Duration round, long seed, Path directory
 	 * @throws IllegalArgumentException if an argument is invalid
 	 */
 	static ChaosOptions parse(String[] args, long seed) {
-		ChaosOptions options = new ChaosOptions(Duration.ofHours(1), ROUND, seed, Path.of("target", "chaos"),
-				EnumSet.allOf(FaultKind.class), List.of(3, 5), 0);
+		Map<String, String> values = new LinkedHashMap<>();
+		values.put("--minutes", "60");
+		values.put("--round-seconds", "90");
+		values.put("--seed", Long.toString(seed));
+		values.put("--directory", "target/chaos");
+		values.put("--faults", names(FaultKind.values()));
+		values.put("--topologies", names(Topology.values()));
+		values.put("--nodes", "3,5");
+		values.put("--transfers", "0");
 		Iterator<String> words = Arrays.asList(args).iterator();
 		while (words.hasNext()) {
 			String option = words.next();
+			if (!values.containsKey(option)) {
+				throw new IllegalArgumentException(
+						"Unknown option " + option + ". The options are " + String.join(", ", values.keySet()) + ".");
+			}
 			if (!words.hasNext()) {
 				throw new IllegalArgumentException("The option " + option + " requires a value.");
 			}
-			options = options.with(option, words.next());
+			values.put(option, words.next());
+			if (option.equals("--transfers")) {
+				values.put("--faults", FaultKind.TRANSFER.name());
+			}
 		}
-		return options;
-	}
-
-	private ChaosOptions with(String option, String value) {
-		return switch (option) {
-			case "--minutes" -> new ChaosOptions(Duration.ofMinutes(number(option, value)), this.round, this.seed,
-					this.directory, this.faults, this.sizes, this.transfers);
-			case "--round-seconds" -> new ChaosOptions(this.duration, Duration.ofSeconds(number(option, value)),
-					this.seed, this.directory, this.faults, this.sizes, this.transfers);
-			case "--seed" -> new ChaosOptions(this.duration, this.round, number(option, value), this.directory,
-					this.faults, this.sizes, this.transfers);
-			case "--directory" -> new ChaosOptions(this.duration, this.round, this.seed, Path.of(value), this.faults,
-					this.sizes, this.transfers);
-			case "--faults" -> new ChaosOptions(this.duration, this.round, this.seed, this.directory, faults(value),
-					this.sizes, this.transfers);
-			case "--nodes" -> new ChaosOptions(this.duration, this.round, this.seed, this.directory, this.faults,
-					sizes(option, value), this.transfers);
-			case "--transfers" -> new ChaosOptions(this.duration, this.round, this.seed, this.directory,
-					Set.of(FaultKind.TRANSFER), this.sizes, number(option, value));
-			default -> throw new IllegalArgumentException("Unknown option " + option + ". The options are --minutes,"
-					+ " --round-seconds, --seed, --directory, --faults, --nodes and --transfers.");
-		};
+		return new ChaosOptions(Duration.ofMinutes(number("--minutes", values)),
+				Duration.ofSeconds(number("--round-seconds", values)), number("--seed", values),
+				Path.of(values.get("--directory")), constants("--faults", values, FaultKind.class),
+				constants("--topologies", values, Topology.class), sizes("--nodes", values.get("--nodes")),
+				number("--transfers", values));
 	}
 
 	private static List<Integer> sizes(String option, String value) {
@@ -83,14 +82,23 @@ record ChaosOptions(Duration duration, Duration round, long seed, Path directory
 		return sizes;
 	}
 
-	private static Set<FaultKind> faults(String value) {
+	private static <E extends Enum<E>> Set<E> constants(String option, Map<String, String> values, Class<E> type) {
+		String value = values.get(option);
 		try {
-			return Stream.of(value.split(",")).map(FaultKind::valueOf).collect(Collectors.toSet());
+			return EnumSet.copyOf(Stream.of(value.split(",")).map((name) -> Enum.valueOf(type, name)).toList());
 		}
 		catch (IllegalArgumentException ex) {
-			throw new IllegalArgumentException("The value of --faults is '" + value + "': use names from "
-					+ Arrays.toString(FaultKind.values()) + " in upper case, such as KILL_ALL,STOP.", ex);
+			throw new IllegalArgumentException("The value of " + option + " is '" + value + "': use some of "
+					+ names(type.getEnumConstants()) + ".", ex);
 		}
+	}
+
+	private static String names(Enum<?>[] constants) {
+		return Stream.of(constants).map(Enum::name).collect(Collectors.joining(","));
+	}
+
+	private static long number(String option, Map<String, String> values) {
+		return number(option, values.get(option));
 	}
 
 	private static long number(String option, String value) {

@@ -2,9 +2,11 @@ package io.github.dqlite4j.chaos;
 
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.chaos.check.Violation;
 import io.github.dqlite4j.chaos.fault.FaultKind;
 import io.github.dqlite4j.chaos.history.Outcome;
 
@@ -47,8 +49,7 @@ final class Report {
 		line("seed %d, engine %s", seed, engine);
 		line("duration: %.1f minutes, %.1f of them under load and faults", minutes(this.results.elapsedNanos()),
 				minutes(this.results.nanos()));
-		line("rounds: %d (%s)",
-				this.results.rounds().values().stream().mapToLong(Long::longValue).sum(),
+		line("rounds: %d (%s)", this.results.rounds().values().stream().mapToLong(Long::longValue).sum(),
 				this.results.rounds()
 					.entrySet()
 					.stream()
@@ -57,7 +58,12 @@ final class Report {
 		line("acknowledged transactions: %d", this.results.acknowledged());
 		line("longest transaction: %d ms", TimeUnit.NANOSECONDS.toMillis(this.results.longestNanos()));
 		line("violations: %d", this.results.violations().size());
+		this.results.violations()
+			.stream()
+			.collect(Collectors.groupingBy(Violation::anomaly, TreeMap::new, Collectors.counting()))
+			.forEach((anomaly, count) -> line("  %s: %d", anomaly, count));
 		line("of these, crashed nodes: %d", this.results.deaths());
+		line("other faults with slow disks: %d", this.results.withSlowDisks());
 		line("leadership transfers: %d", this.results.transfers());
 		line("");
 	}

@@ -36,6 +36,8 @@ final class Results {
 
 	private long transfers;
 
+	private long withSlowDisks;
+
 	void add(Scenario scenario, Incidents incidents) {
 		this.rounds.merge(scenario.size() + " nodes " + scenario.topology(), 1L, Long::sum);
 		incidents.exceptions().forEach((what, count) -> this.exceptions.merge(what, count, Long::sum));
@@ -51,7 +53,8 @@ final class Results {
 		this.elapsedNanos += nanos;
 	}
 
-	void addFaults(Map<FaultKind, Long> counts, long transfers) {
+	void addFaults(Map<FaultKind, Long> counts, long withSlowDisks, long transfers) {
+		this.withSlowDisks += withSlowDisks;
 		counts.forEach((kind, count) -> this.faults.merge(kind, count, Long::sum));
 		this.transfers += transfers;
 	}
@@ -67,6 +70,13 @@ final class Results {
 
 	Map<FaultKind, Long> faults() {
 		return this.faults;
+	}
+
+	/**
+	 * Return the number of other faults during which disks were slow.
+	 */
+	long withSlowDisks() {
+		return this.withSlowDisks;
 	}
 
 	/**

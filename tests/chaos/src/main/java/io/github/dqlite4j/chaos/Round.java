@@ -3,7 +3,6 @@ package io.github.dqlite4j.chaos;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import io.github.dqlite4j.chaos.check.Anomaly;
 import io.github.dqlite4j.chaos.check.ViolationException;
 import io.github.dqlite4j.chaos.cluster.ChaosCluster;
+import io.github.dqlite4j.chaos.fault.FaultKind;
 import io.github.dqlite4j.chaos.fault.Nemesis;
 import io.github.dqlite4j.chaos.workload.Incidents;
 import io.github.dqlite4j.chaos.workload.WorkloadRun;
@@ -54,7 +54,7 @@ final class Round {
 	 */
 	boolean run() throws InterruptedException {
 		try (ChaosCluster cluster = ChaosCluster.start(this.scenario.topology(), this.scenario.size(),
-				this.scenario.databases(), this.directory)) {
+				this.scenario.databases(), this.scenario.faults().contains(FaultKind.SLOW_DISK), this.directory)) {
 			run(cluster);
 		}
 		catch (ViolationException ex) {
@@ -73,7 +73,7 @@ final class Round {
 		try {
 			this.scenario.workloads()
 				.forEach((workload) -> runs
-					.add(new WorkloadRun(workload.get(), (name) -> urls(cluster, name), this.random, this.incidents)));
+					.add(new WorkloadRun(workload.get(), cluster.addresses(), this.random, this.incidents)));
 			strike(nemesis, runs);
 			for (WorkloadRun run : runs) {
 				run.verify();
@@ -82,7 +82,7 @@ final class Round {
 		}
 		finally {
 			nemesis.noteCrashes("after all faults");
-			this.results.addFaults(nemesis.counts(), cluster.transfers());
+			this.results.addFaults(nemesis.counts(), nemesis.withSlowDisks(), cluster.transfers());
 			runs.forEach((run) -> this.results.addOutcomes(run.name(), run.outcomes()));
 			runs.forEach(WorkloadRun::close);
 		}
@@ -108,17 +108,6 @@ final class Round {
 		for (WorkloadRun run : runs) {
 			run.awaitService();
 		}
-	}
-
-	/**
-	 * Two applications with the nodes in different order. The driver considers them
-	 * different clusters, so they compete for the write lock.
-	 */
-	private static List<String> urls(ChaosCluster cluster, String database) {
-		List<String> addresses = new ArrayList<>(cluster.addresses());
-		String one = "jdbc:dqlite://" + String.join(",", addresses) + "/" + database;
-		Collections.reverse(addresses);
-		return List.of(one, "jdbc:dqlite://" + String.join(",", addresses) + "/" + database);
 	}
 
 }

@@ -3,6 +3,7 @@ package io.github.dqlite4j.chaos;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.chaos.cluster.Topology;
 import io.github.dqlite4j.chaos.fault.FaultKind;
@@ -32,12 +33,16 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 	 * @param topology the topology
 	 */
 	static List<FaultKind> faults(Topology topology) {
+		return Stream.concat(ownFaults(topology).stream(), Stream.of(FaultKind.SLOW_DISK)).toList();
+	}
+
+	private static List<FaultKind> ownFaults(Topology topology) {
 		return switch (topology) {
 			case PLAIN -> List.of(FaultKind.KILL, FaultKind.KILL_ALL, FaultKind.STOP, FaultKind.PAUSE,
 					FaultKind.TRANSFER, FaultKind.SLOW_QUERY, FaultKind.KILLED_READER, FaultKind.MEMBERSHIP,
 					FaultKind.DAMAGE, FaultKind.DAMAGED_QUORUM);
-			case PROXIED ->
-				List.of(FaultKind.PARTITION, FaultKind.PARTITION, FaultKind.KILL, FaultKind.PAUSE, FaultKind.TRANSFER);
+			case PROXIED -> List.of(FaultKind.PARTITION, FaultKind.PARTITION, FaultKind.ISOLATED_LEADER,
+					FaultKind.SLEEPING_LEADER, FaultKind.KILL, FaultKind.PAUSE, FaultKind.TRANSFER);
 			case SMALL_DISKS -> List.of(FaultKind.DISK_FULL, FaultKind.DISK_FULL, FaultKind.KILL, FaultKind.PAUSE);
 			case WRITE_CACHES ->
 				List.of(FaultKind.POWER, FaultKind.POWER, FaultKind.POWER, FaultKind.DAMAGE, FaultKind.DAMAGED_QUORUM);

@@ -2,6 +2,7 @@ package io.github.dqlite4j.chaos;
 
 import java.time.Duration;
 
+import io.github.dqlite4j.chaos.cluster.Topology;
 import io.github.dqlite4j.chaos.fault.FaultKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +28,8 @@ class ChaosOptionsTests {
 	@Test
 	void parsesAllOptions() {
 		ChaosOptions options = parse("--minutes", "2", "--round-seconds", "30", "--seed", "9", "--directory", "d",
-				"--faults", "KILL,PAUSE", "--nodes", "5");
+				"--faults", "KILL,PAUSE", "--nodes", "5", "--topologies", "PROXIED");
+		assertThat(options.topologies()).containsExactly(Topology.PROXIED);
 		assertThat(options.duration()).isEqualTo(Duration.ofMinutes(2));
 		assertThat(options.round()).isEqualTo(Duration.ofSeconds(30));
 		assertThat(options.seed()).isEqualTo(9);
@@ -44,8 +46,8 @@ class ChaosOptionsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "--nodes 2", "--nodes 3,x", "--nodes ,", "--faults FIRE", "--minutes long", "--minutes",
-			"--colour red" })
+	@ValueSource(strings = { "--nodes 2", "--nodes 3,x", "--nodes ,", "--faults FIRE", "--faults ,",
+			"--topologies RING", "--minutes long", "--minutes", "--colour red" })
 	void reportsInvalidArguments(String arguments) {
 		assertThatIllegalArgumentException().isThrownBy(() -> parse(arguments.split(" ")))
 			.withMessageContaining(arguments.split(" ")[0]);

@@ -8,6 +8,9 @@ public enum Anomaly {
 	/** Acknowledged data is missing. */
 	LOST,
 
+	/** Data was read, and is not there at the end. */
+	READ_BUT_LOST,
+
 	/** Data that was written once exists twice. */
 	DOUBLED,
 
@@ -40,6 +43,9 @@ public enum Anomaly {
 
 	/** There is no serial order of the transactions that explains the reads. */
 	CYCLE,
+
+	/** A read has missed what was acknowledged, or read by others, before it began. */
+	STALE_READ,
 
 	/** Members have different data at the end of a round. */
 	DIVERGED,

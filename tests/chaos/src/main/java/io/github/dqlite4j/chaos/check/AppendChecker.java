@@ -12,7 +12,6 @@ import java.util.Set;
 import io.github.dqlite4j.chaos.check.Access.Append;
 import io.github.dqlite4j.chaos.check.Access.Read;
 import io.github.dqlite4j.chaos.history.Operation;
-import io.github.dqlite4j.chaos.history.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,11 +19,10 @@ import org.jspecify.annotations.Nullable;
  * list-append test of Elle. The order of the elements in a list shows the order of the
  * writes.
  * <p>
- * Without violations, the history is serializable: there is an order of all transactions
- * in which each of them, run alone, would have read the same. In this order, a
- * transaction that writes comes after all transactions that had ended before it began. A
- * transaction that only reads may see an older state, because an isolated leader still
- * responds for a while after another one was elected.
+ * Without violations, the history is strictly serializable: there is an order of all
+ * transactions in which each of them, run alone, would have read the same, and comes
+ * after all that had ended before it began. This includes the reads of transactions in
+ * doubt that were applied.
  */
 public final class AppendChecker {
 
@@ -50,7 +48,7 @@ public final class AppendChecker {
 
 	/**
 	 * Check a history.
-	 * @param history the transactions; reads of unsuccessful ones are ignored
+	 * @param history the transactions; reads of those that were not applied are ignored
 	 * @param last the final content of the lists
 	 * @return the violations
 	 */
@@ -59,7 +57,7 @@ public final class AppendChecker {
 		checker.checkLists();
 		for (Operation<Transaction> operation : history) {
 			checker.checkPresence(operation);
-			if (operation.outcome() == Outcome.OK) {
+			if (checker.counts(operation)) {
 				checker.checkReads(operation);
 			}
 		}
@@ -67,26 +65,34 @@ public final class AppendChecker {
 		return checker.violations;
 	}
 
+	/**
+	 * Return whether a transaction has a place in the serial order.
+	 */
+	private boolean counts(Operation<Transaction> operation) {
+		return operation.outcome().isRequired()
+				|| (operation.outcome().isAllowed() && appends(operation).stream().anyMatch(this::isThere));
+	}
+
 	private void checkLists() {
-		this.last.forEach((list, elements) -> checkElements(list, elements, "final state"));
+		this.last.forEach((list, elements) -> checkElements(list, elements, "the final state"));
 	}
 
 	/**
 	 * Check that every element was appended once, by a transaction that may have been
 	 * applied.
 	 */
-	private void checkElements(int list, List<Long> elements, String where) {
+	private void checkElements(int list, List<Long> elements, Object where) {
 		Set<Long> seen = new HashSet<>();
 		for (Long element : elements) {
 			if (!seen.add(element)) {
-				add(Anomaly.DOUBLED, "element %d of list %d, %s", element, list, where);
+				add(Anomaly.DOUBLED, "element %d of list %d in %s", element, list, where);
 			}
 			Operation<Transaction> writer = this.writers.get(new Append(list, element));
 			if (writer == null) {
-				add(Anomaly.OUT_OF_THIN_AIR, "element %d of list %d, %s", element, list, where);
+				add(Anomaly.OUT_OF_THIN_AIR, "element %d of list %d in %s", element, list, where);
 			}
 			else if (!writer.outcome().isAllowed()) {
-				add(Anomaly.FAILED_BUT_APPLIED, "element %d of list %d, %s, of %s", element, list, where, writer);
+				add(Anomaly.FAILED_BUT_APPLIED, "element %d of list %d in %s, of %s", element, list, where, writer);
 			}
 		}
 	}
@@ -147,11 +153,10 @@ public final class AppendChecker {
 	 * Check what a transaction has read from others.
 	 */
 	private void checkRead(int list, List<Long> elements, Operation<Transaction> operation) {
-		checkElements(list, elements, "read by " + operation);
+		checkElements(list, elements, operation);
 		List<Long> order = this.last.getOrDefault(list, List.of());
 		if (Collections.indexOfSubList(order, elements) != 0) {
-			boolean shrunk = Collections.indexOfSubList(elements, order) == 0;
-			add(shrunk ? Anomaly.LOST : Anomaly.CONTRADICTING_ORDERS,
+			add(order.containsAll(elements) ? Anomaly.CONTRADICTING_ORDERS : Anomaly.READ_BUT_LOST,
 					"the final state of list %d is %s, but it was %s in %s", list, order, elements, operation);
 		}
 		if (!elements.isEmpty()) {
@@ -170,13 +175,20 @@ public final class AppendChecker {
 			.orElse(null);
 	}
 
+	/**
+	 * A cycle is a stale read if there is none once readers may come earlier than they
+	 * began.
+	 */
 	private void checkCycles() {
-		List<Operation<Transaction>> committed = this.history.stream()
-			.filter((operation) -> operation.outcome().isRequired()
-					|| (operation.outcome().isAllowed() && appends(operation).stream().anyMatch(this::isThere)))
-			.toList();
-		for (Cycle cycle : TransactionGraph.of(committed, this.last).cycles()) {
-			add(Anomaly.CYCLE, "%s", cycle.describe(committed));
+		List<Operation<Transaction>> ordered = this.history.stream().filter(this::counts).toList();
+		List<Cycle> cycles = TransactionGraph.of(ordered, this.last, (operation) -> true).cycles();
+		if (cycles.isEmpty()) {
+			return;
+		}
+		List<Cycle> worse = TransactionGraph.of(ordered, this.last, (operation) -> operation.value().isUpdate())
+			.cycles();
+		for (Cycle cycle : worse.isEmpty() ? cycles : worse) {
+			add(worse.isEmpty() ? Anomaly.STALE_READ : Anomaly.CYCLE, "%s", cycle.describe(ordered));
 		}
 	}
 

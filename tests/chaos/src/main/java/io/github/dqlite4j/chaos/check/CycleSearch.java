@@ -2,9 +2,9 @@ package io.github.dqlite4j.chaos.check;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -120,14 +120,12 @@ final class CycleSearch {
 	}
 
 	private Cycle cycleThrough(int start, Set<Integer> component) {
-		int[] previous = new int[this.edges.size()];
-		Arrays.fill(previous, -1);
+		Map<Integer, Integer> previous = new HashMap<>();
 		Deque<Integer> queue = new ArrayDeque<>(List.of(start));
-		while (previous[start] < 0) {
+		while (!previous.containsKey(start)) {
 			int node = queue.remove();
 			for (int target : this.edges.get(node).keySet()) {
-				if (component.contains(target) && previous[target] < 0) {
-					previous[target] = node;
+				if (component.contains(target) && previous.putIfAbsent(target, node) == null) {
 					queue.add(target);
 				}
 			}
@@ -135,7 +133,7 @@ final class CycleSearch {
 		List<Integer> nodes = new ArrayList<>();
 		int node = start;
 		do {
-			node = previous[node];
+			node = previous.get(node);
 			nodes.add(node);
 		}
 		while (node != start);

@@ -14,7 +14,7 @@ enum Dependency {
 	/** The other transaction has overwritten what it has read. */
 	READ_WRITE("rw"),
 
-	/** It had ended before the other transaction, which writes, began. */
+	/** It had ended before the other transaction began. */
 	REAL_TIME("rt");
 
 	private final String title;

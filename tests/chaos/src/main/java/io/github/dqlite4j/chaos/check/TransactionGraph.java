@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.chaos.check.Access.Append;
@@ -31,8 +32,11 @@ final class TransactionGraph {
 	 * Build the graph.
 	 * @param transactions the transactions that were applied
 	 * @param last the final lists, which show the order of the writes
+	 * @param current selects the transactions that come after all that had ended before
+	 * they began
 	 */
-	static TransactionGraph of(List<Operation<Transaction>> transactions, Map<Integer, List<Long>> last) {
+	static TransactionGraph of(List<Operation<Transaction>> transactions, Map<Integer, List<Long>> last,
+			Predicate<Operation<Transaction>> current) {
 		TransactionGraph graph = new TransactionGraph(transactions);
 		Map<Integer, List<Integer>> writers = graph.writers(last);
 		for (List<Integer> list : writers.values()) {
@@ -41,11 +45,9 @@ final class TransactionGraph {
 			}
 		}
 		for (int i = 0; i < transactions.size(); i++) {
-			if (transactions.get(i).outcome() == Outcome.OK) {
-				graph.addReads(i, writers);
-			}
+			graph.addReads(i, writers);
 		}
-		graph.addRealTime();
+		graph.addRealTime(current);
 		return graph;
 	}
 
@@ -80,11 +82,7 @@ final class TransactionGraph {
 		});
 	}
 
-	/**
-	 * A transaction that writes comes after all transactions that had ended before it
-	 * began.
-	 */
-	private void addRealTime() {
+	private void addRealTime(Predicate<Operation<Transaction>> current) {
 		int[] ended = IntStream.range(0, this.transactions.size())
 			.filter((i) -> this.transactions.get(i).outcome() != Outcome.UNKNOWN)
 			.boxed()
@@ -100,7 +98,7 @@ final class TransactionGraph {
 			}
 		}
 		for (int i = 0; i < this.transactions.size(); i++) {
-			if (this.transactions.get(i).value().isUpdate()) {
+			if (current.test(this.transactions.get(i))) {
 				int before = endedBefore(ended, this.transactions.get(i).start());
 				if (before > 0) {
 					add(chain + before - 1, i, Dependency.REAL_TIME);

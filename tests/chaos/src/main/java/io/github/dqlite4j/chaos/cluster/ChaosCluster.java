@@ -68,6 +68,8 @@ public final class ChaosCluster implements AutoCloseable {
 
 	private final List<WriteCache> caches = new ArrayList<>();
 
+	private final List<SlowDisk> slowDisks = new ArrayList<>();
+
 	private final Links links = new Links();
 
 	private int launched;
@@ -86,14 +88,18 @@ public final class ChaosCluster implements AutoCloseable {
 	 * @param topology the topology of the nodes
 	 * @param size the number of nodes
 	 * @param databases the names of the databases
+	 * @param slowDisks whether the disks can be slowed down
 	 * @param directory the directory for data and logs
 	 * @throws IOException if something can't be started
 	 */
-	public static ChaosCluster start(Topology topology, int size, List<String> databases, Path directory)
-			throws IOException {
+	public static ChaosCluster start(Topology topology, int size, List<String> databases, boolean slowDisks,
+			Path directory) throws IOException {
 		ChaosCluster cluster = new ChaosCluster(topology, size, databases, Files.createDirectories(directory));
 		boolean started = false;
 		try {
+			if (slowDisks) {
+				cluster.createSlowDisks();
+			}
 			for (int number = 0; number < size; number++) {
 				cluster.members.add(cluster.launch(number));
 			}
@@ -106,6 +112,13 @@ public final class ChaosCluster implements AutoCloseable {
 			if (!started) {
 				cluster.close();
 			}
+		}
+	}
+
+	private void createSlowDisks() throws IOException {
+		Path library = PreloadedLibrary.compile("slow-disk", this.directory);
+		for (int number = 0; number < this.size; number++) {
+			this.slowDisks.add(new SlowDisk(library, this.directory.resolve("delay" + number)));
 		}
 	}
 
@@ -123,18 +136,21 @@ public final class ChaosCluster implements AutoCloseable {
 			this.disks.add(SmallDisk.mount(Files.createDirectories(place(number))));
 		}
 		if (this.topology == Topology.WRITE_CACHES) {
-			Path library = WriteCacheLibrary.compile(Files.createDirectories(place(number)));
+			Path library = PreloadedLibrary.compile("write-cache", Files.createDirectories(place(number)));
 			this.caches.add(new WriteCache(library, nextDirectory(number)));
 		}
 		return new Member(number, launch(number, arguments));
 	}
 
 	private NodeProcess launch(int number, List<String> arguments) {
-		List<String> wrapper = switch (this.topology) {
+		List<String> wrapper = new ArrayList<>(switch (this.topology) {
 			case SMALL_DISKS -> this.disks.get(number).wrapper();
 			case WRITE_CACHES -> this.caches.get(number).wrapper();
-			default -> List.of();
-		};
+			default -> List.<String>of();
+		});
+		if (!this.slowDisks.isEmpty()) {
+			wrapper.addAll(this.slowDisks.get(number).wrapper());
+		}
 		Path data = nextDirectory(number);
 		this.launched++;
 		NodeProcess.Program program = (this.topology == Topology.PROXIED) ? BareNodeMain.PROGRAM
@@ -306,6 +322,15 @@ public final class ChaosCluster implements AutoCloseable {
 	 */
 	public SmallDisk disk(Member member) {
 		return this.disks.get(member.number());
+	}
+
+	/**
+	 * Return the delay of a member's disk.
+	 * @param member the member
+	 * @throws IndexOutOfBoundsException if the disks can't be slowed down
+	 */
+	public SlowDisk slowDisk(Member member) {
+		return this.slowDisks.get(member.number());
 	}
 
 	/**

@@ -29,8 +29,17 @@ public enum FaultKind {
 	/** Drops all data between some nodes, and sometimes to clients. */
 	PARTITION("partition"),
 
+	/** Lets only clients reach the leader. */
+	ISOLATED_LEADER("isolated leader"),
+
+	/** Pauses the leader, and lets it go on where only clients reach it. */
+	SLEEPING_LEADER("paused and isolated leader"),
+
 	/** Fills the disk of a node for a while. */
 	DISK_FULL("disk full"),
+
+	/** Delays syncs and synchronous writes, alone and during half of the other faults. */
+	SLOW_DISK("slow disks"),
 
 	/** Removes a node and adds an empty one in its place. */
 	MEMBERSHIP("membership change"),

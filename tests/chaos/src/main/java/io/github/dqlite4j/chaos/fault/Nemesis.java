@@ -34,6 +34,8 @@ public final class Nemesis {
 
 	private final Map<FaultKind, Long> counts = new EnumMap<>(FaultKind.class);
 
+	private long withSlowDisks;
+
 	/**
 	 * Create a nemesis.
 	 * @param cluster the cluster
@@ -60,8 +62,11 @@ public final class Nemesis {
 		}
 		FaultKind kind = this.deck.remove(0);
 		logger.info("Fault: {}", kind);
+		boolean slow = kind != FaultKind.SLOW_DISK && this.kinds.contains(FaultKind.SLOW_DISK)
+				&& this.random.nextBoolean();
 		try {
-			fault(kind).run(this.cluster, this.random);
+			(slow ? SlowDiskFault.during(fault(kind)) : fault(kind)).run(this.cluster, this.random);
+			this.withSlowDisks += slow ? 1 : 0;
 			this.counts.merge(kind, 1L, Long::sum);
 		}
 		finally {
@@ -96,7 +101,10 @@ public final class Nemesis {
 			case SLOW_QUERY -> new SlowQueryFault();
 			case KILLED_READER -> new KilledReaderFault();
 			case PARTITION -> new PartitionFault();
+			case ISOLATED_LEADER -> new IsolatedLeaderFault(false);
+			case SLEEPING_LEADER -> new IsolatedLeaderFault(true);
 			case DISK_FULL -> new DiskFullFault();
+			case SLOW_DISK -> SlowDiskFault.alone();
 			case MEMBERSHIP -> new MembershipFault();
 			case DAMAGE -> new DamageFault();
 			case DAMAGED_QUORUM -> new DamagedQuorumFault();
@@ -113,6 +121,13 @@ public final class Nemesis {
 	 */
 	public Map<FaultKind, Long> counts() {
 		return this.counts;
+	}
+
+	/**
+	 * Return the number of other faults during which disks were slow.
+	 */
+	public long withSlowDisks() {
+		return this.withSlowDisks;
 	}
 
 }

@@ -60,7 +60,7 @@ final class PartitionFault implements Fault {
 	 * @param minority the numbers of the isolated nodes
 	 * @param fromClients whether they are isolated from clients too
 	 */
-	private record Split(Set<Integer> minority, boolean fromClients) implements Links.Pattern {
+	record Split(Set<Integer> minority, boolean fromClients) implements Links.Pattern {
 
 		@Override
 		public boolean isCut(int one, int other) {

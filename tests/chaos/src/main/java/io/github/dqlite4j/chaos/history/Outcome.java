@@ -11,6 +11,11 @@ public enum Outcome {
 	OK("ok", true, true),
 
 	/**
+	 * The client rolled it back.
+	 */
+	ROLLED_BACK("rolled back", false, false),
+
+	/**
 	 * The driver reported that it was not executed or rolled back.
 	 */
 	FAILED("failed", false, false),

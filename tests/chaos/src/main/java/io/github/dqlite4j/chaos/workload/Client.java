@@ -59,10 +59,25 @@ public final class Client {
 	 * @param work the content of the transaction
 	 */
 	<T> Attempt<T> attempt(Mode mode, Work<T> work) {
+		return attempt(mode, work, true);
+	}
+
+	/**
+	 * Run a transaction once, and roll it back.
+	 * @param mode the transaction mode, other than auto-commit
+	 * @param work the content of the transaction
+	 */
+	<T> Attempt<T> attemptAndRollBack(Mode mode, Work<T> work) {
+		Attempt<T> attempt = attempt(mode, work, false);
+		Outcome outcome = (attempt.outcome() == Outcome.OK) ? Outcome.ROLLED_BACK : Outcome.FAILED;
+		return new Attempt<>(attempt.start(), attempt.end(), outcome, attempt.value(), attempt.failure());
+	}
+
+	private <T> Attempt<T> attempt(Mode mode, Work<T> work, boolean commits) {
 		long start = System.nanoTime();
 		Attempt<T> attempt;
 		try {
-			T value = run(mode, work);
+			T value = run(mode, work, commits);
 			this.successes.incrementAndGet();
 			attempt = new Attempt<>(start, System.nanoTime(), Outcome.OK, value, null);
 		}
@@ -78,7 +93,7 @@ public final class Client {
 		return attempt;
 	}
 
-	private <T> T run(Mode mode, Work<T> work) throws SQLException {
+	private <T> T run(Mode mode, Work<T> work, boolean commits) throws SQLException {
 		Connection connection = this.pool.getConnection();
 		try {
 			if (mode == Mode.AUTOCOMMIT) {
@@ -89,7 +104,12 @@ public final class Client {
 			connection.setAutoCommit(false);
 			try {
 				T value = work.run(connection);
-				connection.commit();
+				if (commits) {
+					connection.commit();
+				}
+				else {
+					connection.rollback();
+				}
 				return value;
 			}
 			catch (SQLException ex) {

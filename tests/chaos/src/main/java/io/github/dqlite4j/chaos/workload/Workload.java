@@ -26,6 +26,29 @@ public interface Workload {
 	}
 
 	/**
+	 * Return the number of applications. Each has its own pool and write queue.
+	 */
+	default int applications() {
+		return 2;
+	}
+
+	/**
+	 * Return the number of clients of all applications.
+	 */
+	default int clients() {
+		return 4;
+	}
+
+	/**
+	 * Return the clients that stay with a node instead of following the leader. They only
+	 * read, need not have service, and run until they are interrupted.
+	 * @param node the address of the node
+	 */
+	default List<Loop> observers(String node) {
+		return List.of();
+	}
+
+	/**
 	 * Create the tables.
 	 * @param client the client to use
 	 * @throws IllegalStateException if the cluster has no service
@@ -51,5 +74,20 @@ public interface Workload {
 	 * Return the number of operations by outcome.
 	 */
 	Stream<Outcome> outcomes();
+
+	/**
+	 * What the thread of a client does.
+	 */
+	@FunctionalInterface
+	interface Loop {
+
+		/**
+		 * Run operations until the round ends.
+		 * @param random chooses the operations
+		 * @throws InterruptedException if the thread is interrupted
+		 */
+		void run(Random random) throws InterruptedException;
+
+	}
 
 }

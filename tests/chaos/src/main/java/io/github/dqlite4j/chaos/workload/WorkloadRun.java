@@ -2,12 +2,13 @@ package io.github.dqlite4j.chaos.workload;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.chaos.check.Anomaly;
@@ -15,12 +16,12 @@ import io.github.dqlite4j.chaos.check.Violation;
 import io.github.dqlite4j.chaos.history.Outcome;
 
 /**
- * Runs a workload with one thread for each client and two connection pools, like two
- * applications.
+ * Runs a workload with one thread for each client and a connection pool for each
+ * application.
  */
 public final class WorkloadRun implements AutoCloseable {
 
-	private static final int CLIENTS = 4;
+	private static final int POOL_SIZE = 4;
 
 	private static final int PAUSE_MILLIS = 20;
 
@@ -36,35 +37,45 @@ public final class WorkloadRun implements AutoCloseable {
 
 	private final List<Thread> threads = new ArrayList<>();
 
+	private final List<Thread> observers = new ArrayList<>();
+
 	private volatile boolean stopped;
 
 	/**
 	 * Create the tables and start the clients.
 	 * @param workload the workload
-	 * @param urls returns the URLs of a database, one for each pool
+	 * @param nodes the addresses of the nodes
 	 * @param random the source of all random decisions
 	 * @param incidents records violations
 	 */
-	public WorkloadRun(Workload workload, Function<String, List<String>> urls, Random random, Incidents incidents) {
+	public WorkloadRun(Workload workload, List<String> nodes, Random random, Incidents incidents) {
 		this.workload = workload;
 		this.incidents = incidents;
-		this.pools = urls.apply(workload.name()).stream().map((url) -> pool(url + workload.urlOptions())).toList();
+		this.pools = IntStream.range(0, workload.applications()).mapToObj((number) -> pool(nodes, number)).toList();
 		workload.prepare(client("preparing"));
-		for (int i = 0; i < CLIENTS; i++) {
+		for (int i = 0; i < workload.clients(); i++) {
 			Client client = client(Integer.toString(i));
 			this.clients.add(client);
-			Random own = new Random(random.nextLong());
-			Thread thread = new Thread(() -> run(client, own), "client " + client);
-			thread.setDaemon(true);
-			this.threads.add(thread);
+			this.threads.add(start("client " + client, (own) -> run(client, own), random));
 		}
-		this.threads.forEach(Thread::start);
+		for (String node : nodes) {
+			workload.observers(node)
+				.forEach((observer) -> this.observers.add(start("reader at " + node, observer, random)));
+		}
 	}
 
-	private static HikariDataSource pool(String url) {
+	/**
+	 * Applications with different names do not share a write queue, so they compete for
+	 * the write lock like separate processes.
+	 */
+	private HikariDataSource pool(List<String> nodes, int application) {
+		List<String> order = new ArrayList<>(nodes);
+		Collections.rotate(order, application);
 		HikariDataSource pool = new HikariDataSource();
-		pool.setJdbcUrl(url);
-		pool.setMaximumPoolSize(CLIENTS);
+		pool.setJdbcUrl(
+				"jdbc:dqlite://" + String.join(",", order) + "/" + this.workload.name() + this.workload.urlOptions());
+		pool.addDataSourceProperty("applicationName", "application " + application);
+		pool.setMaximumPoolSize(POOL_SIZE);
 		pool.setInitializationFailTimeout(-1);
 		return pool;
 	}
@@ -74,18 +85,28 @@ public final class WorkloadRun implements AutoCloseable {
 		return new Client(this.workload.name() + " " + name, pool, this.incidents);
 	}
 
-	private void run(Client client, Random random) {
-		try {
-			while (!this.stopped) {
-				this.workload.step(client, random);
-				TimeUnit.MILLISECONDS.sleep(random.nextInt(PAUSE_MILLIS));
+	private Thread start(String name, Workload.Loop loop, Random random) {
+		Random own = new Random(random.nextLong());
+		Thread thread = new Thread(() -> {
+			try {
+				loop.run(own);
 			}
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-		catch (RuntimeException | Error ex) {
-			this.incidents.violation(Anomaly.UNEXPECTED_EXCEPTION, client.toString(), ex);
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+			}
+			catch (RuntimeException | Error ex) {
+				this.incidents.violation(Anomaly.UNEXPECTED_EXCEPTION, name, ex);
+			}
+		}, name);
+		thread.setDaemon(true);
+		thread.start();
+		return thread;
+	}
+
+	private void run(Client client, Random random) throws InterruptedException {
+		while (!this.stopped) {
+			this.workload.step(client, random);
+			TimeUnit.MILLISECONDS.sleep(random.nextInt(PAUSE_MILLIS));
 		}
 	}
 
@@ -121,6 +142,7 @@ public final class WorkloadRun implements AutoCloseable {
 	 */
 	public void verify() throws InterruptedException {
 		this.stopped = true;
+		this.observers.forEach(Thread::interrupt);
 		long end = System.nanoTime() + END.toNanos();
 		for (int i = 0; i < this.threads.size(); i++) {
 			this.threads.get(i).join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime())));
@@ -152,6 +174,7 @@ public final class WorkloadRun implements AutoCloseable {
 	public void close() {
 		this.stopped = true;
 		this.threads.forEach(Thread::interrupt);
+		this.observers.forEach(Thread::interrupt);
 		this.pools.forEach(HikariDataSource::close);
 	}
 

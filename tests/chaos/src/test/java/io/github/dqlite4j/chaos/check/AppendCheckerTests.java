@@ -1,6 +1,7 @@
 package io.github.dqlite4j.chaos.check;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -9,6 +10,8 @@ import io.github.dqlite4j.chaos.check.Access.Read;
 import io.github.dqlite4j.chaos.history.Operation;
 import io.github.dqlite4j.chaos.history.Outcome;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -54,12 +57,72 @@ class AppendCheckerTests {
 	}
 
 	@Test
-	void readOnlyTransactionMaySeeAnOldState() {
+	void readMayMissOrSeeAWriteThatOverlapsIt() {
+		during(0, 10, Outcome.OK, append(1, 1));
+		during(1, 2, Outcome.OK, read(1));
+		during(3, 6, Outcome.OK, read(1, 1L));
+		during(4, 12, Outcome.OK, read(1));
+		assertThat(check(Map.of(1, List.of(1L)))).isEmpty();
+	}
+
+	@Test
+	void writeInDoubtMayBeAppliedAfterItsEnd() {
+		during(0, 1, Outcome.UNKNOWN, append(1, 1));
+		during(2, 3, Outcome.OK, read(1));
+		during(4, 5, Outcome.OK, read(1, 1L));
+		assertThat(check(Map.of(1, List.of(1L)))).isEmpty();
+	}
+
+	@Test
+	void findsAReadThatMissesAnAcknowledgedWrite() {
 		during(0, 1, Outcome.OK, append(1, 1));
 		during(2, 3, Outcome.OK, append(1, 2));
 		during(4, 5, Outcome.OK, read(1, 1L));
-		during(6, 7, Outcome.OK, read(1));
-		assertThat(check(Map.of(1, List.of(1L, 2L)))).isEmpty();
+		assertThat(anomalies(Map.of(1, List.of(1L, 2L)))).containsExactly(Anomaly.STALE_READ);
+	}
+
+	@Test
+	void findsAReadThatMissesWhatAnEarlierReadHasSeen() {
+		during(0, 100, Outcome.UNKNOWN, append(1, 1));
+		during(2, 3, Outcome.OK, read(1, 1L));
+		during(4, 5, Outcome.OK, read(1));
+		assertThat(anomalies(Map.of(1, List.of(1L)))).containsExactly(Anomaly.STALE_READ);
+	}
+
+	@Test
+	void findsAStaleReadInALongHistory() {
+		Map<Integer, List<Long>> last = new HashMap<>();
+		for (int list = 0; list < 20_000; list++) {
+			during(4L * list, 4L * list + 1, Outcome.OK, append(list, 1));
+			during(4L * list + 2, 4L * list + 3, Outcome.OK, (list == 12_345) ? read(list) : read(list, 1L));
+			last.put(list, List.of(1L));
+		}
+		assertThat(check(last)).singleElement()
+			.satisfies((violation) -> assertThat(violation.description()).contains("read(12345) = []"));
+	}
+
+	@Test
+	void findsAReadOfAWriteThatWasLost() {
+		during(0, 100, Outcome.UNKNOWN, append(1, 1));
+		during(0, 100, Outcome.OK, read(1, 1L));
+		transaction(append(1, 2));
+		assertThat(anomalies(Map.of(1, List.of(2L)))).contains(Anomaly.READ_BUT_LOST);
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "OK", "UNKNOWN" })
+	void findsAnAppliedWriteThatHasSeenALostOne(Outcome writer) {
+		during(0, 100, Outcome.UNKNOWN, append(1, 1));
+		during(0, 100, writer, read(1, 1L), append(2, 1));
+		assertThat(anomalies(Map.of(2, List.of(1L)))).containsExactly(Anomaly.READ_BUT_LOST);
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "FAILED", "ROLLED_BACK", "UNKNOWN" })
+	void writerMaySeeALostWriteIfItIsNotAppliedEither(Outcome writer) {
+		during(0, 100, Outcome.UNKNOWN, append(1, 1));
+		during(0, 100, writer, read(1, 1L), append(2, 1));
+		assertThat(check(Map.of())).isEmpty();
 	}
 
 	@Test
@@ -96,7 +159,7 @@ class AppendCheckerTests {
 	void findsAnElementThatDisappeared() {
 		during(0, 100, Outcome.UNKNOWN, append(1, 1));
 		transaction(read(1, 1L));
-		assertThat(anomalies(Map.of())).contains(Anomaly.LOST);
+		assertThat(anomalies(Map.of())).containsExactly(Anomaly.READ_BUT_LOST);
 	}
 
 	@Test
@@ -110,9 +173,10 @@ class AppendCheckerTests {
 		assertThat(anomalies(Map.of(1, List.of(1L)))).containsExactly(Anomaly.OUT_OF_THIN_AIR);
 	}
 
-	@Test
-	void findsAnElementOfAFailedTransaction() {
-		during(0, 100, Outcome.FAILED, append(1, 1));
+	@ParameterizedTest
+	@EnumSource(names = { "FAILED", "ROLLED_BACK" })
+	void findsAnElementOfAFailedTransaction(Outcome outcome) {
+		during(0, 100, outcome, append(1, 1));
 		assertThat(anomalies(Map.of(1, List.of(1L)))).containsExactly(Anomaly.FAILED_BUT_APPLIED);
 	}
 

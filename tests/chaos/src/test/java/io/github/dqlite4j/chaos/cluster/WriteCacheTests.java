@@ -25,7 +25,7 @@ class WriteCacheTests {
 	@Test
 	void losesWhatIsNotSyncedAndNothingElse(@TempDir Path directory) throws IOException {
 		Path data = Files.createDirectory(directory.toRealPath().resolve("data"));
-		WriteCache cache = new WriteCache(WriteCacheLibrary.compile(directory), data);
+		WriteCache cache = new WriteCache(PreloadedLibrary.compile("write-cache", directory), data);
 		try (JavaProcess writer = JavaProcess.start(directory.resolve("log"), cache.wrapper(),
 				List.of("-cp", System.getProperty("java.class.path"), Writer.class.getName(), data.toString()))) {
 			writer.awaitLine("written");
