@@ -1,63 +1,63 @@
 #include "wal_index.h"
 
-#include <stdint.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "../lib/assert.h"
+/* SQLite's layout: the first region begins with two copies of the header. */
+enum { REGION_SIZE = 32768, HEADERS_SIZE = 2 * sizeof(struct index_header) };
 
-/* SQLite's layout: two copies of the header, then what readers and checkpoints share, then the table of pages. */
-enum {
-	REGION_SIZE = 32768,
-	HEADER_SIZE = 48,
-	SECOND_HEADER = HEADER_SIZE,
-	BACKFILL = 2 * HEADER_SIZE,
-	BACKFILL_ATTEMPTED = 128,
-	TABLE = 136,
-};
-
-/* Writes the table of a private mapping to the file, and puts a shared mapping in its place. */
-static void share(struct wal_index index, int first_region)
+/* A private page lies before the first region's mapping. The region begins with the last bytes of that page. */
+static size_t private_size(int first)
 {
-	uint8_t *mapping = index.regions[first_region];
-	const size_t start = first_region == 0 ? TABLE : 0;
-	const size_t length = index.mapping_size - start;
-	const off_t offset = (off_t)first_region * REGION_SIZE;
-
-	ssize_t written = pwrite(index.fd, mapping + start, length, offset + (off_t)start);
-	dqlite_assert(written == (ssize_t)length);
-	void *shared =
-	    mmap(mapping, index.mapping_size, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_FIXED, index.fd, offset);
-	dqlite_assert(shared == mapping);
+	return first == 0 ? (size_t)sysconf(_SC_PAGESIZE) : 0;
 }
 
-void wal_index_publish(struct wal_index index, bool has_checkpoint_lock)
+bool wal_index_map(int fd, int first, size_t size, void **regions)
 {
-	if (index.region_count == 0) {
-		return;
+	const int access = PROT_READ | PROT_WRITE;
+	const size_t before = private_size(first);
+	uint8_t *start = mmap(NULL, before + size, access, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+	if (start == MAP_FAILED) {
+		return false;
 	}
-	uint8_t *start = index.regions[0];
-	uint8_t changed[TABLE];
-	memcpy(changed, start, TABLE);
-
-	const int regions_per_mapping = (int)(index.mapping_size / REGION_SIZE);
-	for (int i = index.region_count - regions_per_mapping; i >= 0; i -= regions_per_mapping) {
-		share(index, i);
+	if (mmap(start + before, size, access, MAP_SHARED | MAP_FIXED, fd, (off_t)first * REGION_SIZE) == MAP_FAILED) {
+		munmap(start, before + size);
+		return false;
 	}
-
-	/* Whoever reads sees the new header only when everything behind it is there. */
-	__sync_synchronize();
-	memcpy(start + SECOND_HEADER, changed + SECOND_HEADER, HEADER_SIZE);
-	__sync_synchronize();
-	memcpy(start, changed, HEADER_SIZE);
-
-	if (has_checkpoint_lock) {
-		uint32_t backfill;
-		memcpy(&backfill, changed + BACKFILL, sizeof backfill);
-		__atomic_store_n((uint32_t *)(void *)(start + BACKFILL), backfill, __ATOMIC_RELAXED);
-		memcpy(start + BACKFILL_ATTEMPTED, changed + BACKFILL_ATTEMPTED, sizeof(uint32_t));
+	for (size_t i = 0; i < size / REGION_SIZE; i++) {
+		regions[(size_t)first + i] = start + before + i * REGION_SIZE - (first == 0 && i == 0 ? HEADERS_SIZE : 0);
 	}
+	return true;
+}
+
+void wal_index_unmap(int first, size_t size, void **regions)
+{
+	const size_t before = private_size(first);
+	munmap((uint8_t *)regions[first] + (first == 0 ? HEADERS_SIZE : 0) - before, before + size);
+}
+
+struct index_header wal_index_header(const void *region)
+{
+	const struct index_header *copies = region;
+	return wal_index_is_same(&copies[0], &copies[1]) ? copies[0] : (struct index_header){ 0 };
+}
+
+void wal_index_set_header(void *region, const struct index_header *header)
+{
+	struct index_header *copies = region;
+	copies[0] = *header;
+	copies[1] = *header;
+}
+
+bool wal_index_is_same(const struct index_header *a, const struct index_header *b)
+{
+	return memcmp(a, b, sizeof *a) == 0;
+}
+
+bool wal_index_is_void(const struct index_header *header)
+{
+	return wal_index_is_same(header, &(struct index_header){ 0 });
 }
 
 int wal_index_map_regions(sqlite3_file *file, int first, int end, int extend, void volatile **region)

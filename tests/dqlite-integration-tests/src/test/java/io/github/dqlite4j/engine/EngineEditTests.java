@@ -266,7 +266,7 @@ class EngineEditTests {
 	}
 
 	/**
-	 * cheap-commits: otherwise each commit costs eleven page faults instead of four.
+	 * private-headers: otherwise each commit costs eleven page faults.
 	 */
 	@Test
 	@Tag("cost")
@@ -281,7 +281,7 @@ class EngineEditTests {
 				}
 				statement.executeUpdate("INSERT INTO t VALUES (1)");
 			}
-			assertThat(node.pageFaults() - before).isLessThan(8 * 1000);
+			assertThat(node.pageFaults() - before).isLessThan(4 * 1000);
 		}
 	}
 
