@@ -1,14 +1,15 @@
 #include "column_origins.h"
 
 #include <stdbool.h>
-#include <string.h>
+
+#include "statement_text.h"
 
 /* Some other statements take effect when they are compiled. */
 static bool reads_or_writes_rows(const char *sql)
 {
 	static const char *const verbs[] = { "SELECT", "VALUES", "WITH", "INSERT", "REPLACE", "UPDATE", "DELETE" };
 	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++) {
-		if (sqlite3_strnicmp(sql, verbs[i], (int)strlen(verbs[i])) == 0) {
+		if (text_begins_with(sql, verbs[i])) {
 			return true;
 		}
 	}
