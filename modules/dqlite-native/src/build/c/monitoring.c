@@ -11,6 +11,9 @@
 #include "responses.h"
 #include "statement_text.h"
 
+/* The bits of the answer to an introduction */
+enum { FEATURE_SHARED_COMMIT = 1 };
+
 /* Returns NULL unless the connection has a database. */
 static struct gateway *open_gateway(queue *item)
 {
@@ -26,7 +29,7 @@ static const char *state_of(const struct gateway *g, struct file_state file)
 	if (client_is_waiting(g)) {
 		return "waiting for lock";
 	}
-	if (file.is_committing) {
+	if (file.is_committing || (g->leader->exec != NULL && g->leader->exec->commit.state == COMMIT_WAITS)) {
 		return "committing";
 	}
 	return client_is_sending(g) ? "sending" : "running";
@@ -163,6 +166,6 @@ int handle_introduce(struct gateway *g, struct handle *req)
 	if (uint64__decode(&req->cursor, &g->client.lock_wait) != 0) {
 		g->client.lock_wait = UINT64_MAX;
 	}
-	respond_empty(req);
+	respond_word(req, g->config->limits.shared_commit != 0 ? FEATURE_SHARED_COMMIT : 0);
 	return 0;
 }

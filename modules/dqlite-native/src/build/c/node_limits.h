@@ -17,6 +17,7 @@ struct node_limits {
 	uint64_t reader_backlog;
 	uint64_t keepalive;
 	uint64_t processors; /* that slow queries share; 0 counts as 1 */
+	uint64_t shared_commit; /* whether transactions share entries of the log */
 };
 
 /*

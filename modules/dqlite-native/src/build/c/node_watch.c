@@ -156,7 +156,9 @@ static void look(uv_timer_t *timer)
 	}
 	QUEUE_FOREACH(item, &node->registry.dbs)
 	{
-		read_pause_decide(QUEUE_DATA(item, struct db, queue), now);
+		struct db *db = QUEUE_DATA(item, struct db, queue);
+		shared_commit_proceed_soon(&db->commit);
+		read_pause_decide(db, now);
 	}
 	limit_memory(&node->config, largest_database);
 	watch_raft(node, now);

@@ -3,11 +3,16 @@
 #include <stdint.h>
 
 #include "simple_programs.h"
+#include "statement_text.h"
 
 enum {
 	QUICK_NANOSECONDS = 100 * 1000,
 	/* of a request, and of a value that a query reads or computes */
 	QUICK_BYTES = 64 * 1024,
+	/* of all statements of a transaction, for its commit */
+	QUICK_TRANSACTION_NANOSECONDS = 1000 * 1000,
+	/* that run one after the other, before the loop attends to something else */
+	MOST_IN_A_ROW = 16,
 };
 
 static bool is_quick(const struct gateway *g)
@@ -16,12 +21,24 @@ static bool is_quick(const struct gateway *g)
 	       g->request_size <= QUICK_BYTES;
 }
 
-/* BEGIN, or the end of a transaction that has written nothing */
-static bool only_begins_or_ends(const struct exec *exec)
+static bool is_writing(const struct gateway *g)
 {
-	return sqlite3_stmt_readonly(exec->stmt) && sqlite3_column_count(exec->stmt) == 0 &&
-	       (exec->tail == NULL || exec->tail[0] == '\0') &&
-	       sqlite3_txn_state(exec->leader->conn, NULL) != SQLITE_TXN_WRITE;
+	return sqlite3_txn_state(g->leader->conn, NULL) == SQLITE_TXN_WRITE;
+}
+
+/* BEGIN, the end of a transaction that has written nothing, or the commit of one that has written little */
+static bool only_begins_or_ends(const struct gateway *g, const struct exec *exec)
+{
+	return sqlite3_column_count(exec->stmt) == 0 && (exec->tail == NULL || exec->tail[0] == '\0') &&
+	       (!is_writing(g) ||
+		(g->transaction_nanoseconds < QUICK_TRANSACTION_NANOSECONDS && text_begins_with(g->client.statement, "COMMIT")));
+}
+
+/* Other than simple programs may leave work for the commit, as a full-text index does. */
+static void add_to_transaction(struct gateway *g, uint64_t nanoseconds)
+{
+	const bool is_simple = g->query != NULL && g->query->pace.program == PROGRAM_SIMPLE;
+	g->transaction_nanoseconds += is_simple ? nanoseconds : QUICK_TRANSACTION_NANOSECONDS;
 }
 
 static void record(struct stmt *prepared, bool was_quick)
@@ -36,12 +53,16 @@ static void record(struct stmt *prepared, bool was_quick)
 
 static int run(struct gateway *g, raft_io_async_work_fn work, enum run_place place)
 {
+	if (!is_writing(g)) {
+		g->transaction_nanoseconds = 0;
+	}
 	statement_run_enter(g, place);
 	const int rv = work(&g->work);
 	const uint64_t nanoseconds = statement_run_leave(g);
 	if (g->query != NULL) {
 		record(g->query, nanoseconds <= QUICK_NANOSECONDS && !g->client.run.broken_off);
 	}
+	add_to_transaction(g, nanoseconds);
 	return rv;
 }
 
@@ -84,7 +105,7 @@ int timed_query_work(struct raft_io_async_work *work)
 bool try_quick_exec(struct gateway *g, struct exec *exec)
 {
 	/* A query that is sent as a write could loop. */
-	const bool quick = sqlite3_stmt_readonly(exec->stmt) ? g->handling && only_begins_or_ends(exec) : is_quick(g);
+	const bool quick = sqlite3_stmt_readonly(exec->stmt) ? g->handling && only_begins_or_ends(g, exec) : is_quick(g);
 	if (!quick) {
 		return false;
 	}
@@ -115,4 +136,14 @@ int try_quick_query(struct gateway *g, struct exec *exec)
 		return SQLITE_INTERRUPT;
 	}
 	return rv;
+}
+
+void resume_as_if_new(struct exec *exec, void (*resume)(struct exec *exec))
+{
+	static _Thread_local unsigned depth;
+	struct gateway *g = exec->data;
+	g->handling = ++depth <= MOST_IN_A_ROW;
+	resume(exec);
+	g->handling = false;
+	depth--;
 }

@@ -26,4 +26,7 @@ int try_quick_query(struct gateway *g, struct exec *exec);
 int exec_work(struct raft_io_async_work *work);
 int query_work(struct raft_io_async_work *work);
 
+/* Resumes a statement that has waited, and lets it run on this thread if it is quick. Raft must not be the caller. */
+void resume_as_if_new(struct exec *exec, void (*resume)(struct exec *exec));
+
 #endif

@@ -6,7 +6,12 @@
 
 void respond_empty(struct handle *req)
 {
-	const struct response_empty empty = { 0 };
+	respond_word(req, 0);
+}
+
+void respond_word(struct handle *req, uint64_t word)
+{
+	const struct response_empty empty = { word };
 	char *cursor = buffer__advance(req->buffer, response_empty__sizeof(&empty));
 	dqlite_assert(cursor != NULL);
 	response_empty__encode(&empty, &cursor);

@@ -13,6 +13,9 @@ void failure(struct handle *req, int code, const char *message);
 
 void respond_empty(struct handle *req);
 
+/* The same response, with a value in the word that it does not use otherwise */
+void respond_word(struct handle *req, uint64_t word);
+
 /* Rows in one message. If memory runs out, the answer is a failure. */
 struct table {
 	struct handle *req;

@@ -11,6 +11,7 @@ change 'src/gateway.h', qr/struct stmt__registry stmts;.*\n\K/, <<'C';
 	struct stmt *query;             /* Prepared query being run, or NULL */
 	bool handling;                  /* Whether a request has just arrived */
 	size_t request_size;
+	uint64_t transaction_nanoseconds;
 C
 include 'src/vfs.c', 'statement_run.h';
 change 'src/vfs.c', qr/(?=\tif \(action == SQLITE_ATTACH\))/, "\tif (statement_run_refuses_compilation()) {\n\t\treturn SQLITE_DENY;\n\t}\n";

@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.client.internal.SettingText;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.Password;
 import io.github.dqlite4j.client.tls.TlsOptions;
@@ -52,16 +53,16 @@ public enum OptionKey {
 	DECLARED_TYPE_GUARD("declaredTypeGuard",
 			"Whether columns declared BOOLEAN, DATE, DATETIME or TIMESTAMP are created as BOOL, DATE(10), "
 					+ "DATETIME(9) and TIMESTAMP(9), which every build of the engine reads correctly: true or false",
-			OptionKey::flag, true, ConnectionOptions::declaredTypeGuard),
+			SettingText::flag, true, ConnectionOptions::declaredTypeGuard),
 
 	REWRITE_BATCHED_INSERTS("rewriteBatchedInserts",
 			"Whether batches are inserted with multi-row statements where the result is the same: true or false",
-			OptionKey::flag, true, ConnectionOptions::rewriteBatchedInserts),
+			SettingText::flag, true, ConnectionOptions::rewriteBatchedInserts),
 
 	GROUP_COMMIT("groupCommit",
 			"Whether waiting auto-commit writes of several connections commit together where "
 					+ "the result is the same: true or false",
-			OptionKey::flag, true, ConnectionOptions::groupCommit),
+			SettingText::flag, true, ConnectionOptions::groupCommit),
 
 	ALLOWED_NODES("allowedNodes",
 			"The hosts (db1, db1:9001) and networks (10.0.0.0/8) to connect to besides the nodes in the URL, "
@@ -73,7 +74,7 @@ public enum OptionKey {
 			ConnectionOptions::applicationName),
 
 	VERSIONS("versions", "Whether the data has versions, which needs dqlite-versions on the class path: true or false",
-			OptionKey::flag, false, (options) -> options.dataVersion() != null),
+			SettingText::flag, false, (options) -> options.dataVersion() != null),
 
 	BRANCH("branch", "The branch of a database whose data has versions", String::toString, null,
 			part(ConnectionOptions::dataVersion, DataVersion::branch)),
@@ -81,7 +82,7 @@ public enum OptionKey {
 	AT("at", "The commit, tag or instant to read, of a database whose data has versions", String::toString, null,
 			part(ConnectionOptions::dataVersion, DataVersion::at)),
 
-	SSL("ssl", "Whether connections are encrypted: true or false; any other ssl option implies true", OptionKey::flag,
+	SSL("ssl", "Whether connections are encrypted: true or false; any other ssl option implies true", SettingText::flag,
 			false, (options) -> options.tls() != null),
 
 	SSL_ROOT_CERT("sslRootCert",
@@ -114,7 +115,7 @@ public enum OptionKey {
 	SSL_VERIFY_HOST_NAME("sslVerifyHostName",
 			"Whether the certificate of a node must contain the host name used to connect; if not, every holder of a "
 					+ "trusted certificate can impersonate a node: true or false",
-			OptionKey::flag, true, (options) -> options.tls() == null || options.tls().verifyHostName());
+			SettingText::flag, true, (options) -> options.tls() == null || options.tls().verifyHostName());
 
 	private static final Pattern DURATION = Pattern.compile("([0-9]{1,9})(ms|s|m|h)?");
 
@@ -246,14 +247,6 @@ public enum OptionKey {
 			}
 		}
 		throw new IllegalArgumentException("use immediate, deferred, exclusive or isolation");
-	}
-
-	private static boolean flag(String value) {
-		return switch (value.toLowerCase(Locale.ROOT)) {
-			case "true" -> true;
-			case "false" -> false;
-			default -> throw new IllegalArgumentException("use true or false");
-		};
 	}
 
 	private static Path file(String value) {

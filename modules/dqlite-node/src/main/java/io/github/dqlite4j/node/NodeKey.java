@@ -89,7 +89,10 @@ public enum NodeKey {
 			"Size of later changes that an open read may keep in memory before it is ended, 0 for no limit."),
 
 	KEEPALIVE("keepalive", timeLimit("The keepalive time"), "30s",
-			"Time after which the connection to a client's machine that does not respond is closed, 0 for no limit.");
+			"Time after which the connection to a client's machine that does not respond is closed, 0 for no limit."),
+
+	SHARED_COMMIT("shared-commit", ValueType.flag(), "true",
+			"Whether the next writer begins while a commit is replicated, so that transactions share a disk write.");
 
 	private final String key;
 

@@ -92,6 +92,7 @@ final class NodeLauncher {
 				automatic ? STATEMENT_MEMORY : this.settings.number(NodeKey.STATEMENT_MEMORY));
 		node.setLimit("statement-memory-per-byte", automatic ? STATEMENT_MEMORY_PER_BYTE : 0);
 		node.setLimit("processors", Runtime.getRuntime().availableProcessors());
+		node.setLimit(NodeKey.SHARED_COMMIT.key(), this.settings.flag(NodeKey.SHARED_COMMIT) ? 1 : 0);
 		for (NodeKey size : List.of(NodeKey.TRANSACTION_SIZE, NodeKey.LOG_SIZE, NodeKey.READER_BACKLOG)) {
 			node.setLimit(size.key(), this.settings.number(size));
 		}

@@ -139,6 +139,10 @@ public final class NodeOptions {
 		return (Long) required(key);
 	}
 
+	boolean flag(NodeKey key) {
+		return (Boolean) required(key);
+	}
+
 	private Object required(NodeKey key) {
 		return Objects.requireNonNull(this.values.get(key), key.key());
 	}

@@ -42,6 +42,10 @@ record ValueType<T>(Class<T> javaType, String label, Function<String, T> parser,
 				(value) -> true, "");
 	}
 
+	static ValueType<Boolean> flag() {
+		return new ValueType<>(Boolean.class, "BOOLEAN", ValueType::parseFlag, String::valueOf, (value) -> true, "");
+	}
+
 	static ValueType<Duration> time(Predicate<Duration> allowed, String rule) {
 		return new ValueType<>(Duration.class, "TIME", SettingText::time, ValueType::printTime, allowed, rule);
 	}
@@ -70,6 +74,10 @@ record ValueType<T>(Class<T> javaType, String label, Function<String, T> parser,
 		if (!this.allowed.test(this.javaType.cast(value))) {
 			throw new IllegalArgumentException(this.rule + ", but is " + print(value));
 		}
+	}
+
+	private static boolean parseFlag(String text) {
+		return SettingText.flag(text.strip());
 	}
 
 	private static int parseCount(String text) {

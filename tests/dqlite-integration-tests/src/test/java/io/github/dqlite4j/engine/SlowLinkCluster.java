@@ -71,6 +71,11 @@ final class SlowLinkCluster implements AutoCloseable {
 		return this.received.get();
 	}
 
+	NodeProcess leader() throws IOException {
+		List<NodeProcess> followers = followers();
+		return this.nodes.stream().filter((node) -> !followers.contains(node)).findFirst().orElseThrow();
+	}
+
 	List<NodeProcess> followers() throws IOException {
 		String leader = administration().leader().toString();
 		return this.nodes.stream().filter((node) -> !node.address().equals(leader)).toList();

@@ -140,6 +140,12 @@ public class DqliteNodeProperties {
 	private Duration keepalive = Duration.ofSeconds(30);
 
 	/**
+	 * Whether the next writer begins while a commit is replicated, so that transactions
+	 * share a disk write.
+	 */
+	private boolean sharedCommit = true;
+
+	/**
 	 * Path of the engine's shared library. When not set, the library in dqlite-native is
 	 * used, or else the one of the system.
 	 */
@@ -320,6 +326,14 @@ public class DqliteNodeProperties {
 
 	public void setKeepalive(Duration keepalive) {
 		this.keepalive = keepalive;
+	}
+
+	public boolean isSharedCommit() {
+		return this.sharedCommit;
+	}
+
+	public void setSharedCommit(boolean sharedCommit) {
+		this.sharedCommit = sharedCommit;
 	}
 
 	public @Nullable String getLibrary() {

@@ -60,6 +60,20 @@ public final class SettingText {
 		return stripped;
 	}
 
+	/**
+	 * Read a switch.
+	 * @param text {@code true} or {@code false}, in any case
+	 * @return its value
+	 * @throws IllegalArgumentException if it is neither
+	 */
+	public static boolean flag(String text) {
+		return switch (text.toLowerCase(Locale.ROOT)) {
+			case "true" -> true;
+			case "false" -> false;
+			default -> throw new IllegalArgumentException("use true or false");
+		};
+	}
+
 	private static boolean exists(String path) {
 		try {
 			return Files.exists(Path.of(path));

@@ -1,0 +1,217 @@
+#include "shared_commit.h"
+
+#include "../command.h"
+#include "../gateway.h"
+#include "../utils.h"
+#include "../vfs.h"
+
+/* A larger commit gets an entry of its own, so that it does not delay earlier ones. */
+enum { MOST_PAGES = 256 };
+
+static struct exec *first_of(queue *waiting)
+{
+	return QUEUE_DATA(queue_head(waiting), struct exec, commit.link);
+}
+
+static struct gateway *gateway_of(const struct exec *exec)
+{
+	return exec->data;
+}
+
+static struct vfsMainFile *file_of_first(queue *waiting)
+{
+	return gateway_of(first_of(waiting))->client.file;
+}
+
+static void move_all(queue *from, queue *to)
+{
+	while (!queue_empty(from)) {
+		queue *link = queue_head(from);
+		queue_remove(link);
+		queue_insert_tail(to, link);
+	}
+}
+
+void shared_commit_init(struct shared_commit *commit)
+{
+	queue_init(&commit->gathered);
+	queue_init(&commit->sent);
+	queue_init(&commit->settled);
+}
+
+static void proceed(struct raft_timer *timer);
+
+/* Raft must not be called from its callbacks, so answers and the next entry follow in the next round of the loop. */
+void shared_commit_proceed_soon(struct shared_commit *commit)
+{
+	const bool has_work = !queue_empty(&commit->settled) || (queue_empty(&commit->sent) && !queue_empty(&commit->gathered));
+	if (has_work && commit->timer.handle == NULL) {
+		raft_timer_start(commit->raft, &commit->timer, 0, 0, proceed);
+	}
+}
+
+/* Only the commits of an entry that Raft has taken may be applied after all. */
+static void fail_all(struct shared_commit *commit, int status_of_entry)
+{
+	queue *link;
+	QUEUE_FOREACH(link, &commit->sent)
+	{
+		struct commit_wait *wait = QUEUE_DATA(link, struct commit_wait, link);
+		wait->status = wait->has_pages ? status_of_entry : RAFT_NOTLEADER;
+	}
+	QUEUE_FOREACH(link, &commit->gathered)
+	{
+		QUEUE_DATA(link, struct commit_wait, link)->status = RAFT_NOTLEADER;
+	}
+	move_all(&commit->gathered, &commit->sent);
+	pending_abandon(file_of_first(&commit->sent));
+}
+
+static void entry_ended(struct raft_apply *apply, int status)
+{
+	struct db *db = CONTAINER_OF(apply, struct db, commit.apply);
+	if (status == RAFT_OK) {
+		db->read_index = apply->index;
+	} else {
+		fail_all(&db->commit, status);
+	}
+	move_all(&db->commit.sent, &db->commit.settled);
+	shared_commit_proceed_soon(&db->commit);
+}
+
+static int encode(struct db *db, struct raft_buffer *entry)
+{
+	struct vfsTransaction pages;
+	int rv = RAFT_NOMEM;
+	if (pending_pages(file_of_first(&db->commit.sent), &pages, &db->commit.end)) {
+		const struct command_frames command = {
+			.filename = db->filename,
+			.is_commit = 1,
+			.frames = { .n_pages = pages.n_pages,
+				    .page_size = (uint16_t)db->config->vfs.page_size,
+				    .page_numbers = pages.page_numbers,
+				    .pages = pages.pages },
+		};
+		rv = command__encode(COMMAND_FRAMES, &command, entry);
+	}
+	sqlite3_free(pages.page_numbers);
+	sqlite3_free(pages.pages);
+	return rv;
+}
+
+static void send_gathered(struct db *db)
+{
+	struct shared_commit *commit = &db->commit;
+	move_all(&commit->gathered, &commit->sent);
+	struct raft_buffer entry = { 0 };
+	int rv = commit->raft->current_term == commit->term ? encode(db, &entry) : RAFT_NOTLEADER;
+	if (rv == RAFT_OK) {
+		rv = raft_apply(commit->raft, &commit->apply, &entry, 1, entry_ended);
+	}
+	if (rv != RAFT_OK) {
+		raft_free(entry.base);
+		fail_all(commit, rv);
+		move_all(&commit->sent, &commit->settled);
+	}
+}
+
+static void proceed(struct raft_timer *timer)
+{
+	struct db *db = CONTAINER_OF(timer, struct db, commit.timer);
+	struct shared_commit *commit = &db->commit;
+	raft_timer_stop(commit->raft, timer);
+	if (queue_empty(&commit->sent) && !queue_empty(&commit->gathered)) {
+		send_gathered(db);
+	}
+
+	/* A deleted database is freed with its last connection, which an answer may close. */
+	queue settled;
+	queue_init(&settled);
+	move_all(&commit->settled, &settled);
+	if (!queue_empty(&settled) && db->active_leader != NULL && pending_are_abandoned(file_of_first(&settled))) {
+		gateway__close_leader(db->active_leader->data);
+	}
+	while (!queue_empty(&settled)) {
+		struct exec *exec = first_of(&settled);
+		queue_remove(&exec->commit.link);
+		exec->commit.state = COMMIT_SETTLED;
+		exec->commit.resume(exec);
+	}
+}
+
+/*
+ * The write-ahead log is only merged after a commit that has kept the lock. If readers prevent that and writers are waiting,
+ * it is tried again when the log has grown as much once more. This also limits the pages that can be pending.
+ */
+static bool should_merge_log(const struct db *db, struct new_commit new, bool is_pending)
+{
+	const unsigned length = db->config->vfs.checkpoint_threshold;
+	const unsigned times = (new.log_length + new.pages) / length;
+	return times > new.log_length / length || (times > 0 && !is_pending && queue_empty(&db->pending_queue));
+}
+
+static bool may_share(const struct exec *exec, struct new_commit new, bool is_pending)
+{
+	const struct db *db = exec->leader->db;
+	struct raft *raft = exec->leader->raft;
+	return db->config->limits.shared_commit != 0 && new.pages <= MOST_PAGES && !new.deletes_database &&
+	       !should_merge_log(db, new, is_pending) && client_refuses_commit(exec) == RAFT_OK &&
+	       raft_state(raft) == RAFT_LEADER && raft->transfer == NULL;
+}
+
+/* Its connection may remember pages and definitions that never were. */
+static enum commit_step fail(struct exec *exec, int status)
+{
+	exec->status = status;
+	gateway__close_leader(gateway_of(exec));
+	return COMMIT_GO_ON;
+}
+
+enum commit_step shared_commit_step(struct exec *exec, void (*resume)(struct exec *exec))
+{
+	struct commit_wait *wait = &exec->commit;
+	if (wait->state == COMMIT_SETTLED) {
+		return wait->status == RAFT_OK ? COMMIT_GO_ON : fail(exec, wait->status);
+	}
+	struct leader *leader = exec->leader;
+	if (leader->db->active_leader != leader) {
+		return COMMIT_GO_ON;
+	}
+	struct vfsMainFile *file = gateway_of(exec)->client.file;
+	if (pending_are_abandoned(file)) {
+		return fail(exec, RAFT_NOTLEADER);
+	}
+	const bool has_ended = sqlite3_txn_state(leader->conn, NULL) != SQLITE_TXN_WRITE;
+	pending_show(file, !has_ended);
+
+	struct shared_commit *commit = &leader->db->commit;
+	const bool is_pending = !queue_empty(&commit->sent) || !queue_empty(&commit->gathered);
+	const struct new_commit new = pending_examine(file);
+	wait->has_pages = new.pages > 0 && may_share(exec, new, is_pending) && pending_add(file);
+	const bool goes_on = !has_ended && new.pages == 0 && exec->status == RAFT_OK;
+	if (goes_on || (!is_pending && !wait->has_pages)) {
+		return COMMIT_GO_ON;
+	}
+
+	wait->state = COMMIT_WAITS;
+	wait->resume = resume;
+	if (wait->has_pages && queue_empty(&commit->gathered)) {
+		commit->raft = leader->raft;
+		commit->term = leader->raft->current_term;
+	}
+	queue_insert_tail(wait->has_pages || !queue_empty(&commit->gathered) ? &commit->gathered : &commit->sent, &wait->link);
+	shared_commit_proceed_soon(commit);
+	/* The statements of one request are not mixed with others. */
+	const bool keeps_lock = !has_ended || (new.pages > 0 && !wait->has_pages) || (exec->tail != NULL && exec->tail[0] != '\0');
+	return keeps_lock ? COMMIT_WAIT : COMMIT_WAIT_WITHOUT_LOCK;
+}
+
+bool shared_commit_apply(struct db *db)
+{
+	struct shared_commit *commit = &db->commit;
+	if (queue_empty(&commit->sent) || commit->apply.index != raft_last_applied(commit->raft) + 1) {
+		return false;
+	}
+	pending_confirm(file_of_first(&commit->sent), &commit->end);
+	return true;
+}

@@ -1,0 +1,61 @@
+#ifndef DQLITE4J_SHARED_COMMIT_H
+#define DQLITE4J_SHARED_COMMIT_H
+
+/*
+ * Lets transactions share an entry of the log. A commit becomes pending (pending_commits.h), and the write lock passes on.
+ * One entry of a database is on its way at a time, and what gathers meanwhile becomes the next one.
+ *
+ * Whoever had the write lock has seen the pending commits. Its transaction ends, or its statement fails, only when they are
+ * durable. If they are lost, it fails with them, and its database is closed.
+ */
+
+#include <stdbool.h>
+
+#include "../lib/queue.h"
+#include "../raft.h"
+#include "pending_commits.h"
+
+struct db;
+struct exec;
+
+/* Of a database. The queues hold statements that wait. */
+struct shared_commit {
+	struct raft *raft;
+	raft_term term; /* of the gathered commits */
+	queue gathered; /* for the next entry */
+	queue sent;     /* for the entry that is on its way */
+	queue settled;  /* for their answer */
+	struct raft_apply apply;
+	struct pending_end end; /* of the entry */
+	struct raft_timer timer;
+};
+
+/* Of a statement */
+struct commit_wait {
+	queue link;
+	enum { COMMIT_NOT_REACHED, COMMIT_WAITS, COMMIT_SETTLED } state;
+	bool has_pages; /* among the pending ones */
+	int status;
+	void (*resume)(struct exec *exec);
+};
+
+enum commit_step {
+	/* Nothing is pending. If the statement has committed, it needs an entry of its own. */
+	COMMIT_GO_ON,
+	/* The statement will be resumed, and must then ask again. */
+	COMMIT_WAIT,
+	COMMIT_WAIT_WITHOUT_LOCK,
+};
+
+void shared_commit_init(struct shared_commit *commit);
+
+/* Says what follows when a statement has run. It may change the status of the statement. */
+enum commit_step shared_commit_step(struct exec *exec, void (*resume)(struct exec *exec));
+
+/* Schedules answers and the next entry, if they are due. Lack of memory can prevent that, so it is also called regularly. */
+void shared_commit_proceed_soon(struct shared_commit *commit);
+
+/* If the entry that Raft is applying holds pending commits, makes them durable. Otherwise returns false. */
+bool shared_commit_apply(struct db *db);
+
+#endif

@@ -1,0 +1,176 @@
+package io.github.dqlite4j.engine;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.protocol.NodeInfo;
+import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.RawClient;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static io.github.dqlite4j.engine.WatchedNode.DONE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * What callers are told when commits that wait for their entry can't be made durable.
+ */
+@Tag("slow")
+class LostCommitTests {
+
+	private static final String NOT_APPLIED = "failure 10250 not leader";
+
+	private final SlowLinkCluster cluster = new SlowLinkCluster();
+
+	@TempDir
+	private Path directory;
+
+	private NodeProcess leader;
+
+	private List<NodeProcess> followers;
+
+	private List<NodeInfo> members;
+
+	private WatchedNode node;
+
+	@AfterEach
+	void stopCluster() throws IOException {
+		this.cluster.close();
+	}
+
+	@Test
+	void leaderThatStepsDownTellsEachCallerTheTruth() throws Exception {
+		startWithPausedFollowers();
+		FutureTask<String> sent = transaction("sent", "INSERT INTO t VALUES (2, 0)");
+		FutureTask<String> unchanged = transaction("unchanged", "DELETE FROM t WHERE id = 9");
+		FutureTask<String> gathered = transaction("gathered", "INSERT INTO t VALUES (3, 0)");
+		try (RawClient open = this.node.client("open")) {
+			assertThat(open.exec("BEGIN; INSERT INTO t VALUES (4, 0)")).isEqualTo(DONE);
+			assertThat(sent.get()).isEqualTo("08007");
+			assertThat(unchanged.get()).isEqualTo("40001");
+			assertThat(gathered.get()).isEqualTo("40001");
+			assertThat(open.exec("COMMIT")).isEqualTo(NOT_APPLIED);
+		}
+		this.followers.forEach(NodeProcess::resume);
+		String url = this.node.url().replace(this.leader.address(), this.followers.get(0).address());
+		Sql.execute(url, "INSERT INTO t VALUES (5, 0)");
+		List<String> rows = Sql.rows(url, "SELECT id FROM t");
+		assertThat(rows).isIn(List.of("1", "5"), List.of("1", "2", "5"));
+
+		this.cluster.transferLeadershipTo(this.leader);
+		assertThat(Sql.rows(this.node.url(), "SELECT id FROM t")).isEqualTo(rows);
+		assertThat(Sql.rows(this.node.url(), "PRAGMA integrity_check")).containsExactly("ok");
+	}
+
+	@Test
+	void commitsThatATransferRefusesAreUndoneForAllWhoHaveSeenThem() throws Exception {
+		startWithPausedFollowers();
+		try (RawClient sent = this.node.client("sent");
+				RawClient gathered = this.node.client("gathered");
+				RawClient open = this.node.client("open");
+				RawClient transfer = new RawClient(this.leader.address())) {
+			sent.sendExec("INSERT INTO t VALUES (2, 0)");
+			this.node.awaitState("sent", "committing");
+			gathered.sendExec("CREATE TABLE lost (a)");
+			this.node.awaitState("gathered", "committing");
+			assertThat(open.exec("BEGIN; DELETE FROM t; INSERT INTO lost VALUES (1)")).isEqualTo(DONE);
+			transfer.send(17, RawClient.words(idOf(this.followers.get(0))));
+			this.node.status("term");
+			this.followers.get(1).resume();
+
+			assertThat(sent.receive()).isEqualTo(DONE);
+			assertThat(gathered.receive()).isEqualTo(NOT_APPLIED);
+			assertThat(transfer.receive()).isEqualTo("failure 1 leadership transfer failed");
+			assertThat(sent.exec("CREATE TABLE kept (b); INSERT INTO kept VALUES (2)")).isEqualTo(DONE);
+			assertThat(open.exec("COMMIT")).isEqualTo("failure 12 no database opened");
+			assertThat(gathered.exec("INSERT INTO lost VALUES (3)")).isEqualTo("failure 12 no database opened");
+		}
+		for (NodeProcess next : List.of(this.leader, this.followers.get(1))) {
+			this.followers.get(0).resume();
+			this.cluster.transferLeadershipTo(next);
+			assertThat(Sql.rows(this.node.url(), "SELECT name FROM sqlite_master")).containsExactly("t", "kept");
+			assertThat(Sql.rows(this.node.url(), "SELECT id FROM t")).containsExactly("1", "2");
+			assertThat(Sql.rows(this.node.url(), "PRAGMA integrity_check")).containsExactly("ok");
+		}
+	}
+
+	@Test
+	void leaderStopsWithPendingCommits() throws Exception {
+		startWithPausedFollowers();
+		FutureTask<String> sent = transaction("sent", "INSERT INTO t VALUES (2, 0)");
+		FutureTask<String> gathered = transaction("gathered", "INSERT INTO t VALUES (3, 0)");
+		this.leader.stop();
+		assertThat(this.leader.exitStatus()).isIn(0, 143);
+		assertThat(sent.get()).isEqualTo("08007");
+		assertThat(gathered.get()).isIn("08007", "40001");
+	}
+
+	@Test
+	void withoutSharedCommitsAWriterKeepsTheLockUntilItsCommitIsDurable() throws Exception {
+		startWithPausedFollowers("--shared-commit", "false");
+		try (RawClient first = this.node.client("first"); RawClient second = this.node.client("second")) {
+			first.sendExec("INSERT INTO t VALUES (2, 0)");
+			this.node.awaitState("first", "committing");
+			second.introduce("second", false, 1);
+			assertThat(second.exec("INSERT INTO t VALUES (3, 0)")).startsWith("failure 5 database is locked by");
+			this.followers.forEach(NodeProcess::resume);
+			assertThat(first.receive()).isEqualTo(DONE);
+		}
+	}
+
+	private void startWithPausedFollowers(String... settings) throws Exception {
+		this.cluster.start(this.directory,
+				Stream.concat(Stream.of("--latency", "400"), Stream.of(settings)).toArray(String[]::new));
+		this.leader = this.cluster.leader();
+		this.followers = this.cluster.followers();
+		this.node = new WatchedNode(this.leader);
+		this.members = this.node.administration().members();
+		this.followers.forEach(NodeProcess::pause);
+	}
+
+	private long idOf(NodeProcess member) {
+		return this.members.stream()
+			.filter((info) -> info.address().equals(member.address()))
+			.findFirst()
+			.orElseThrow()
+			.id();
+	}
+
+	/**
+	 * Run a transaction until it waits for its commit.
+	 * @return its SQL state
+	 */
+	private FutureTask<String> transaction(String name, String write) {
+		FutureTask<String> outcome = new FutureTask<>(() -> {
+			try (Connection connection = DriverManager
+				.getConnection(this.node.url() + "?leaderTimeout=1s&applicationName=" + name)) {
+				connection.setAutoCommit(false);
+				Sql.execute(connection, write);
+				connection.commit();
+				return "00000";
+			}
+			catch (SQLException ex) {
+				return ex.getSQLState();
+			}
+		});
+		new Thread(outcome).start();
+		Awaiting.until(name + " commits",
+				() -> this.node.administration()
+					.connections(this.node.address())
+					.stream()
+					.anyMatch((connection) -> connection.client().startsWith(name + ",")
+							&& connection.state().equals("committing")));
+		return outcome;
+	}
+
+}

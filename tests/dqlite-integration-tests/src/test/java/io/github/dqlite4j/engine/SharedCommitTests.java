@@ -1,0 +1,206 @@
+package io.github.dqlite4j.engine;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.RawClient;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static io.github.dqlite4j.engine.WatchedNode.DONE;
+import static io.github.dqlite4j.engine.WatchedNode.numbers;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Commits that gather while an entry is on its way. It stays on its way for as long as
+ * the followers are paused, because the leader is very patient.
+ */
+class SharedCommitTests {
+
+	private static final int PAGE = 4096;
+
+	private static final SlowLinkCluster cluster = new SlowLinkCluster();
+
+	private final List<RawClient> clients = new ArrayList<>();
+
+	private List<NodeProcess> followers;
+
+	private WatchedNode node;
+
+	@BeforeAll
+	static void startCluster(@TempDir Path directory) throws IOException {
+		cluster.start(directory, "--latency", "4s");
+	}
+
+	@AfterAll
+	static void stopCluster() throws IOException {
+		cluster.close();
+	}
+
+	@BeforeEach
+	void pauseFollowers() throws Exception {
+		this.node = new WatchedNode(cluster.leader());
+		this.followers = cluster.followers();
+		this.followers.forEach(NodeProcess::pause);
+	}
+
+	@AfterEach
+	void resumeFollowers() throws IOException {
+		resume();
+		for (RawClient client : this.clients) {
+			client.close();
+		}
+	}
+
+	@Test
+	void commitsThatGatherShareOneEntryWithEachPageOnce() throws Exception {
+		long entries = this.node.status("last_index");
+		List<RawClient> writers = new ArrayList<>();
+		for (int i = 0; i < 20; i++) {
+			writers.add(committing("UPDATE t SET v = v + 1"));
+		}
+		assertThat(this.node.status("last_index")).isEqualTo(entries + 1);
+		long bytes = cluster.bytesReceived();
+		resume();
+		for (RawClient writer : writers) {
+			assertThat(writer.receive()).isEqualTo(DONE);
+		}
+		assertThat(cluster.bytesReceived() - bytes).isLessThan(19 * PAGE);
+		assertThat(this.node.status("last_index")).isEqualTo(entries + 2);
+		assertThat(this.node.number("SELECT v FROM t")).isEqualTo(20);
+	}
+
+	@Test
+	void readersDoNotSeePendingCommits() throws Exception {
+		RawClient sent = committing("UPDATE t SET v = 1");
+		RawClient gathered = committing("CREATE TABLE u (a)");
+		assertThat(this.node.number("SELECT v FROM t")).isZero();
+		assertThat(client().query("SELECT * FROM u")).isEqualTo("failure 1 no such table: u");
+		resume();
+		assertThat(sent.receive()).isEqualTo(DONE);
+		assertThat(this.node.number("SELECT v FROM t")).isEqualTo(1);
+		assertThat(gathered.receive()).isEqualTo(DONE);
+		assertThat(this.node.number("SELECT count(*) FROM u")).isZero();
+	}
+
+	@Test
+	void writerThatHasSeenPendingCommitsEndsOrFailsOnlyAfterThem() throws Exception {
+		committing("INSERT INTO t VALUES (2, 0)");
+		RawClient unchanged = committing("UPDATE t SET v = 1 WHERE id = 3");
+		RawClient alone = waiting(client(), "INSERT INTO t VALUES (2, 0)");
+		RawClient rolledBack = client();
+		assertThat(rolledBack.exec("BEGIN; DELETE FROM t")).isEqualTo(DONE);
+		waiting(rolledBack, "ROLLBACK");
+		RawClient inTransaction = client();
+		assertThat(inTransaction.exec("BEGIN; INSERT INTO t VALUES (3, 0)")).isEqualTo(DONE);
+		waiting(inTransaction, "INSERT INTO t VALUES (2, 0)");
+		resume();
+		assertThat(unchanged.receive()).isEqualTo(DONE);
+		assertThat(rolledBack.receive()).isEqualTo(DONE);
+		assertThat(alone.receive()).isEqualTo("failure 1555 UNIQUE constraint failed: t.id");
+		assertThat(inTransaction.receive()).isEqualTo("failure 1555 UNIQUE constraint failed: t.id");
+		assertThat(inTransaction.exec("COMMIT")).isEqualTo(DONE);
+		assertThat(Sql.rows(this.node.url(), "SELECT id FROM t")).containsExactly("1", "2", "3");
+	}
+
+	@Test
+	void slowTransactionDoesNotDelayOrUndoEarlierCommits() throws Exception {
+		RawClient sent = committing("INSERT INTO t VALUES (2, 0)");
+		RawClient gathered = committing("INSERT INTO t VALUES (3, 0)");
+		RawClient slow = client();
+		assertThat(slow.exec("BEGIN; " + numbers(1000) + "INSERT INTO t (v) SELECT zeroblob(4000) FROM n"))
+			.isEqualTo(DONE);
+		slow.sendExec("UPDATE t SET v = " + WatchedNode.ENDLESS);
+		resume();
+		assertThat(sent.receive()).isEqualTo(DONE);
+		assertThat(gathered.receive()).isEqualTo(DONE);
+		assertThat(Sql.rows(this.node.url(), "SELECT id FROM t")).containsExactly("1", "2", "3");
+		slow.close();
+		Sql.execute(this.node.url(), "INSERT INTO t VALUES (4, 0)");
+		assertThat(Sql.rows(this.node.url(), "SELECT id FROM t")).containsExactly("1", "2", "3", "4");
+	}
+
+	@Test
+	void largeCommitKeepsTheLockAndHasAnEntryOfItsOwn() throws Exception {
+		long entries = this.node.status("last_index");
+		committing("INSERT INTO t VALUES (2, 0)");
+		committing("INSERT INTO t VALUES (3, 0)");
+		RawClient large = committing(numbers(300) + "INSERT INTO t (v) SELECT zeroblob(4000) FROM n");
+		RawClient next = client();
+		next.introduce("impatient", false, 1);
+		assertThat(next.exec("DELETE FROM t")).startsWith("failure 5 database is locked by connection");
+		resume();
+		assertThat(large.receive()).isEqualTo(DONE);
+		assertThat(this.node.status("last_index")).isEqualTo(entries + 3);
+		assertThat(this.node.number("SELECT count(*) FROM t")).isEqualTo(303);
+	}
+
+	@Test
+	void pendingPagesAreLimited() throws Exception {
+		for (int i = 0; i < 5; i++) {
+			committing(numbers(200) + "INSERT INTO t (v) SELECT zeroblob(4000) FROM n");
+		}
+		RawClient next = client();
+		next.introduce("impatient", false, 1);
+		assertThat(next.exec("DELETE FROM t")).startsWith("failure 5 database is locked by connection");
+		resume();
+		Awaiting.until("all have committed", () -> this.node.number("SELECT count(*) FROM t") == 1001);
+	}
+
+	@Test
+	void commitOfAClientThatHasGoneIsKeptForThoseWhoHaveSeenIt() throws Exception {
+		committing("INSERT INTO t VALUES (2, 0)").close();
+		committing("INSERT INTO t VALUES (3, 0)").close();
+		RawClient last = committing("UPDATE t SET v = (SELECT count(*) FROM t)");
+		resume();
+		assertThat(last.receive()).isEqualTo(DONE);
+		assertThat(Sql.rows(this.node.url(), "SELECT v FROM t")).containsExactly("3", "3", "3");
+	}
+
+	@Test
+	void databaseIsDeletedAfterItsPendingCommits() throws Exception {
+		committing("CREATE TABLE u (a)");
+		RawClient gathered = committing("CREATE TABLE w (a)");
+		RawClient deleting = client();
+		assertThat(deleting.exec("BEGIN IMMEDIATE; PRAGMA delete_database")).isEqualTo(DONE);
+		waiting(deleting, "COMMIT");
+		resume();
+		assertThat(gathered.receive()).isEqualTo(DONE);
+		assertThat(deleting.receive()).isEqualTo(DONE);
+		assertThat(gathered.query("SELECT * FROM w")).isEqualTo("failure 1 no such table: w");
+		assertThat(this.node.number("SELECT count(*) FROM sqlite_master")).isZero();
+	}
+
+	private RawClient committing(String write) throws Exception {
+		RawClient client = client();
+		assertThat(client.exec("BEGIN")).isEqualTo(DONE);
+		assertThat(client.exec(write)).isEqualTo(DONE);
+		return waiting(client, "COMMIT");
+	}
+
+	private RawClient waiting(RawClient client, String sql) throws Exception {
+		client.sendExec(sql);
+		this.node.awaitState("client " + this.clients.indexOf(client), "committing");
+		return client;
+	}
+
+	private RawClient client() throws IOException {
+		RawClient client = this.node.client("client " + this.clients.size());
+		this.clients.add(client);
+		return client;
+	}
+
+	private void resume() {
+		this.followers.forEach(NodeProcess::resume);
+	}
+
+}
