@@ -63,8 +63,10 @@ public final class DatabaseDump implements Closeable {
 			throws IOException {
 		return cluster.openAtLeader(deadline, (connection, end) -> {
 			// makes a newly elected leader apply its whole log
-			List<NodeInfo> members = SessionOpening.open(connection, cluster.options().database(),
-					Introduction.of(cluster.options(), connection.localAddress()), end);
+			List<NodeInfo> members = SessionOpening
+				.open(connection, cluster.options().database(),
+						Introduction.of(cluster.options(), connection.localAddress()), end)
+				.members();
 			if (requireConfirmation) {
 				cluster.learn(members);
 				Response.Leader confirmed = cluster.leaderWatch().majority(cluster.voters(), end);

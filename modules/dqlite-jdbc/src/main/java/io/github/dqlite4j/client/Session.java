@@ -78,10 +78,13 @@ public final class Session implements Closeable {
 			throws IOException, EngineException {
 		connection.interruptible(true);
 		Introduction introduction = Introduction.of(cluster.options(), connection.localAddress());
-		cluster.learn(SessionOpening.open(connection, cluster.options().database(), introduction, deadline));
+		SessionOpening.Outcome opened = SessionOpening.open(connection, cluster.options().database(), introduction,
+				deadline);
+		cluster.learn(opened.members());
 		connection.interruptible(false);
 		logger.debug("Opened the database {} at {}", cluster.options().database(), connection.address());
 		cluster.writeQueue().allowOvertaking(connection.isBundledEngine());
+		cluster.writeQueue().waitAtNode(opened.sharesCommits());
 		connection.observeBy(cluster.leaderWatch());
 		return new Session(cluster, connection, introduction);
 	}

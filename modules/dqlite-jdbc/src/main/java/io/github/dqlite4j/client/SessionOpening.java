@@ -40,6 +40,11 @@ final class SessionOpening {
 
 	private static final int ERROR = 1;
 
+	/**
+	 * A bit in the answer to the introduction.
+	 */
+	private static final long SHARED_COMMIT = 1;
+
 	private SessionOpening() {
 	}
 
@@ -49,20 +54,22 @@ final class SessionOpening {
 	 * @param database the name of the database
 	 * @param introduction who the client is
 	 * @param deadline when to give up
-	 * @return the members of the cluster
+	 * @return what the node has told
 	 * @throws EngineException if the engine rejects a request, or is too old for this
 	 * driver
 	 * @throws IOException if the exchange was interrupted
 	 */
-	static List<NodeInfo> open(NodeConnection connection, DatabaseName database, Introduction introduction,
-			Deadline deadline) throws IOException, EngineException {
+	static Outcome open(NodeConnection connection, DatabaseName database, Introduction introduction, Deadline deadline)
+			throws IOException, EngineException {
 		connection
 			.append(List.of(introduction.request(), Request.open(database), Request.query(WARM_UP, Parameters.NONE),
 					SchemaCheck.prepare(), Request.query(PROBE, Parameters.NONE), Request.members()));
 		connection.send(deadline);
 		// other engines reject the introduction and go on
-		if (receive(connection, deadline) instanceof Response.Empty) {
+		boolean sharesCommits = false;
+		if (receive(connection, deadline) instanceof Response.Empty features) {
 			connection.markBundledEngine();
+			sharesCommits = (features.padding() & SHARED_COMMIT) != 0;
 		}
 		Response opened = receive(connection, deadline);
 		Response warmedUp = receive(connection, deadline);
@@ -80,7 +87,7 @@ final class SessionOpening {
 					"it runs a version of dqlite before 1.18.3, which can lose data or stop after a change of leader."
 							+ " Upgrade the nodes"));
 		}
-		return (listed instanceof Response.Members members) ? members.nodes() : List.of();
+		return new Outcome((listed instanceof Response.Members members) ? members.nodes() : List.of(), sharesCommits);
 	}
 
 	/**
@@ -92,6 +99,15 @@ final class SessionOpening {
 			response = connection.receiveFollowing(batch, deadline);
 		}
 		return response;
+	}
+
+	/**
+	 * What a node has told a new session.
+	 *
+	 * @param members the members of the cluster
+	 * @param sharesCommits whether it commits the transactions of its clients together
+	 */
+	record Outcome(List<NodeInfo> members, boolean sharesCommits) {
 	}
 
 }

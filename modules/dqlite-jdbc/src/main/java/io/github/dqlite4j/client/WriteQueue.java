@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * A writer that keeps others waiting for a second is overtaken: the next one gets a
  * permit too, and waits on the node. Only then can the node see that writers are blocked,
  * and end a transaction that was forgotten.
+ * <p>
+ * A node that commits transactions together needs the next writer's statement before the
+ * current writer ends. For such a node, many writers have a permit at once.
  */
 public final class WriteQueue {
 
@@ -42,6 +45,12 @@ public final class WriteQueue {
 	private static final long MAX_GROUP_LENGTH = 64 * 1024;
 
 	private static final int MOST_NAMED = 3;
+
+	/**
+	 * More would not commit faster, and each loses its place when its wait on the node
+	 * ends and begins again.
+	 */
+	private static final int MOST_AT_NODE = 32;
 
 	private final ReentrantLock lock = new ReentrantLock();
 
@@ -59,12 +68,29 @@ public final class WriteQueue {
 
 	private volatile boolean overtaking;
 
+	private volatile boolean atNode;
+
 	/**
 	 * Set whether long writers are overtaken. Other engines than the bundled one gain
 	 * nothing by it.
 	 */
 	void allowOvertaking(boolean allowed) {
 		this.overtaking = allowed;
+	}
+
+	void waitAtNode(boolean atNode) {
+		this.atNode = atNode;
+	}
+
+	/**
+	 * Return whether writers wait on the node, which commits them together.
+	 */
+	public boolean waitsAtNode() {
+		return this.atNode;
+	}
+
+	private boolean hasRoomAtNode() {
+		return this.atNode && this.permits.size() < MOST_AT_NODE;
 	}
 
 	/**
@@ -102,7 +128,7 @@ public final class WriteQueue {
 					throw new SelfDeadlockException();
 				}
 			}
-			if (this.holder == null) {
+			if (this.holder == null || hasRoomAtNode() && this.waiters.isEmpty()) {
 				return grant(current);
 			}
 			Waiter waiter = new Waiter(connection, current, write, this.lock.newCondition());
@@ -344,6 +370,9 @@ public final class WriteQueue {
 			try {
 				WriteQueue.this.permits.remove(this);
 				if (WriteQueue.this.holder == this) {
+					passOn();
+				}
+				while (hasRoomAtNode() && !WriteQueue.this.waiters.isEmpty()) {
 					passOn();
 				}
 			}

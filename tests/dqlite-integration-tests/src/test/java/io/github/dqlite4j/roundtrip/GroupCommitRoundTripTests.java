@@ -6,10 +6,12 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.SimultaneousWrites;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,7 +29,15 @@ class GroupCommitRoundTripTests extends AbstractRoundTripTests {
 	 */
 	private static final int ROUND_TRIPS = 3 + 3 + 1;
 
+	@RegisterExtension
+	static final InProcessNode plainNode = new InProcessNode().withoutSharedCommits();
+
 	private final List<Connection> writers = new ArrayList<>();
+
+	@Override
+	protected InProcessNode node() {
+		return plainNode;
+	}
 
 	@BeforeEach
 	void connectWriters() throws Exception {

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.dqlite4j.development.DevelopmentNode;
 import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.RunningNode;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -32,6 +33,17 @@ public final class InProcessNode implements BeforeAllCallback, BeforeEachCallbac
 	private @Nullable RunningNode node;
 
 	private String database = "";
+
+	private boolean sharesCommits = true;
+
+	/**
+	 * Leave it to the driver to commit writes together, as other engines do.
+	 * @return this node
+	 */
+	public InProcessNode withoutSharedCommits() {
+		this.sharesCommits = false;
+		return this;
+	}
 
 	/**
 	 * Return the address of the node.
@@ -82,7 +94,9 @@ public final class InProcessNode implements BeforeAllCallback, BeforeEachCallbac
 		TemporaryDirectory data = TemporaryDirectory.create("dqlite-node");
 		this.directory = data;
 		this.node = Nodes.isDevelopment() ? DevelopmentNode.start(data.path())
-				: DqliteNode.builder(data.path()).start();
+				: DqliteNode.builder(data.path())
+					.setting(NodeKey.SHARED_COMMIT, String.valueOf(this.sharesCommits))
+					.start();
 	}
 
 	@Override

@@ -26,8 +26,8 @@ import static io.github.dqlite4j.testing.Sql.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Writers that waited for each other commit together, but each must see the same outcome
- * as if it had committed alone.
+ * On a node that does not share commits, the driver commits writers together that waited
+ * for each other. Each must see the same outcome as if it had committed alone.
  */
 class GroupCommitTests {
 
@@ -48,7 +48,7 @@ class GroupCommitTests {
 
 	@BeforeAll
 	static void startNode() {
-		address = nodes.single().address();
+		address = nodes.launch("--shared-commit", "false").awaitReady().address();
 	}
 
 	@BeforeEach

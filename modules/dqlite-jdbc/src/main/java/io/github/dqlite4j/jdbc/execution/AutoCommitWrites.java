@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * together in the order of their arrival, which needs only one commit and one disk sync
  * on the nodes. The thread that holds the write permit runs them all.
  * <p>
- * Statements that would behave differently in a shared transaction always run alone.
+ * Statements that would behave differently in a shared transaction always run alone, and
+ * so do all if the node commits them together itself.
  */
 final class AutoCommitWrites {
 
@@ -119,9 +120,10 @@ final class AutoCommitWrites {
 	 * timeout can't.
 	 */
 	private boolean isSuitable(SqlStatement statement, Deadline deadline) {
-		return statement.kind().countsRows() && Collections.disjoint(statement.traits(), UNSUITABLE)
-				&& deadline == Deadline.NEVER && this.sessions.hasDefaultReadTimeout() && rules().allow()
-				&& this.sessions.isUnchanged() && this.counters.allowGroup() && !Thread.currentThread().isInterrupted();
+		return !this.sessions.cluster().writeQueue().waitsAtNode() && statement.kind().countsRows()
+				&& Collections.disjoint(statement.traits(), UNSUITABLE) && deadline == Deadline.NEVER
+				&& this.sessions.hasDefaultReadTimeout() && rules().allow() && this.sessions.isUnchanged()
+				&& this.counters.allowGroup() && !Thread.currentThread().isInterrupted();
 	}
 
 	private GroupingRules rules() {
