@@ -5,6 +5,7 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -220,16 +221,46 @@ public final class ClusterAdministration {
 	}
 
 	/**
-	 * Return the status of a node.
+	 * Return the status of a node. An engine that has none counts as stopped if it is a
+	 * voter and does not know the leader that the others have.
 	 * @param node the node, which need not be the leader
-	 * @return the status; empty if the node runs an engine that has none
+	 * @return the status; empty if the node runs an engine that has none, and has not
+	 * stopped
 	 * @throws IOException if it can't be asked
 	 * @throws EngineException if it rejects the request
 	 */
 	public Optional<NodeReport> status(NodeAddress node) throws IOException, EngineException {
 		Deadline deadline = Deadline.after(this.timeout);
 		try (NodeConnection connection = connect(node, deadline)) {
-			return status(connection, deadline);
+			Optional<NodeReport> status = status(connection, deadline);
+			// the leader may have been elected while it was asked
+			if (status.isEmpty() && knowsNoLeader(connection, deadline) && isVoterOfALeader(node, deadline)
+					&& knowsNoLeader(connection, deadline)) {
+				return Optional
+					.of(new NodeReport(NodeReport.Raft.STOPPED, Duration.ZERO, NodeReport.LockUse.NONE, Map.of()));
+			}
+			return status;
+		}
+	}
+
+	private static boolean knowsNoLeader(NodeConnection node, Deadline deadline) throws IOException, EngineException {
+		return node.exchange(Request.leader(), Response.Leader.class, deadline).id() == 0;
+	}
+
+	/**
+	 * Only voters name their leader. The search is short, because a node must be able to
+	 * tell its status while there is none.
+	 */
+	private boolean isVoterOfALeader(NodeAddress node, Deadline deadline) {
+		Duration search = Duration.ofMillis(Math.max(1, Math.min(deadline.remainingMillis() / 2, 1000)));
+		try {
+			return request(Request.members(), Response.Members.class, Deadline.after(search)).nodes()
+				.stream()
+				.anyMatch((member) -> member.role() == NodeRole.VOTER && member.address().equals(node.toString()));
+		}
+		catch (IOException | EngineException ex) {
+			// without a leader, a node that knows none is right
+			return false;
 		}
 	}
 

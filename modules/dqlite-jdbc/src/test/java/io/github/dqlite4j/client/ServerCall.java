@@ -19,7 +19,7 @@ public final class ServerCall {
 			"FINALIZE", "EXEC_SQL", "QUERY_SQL", "INTERRUPT", "CONNECT", "ADD", "ASSIGN", "REMOVE", "DUMP", "CLUSTER",
 			"TRANSFER", "DESCRIBE", "WEIGHT" };
 
-	private static final int INTRODUCE = 104;
+	private static final Map<Integer, String> OWN_KINDS = Map.of(103, "STATUS", 104, "INTRODUCE");
 
 	private final Socket socket;
 
@@ -54,10 +54,10 @@ public final class ServerCall {
 		ByteBuffer header = read(socket, 8);
 		int length = header.getInt() * 8;
 		int type = header.get() & 0xff;
-		if (type >= KINDS.length && type != INTRODUCE) {
+		if (type >= KINDS.length && !OWN_KINDS.containsKey(type)) {
 			throw new ProtocolException("there is no request of the type " + type);
 		}
-		String kind = (type == INTRODUCE) ? "INTRODUCE" : KINDS[type];
+		String kind = (type < KINDS.length) ? KINDS[type] : OWN_KINDS.get(type);
 		int schema = header.get();
 		ByteBuffer body = read(socket, length);
 		return switch (kind) {
