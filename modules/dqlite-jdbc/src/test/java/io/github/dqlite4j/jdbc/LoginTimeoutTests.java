@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc;
 
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 
 import io.github.dqlite4j.client.ScriptedServer;
@@ -27,6 +28,18 @@ class LoginTimeoutTests extends ScriptedTests {
 			assertThat(connection.unwrap(DqliteConnection.class).options().leaderTimeout()).hasHours(1);
 		}
 		awaitClosed(server, 0);
+	}
+
+	@Test
+	void ofTheDriverManagerLimitsTheSearchToo() throws Exception {
+		String url = "jdbc:dqlite://" + server().follow("").address() + "/app?leaderTimeout=1h";
+		DriverManager.setLoginTimeout(1);
+		try {
+			assertOutcome("08001 SQLTransientConnectionException", () -> DriverManager.getConnection(url));
+		}
+		finally {
+			DriverManager.setLoginTimeout(0);
+		}
 	}
 
 	@Test

@@ -259,6 +259,7 @@ class DamagedNodeTests {
 		DirectoryImage image = stopped.copy();
 		stopped.names("metadata.").forEach((name) -> image.cut(name, 0));
 		assertRepaired(image, "metadata1 and metadata2");
+		assertRepaired(stopped.copy().delete("metadata."), "metadata1 and metadata2");
 	}
 
 	@ParameterizedTest

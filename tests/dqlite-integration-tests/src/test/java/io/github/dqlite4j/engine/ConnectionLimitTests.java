@@ -234,6 +234,17 @@ class ConnectionLimitTests {
 
 	@Test
 	@Tag("slow")
+	void idleTransactionIsRolledBackByDefault() throws Exception {
+		WatchedNode usual = new WatchedNode(nodes.single());
+		try (RawClient idle = usual.client("forgetful")) {
+			idle.exec("BEGIN; INSERT INTO t VALUES (2, 0)");
+			Sql.execute(usual.url() + "?busyTimeout=1m", "INSERT INTO t VALUES (3, 0)");
+			assertThat(idle.exec("COMMIT")).startsWith("failure 25865 ").contains("timeout is 30000 ms");
+		}
+	}
+
+	@Test
+	@Tag("slow")
 	void runawayIsStoppedByDefault() throws Exception {
 		try (RawClient client = new WatchedNode(nodes.single()).client("runaway")) {
 			assertThat(client.query(SORT)).startsWith(TOO_MUCH_MEMORY).contains("512 MB");

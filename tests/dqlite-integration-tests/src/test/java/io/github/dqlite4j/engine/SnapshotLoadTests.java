@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -56,6 +57,18 @@ class SnapshotLoadTests {
 		writeSnapshotAfter(statements);
 		try (DqliteNode node = start()) {
 			assertThat(Sql.number(url(node), "SELECT count(*) FROM t WHERE b = 'Abc'")).isOne();
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void loadsARowWhoseTimeHasPassed() throws Exception {
+		writeSnapshotAfter("CREATE TABLE booking (until CHECK (until > current_timestamp));"
+				+ " INSERT INTO booking VALUES (datetime('now', '+2 seconds'))");
+		Instant expired = Instant.now().plusSeconds(2);
+		Awaiting.until("the booking has expired", () -> Instant.now().isAfter(expired));
+		try (DqliteNode node = start()) {
+			assertThat(Sql.number(url(node), "SELECT +until <= current_timestamp FROM booking")).isOne();
 		}
 	}
 

@@ -1,0 +1,78 @@
+package io.github.dqlite4j.engine;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.protocol.NodeRole;
+import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.RawClient;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for the edit {@code kept-follower} with {@code PRAGMA delete_database}, which
+ * other clients may send. The engine frees a deleted database with its last connection.
+ */
+class DeletedDatabaseTests {
+
+	@TempDir
+	private Path directory;
+
+	@Test
+	void followerInstallsASnapshotWithADatabaseThatItHasDeleted() throws Exception {
+		try (DqliteNode leader = builder("leader").snapshots(8, 8).start();
+				DqliteNode follower = builder("follower").join(List.of(leader.address())).start()) {
+			ClusterAdministration cluster = new ClusterAdministration(List.of(NodeAddress.parse(leader.address())),
+					Awaiting.DEADLINE);
+			cluster.assign(follower.id(), NodeRole.VOTER);
+			try (RawClient client = new RawClient(leader.address()).open("app")) {
+				for (String sql : List.of("CREATE TABLE old (a)", "BEGIN IMMEDIATE", "PRAGMA delete_database",
+						"COMMIT")) {
+					assertThat(client.exec(sql)).as(sql).isEqualTo("type 6");
+				}
+			}
+			// later entries tell the follower to apply these
+			Sql.execute("jdbc:dqlite://" + leader.address() + "/other", "CREATE TABLE a (a)", "CREATE TABLE b (a)");
+			// a spare receives no entries
+			cluster.assign(follower.id(), NodeRole.SPARE);
+			for (int i = 0; i < 40; i++) {
+				Sql.execute(url(leader), "CREATE TABLE t" + i + " (a)");
+			}
+			Awaiting.until("the leader has dropped entries", () -> snapshots(leader) > 1);
+			cluster.assign(follower.id(), NodeRole.VOTER);
+			assertThat(snapshots(follower)).isPositive();
+			Awaiting.until("the follower leads", () -> {
+				cluster.transferLeadership(follower.id());
+				return cluster.leader().toString().equals(follower.address());
+			});
+			assertThat(Sql.rows(url(follower), "SELECT name FROM sqlite_schema")).hasSize(40).doesNotContain("old");
+		}
+	}
+
+	private DqliteNode.Builder builder(String name) {
+		return DqliteNode.builder(this.directory.resolve(name))
+			.voters(1)
+			.standbys(0)
+			.rolesInterval(Duration.ofHours(1));
+	}
+
+	private static long snapshots(DqliteNode node) throws Exception {
+		try (Stream<Path> files = Files.list(node.dataDirectory())) {
+			return files.filter((file) -> file.getFileName().toString().matches("snapshot-[\\d-]+")).count();
+		}
+	}
+
+	private static String url(DqliteNode node) {
+		return "jdbc:dqlite://" + node.address() + "/app";
+	}
+
+}
