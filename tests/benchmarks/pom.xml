@@ -12,7 +12,7 @@
 
 	<artifactId>benchmarks</artifactId>
 	<name>benchmarks</name>
-	<description>How fast the driver is, compared with the wire and with go-dqlite</description>
+	<description>How fast the driver is, compared with PostgreSQL, the wire and go-dqlite</description>
 
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>
@@ -42,6 +42,40 @@
 		<dependency>
 			<groupId>io.github.dqlite4j</groupId>
 			<artifactId>dqlite-test-support</artifactId>
+		</dependency>
+		<!-- for the application of -Ppostgresql; the other benchmarks run without Spring -->
+		<dependency>
+			<groupId>io.github.dqlite4j</groupId>
+			<artifactId>dqlite-spring-boot-starter</artifactId>
+			<scope>provided</scope>
+			<exclusions>
+				<exclusion>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-logging</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-data-jpa</artifactId>
+			<scope>provided</scope>
+			<exclusions>
+				<exclusion>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-logging</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-webmvc</artifactId>
+			<scope>provided</scope>
+			<exclusions>
+				<exclusion>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-logging</artifactId>
+				</exclusion>
+			</exclusions>
 		</dependency>
 		<dependency>
 			<groupId>org.openjdk.jmh</groupId>
@@ -157,7 +191,9 @@
 								</goals>
 								<configuration>
 									<executable>java</executable>
-									<commandlineArgs>-cp %classpath io.github.dqlite4j.benchmarks.ReplicatedComparison ${project.basedir}/src/build/run-postgresql.sh ${comparison.args}</commandlineArgs>
+									<!-- the only scope with both Spring and the drivers -->
+									<classpathScope>test</classpathScope>
+									<commandlineArgs>-Dfile.encoding=UTF-8 -cp %classpath io.github.dqlite4j.benchmarks.ReplicatedComparison ${project.basedir}/src/build/run-postgresql.sh ${comparison.args}</commandlineArgs>
 								</configuration>
 							</execution>
 						</executions>

@@ -25,7 +25,7 @@ interface Load extends AutoCloseable {
 	void verify() throws SQLException;
 
 	@Override
-	void close() throws SQLException;
+	void close() throws IOException, SQLException;
 
 	/**
 	 * Run the clients, and check the database afterwards.

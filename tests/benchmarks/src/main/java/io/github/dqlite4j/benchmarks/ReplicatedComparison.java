@@ -53,6 +53,9 @@ public final class ReplicatedComparison {
 				transactions(betweenNodes);
 			}
 		}
+		if (!this.options.stack().isEmpty()) {
+			stack();
+		}
 		if (!this.options.statements().isEmpty()) {
 			statements();
 		}
@@ -76,6 +79,21 @@ public final class ReplicatedComparison {
 				}
 				// from now on, most of the code is compiled
 				warmUp = this.options.duration().dividedBy(2);
+			}
+		}
+	}
+
+	private void stack() throws IOException, SQLException, InterruptedException {
+		this.out.printf("%nThree instances of a JPA application.%n%n%s", Report.loadHeader());
+		try (Each<Applications> applications = new Each<>(this.options.peers(),
+				(peer) -> new Applications(peer, this.script, this.options.nodeSettings()))) {
+			Duration warmUp = this.options.warmUp();
+			for (StackWorkload workload : this.options.stack()) {
+				try (Each<Load> loads = new Each<>(this.options.peers(),
+						(peer) -> new HttpLoad(workload, applications.of(peer)))) {
+					measure(workload, loads, warmUp);
+				}
+				warmUp = warmUp.dividedBy(3);
 			}
 		}
 	}

@@ -13,27 +13,31 @@ import java.util.stream.Stream;
  *
  * @param statements the workloads of single statements to run
  * @param transactions the workloads of transactions to run
+ * @param stack the workloads of the whole stack to run
  * @param peers the databases to measure
  * @param rounds the number of rounds
  * @param scale the fraction of the default number of single statements
- * @param duration how long transactions run in a round
+ * @param duration how long transactions or requests run in a round
+ * @param warmUp how long the applications get requests before the first round
  * @param betweenNodes the round trips between the servers, for transactions
  * @param processes the number of processes that the clients of transactions stand for
  * @param nodeSettings the settings of the dqlite nodes
  */
-record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> transactions, List<Peer> peers,
-		int rounds, double scale, Duration duration, List<Duration> betweenNodes, int processes,
-		Map<String, String> nodeSettings) {
+record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> transactions, List<StackWorkload> stack,
+		List<Peer> peers, int rounds, double scale, Duration duration, Duration warmUp, List<Duration> betweenNodes,
+		int processes, Map<String, String> nodeSettings) {
 
 	static final String USAGE = """
 			usage: ReplicatedComparison SCRIPT [options]
 			  --workloads A,B        workloads to run, or groups of them (default: all)
 			                         transactions: save_1, save_16, tpcb_16, save_far, tpcb_far, save_relay
+			                         stack: http_mixed, http_save
 			                         statements: point_select, read_only_transaction, range_select, autocommit_insert,
 			                           row_insert, batch_insert, scan, concurrent_writers, concurrent_readers
 			  --databases A,B        dqlite, postgresql (default: both)
 			  --rounds NUMBER        number of rounds (default: 3)
-			  --seconds NUMBER       duration of a round of transactions (default: 2)
+			  --seconds NUMBER       duration of a round of transactions or requests (default: 2)
+			  --warm-up SECONDS      warm-up of the applications of the stack (default: 25)
 			  --scale FRACTION       fraction of the default number of statements, at most 1 (default: 1)
 			  --between-nodes MS,MS  round trips between the servers, for transactions (default: 0,2)
 			  --processes NUMBER     number of processes that the clients of transactions stand for (default: 3)
@@ -45,11 +49,11 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 	 * @throws IllegalArgumentException if an argument is invalid
 	 */
 	static ReplicatedOptions of(Arguments arguments) {
-		List<String> known = new ArrayList<>(List.of("statements", "transactions"));
-		Stream.<Enum<?>[]>of(Workload.values(), TransactionWorkload.values())
+		List<String> known = new ArrayList<>(List.of("statements", "transactions", "stack"));
+		Stream.<Enum<?>[]>of(Workload.values(), TransactionWorkload.values(), StackWorkload.values())
 			.flatMap(Stream::of)
 			.forEach((workload) -> known.add(name(workload)));
-		List<String> names = arguments.choices("--workloads", "statements,transactions", known);
+		List<String> names = arguments.choices("--workloads", "statements,transactions,stack", known);
 		List<Peer> peers = arguments.choices("--databases", "dqlite,postgresql", List.of("dqlite", "postgresql"))
 			.stream()
 			.distinct()
@@ -60,8 +64,9 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 			throw Arguments.invalid("--scale", scale, "at most 1");
 		}
 		return new ReplicatedOptions(chosen(Workload.values(), "statements", names),
-				chosen(TransactionWorkload.values(), "transactions", names), peers, arguments.count("--rounds", 3),
-				scale, millis(1000 * arguments.positive("--seconds", 2)),
+				chosen(TransactionWorkload.values(), "transactions", names),
+				chosen(StackWorkload.values(), "stack", names), peers, arguments.count("--rounds", 3), scale,
+				millis(1000 * arguments.positive("--seconds", 2)), millis(1000 * arguments.positive("--warm-up", 25)),
 				arguments.numbers("--between-nodes", "0,2").stream().map(ReplicatedOptions::millis).toList(),
 				arguments.count("--processes", 3), arguments.settings("--node"));
 	}

@@ -26,10 +26,9 @@ enum Transaction {
 
 		@Override
 		int execute(Connection connection, int id) throws SQLException {
-			ThreadLocalRandom random = ThreadLocalRandom.current();
-			int team = random.nextInt(1000);
-			update(connection, "INSERT INTO person (id, email, name, team) VALUES (?, ?, ?, ?)", id,
-					Integer.toHexString(random.nextInt()) + "." + id + "@example.com", "Person " + id, team);
+			int team = ThreadLocalRandom.current().nextInt(TEAMS);
+			update(connection, "INSERT INTO person (id, email, name, team) VALUES (?, ?, ?, ?)", id, email(id),
+					"Person " + id, team);
 			return team;
 		}
 
@@ -70,6 +69,8 @@ enum Transaction {
 
 	};
 
+	static final int TEAMS = 1_000;
+
 	private static final int ACCOUNTS = 100_000;
 
 	private static final int TELLERS = 1_000;
@@ -92,6 +93,14 @@ enum Transaction {
 				INSERT INTO %1$s WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < %2$s)
 					SELECT i, 0, '%3$s' FROM n;
 				""".formatted(table, rows, "x".repeat(84));
+	}
+
+	/**
+	 * Return the address of a person, which has a random place in the index.
+	 * @param number a number that no other person has
+	 */
+	static String email(int number) {
+		return Integer.toHexString(ThreadLocalRandom.current().nextInt()) + "." + number + "@example.com";
 	}
 
 	/**

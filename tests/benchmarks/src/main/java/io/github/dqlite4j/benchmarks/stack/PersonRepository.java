@@ -1,0 +1,7 @@
+package io.github.dqlite4j.benchmarks.stack;
+
+import org.springframework.data.repository.CrudRepository;
+
+interface PersonRepository extends CrudRepository<Person, Integer> {
+
+}

@@ -1,0 +1,86 @@
+package io.github.dqlite4j.benchmarks;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+import io.github.dqlite4j.node.DqliteNode;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+/**
+ * Tests that {@link ReplicatedComparison} works, not how fast anything is. They need no
+ * PostgreSQL.
+ */
+class ReplicatedComparisonTests {
+
+	private static ReplicatedOptions options(String line) {
+		return ReplicatedOptions.of(new Arguments(ReplicatedOptions.USAGE, List.of(line.split(" "))));
+	}
+
+	private static String run(String line) throws Exception {
+		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+		new ReplicatedComparison("unused", options("--databases dqlite --rounds 1 --seconds 0.05 " + line),
+				new PrintStream(bytes, true, StandardCharsets.UTF_8))
+			.run();
+		return bytes.toString(StandardCharsets.UTF_8);
+	}
+
+	@Test
+	void choosesWorkloadsAndGroups() {
+		ReplicatedOptions options = options("--workloads save_far,statements --between-nodes 0.5 --node a=b=c");
+		assertThat(options.transactions()).containsExactly(TransactionWorkload.SAVE_FAR);
+		assertThat(options.statements()).containsExactly(Workload.values());
+		assertThat(options.betweenNodes()).containsExactly(Duration.ofNanos(500_000));
+		assertThat(options.nodeSettings()).isEqualTo(Map.of("a", "b=c"));
+	}
+
+	@Test
+	void reportsInvalidArguments() {
+		for (String line : List.of("--workloads save", "--rounds 0", "--seconds 0.0", "--scale 2", "--node library",
+				"--between-nodes -1", "--round", "--rounds")) {
+			assertThatIllegalArgumentException().isThrownBy(() -> options(line)).withMessageContaining(line);
+		}
+	}
+
+	@Test
+	void noticesAMissingRowAndAWrongSum(@TempDir Path directory) throws Exception {
+		try (DqliteNode node = DqliteNode.builder(directory).start();
+				Connection connection = DriverManager.getConnection(Database.url(node.address()))) {
+			Transaction.SAVE.createTables(connection);
+			int amount = Transaction.SAVE.execute(connection, 1);
+			Totals totals = Transaction.SAVE.totals();
+			totals.verify(connection, 1, amount);
+			assertThatIllegalStateException().isThrownBy(() -> totals.verify(connection, 2, amount))
+				.withMessageContaining("returns 1 instead of 2");
+			assertThatIllegalStateException().isThrownBy(() -> totals.verify(connection, 1, amount + 1))
+				.withMessageContaining("sum(person.team)");
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void runsTransactionsOnEachRoute() throws Exception {
+		assertThat(run("--workloads save_16,tpcb_far,save_relay --between-nodes 2")).contains("| save | 16 | ",
+				"| TPC-B-like, far | 16 | ", "| save through a plain TCP relay | 1 | ");
+	}
+
+	@Test
+	@Tag("slow")
+	void runsRequestsOnThreeInstances() throws Exception {
+		assertThat(run("--workloads stack --warm-up 0.1")).contains("| HTTP, nine reads to one save | 16 | ",
+				"| HTTP, save | 16 | ");
+	}
+
+}
