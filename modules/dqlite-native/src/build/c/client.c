@@ -14,6 +14,7 @@
 #include "file_state.h"
 #include "responses.h"
 #include "statement_text.h"
+#include "temporary_tables.h"
 
 struct dqlite_node *node_of(const struct gateway *g)
 {
@@ -81,6 +82,7 @@ void client_opened(struct gateway *g)
 	g->client.file = file_of(g->leader->conn);
 	g->client.in_transaction = false;
 	g->client.aborted_by = 0;
+	g->client.temporary_megabytes = 0;
 	g->client.has_locks = false;
 	g->client.backlog.is_known = false;
 }
@@ -134,6 +136,9 @@ void client_statement_ended(struct leader *leader)
 	statement_run_reset(&client->run);
 	if (sqlite3_get_autocommit(leader->conn)) {
 		replace_lost_transaction(client, leader->conn);
+	}
+	if (!is_gone(leader)) {
+		temporary_tables_limit(g);
 	}
 	client->in_transaction = !sqlite3_get_autocommit(leader->conn);
 	client->has_locks = sqlite3_txn_state(leader->conn, NULL) != SQLITE_TXN_NONE;
@@ -255,7 +260,7 @@ bool client_reports_failure(struct gateway *g, struct handle *req, int status)
 		write_lock_describe(g->leader->db, text, sizeof text);
 		failure(req, SQLITE_BUSY, text);
 	} else {
-		return false;
+		return temporary_tables_report(g, req, status);
 	}
 	return true;
 }

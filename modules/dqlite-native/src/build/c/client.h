@@ -32,6 +32,7 @@ struct client {
 
 	char statement[CLIENT_STATEMENT_SIZE]; /* the beginning of the current or last one */
 	struct statement_run run;
+	int64_t temporary_megabytes; /* the limit that its temporary tables have been given, or 0 */
 	uint64_t active_at; /* when a statement began, or a response was sent or taken */
 	uint64_t waiting_since_ns; /* for the write lock, or 0 */
 

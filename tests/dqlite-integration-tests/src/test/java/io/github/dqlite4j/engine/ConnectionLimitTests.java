@@ -73,6 +73,35 @@ class ConnectionLimitTests {
 	}
 
 	@Test
+	void temporaryTablesAreLimitedAcrossStatements() throws Exception {
+		String fill = numbers(3000) + "INSERT INTO scratch SELECT zeroblob(4000) FROM n";
+		try (RawClient client = this.node.client("hoarding")) {
+			assertThat(client.exec("CREATE TEMP TABLE scratch (v)")).isEqualTo(DONE);
+			assertThat(client.exec(fill)).isEqualTo(DONE);
+			assertThat(client.exec(fill)).isEqualTo(DONE);
+			assertThat(client.exec(fill)).startsWith("failure 13 ").contains("temporary tables", "statement-memory");
+			assertThat(client.exec("UPDATE t SET v = 7")).isEqualTo(DONE);
+			assertThat(client.exec("DELETE FROM scratch")).isEqualTo(DONE);
+			assertThat(client.exec(fill)).isEqualTo(DONE);
+		}
+	}
+
+	@Test
+	void transactionIsWholeOrLostWhenTemporaryTablesAreFull() throws Exception {
+		try (RawClient client = this.node.client("hoarding in a transaction").introduce("hoarding", false, 0)) {
+			client.exec("BEGIN; INSERT INTO t VALUES (2, 0); CREATE TEMP TABLE scratch (v)");
+			String answer = DONE;
+			for (int i = 0; i < 40 && answer.equals(DONE); i++) {
+				answer = client.exec("INSERT INTO scratch VALUES (zeroblob(1000000))");
+			}
+			assertThat(answer).startsWith("failure 13 ");
+			client.exec("INSERT INTO t VALUES (3, 0)");
+			assertThat(client.exec("ROLLBACK")).isEqualTo(DONE);
+		}
+		assertThat(Sql.rows(this.node.url(), "SELECT id FROM t")).containsExactly("1");
+	}
+
+	@Test
 	void requestsBehindOneThatLostItsTransactionDoNotCommitAlone() throws Exception {
 		try (RawClient client = this.node.client("batch")) {
 			client.exec("BEGIN; INSERT INTO t VALUES (2, 0)");

@@ -1,0 +1,42 @@
+#include "temporary_tables.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "../gateway.h"
+#include "../leader.h"
+#include "responses.h"
+
+enum { MEGABYTE = 1 << 20, PAGE = 4096 };
+
+void temporary_tables_limit(struct gateway *g)
+{
+	sqlite3 *conn = g->leader->conn;
+	/* The setting would make SQLite open a database for them, which most connections never need. */
+	if (sqlite3_db_filename(conn, "temp") == NULL) {
+		g->client.temporary_megabytes = 0;
+		return;
+	}
+	const int64_t megabytes = (atomic_load(&g->config->memory_budget.limit) + MEGABYTE - 1) / MEGABYTE;
+	if (megabytes != g->client.temporary_megabytes) {
+		char pragma[64];
+		snprintf(pragma, sizeof pragma, "PRAGMA temp.max_page_count = %" PRId64, megabytes * (MEGABYTE / PAGE));
+		if (sqlite3_exec(conn, pragma, NULL, NULL, NULL) == SQLITE_OK) {
+			g->client.temporary_megabytes = megabytes;
+		}
+	}
+}
+
+bool temporary_tables_report(struct gateway *g, struct handle *req, int status)
+{
+	if (status != RAFT_ERROR || g->client.temporary_megabytes == 0 || sqlite3_extended_errcode(g->leader->conn) != SQLITE_FULL) {
+		return false;
+	}
+	char text[CLIENT_TEXT_SIZE];
+	snprintf(text, sizeof text,
+		 "database or disk is full. The temporary tables of a connection may take %" PRId64 " MB of memory."
+		 " Delete their rows or drop them, or raise the node's statement-memory",
+		 g->client.temporary_megabytes);
+	failure(req, SQLITE_FULL, text);
+	return true;
+}
