@@ -39,7 +39,7 @@ final class Results {
 	private long withSlowDisks;
 
 	void add(Scenario scenario, Incidents incidents) {
-		this.rounds.merge(scenario.size() + " nodes " + scenario.topology(), 1L, Long::sum);
+		this.rounds.merge(scenario.cluster(), 1L, Long::sum);
 		incidents.exceptions().forEach((what, count) -> this.exceptions.merge(what, count, Long::sum));
 		this.violations.addAll(incidents.violations());
 		this.longestNanos = Math.max(this.longestNanos, incidents.longestNanos());

@@ -54,7 +54,8 @@ final class Round {
 	 */
 	boolean run() throws InterruptedException {
 		try (ChaosCluster cluster = ChaosCluster.start(this.scenario.topology(), this.scenario.size(),
-				this.scenario.databases(), this.scenario.faults().contains(FaultKind.SLOW_DISK), this.directory)) {
+				this.scenario.databases(), this.scenario.faults().contains(FaultKind.SLOW_DISK),
+				this.scenario.sharedCommit(), this.directory)) {
 			run(cluster);
 		}
 		catch (ViolationException ex) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.chaos.cluster.SharedCommit;
 import io.github.dqlite4j.chaos.cluster.Topology;
 import io.github.dqlite4j.chaos.fault.FaultKind;
 import io.github.dqlite4j.chaos.workload.AppendWorkload;
@@ -21,12 +22,18 @@ import io.github.dqlite4j.chaos.workload.Workload;
  * @param workloads the workloads, each with its own database
  * @param faults the faults to inject, one after the other
  * @param duration the time under load
+ * @param sharedCommit which nodes share commits
  */
 record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads, List<FaultKind> faults,
-		Duration duration) {
+		Duration duration, SharedCommit sharedCommit) {
 
 	static final List<Supplier<Workload>> ALL_WORKLOADS = List.of(SetWorkload::new, BankWorkload::new,
 			AppendWorkload::new, VersionsWorkload::new);
+
+	Scenario(Topology topology, int size, List<Supplier<Workload>> workloads, List<FaultKind> faults,
+			Duration duration) {
+		this(topology, size, workloads, faults, duration, SharedCommit.ON);
+	}
 
 	/**
 	 * Return the faults that a topology supports.
@@ -64,12 +71,27 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 	 */
 	Scenario within(Duration time) {
 		return (time.compareTo(this.duration) < 0)
-				? new Scenario(this.topology, this.size, this.workloads, this.faults, time) : this;
+				? new Scenario(this.topology, this.size, this.workloads, this.faults, time, this.sharedCommit) : this;
+	}
+
+	Scenario with(SharedCommit sharedCommit) {
+		if (this.topology == Topology.PROXIED) {
+			// these nodes have no such argument
+			return this;
+		}
+		return new Scenario(this.topology, this.size, this.workloads, this.faults, this.duration, sharedCommit);
+	}
+
+	/**
+	 * Return a description of the cluster.
+	 */
+	String cluster() {
+		return this.size + " nodes " + this.topology + this.sharedCommit.remark();
 	}
 
 	@Override
 	public String toString() {
-		return this.size + " nodes " + this.topology + ", " + this.duration.toSeconds() + " s";
+		return cluster() + ", " + this.duration.toSeconds() + " s";
 	}
 
 }

@@ -62,6 +62,8 @@ public final class ChaosCluster implements AutoCloseable {
 
 	private final List<String> databases;
 
+	private final SharedCommit sharedCommit;
+
 	private final List<Member> members = new ArrayList<>();
 
 	private final List<SmallDisk> disks = new ArrayList<>();
@@ -76,10 +78,12 @@ public final class ChaosCluster implements AutoCloseable {
 
 	private long transfers;
 
-	private ChaosCluster(Topology topology, int size, List<String> databases, Path directory) {
+	private ChaosCluster(Topology topology, int size, List<String> databases, SharedCommit sharedCommit,
+			Path directory) {
 		this.size = size;
 		this.topology = topology;
 		this.databases = databases;
+		this.sharedCommit = sharedCommit;
 		this.directory = directory;
 	}
 
@@ -89,12 +93,14 @@ public final class ChaosCluster implements AutoCloseable {
 	 * @param size the number of nodes
 	 * @param databases the names of the databases
 	 * @param slowDisks whether the disks can be slowed down
+	 * @param sharedCommit which nodes share commits
 	 * @param directory the directory for data and logs
 	 * @throws IOException if something can't be started
 	 */
 	public static ChaosCluster start(Topology topology, int size, List<String> databases, boolean slowDisks,
-			Path directory) throws IOException {
-		ChaosCluster cluster = new ChaosCluster(topology, size, databases, Files.createDirectories(directory));
+			SharedCommit sharedCommit, Path directory) throws IOException {
+		ChaosCluster cluster = new ChaosCluster(topology, size, databases, sharedCommit,
+				Files.createDirectories(directory));
 		boolean started = false;
 		try {
 			if (slowDisks) {
@@ -123,7 +129,7 @@ public final class ChaosCluster implements AutoCloseable {
 	}
 
 	private Member launch(int number) throws IOException {
-		List<String> arguments = new ArrayList<>(options());
+		List<String> arguments = new ArrayList<>(options(number));
 		if (this.topology == Topology.PROXIED) {
 			NodeAddress listen = new NodeAddress("127.0.0.1", FreePort.next());
 			arguments.addAll(List.of("--id", Long.toString(Links.id(number)), "--address", this.links.add(listen),
@@ -162,11 +168,14 @@ public final class ChaosCluster implements AutoCloseable {
 		return place(number).resolve("node" + (this.launched + 1));
 	}
 
-	private List<String> options() {
+	private List<String> options(int number) {
 		List<String> options = new ArrayList<>(List.of("--latency", LATENCY_MILLIS, "--database",
 				String.join(",", this.databases), "--voters", Integer.toString(this.size | 1)));
 		if (this.topology == Topology.SMALL_LIMITS) {
 			options.addAll(SMALL_LIMITS);
+		}
+		if (this.sharedCommit.isOff(number)) {
+			options.addAll(List.of("--shared-commit", "false"));
 		}
 		return options;
 	}
@@ -308,7 +317,7 @@ public final class ChaosCluster implements AutoCloseable {
 			.filter((other) -> other != member)
 			.map(Member::address)
 			.collect(Collectors.joining(","));
-		List<String> arguments = new ArrayList<>(options());
+		List<String> arguments = new ArrayList<>(options(member.number()));
 		arguments.addAll(List.of("--address", member.address(), "--join", others));
 		member.replaceBy(launch(member.number(), arguments));
 		member.process().awaitReady();
