@@ -47,8 +47,6 @@ final class ListTransaction {
 
 	private boolean locked;
 
-	private boolean refused;
-
 	ListTransaction(Lists lists, Client client, Random random) {
 		this.lists = lists;
 		this.client = client;
@@ -99,8 +97,8 @@ final class ListTransaction {
 			return true;
 		}
 		catch (SQLException ex) {
-			// the leader was lost just after a refusal, whose exception was ignored
-			if (this.refused && "25P02".equals(ex.getSQLState())) {
+			// a refusal or the end of a savepoint has not told that the leader was lost
+			if (ex instanceof SQLTransactionRollbackException && "25P02".equals(ex.getSQLState())) {
 				throw new SQLTransactionRollbackException(ex.getMessage(), "40001", ex);
 			}
 			throw ex;
@@ -152,7 +150,6 @@ final class ListTransaction {
 
 	private void provoke(Connection connection, int list) throws SQLException {
 		List<Long> elements = ListStatements.provoke(connection, list);
-		this.refused = true;
 		this.certain.add(new Read(list,
 				elements.stream().filter((element) -> !this.accesses.contains(new Append(list, element))).toList()));
 		this.accesses.add(new Read(list, elements));

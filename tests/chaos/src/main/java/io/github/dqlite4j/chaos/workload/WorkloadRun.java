@@ -111,14 +111,14 @@ public final class WorkloadRun implements AutoCloseable {
 	}
 
 	/**
-	 * Wait until every client has had a successful transaction since this call.
+	 * Wait until every application has had a successful transaction since this call.
 	 * @throws InterruptedException if this thread is interrupted
 	 */
 	public void awaitService() throws InterruptedException {
-		long[] before = this.clients.stream().mapToLong(Client::successes).toArray();
+		long[] before = IntStream.range(0, this.pools.size()).mapToLong(this::successes).toArray();
 		long end = System.nanoTime() + Client.PATIENCE.toNanos();
 		for (int i = 0; i < before.length; i++) {
-			while (this.clients.get(i).successes() == before[i]) {
+			while (successes(i) == before[i]) {
 				if (System.nanoTime() > end) {
 					hang(i, "had no service for " + Client.PATIENCE.toSeconds() + " s although all nodes are running");
 					break;
@@ -126,6 +126,17 @@ public final class WorkloadRun implements AutoCloseable {
 				TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
 			}
 		}
+	}
+
+	/**
+	 * A single client among many may lose the race for the write lock for a long time.
+	 */
+	private long successes(int application) {
+		long successes = 0;
+		for (int i = application; i < this.clients.size(); i += this.pools.size()) {
+			successes += this.clients.get(i).successes();
+		}
+		return successes;
 	}
 
 	private void hang(int client, String description) {
