@@ -48,8 +48,6 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.RowBatch;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A connection to the database of a cluster. It follows the leader: outside of a
@@ -74,8 +72,6 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 	static final Set<Integer> ISOLATION_LEVELS = Set.of(TRANSACTION_READ_UNCOMMITTED, TRANSACTION_READ_COMMITTED,
 			TRANSACTION_REPEATABLE_READ, TRANSACTION_SERIALIZABLE);
 
-	private static final Logger logger = LoggerFactory.getLogger(DqliteConnection.class);
-
 	private static final long CLOSE_TIMEOUT_MILLIS = 1000;
 
 	private final SessionHolder sessions;
@@ -94,12 +90,7 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 
 	private int savepoints;
 
-	/**
-	 * What each borrower of a pool gets, once the pool has lent the connection.
-	 */
-	private @Nullable Settings initialSettings;
-
-	private boolean borrowed;
+	private final PoolLoan loan;
 
 	/**
 	 * Whether the driver has rolled back a transaction that the application may still
@@ -113,6 +104,7 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 		this.sessions = sessions;
 		this.executor = new StatementExecutor(sessions);
 		this.sequences = new SequenceStatements(this);
+		this.loan = new PoolLoan(this, sessions, this.statements);
 	}
 
 	/**
@@ -295,12 +287,7 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 	@Override
 	public void beginRequest() throws SQLException {
 		locked(() -> {
-			if (this.initialSettings == null) {
-				this.initialSettings = new Settings(this.executor.isAutoCommit(), this.executor.isReadOnly(),
-						this.executor.isolation(), this.sessions.readTimeout(), getClientInfo());
-				this.sessions.keepSettings();
-			}
-			this.borrowed = true;
+			this.loan.begin();
 			return true;
 		});
 	}
@@ -313,44 +300,12 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 	public void endRequest() throws SQLException {
 		this.lock.lock();
 		try {
-			Settings initial = this.initialSettings;
-			if (this.borrowed && initial != null && !this.closed) {
-				this.borrowed = false;
-				closeResults();
-				if (this.executor.transaction().isActive()) {
-					this.executor.rollback(Deadline.NEVER);
-				}
-				restore(initial);
+			if (!this.closed && this.loan.end()) {
+				this.textRolledBack = false;
 			}
 		}
 		finally {
 			this.lock.unlock();
-		}
-	}
-
-	/**
-	 * The statements stay open, because a pool may keep them.
-	 */
-	private void closeResults() {
-		try {
-			for (DqliteStatement statement : this.statements) {
-				statement.getMoreResults(Statement.CLOSE_ALL_RESULTS);
-			}
-		}
-		catch (SQLException ex) {
-			logger.debug("Could not close a result that a borrower has left open: {}", ex.getMessage());
-		}
-	}
-
-	private void restore(Settings initial) throws SQLException {
-		this.textRolledBack = false;
-		this.executor.setAutoCommit(initial.autoCommit());
-		this.executor.setReadOnly(initial.readOnly());
-		this.executor.setIsolation(initial.isolation());
-		this.sessions.setReadTimeout(initial.readTimeout());
-		this.sessions.reset();
-		if (!this.clientInfo.equals(initial.clientInfo())) {
-			setClientInfo(initial.clientInfo());
 		}
 	}
 
@@ -845,11 +800,6 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 	@Override
 	public SQLXML createSQLXML() throws SQLException {
 		throw SqlExceptions.unsupported("createSQLXML");
-	}
-
-	private record Settings(boolean autoCommit, boolean readOnly, int isolation, Duration readTimeout,
-			Properties clientInfo) {
-
 	}
 
 	/**
