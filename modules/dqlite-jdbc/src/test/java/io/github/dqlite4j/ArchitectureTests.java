@@ -52,7 +52,8 @@ class ArchitectureTests {
 			Map.entry("jdbc.internal.backup", ""),
 			Map.entry("jdbc.type", "protocol client.tls client.net client.leader"),
 			Map.entry("jdbc.sql", "protocol jdbc.type"), Map.entry("jdbc.metadata", "protocol jdbc.sql"),
-			Map.entry("jdbc.execution", "protocol client.net client jdbc.type jdbc.sql"),
+			Map.entry("jdbc.internal.nesting", "protocol client.net client jdbc.type jdbc.sql"),
+			Map.entry("jdbc.execution", "protocol client.net client jdbc.type jdbc.sql jdbc.internal.nesting"),
 			Map.entry("jdbc", "protocol client.tls client.net client jdbc.type jdbc.sql jdbc.metadata jdbc.execution"));
 
 	@ArchTest

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -54,6 +55,8 @@ public final class RowStream implements Closeable {
 
 	private @Nullable Exception failure;
 
+	private @Nullable Consumer<RowBatch> observer;
+
 	/**
 	 * Whether rows were dropped because the buffer was full.
 	 */
@@ -100,6 +103,16 @@ public final class RowStream implements Closeable {
 	 */
 	public void rename(UnaryOperator<String> naming) {
 		this.renamed = columnNames().stream().map(naming).toList();
+	}
+
+	/**
+	 * Show each batch to an observer when it arrives, also if its rows are never read.
+	 * Call this before the first row is read.
+	 * @param observer must not move or keep a batch
+	 */
+	public void observe(Consumer<RowBatch> observer) {
+		this.observer = observer;
+		observer.accept(this.current);
 	}
 
 	/**
@@ -252,6 +265,9 @@ public final class RowStream implements Closeable {
 		try {
 			this.received = source.receiveFollowing(this.received, this.deadlines.get());
 			this.arriving = !isReceived();
+			if (this.observer != null) {
+				this.observer.accept(this.received);
+			}
 		}
 		catch (EngineException ex) {
 			finish();

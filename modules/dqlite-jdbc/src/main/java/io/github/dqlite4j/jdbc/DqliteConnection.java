@@ -102,7 +102,7 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 
 	private DqliteConnection(SessionHolder sessions) {
 		this.sessions = sessions;
-		this.executor = new StatementExecutor(sessions);
+		this.executor = new StatementExecutor(sessions, this.lock);
 		this.sequences = new SequenceStatements(this);
 		this.loan = new PoolLoan(this, sessions, this.statements);
 	}

@@ -216,6 +216,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 					this.connection.origins().clear();
 				}
 				this.generatedKeys.add(result);
+				executor.keysRead(this.generatedKeys.areRequested() ? 1 : 0);
 				return StatementResult.of(statement.kind().countsRows() ? result.rowsAffected() : 0);
 			}
 		}

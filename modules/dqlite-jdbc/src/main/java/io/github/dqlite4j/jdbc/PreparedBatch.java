@@ -95,6 +95,7 @@ final class PreparedBatch {
 		Response.Failure failure = null;
 		int index = from;
 		List<Response> outcomes = this.executor.executeBatch(this.statement, values, deadline);
+		this.executor.keysRead(this.keys.areRequested() ? values.size() : 0);
 		for (Response outcome : outcomes) {
 			if (outcome instanceof Response.Result result) {
 				counts[index] = this.statement.kind().countsRows() ? result.rowsAffected() : 0;

@@ -19,6 +19,8 @@ public final class RowBatch implements Response {
 
 	private static final long MORE = 0xeeeeeeeeeeeeeeeeL;
 
+	private static final long MIXER = 0x9e3779b97f4a7c15L;
+
 	private final Columns columns;
 
 	private final ValueType[] types;
@@ -53,6 +55,24 @@ public final class RowBatch implements Response {
 		this.buffer = frame.buffer();
 		this.position = frame.offset() + columns.encodedLength();
 		this.end = frame.offset() + frame.length();
+	}
+
+	private RowBatch(RowBatch other) {
+		this.columns = other.columns;
+		this.types = new ValueType[other.types.length];
+		this.offsets = new int[other.types.length];
+		this.lengths = new int[other.types.length];
+		this.buffer = other.buffer;
+		this.position = other.position;
+		this.end = other.end;
+	}
+
+	/**
+	 * Return a second cursor over the rows that were not read yet.
+	 * @return the cursor, which is valid as long as this batch
+	 */
+	public RowBatch rest() {
+		return new RowBatch(this);
 	}
 
 	/**
@@ -286,6 +306,35 @@ public final class RowBatch implements Response {
 	 */
 	public int getLength(int column) {
 		return this.lengths[column];
+	}
+
+	/**
+	 * Add the types and values of the current row to a checksum.
+	 * @param sum the checksum of the rows before it
+	 * @return the new checksum
+	 */
+	public long checksum(long sum) {
+		long mixed = sum;
+		for (int i = 0; i < this.types.length; i++) {
+			ValueType type = this.types[i];
+			int length = switch (type) {
+				case TEXT, ISO8601, BLOB -> this.lengths[i];
+				case NULL -> 0;
+				default -> Words.WORD;
+			};
+			mixed = mix(mixed, (long) length << Byte.SIZE | type.code());
+			for (int at = 0; at < length; at += Words.WORD) {
+				// the padding of a BLOB is arbitrary
+				int padding = Math.max(at + Words.WORD - length, 0);
+				mixed = mix(mixed, Words.getLong(this.buffer, this.offsets[i] + at) << padding * Byte.SIZE);
+			}
+		}
+		return mixed;
+	}
+
+	private static long mix(long sum, long word) {
+		long product = (sum ^ word) * MIXER;
+		return product ^ product >>> Integer.SIZE;
 	}
 
 	private long wordAt(int at) throws ProtocolException {

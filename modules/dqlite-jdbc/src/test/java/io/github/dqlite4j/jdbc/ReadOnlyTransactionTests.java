@@ -152,7 +152,7 @@ class ReadOnlyTransactionTests extends ScriptedTests {
 		assertThat(server.count("INSERT INTO t VALUES (2)")).isEqualTo(1);
 		connection.rollback();
 		assertWriteQueueIsFree(connection);
-		assertThat(server.executed()).startsWith("BEGIN", "SELECT a", "INSERT INTO t VALUES (1)");
+		assertThat(server.executed()).startsWith("SAVEPOINT dqlite4j_start", "SELECT a", "INSERT INTO t VALUES (1)");
 	}
 
 }

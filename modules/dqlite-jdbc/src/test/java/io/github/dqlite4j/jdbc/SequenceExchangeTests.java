@@ -105,8 +105,8 @@ class SequenceExchangeTests extends ScriptedTests {
 		connection.setAutoCommit(false);
 		server.clearLog();
 		execute(connection, "alter sequence s");
-		assertThat(server.executed()).element(0).isEqualTo("BEGIN IMMEDIATE");
-		assertThat(server.executed()).element(1).asString().startsWith(DEFINITION);
+		assertThat(server.executed()).startsWith("SAVEPOINT dqlite4j_start", "BEGIN IMMEDIATE");
+		assertThat(server.executed()).element(2).asString().startsWith(DEFINITION);
 	}
 
 	@Test

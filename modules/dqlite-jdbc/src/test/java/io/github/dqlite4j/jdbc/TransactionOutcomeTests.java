@@ -5,6 +5,7 @@ import java.sql.SQLException;
 
 import io.github.dqlite4j.client.Answer;
 import io.github.dqlite4j.client.ScriptedServer;
+import io.github.dqlite4j.jdbc.internal.nesting.Recording;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * retries, and that nothing is committed by accident.
  */
 class TransactionOutcomeTests extends ScriptedTests {
+
+	private static final String START = Recording.START_SQL;
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
@@ -67,7 +70,7 @@ class TransactionOutcomeTests extends ScriptedTests {
 		connection.setAutoCommit(false);
 		server.on("INSERT", fault.answer());
 		assertOutcome(outcome, () -> execute(connection, "INSERT INTO t VALUES (1)"));
-		assertThat(server.count("BEGIN")).isEqualTo(begins);
+		assertThat(server.count(START)).isEqualTo(begins);
 		assertThat(server.count("INSERT")).isEqualTo(writes);
 		connection.rollback();
 		assertWriteQueueIsFree(connection);
@@ -87,8 +90,8 @@ class TransactionOutcomeTests extends ScriptedTests {
 		server.on("BEGIN IMMEDIATE", Fault.BUSY.answer());
 		execute(connection, "INSERT INTO t VALUES (1)");
 		connection.commit();
-		assertThat(server.executed().stream().filter((sql) -> !sql.startsWith("SELECT"))).containsExactly("BEGIN",
-				"INSERT INTO t VALUES (1)", "ROLLBACK", "BEGIN", "INSERT INTO t VALUES (1)", "INSERT INTO t VALUES (1)",
+		assertThat(server.executed().stream().filter((sql) -> !sql.startsWith("SELECT"))).containsExactly(START,
+				"INSERT INTO t VALUES (1)", "ROLLBACK", START, "INSERT INTO t VALUES (1)", "INSERT INTO t VALUES (1)",
 				"COMMIT");
 	}
 
@@ -97,7 +100,7 @@ class TransactionOutcomeTests extends ScriptedTests {
 		ScriptedServer server = server();
 		DqliteConnection connection = connect(server);
 		connection.setAutoCommit(false);
-		server.on("BEGIN", Fault.FULL.answer());
+		server.on(START, Fault.FULL.answer());
 		assertOutcome("08007 SQLNonTransientConnectionException",
 				() -> execute(connection, "INSERT INTO t VALUES (1)"));
 		assertThat(server.count("INSERT")).isEqualTo(1);
@@ -168,7 +171,7 @@ class TransactionOutcomeTests extends ScriptedTests {
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> execute(connection, "INSERT INTO t VALUES (2)"));
 		execute(connection, "INSERT INTO t VALUES (3)");
 		connection.commit();
-		assertThat(server.executed().stream().filter((sql) -> !sql.equals("BEGIN"))).containsExactly(
+		assertThat(server.executed().stream().filter((sql) -> !sql.equals("BEGIN"))).containsExactly(START,
 				"INSERT INTO t VALUES (1)", "INSERT INTO t VALUES (2)", "INSERT INTO t VALUES (3)", "COMMIT");
 	}
 
@@ -196,7 +199,7 @@ class TransactionOutcomeTests extends ScriptedTests {
 		execute(connection, "INSERT INTO t VALUES (1)");
 		connection.commit();
 		assertThat(server.count("INSERT")).isEqualTo(3);
-		assertThat(server.count("BEGIN")).isEqualTo(1);
+		assertThat(server.count(START)).isEqualTo(1);
 	}
 
 	@ParameterizedTest
@@ -232,7 +235,7 @@ class TransactionOutcomeTests extends ScriptedTests {
 		server.clearLog();
 		execute(connection, "INSERT INTO t VALUES (2)");
 		connection.commit();
-		assertThat(server.executed()).containsExactly("BEGIN", "INSERT INTO t VALUES (2)", "COMMIT");
+		assertThat(server.executed()).containsExactly(START, "INSERT INTO t VALUES (2)", "COMMIT");
 		awaitClosed(server, 1);
 	}
 
@@ -273,7 +276,7 @@ class TransactionOutcomeTests extends ScriptedTests {
 		assertWriteQueueIsFree(connection);
 		execute(connection, "INSERT INTO t VALUES (2)");
 		connection.commit();
-		assertThat(server.executed()).endsWith("BEGIN", "INSERT INTO t VALUES (2)", "COMMIT");
+		assertThat(server.executed()).endsWith(START, "INSERT INTO t VALUES (2)", "COMMIT");
 		awaitClosed(server, 1);
 	}
 
@@ -290,8 +293,9 @@ class TransactionOutcomeTests extends ScriptedTests {
 	}
 
 	@Test
-	void secondTransactionOfTheSameThreadFailsAtOnce() throws Exception {
+	void secondTransactionOfTheSameThreadFailsAtOnceAfterALargeOne() throws Exception {
 		ScriptedServer server = server();
+		server.on("INSERT", Answer.result(1, Recording.MAX_ROWS + 1));
 		DqliteConnection outer = connect(server);
 		DqliteConnection inner = connect(server);
 		outer.setAutoCommit(false);

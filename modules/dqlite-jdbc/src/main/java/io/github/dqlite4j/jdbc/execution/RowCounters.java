@@ -1,21 +1,26 @@
 package io.github.dqlite4j.jdbc.execution;
 
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
 import io.github.dqlite4j.client.RowStream;
+import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.jdbc.internal.nesting.Exchanges;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
+import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the values of {@code last_insert_rowid()} and {@code changes()} for a
  * connection. The engine counts per session, so its values are wrong after a group
- * commit, in which one session runs the writes of several connections. The driver then
- * replaces the calls in the SQL text with the correct values.
+ * commit, in which one session runs the writes of several connections, and after a
+ * transaction has stepped aside. The driver then replaces the calls in the SQL text with
+ * the correct values.
  */
 final class RowCounters {
 
@@ -31,6 +36,11 @@ final class RowCounters {
 	private long changes;
 
 	private boolean changesWrongInSession;
+
+	/**
+	 * The part of {@code total_changes()} that comes from stepping aside.
+	 */
+	private long surplus;
 
 	/**
 	 * Return whether a statement may run in a group: the counters must be known
@@ -92,6 +102,45 @@ final class RowCounters {
 	}
 
 	/**
+	 * Return what the application would be told now.
+	 */
+	Values read(Exchanges exchanges) throws IOException, EngineException {
+		String sql = answer(SqlStatement.ofCatalog("SELECT last_insert_rowid(), changes(), total_changes()", 0))
+			.statement()
+			.sql();
+		try (RowStream rows = exchanges.session().queryWithStar(sql, false, Parameters.NONE, exchanges.deadlines())) {
+			rows.next();
+			return new Values(rows.row().getLong(0), rows.row().getLong(1), rows.row().getLong(2));
+		}
+	}
+
+	/**
+	 * Hide the writes of the session since the values were read.
+	 */
+	void restore(Values values, Exchanges exchanges) throws IOException, EngineException {
+		this.surplus = 0;
+		this.surplus = read(exchanges).total() - values.total();
+		set(values.rowid(), values.changes());
+	}
+
+	private void set(long rowid, long changes) {
+		this.rowid = rowid;
+		this.changes = changes;
+		this.rowidKnown = true;
+		this.rowidWrongInSession = true;
+		this.changesWrongInSession = true;
+	}
+
+	/**
+	 * Replace the calls with the given values.
+	 */
+	static SqlStatement answer(SqlStatement statement, long rowid, long changes) {
+		RowCounters counters = new RowCounters();
+		counters.set(rowid, changes);
+		return counters.answer(statement).statement();
+	}
+
+	/**
 	 * Replace the calls for which the session would return wrong values.
 	 * @param statement the statement
 	 * @return the statement and its replaced calls, possibly none
@@ -108,7 +157,7 @@ final class RowCounters {
 			String function = tokens.name(tokens.position()).toUpperCase(Locale.ROOT);
 			usesTotalChanges |= function.equals("TOTAL_CHANGES");
 			tokens.next();
-			Long number = numberOf(function);
+			Object number = numberOf(function);
 			if (number != null && tokens.skip('(') && tokens.skip(')')) {
 				String replacement = "( " + number + " )";
 				rewritten.append(sql, copied, start).append(replacement);
@@ -120,11 +169,30 @@ final class RowCounters {
 				usesTotalChanges);
 	}
 
-	private @Nullable Long numberOf(String function) {
+	private @Nullable Object numberOf(String function) {
+		if (function.equals("TOTAL_CHANGES")) {
+			// a new session counts from zero
+			return (this.surplus != 0) ? "max(total_changes() - " + this.surplus + ", 0)" : null;
+		}
 		if (function.equals("LAST_INSERT_ROWID")) {
 			return this.rowidWrongInSession ? this.rowid : null;
 		}
 		return (function.equals("CHANGES") && this.changesWrongInSession) ? this.changes : null;
+	}
+
+	/**
+	 * The results of the three functions.
+	 *
+	 * @param rowid {@code last_insert_rowid()}
+	 * @param changes {@code changes()}
+	 * @param total {@code total_changes()}
+	 */
+	record Values(long rowid, long changes, long total) {
+
+		Values withRowid(long other) {
+			return new Values(other, this.changes, this.total);
+		}
+
 	}
 
 	/**

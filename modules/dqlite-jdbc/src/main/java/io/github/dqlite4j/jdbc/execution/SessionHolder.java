@@ -10,6 +10,7 @@ import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.UnsentException;
+import io.github.dqlite4j.jdbc.sql.Pragma;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +82,18 @@ public final class SessionHolder {
 
 	void setBusyTimeout(Duration busyTimeout) {
 		this.busyTimeout = busyTimeout;
+	}
+
+	/**
+	 * Return a query for a setting that the engine does not return.
+	 */
+	@Nullable String setting(Pragma pragma) {
+		return switch (pragma.name()) {
+			case "BUSY_TIMEOUT" -> "SELECT " + this.busyTimeout.toMillis() + " AS timeout";
+			case "JOURNAL_MODE" -> "SELECT 'wal' AS journal_mode";
+			case "SYNCHRONOUS" -> "SELECT 2 AS synchronous";
+			default -> null;
+		};
 	}
 
 	/**

@@ -1,6 +1,5 @@
 package io.github.dqlite4j.jdbc.execution;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -9,18 +8,19 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.dqlite4j.client.RowStream;
-import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.TransactionMode;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.jdbc.internal.nesting.Recording;
+import io.github.dqlite4j.jdbc.internal.nesting.ReservedKeys;
 import io.github.dqlite4j.jdbc.sql.DeclaredTypeGuard;
 import io.github.dqlite4j.jdbc.sql.ForeignSql;
 import io.github.dqlite4j.jdbc.sql.GeneratedIds;
-import io.github.dqlite4j.jdbc.sql.Pragma;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementGuard;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -48,6 +48,10 @@ public final class StatementExecutor {
 
 	private final Transaction transaction;
 
+	private final Recording recording;
+
+	private final Beginning beginning;
+
 	private final Retry retry;
 
 	private final WritePermits permits;
@@ -62,10 +66,12 @@ public final class StatementExecutor {
 
 	private int isolation = Connection.TRANSACTION_READ_COMMITTED;
 
-	public StatementExecutor(SessionHolder sessions) {
+	public StatementExecutor(SessionHolder sessions, Lock connectionLock) {
 		this.sessions = sessions;
-		this.transaction = new Transaction(sessions);
+		this.transaction = new Transaction(sessions, this.counters, connectionLock);
+		this.recording = this.transaction.recording();
 		this.retry = new Retry(sessions, this.transaction);
+		this.beginning = new Beginning(sessions, this.transaction, this.retry);
 		this.permits = new WritePermits(sessions);
 		this.autoCommitWrites = new AutoCommitWrites(sessions, this.permits, this.retry, this.counters);
 	}
@@ -129,7 +135,7 @@ public final class StatementExecutor {
 		}
 		prepareContext(statement, deadline);
 		if (statement.pragma() != null) {
-			String setting = setting(statement.pragma());
+			String setting = this.sessions.setting(statement.pragma());
 			RowStream rows = run((setting != null) ? SqlStatement.ofCatalog(setting, 0) : statement, parameters,
 					deadline);
 			changed(statement);
@@ -175,18 +181,6 @@ public final class StatementExecutor {
 		});
 	}
 
-	/**
-	 * Return a query for a setting that the engine does not return.
-	 */
-	private @Nullable String setting(Pragma pragma) {
-		return switch (pragma.name()) {
-			case "BUSY_TIMEOUT" -> "SELECT " + this.sessions.busyTimeout().toMillis() + " AS timeout";
-			case "JOURNAL_MODE" -> "SELECT 'wal' AS journal_mode";
-			case "SYNCHRONOUS" -> "SELECT 2 AS synchronous";
-			default -> null;
-		};
-	}
-
 	private RowStream run(SqlStatement statement, Parameters parameters, Deadline deadline) throws SQLException {
 		Supplier<Deadline> deadlines = () -> this.sessions.exchangeDeadline(deadline);
 		boolean star = statement.has(SqlStatement.Trait.STAR);
@@ -194,27 +188,35 @@ public final class StatementExecutor {
 			return returning(statement, parameters, deadline, deadlines);
 		}
 		if (this.transaction.hasPermit()) {
-			beginWriting(deadline);
+			this.beginning.send(deadline);
 		}
 		boolean begins = this.transaction.needsBegin();
-		return this.retry.run(false, deadline, (session) -> {
+		RowStream rows = this.retry.run(false, deadline, (session) -> {
 			if (begins && !session.isInTransaction()) {
-				session.beginWithNext();
+				this.beginning.withNext(session);
 			}
 			return star ? session.queryWithStar(statement.sql(), false, parameters, deadlines)
 					: session.query(statement.sql(), parameters, deadlines);
 		});
+		if (this.transaction.isBegun() && statement.pragma() == null) {
+			this.recording.add(statement, statement.sql(), parameters);
+			this.recording.told(rows);
+		}
+		return rows;
 	}
 
 	private RowStream returning(SqlStatement statement, Parameters parameters, Deadline deadline,
 			Supplier<Deadline> deadlines) throws SQLException {
-		Exchange<RowStream> exchange = (session) -> statement.has(SqlStatement.Trait.STAR)
-				? session.queryWithStar(statement.sql(), true, parameters, deadlines)
-				: session.query(statement.sql(), parameters, deadlines);
+		String sql = ReservedKeys.avoid(this.sessions.cluster(), statement.sql());
+		boolean star = statement.has(SqlStatement.Trait.STAR);
+		Exchange<RowStream> exchange = (session) -> star ? session.queryWithStar(sql, true, parameters, deadlines)
+				: session.query(sql, parameters, deadlines);
 		RowStream rows;
 		if (this.transaction.isActive()) {
-			beginWriting(deadline);
+			this.beginning.send(star, deadline);
+			this.recording.add(statement, sql, parameters);
 			rows = this.retry.run(false, deadline, exchange);
+			this.recording.told(rows);
 		}
 		else {
 			rows = this.autoCommitWrites.run(deadline, (session) -> {
@@ -241,7 +243,7 @@ public final class StatementExecutor {
 		if (statement.pragma() != null && statement.pragma().name().equals("BUSY_TIMEOUT")) {
 			this.sessions.setBusyTimeout(statement.busyTimeout());
 		}
-		if (statement.pragma() != null && setting(statement.pragma()) != null
+		if (statement.pragma() != null && this.sessions.setting(statement.pragma()) != null
 				|| statement.kind() == StatementKind.SAVEPOINT && this.transaction.runEarlySavepoint(statement)) {
 			return new Response.Result(0, 0);
 		}
@@ -254,10 +256,17 @@ public final class StatementExecutor {
 		boolean bringsBegin = this.transaction.needsBegin() && statement.kind().countsRows()
 				&& !this.transaction.hasEarlySavepoints();
 		if (!bringsBegin) {
-			beginWriting(deadline);
+			this.beginning.send(deadline);
+		}
+		boolean recorded = statement.kind() != StatementKind.PRAGMA_SETTING;
+		if (recorded) {
+			this.recording.add(statement, sql, parameters);
 		}
 		Response.Result result = bringsBegin ? beginWith(sql, parameters, deadline) : this.retry.run(false, deadline,
 				(session) -> session.execute(sql, parameters, this.sessions.exchangeDeadline(deadline)));
+		if (recorded) {
+			this.recording.told(result);
+		}
 		this.counters.ranAlone(statement, result);
 		changed(statement);
 		return result;
@@ -270,7 +279,7 @@ public final class StatementExecutor {
 		try {
 			return this.retry.run(false, deadline, (session) -> {
 				if (!session.isInTransaction()) {
-					session.beginWithNext();
+					this.beginning.withNext(session);
 				}
 				return session.execute(sql, parameters, this.sessions.exchangeDeadline(deadline));
 			});
@@ -309,10 +318,17 @@ public final class StatementExecutor {
 				+ MESSAGE_OVERHEAD > this.sessions.cluster().options().maxMessageSize()) {
 			return false;
 		}
-		this.retry.run(false, deadline, (session) -> {
-			session.define(script, this.sessions.exchangeDeadline(deadline));
-			return true;
-		});
+		boolean defined = false;
+		try {
+			this.retry.run(false, deadline, (session) -> {
+				session.define(script, this.sessions.exchangeDeadline(deadline));
+				return true;
+			});
+			defined = true;
+		}
+		finally {
+			this.recording.addDefinitions(statements, texts, defined);
+		}
 		return true;
 	}
 
@@ -340,10 +356,18 @@ public final class StatementExecutor {
 	public List<Response> executeBatch(SqlStatement statement, List<Parameters> batch, Deadline deadline)
 			throws SQLException {
 		prepareContext(statement, deadline);
-		beginWriting(deadline);
+		this.beginning.send(deadline);
 		String sql = text(statement);
-		List<Response> outcomes = this.retry.run(false, deadline,
-				(session) -> session.executeBatch(sql, batch, this.sessions.exchangeDeadline(deadline)));
+		List<Response> outcomes = this.retry.run(false, deadline, (session) -> {
+			try {
+				return session.executeBatch(sql, batch, this.sessions.exchangeDeadline(deadline));
+			}
+			catch (IllegalArgumentException ex) {
+				this.recording.refuse("a batch has failed after some of its executions");
+				throw ex;
+			}
+		});
+		this.recording.add(statement, sql, batch, outcomes);
 		this.counters.ranAlone(statement);
 		if (outcomes.stream().anyMatch(Response.Result.class::isInstance)) {
 			changed(statement);
@@ -361,8 +385,16 @@ public final class StatementExecutor {
 					: statement.sql();
 			return GeneratedIds.rewrite(statement, sql);
 		}
-		return statement.has(SqlStatement.Trait.ASKS_CONNECTION) ? answers(statement).statement().sql()
+		String sql = statement.has(SqlStatement.Trait.ASKS_CONNECTION) ? answers(statement).statement().sql()
 				: statement.sql();
+		return (statement.kind() == StatementKind.INSERT) ? ReservedKeys.avoid(this.sessions.cluster(), sql) : sql;
+	}
+
+	/**
+	 * Note that the application gets the rowids of the last executions as generated keys.
+	 */
+	public void keysRead(int executions) {
+		this.recording.keysRead(executions);
 	}
 
 	/**
@@ -394,6 +426,9 @@ public final class StatementExecutor {
 			case IMMEDIATE, EXCLUSIVE -> Connection.TRANSACTION_SERIALIZABLE;
 		};
 		this.transaction.open(snapshot || level == Connection.TRANSACTION_REPEATABLE_READ);
+		if (!this.readOnly) {
+			this.recording.start(snapshot || locks || level >= Connection.TRANSACTION_REPEATABLE_READ);
+		}
 		if (!snapshot && (locks || level == Connection.TRANSACTION_SERIALIZABLE)) {
 			lock(deadline);
 		}
@@ -409,8 +444,9 @@ public final class StatementExecutor {
 		boolean locked = false;
 		this.transaction.open(false);
 		try {
+			this.transaction.nesting().makeRoom(deadline);
 			acquirePermit(deadline);
-			beginWriting(deadline);
+			this.beginning.send(deadline);
 			locked = true;
 		}
 		finally {
@@ -431,6 +467,13 @@ public final class StatementExecutor {
 		this.transaction.requireUsable();
 		StatementGuard.check(statement);
 		requireWritable(statement);
+		boolean alone = this.autoCommit && !this.transaction.isActive();
+		if ((alone ? statement.kind().writes() : statement.needsWriteLock()) && !this.transaction.hasPermit()) {
+			this.transaction.nesting().makeRoom(deadline);
+		}
+		if (this.transaction.isAside()) {
+			resume(deadline);
+		}
 		if (!this.transaction.isActive() && statement.kind().beginsTransaction()) {
 			if (!this.autoCommit) {
 				open(this.readOnly, false, deadline);
@@ -442,6 +485,24 @@ public final class StatementExecutor {
 		if (statement.needsWriteLock() && this.transaction.isActive() && !this.transaction.hasPermit()) {
 			acquirePermit(deadline);
 		}
+	}
+
+	/**
+	 * Repeat a transaction that has stepped aside.
+	 */
+	private void resume(Deadline deadline) throws SQLException {
+		try {
+			this.transaction.nesting().requireNotLost();
+			this.transaction.nesting().makeRoom(deadline);
+			acquirePermit(deadline);
+			this.beginning.send(deadline);
+		}
+		catch (SQLException ex) {
+			this.transaction.broken(ex);
+			this.transaction.abandon(deadline);
+			throw ex;
+		}
+		this.transaction.nesting().resume(deadline);
 	}
 
 	private void acquirePermit(Deadline deadline) throws SQLException {
@@ -466,34 +527,6 @@ public final class StatementExecutor {
 	}
 
 	/**
-	 * Send the BEGIN separately, if it can't be sent with the next statement, followed by
-	 * the savepoints.
-	 */
-	private void beginWriting(Deadline deadline) throws SQLException {
-		if (!this.transaction.needsBegin()) {
-			return;
-		}
-		begin(this.transaction.hasPermit() ? "BEGIN IMMEDIATE" : "BEGIN", deadline);
-		for (String savepoint : this.transaction.takeEarlySavepoints()) {
-			String sql = "SAVEPOINT \"" + savepoint.replace("\"", "\"\"") + '"';
-			this.retry.run(false, deadline,
-					(session) -> session.execute(sql, Parameters.NONE, this.sessions.exchangeDeadline(deadline)));
-		}
-	}
-
-	private void begin(String sql, Deadline deadline) throws SQLException {
-		try {
-			this.retry.run(false, deadline, (session) -> {
-				session.begin(sql, this.sessions.exchangeDeadline(deadline));
-				return true;
-			});
-		}
-		finally {
-			this.transaction.releaseUnlessBegun();
-		}
-	}
-
-	/**
 	 * Commit. If that fails, there is no transaction any more.
 	 * @param deadline when to give up
 	 * @throws SQLException if the commit fails or its outcome is unknown
@@ -505,12 +538,11 @@ public final class StatementExecutor {
 			throw SqlExceptions.restart("an earlier error has ended it",
 					(cause != null) ? cause : new SQLException("unknown"));
 		}
-		if (!this.transaction.hasPermit()) {
-			endReading(deadline);
-			return;
-		}
 		try {
-			if (this.transaction.isBegun()) {
+			if (this.transaction.isAside()) {
+				resume(deadline);
+			}
+			if (this.transaction.hasPermit() && this.transaction.isBegun()) {
 				this.retry.run(true, deadline, (session) -> {
 					session.commit(this.sessions.exchangeDeadline(deadline));
 					return true;
@@ -528,48 +560,7 @@ public final class StatementExecutor {
 	 * @param deadline when to give up
 	 */
 	public void rollback(Deadline deadline) {
-		if (this.transaction.isUsable() && !this.transaction.hasPermit()) {
-			endReading(deadline);
-			return;
-		}
-		Session session = this.sessions.current();
-		try {
-			if (session != null && session.isInTransaction()) {
-				session.rollback(this.sessions.exchangeDeadline(deadline));
-			}
-		}
-		catch (EngineException ex) {
-			// there was no transaction any more, unless the session has ended
-			if (ex.kind().endsSession()) {
-				this.sessions.discard();
-			}
-		}
-		catch (IOException ex) {
-			// the server rolls back when the connection is closed
-			this.sessions.discard();
-		}
-		finally {
-			this.transaction.ended();
-		}
-	}
-
-	/**
-	 * End a transaction that has written nothing. If that fails, the session is closed,
-	 * which releases the snapshot.
-	 */
-	private void endReading(Deadline deadline) {
-		Session session = this.sessions.current();
-		try {
-			if (session != null && session.isInTransaction()) {
-				session.endReading(this.sessions.exchangeDeadline(deadline));
-			}
-		}
-		catch (IOException ex) {
-			this.sessions.discard();
-		}
-		finally {
-			this.transaction.ended();
-		}
+		this.transaction.rollback(deadline);
 	}
 
 	/**

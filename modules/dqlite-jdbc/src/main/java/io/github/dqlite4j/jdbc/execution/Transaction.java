@@ -6,12 +6,14 @@ import java.sql.SQLRecoverableException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.Lock;
 
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.WriteQueue;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
+import io.github.dqlite4j.jdbc.internal.nesting.Recording;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -55,6 +57,12 @@ public final class Transaction {
 		WRITING,
 
 		/**
+		 * The transaction has written, and has given up the write lock for another one of
+		 * its thread. It is repeated when it is next used.
+		 */
+		ASIDE,
+
+		/**
 		 * The engine has ended the transaction, or it must be ended. Only a rollback is
 		 * allowed, so that nothing is committed by accident.
 		 */
@@ -69,14 +77,40 @@ public final class Transaction {
 	 */
 	private final List<String> savepoints = new ArrayList<>();
 
+	private final Recording recording = new Recording();
+
+	private final Nesting nesting;
+
 	private State state = State.NONE;
 
 	private WriteQueue.@Nullable Permit permit;
 
 	private @Nullable SQLException failure;
 
-	Transaction(SessionHolder sessions) {
+	Transaction(SessionHolder sessions, RowCounters counters, Lock connectionLock) {
 		this.sessions = sessions;
+		this.nesting = new Nesting(sessions, this, counters, connectionLock);
+	}
+
+	Recording recording() {
+		return this.recording;
+	}
+
+	Nesting nesting() {
+		return this.nesting;
+	}
+
+	boolean isAside() {
+		return this.state == State.ASIDE;
+	}
+
+	/**
+	 * Release the write permit of a transaction that has ended on the server, but goes on
+	 * for the application.
+	 */
+	void steppedAside() {
+		this.state = State.ASIDE;
+		release();
 	}
 
 	public boolean isActive() {
@@ -89,7 +123,7 @@ public final class Transaction {
 	 */
 	public boolean isBegun() {
 		return switch (this.state) {
-			case NONE, OPEN, BEFORE_SNAPSHOT -> false;
+			case NONE, OPEN, BEFORE_SNAPSHOT, ASIDE -> false;
 			case READING, WRITING, BROKEN -> true;
 		};
 	}
@@ -98,7 +132,7 @@ public final class Transaction {
 	 * Return whether the next statement needs a BEGIN.
 	 */
 	boolean needsBegin() {
-		return this.state == State.BEFORE_SNAPSHOT || this.state == State.OPEN && this.permit != null;
+		return this.state == State.BEFORE_SNAPSHOT || (this.state == State.OPEN || isAside()) && this.permit != null;
 	}
 
 	/**
@@ -141,6 +175,7 @@ public final class Transaction {
 	 */
 	void permit(WriteQueue.Permit permit) {
 		this.permit = permit;
+		this.nesting.permitted();
 		if (this.state == State.READING) {
 			this.state = State.WRITING;
 		}
@@ -168,6 +203,7 @@ public final class Transaction {
 		WriteQueue.Permit held = this.permit;
 		this.permit = null;
 		if (held != null) {
+			this.nesting.released();
 			held.close();
 		}
 	}
@@ -242,7 +278,10 @@ public final class Transaction {
 				this.sessions.discard();
 				yield broken(refused);
 			}
-			case CONSTRAINT -> isOpen(refused, deadline) ? refused : broken(refused);
+			case CONSTRAINT -> {
+				this.recording.violated();
+				yield isOpen(refused, deadline) ? refused : broken(refused);
+			}
 			case STATEMENT -> refused;
 			default -> broken(refused);
 		};
@@ -311,12 +350,75 @@ public final class Transaction {
 	}
 
 	/**
+	 * Roll back. This also succeeds if the session is lost, because the server has then
+	 * rolled back.
+	 */
+	void rollback(Deadline deadline) {
+		try {
+			if (isUsable() && !hasPermit()) {
+				endReading(deadline);
+			}
+			else {
+				abandon(deadline);
+			}
+		}
+		finally {
+			ended();
+		}
+	}
+
+	/**
+	 * Roll back on the server and release the write permit. For the application, the
+	 * transaction has not ended yet.
+	 */
+	void abandon(Deadline deadline) {
+		Session session = this.sessions.current();
+		try {
+			if (session != null && session.isInTransaction()) {
+				session.rollback(this.sessions.exchangeDeadline(deadline));
+			}
+		}
+		catch (EngineException ex) {
+			// there was no transaction any more, unless the session has ended
+			if (ex.kind().endsSession()) {
+				this.sessions.discard();
+			}
+		}
+		catch (IOException ex) {
+			// the server rolls back when the connection is closed
+			this.sessions.discard();
+		}
+		finally {
+			this.nesting.ended();
+			release();
+		}
+	}
+
+	/**
+	 * End a transaction that has written nothing. If that fails, the session is closed,
+	 * which releases the snapshot.
+	 */
+	private void endReading(Deadline deadline) {
+		Session session = this.sessions.current();
+		try {
+			if (session != null && session.isInTransaction()) {
+				session.endReading(this.sessions.exchangeDeadline(deadline));
+			}
+		}
+		catch (IOException ex) {
+			this.sessions.discard();
+		}
+	}
+
+	/**
 	 * Reset the state after a commit or rollback, or when the session was closed.
 	 */
 	public void ended() {
 		this.state = State.NONE;
 		this.failure = null;
 		this.savepoints.clear();
+		this.recording.end();
+		this.nesting.ended();
 		release();
 	}
 

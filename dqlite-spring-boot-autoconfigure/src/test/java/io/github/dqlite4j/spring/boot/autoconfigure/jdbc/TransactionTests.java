@@ -4,7 +4,10 @@ import java.util.List;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -61,17 +64,40 @@ class TransactionTests {
 		assertThat(titles()).containsExactly("a", "c");
 	}
 
-	@Test
-	void requiresNewInsideAWriteTransactionFailsAtOnce() {
+	@ParameterizedTest
+	@ValueSource(
+			ints = { TransactionDefinition.PROPAGATION_REQUIRES_NEW, TransactionDefinition.PROPAGATION_NOT_SUPPORTED })
+	void suspendedTransactionThatHasWrittenGoesOn(int propagation) {
 		transaction(TransactionDefinition.PROPAGATION_REQUIRED).executeWithoutResult((outer) -> {
 			insert("outer");
-			assertThatExceptionOfType(DataAccessException.class)
-				.isThrownBy(() -> transaction(TransactionDefinition.PROPAGATION_REQUIRES_NEW)
-					.executeWithoutResult((inner) -> insert("inner")))
-				.withMessageContaining("this thread already has a write transaction on another connection")
-				.withMessageContaining("REQUIRES_NEW");
+			assertThat(titles()).containsExactly("outer");
+			transaction(propagation).executeWithoutResult((inner) -> insert("inner"));
+			insert("later");
 		});
-		assertThat(titles()).containsExactly("outer");
+		assertThat(titles()).containsExactly("outer", "inner", "later");
+	}
+
+	@Test
+	void requiresNewSurvivesTheRollbackOfTheOuter() {
+		transaction(TransactionDefinition.PROPAGATION_REQUIRED).executeWithoutResult((outer) -> {
+			insert("outer");
+			transaction(TransactionDefinition.PROPAGATION_REQUIRES_NEW)
+				.executeWithoutResult((inner) -> insert("inner"));
+			outer.setRollbackOnly();
+		});
+		assertThat(titles()).containsExactly("inner");
+	}
+
+	@Test
+	void outerThatCannotBeRepeatedFailsWithAnExceptionToRetry() {
+		assertThatExceptionOfType(ConcurrencyFailureException.class)
+			.isThrownBy(() -> transaction(TransactionDefinition.PROPAGATION_REQUIRED).executeWithoutResult((outer) -> {
+				insert("same");
+				insert("outer");
+				transaction(TransactionDefinition.PROPAGATION_REQUIRES_NEW)
+					.executeWithoutResult((inner) -> insert("same"));
+			}));
+		assertThat(titles()).containsExactly("same");
 	}
 
 	@Test

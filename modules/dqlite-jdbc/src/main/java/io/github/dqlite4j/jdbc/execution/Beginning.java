@@ -1,0 +1,126 @@
+package io.github.dqlite4j.jdbc.execution;
+
+import java.io.IOException;
+import java.sql.SQLException;
+
+import io.github.dqlite4j.client.Session;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.client.net.FailureKind;
+import io.github.dqlite4j.jdbc.internal.nesting.Recording;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.protocol.Parameters;
+import io.github.dqlite4j.protocol.Response;
+
+/**
+ * Begins the transaction of a connection on the server. One that is recorded begins with
+ * a savepoint in place of BEGIN.
+ */
+final class Beginning {
+
+	private static final String LOCK = "BEGIN IMMEDIATE";
+
+	private final SessionHolder sessions;
+
+	private final Transaction transaction;
+
+	private final Retry retry;
+
+	Beginning(SessionHolder sessions, Transaction transaction, Retry retry) {
+		this.sessions = sessions;
+		this.transaction = transaction;
+		this.retry = retry;
+	}
+
+	/**
+	 * Begin in the round trip of the next statement.
+	 */
+	void withNext(Session session) {
+		if (this.transaction.recording().isStarted()) {
+			session.beginWithNext(Recording.START);
+		}
+		else {
+			session.beginWithNext();
+		}
+	}
+
+	/**
+	 * Begin in a round trip of its own, if the transaction has not begun, and send the
+	 * savepoints. With the write permit, this takes the write lock.
+	 */
+	void send(Deadline deadline) throws SQLException {
+		send(true, deadline);
+	}
+
+	/**
+	 * Like {@link #send(Deadline)}.
+	 * @param reads whether something is read before the next write; if not, that write
+	 * can take the lock
+	 */
+	void send(boolean reads, Deadline deadline) throws SQLException {
+		if (!this.transaction.needsBegin()) {
+			return;
+		}
+		try {
+			this.retry.run(false, deadline, (session) -> {
+				begin(session, reads, this.sessions.exchangeDeadline(deadline));
+				return true;
+			});
+		}
+		finally {
+			this.transaction.releaseUnlessBegun();
+		}
+		for (String name : this.transaction.takeEarlySavepoints()) {
+			SqlStatement savepoint = SqlParser.parse("SAVEPOINT \"" + name.replace("\"", "\"\"") + '"').get(0);
+			Response.Result result = this.retry.run(false, deadline, (session) -> session.execute(savepoint.sql(),
+					Parameters.NONE, this.sessions.exchangeDeadline(deadline)));
+			this.transaction.recording().add(savepoint, savepoint.sql(), Parameters.NONE);
+			this.transaction.recording().told(result);
+		}
+	}
+
+	private void begin(Session session, boolean reads, Deadline deadline) throws IOException, EngineException {
+		if (!this.transaction.recording().isStarted()) {
+			session.begin(this.transaction.hasPermit() ? LOCK : "BEGIN", deadline);
+		}
+		else if (this.transaction.hasPermit() && reads) {
+			lockAfterSavepoint(session, deadline);
+		}
+		else {
+			session.begin(Recording.START_SQL, deadline);
+		}
+	}
+
+	/**
+	 * BEGIN IMMEDIATE takes the lock before it notices the open transaction, and keeps
+	 * it. In the other order, the engine would copy each changed page for the savepoint.
+	 */
+	private static void lockAfterSavepoint(Session session, Deadline deadline) throws IOException, EngineException {
+		session.beginWithNext(Recording.START);
+		try {
+			session.execute(LOCK, Parameters.NONE, deadline);
+		}
+		catch (EngineException ex) {
+			if (session.isInTransaction() && ex.kind() == FailureKind.STATEMENT
+					&& String.valueOf(ex.getMessage()).contains("within a transaction")) {
+				return;
+			}
+			if (session.isInTransaction() && !ex.kind().endsSession()) {
+				rollBack(session, ex, deadline);
+			}
+			throw ex;
+		}
+	}
+
+	private static void rollBack(Session session, EngineException cause, Deadline deadline) throws IOException {
+		try {
+			session.rollback(deadline);
+		}
+		catch (EngineException ex) {
+			// the failure has already ended the transaction
+			cause.addSuppressed(ex);
+		}
+	}
+
+}

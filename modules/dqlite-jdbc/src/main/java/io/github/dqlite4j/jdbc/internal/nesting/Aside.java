@@ -1,0 +1,87 @@
+package io.github.dqlite4j.jdbc.internal.nesting;
+
+import java.io.IOException;
+
+import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One absence of a transaction from the node, from stepping aside to its repetition.
+ */
+public final class Aside {
+
+	private final Survey survey;
+
+	private final Witnesses witnesses;
+
+	private final Counters counters;
+
+	private final ReservedKeys keys = new ReservedKeys();
+
+	/**
+	 * Prepare to step aside. This changes nothing.
+	 * @param recording the statements of the transaction
+	 * @param exchanges the session in which it is open
+	 * @param counters answers questions about earlier writes
+	 * @throws NotRepeatableException if the transaction can't step aside
+	 */
+	public Aside(Recording recording, Exchanges exchanges, Counters counters)
+			throws IOException, EngineException, NotRepeatableException {
+		this.survey = new Survey(recording, exchanges);
+		this.witnesses = new Witnesses(this.survey, exchanges);
+		this.counters = counters;
+	}
+
+	/**
+	 * End the transaction on the node, and reserve its keys.
+	 * @param cluster its database
+	 * @param exchanges the session in which it is open
+	 * @throws NotRepeatableException if the transaction is lost; the caller rolls back
+	 */
+	public void leave(Cluster cluster, Exchanges exchanges)
+			throws IOException, EngineException, NotRepeatableException {
+		new Rehearsal(this.survey, this.witnesses, exchanges, this.counters).run();
+		if (this.keys.reserve(this.survey, cluster, exchanges)) {
+			exchanges.session().commit(exchanges.deadlines().get());
+		}
+		else {
+			exchanges.session().rollback(exchanges.deadlines().get());
+		}
+	}
+
+	/**
+	 * Repeat the transaction.
+	 * @param exchanges a session that has just begun a transaction with the write lock
+	 * @return the last inserted rowid if rows have got other keys, or {@code null}
+	 * @throws NotRepeatableException if the effect differs; the caller rolls back
+	 */
+	public @Nullable Long resume(Exchanges exchanges) throws IOException, EngineException, NotRepeatableException {
+		Replay replay = new Replay(this.survey, exchanges, this.counters);
+		Resumption resumption = new Resumption(this.survey, replay, exchanges);
+		resumption.run();
+		return resumption.hasMovedKeys() ? replay.rowid() : null;
+	}
+
+	/**
+	 * Give up the reservations of this process.
+	 */
+	public void end() {
+		this.keys.release();
+	}
+
+	/**
+	 * Puts values in place of {@code last_insert_rowid()} and {@code changes()}.
+	 */
+	@FunctionalInterface
+	public interface Counters {
+
+		/**
+		 * Return the statement with the values in place of the calls.
+		 */
+		SqlStatement answer(SqlStatement statement, long rowid, long changes);
+
+	}
+
+}
