@@ -31,6 +31,8 @@ public final class WriteFence implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(WriteFence.class);
 
+	private static final String OVERFLOW = "SELECT abs(-9223372036854775807 - 1)";
+
 	private static final Duration PAUSE = Duration.ofMillis(1);
 
 	/**
@@ -58,6 +60,7 @@ public final class WriteFence implements AutoCloseable {
 				this.sessions.add(session);
 				session.ask(Request.open(database), Response.Empty.class);
 				begin(session, deadline);
+				awaitPendingCommits(session);
 				awaitLog(leader, database, timeout);
 			}
 			catch (IOException ex) {
@@ -87,6 +90,21 @@ public final class WriteFence implements AutoCloseable {
 				}
 				// another transaction is writing
 				LockSupport.parkNanos(PAUSE.toNanos());
+			}
+		}
+	}
+
+	/**
+	 * A shared commit passes the lock on before it is durable. Only a statement that
+	 * fails waits for such commits and keeps the lock.
+	 */
+	private static void awaitPendingCommits(NodeSession session) throws IOException {
+		try {
+			session.ask(Request.execute(OVERFLOW, Parameters.NONE), Response.Result.class);
+		}
+		catch (RefusedException ex) {
+			if (!ex.isAboutStatement()) {
+				throw ex;
 			}
 		}
 	}
