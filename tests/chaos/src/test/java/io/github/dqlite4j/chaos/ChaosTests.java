@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-import io.github.dqlite4j.chaos.check.Anomaly;
 import io.github.dqlite4j.chaos.cluster.Topology;
 import io.github.dqlite4j.chaos.fault.FaultKind;
 import io.github.dqlite4j.chaos.history.Outcome;
@@ -40,8 +39,7 @@ class ChaosTests {
 				FaultKind.PAUSE, FaultKind.KILL, FaultKind.SLOW_DISK));
 		String report = Report.of(results, seed, LoadedEngine.version());
 		logger.info("{}{}", System.lineSeparator(), report);
-		// a leader has no lease, so it may answer after another was elected
-		assertThat(results.violations()).as(report).allMatch((violation) -> violation.anomaly() == Anomaly.STALE_READ);
+		assertThat(results.violations()).as(report).isEmpty();
 		assertThat(results.outcomes()).containsOnlyKeys("set", "bank", "list-append", "versions");
 		for (Map<Outcome, Long> outcomes : results.outcomes().values()) {
 			assertThat(outcomes).as(report).containsKey(Outcome.OK);
