@@ -75,10 +75,6 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 	}
 
 	Scenario with(SharedCommit sharedCommit) {
-		if (this.topology == Topology.PROXIED) {
-			// these nodes have no such argument
-			return this;
-		}
 		return new Scenario(this.topology, this.size, this.workloads, this.faults, this.duration, sharedCommit);
 	}
 

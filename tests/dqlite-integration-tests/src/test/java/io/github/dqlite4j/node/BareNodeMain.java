@@ -22,7 +22,7 @@ public final class BareNodeMain {
 
 	/**
 	 * The program. Its arguments are {@code --id}, {@code --address}, {@code --listen}
-	 * and {@code --latency}.
+	 * and {@code --latency}, and optionally {@code --shared-commit}.
 	 */
 	public static final NodeProcess.Program PROGRAM = NodeProcess.Program.of(BareNodeMain.class.getName());
 
@@ -35,6 +35,9 @@ public final class BareNodeMain {
 		long id = Long.parseLong(value(arguments, "--id"));
 		NodeIdentity identity = new NodeIdentity(id, value(arguments, "--address"), false, State.MEMBER);
 		NodeOptions settings = NodeOptions.of(directory).with(NodeKey.NETWORK_LATENCY, value(arguments, "--latency"));
+		if (arguments.contains("--shared-commit")) {
+			settings = settings.with(NodeKey.SHARED_COMMIT, value(arguments, "--shared-commit"));
+		}
 		NativeNode node = new NodeLauncher(EngineLoader.shared().load(null), settings, new PlainTransport())
 			.launch(directory, identity, TcpAddress.resolve(value(arguments, "--listen")));
 		Runtime.getRuntime().addShutdownHook(new Thread(node::close));
