@@ -232,7 +232,7 @@ public final class Cluster {
 	public Session openSession(Deadline deadline) throws IOException {
 		this.openings.incrementAndGet();
 		try {
-			return openAtLeader(deadline, (connection, end) -> Session.open(this, connection, end));
+			return openAtLeader(deadline, (connection, end) -> SessionOpening.openSession(this, connection, end));
 		}
 		finally {
 			this.openings.decrementAndGet();

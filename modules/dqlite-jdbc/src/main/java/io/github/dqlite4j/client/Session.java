@@ -19,8 +19,6 @@ import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.protocol.RowBatch;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A connection to the leader with one open database. It runs one request at a time. If a
@@ -30,8 +28,6 @@ import org.slf4j.LoggerFactory;
  * loses leadership. Not thread-safe, except for {@link #close()}.
  */
 public final class Session implements Closeable {
-
-	private static final Logger logger = LoggerFactory.getLogger(Session.class);
 
 	static final Request BEGIN = Request.execute("BEGIN", Parameters.NONE);
 
@@ -62,31 +58,12 @@ public final class Session implements Closeable {
 
 	private Introduction introduction;
 
-	private Session(Cluster cluster, NodeConnection connection, Introduction introduction) {
+	Session(Cluster cluster, NodeConnection connection, Introduction introduction) {
 		this.cluster = cluster;
 		this.connection = connection;
 		this.introduction = introduction;
 		this.unread = new UnreadResponses(connection);
 		this.statements = new StatementCache(cluster.options().statementCacheSize());
-	}
-
-	/**
-	 * Open a database on a connection to the leader and read the members of the cluster,
-	 * in one round trip.
-	 */
-	static Session open(Cluster cluster, NodeConnection connection, Deadline deadline)
-			throws IOException, EngineException {
-		connection.interruptible(true);
-		Introduction introduction = Introduction.of(cluster.options(), connection.localAddress());
-		SessionOpening.Outcome opened = SessionOpening.open(connection, cluster.options().database(), introduction,
-				deadline);
-		cluster.learn(opened.members());
-		connection.interruptible(false);
-		logger.debug("Opened the database {} at {}", cluster.options().database(), connection.address());
-		cluster.writeQueue().allowOvertaking(connection.isBundledEngine());
-		cluster.writeQueue().waitAtNode(opened.sharesCommits());
-		connection.observeBy(cluster.leaderWatch());
-		return new Session(cluster, connection, introduction);
 	}
 
 	/**

@@ -12,6 +12,8 @@ import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.protocol.RowBatch;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The first exchange of a session. It introduces the client, opens the database, warms up
@@ -19,6 +21,8 @@ import io.github.dqlite4j.protocol.RowBatch;
  * all in one round trip.
  */
 final class SessionOpening {
+
+	private static final Logger logger = LoggerFactory.getLogger(Session.class);
 
 	/**
 	 * Makes the server enlarge its response buffer. Before that, a result with many
@@ -46,6 +50,24 @@ final class SessionOpening {
 	private static final long SHARED_COMMIT = 1;
 
 	private SessionOpening() {
+	}
+
+	/**
+	 * Open a session on a connection to the leader, and tell the cluster what its node
+	 * has said.
+	 */
+	static Session openSession(Cluster cluster, NodeConnection connection, Deadline deadline)
+			throws IOException, EngineException {
+		connection.interruptible(true);
+		Introduction introduction = Introduction.of(cluster.options(), connection.localAddress());
+		Outcome opened = open(connection, cluster.options().database(), introduction, deadline);
+		cluster.learn(opened.members());
+		connection.interruptible(false);
+		logger.debug("Opened the database {} at {}", cluster.options().database(), connection.address());
+		cluster.writeQueue().allowOvertaking(connection.isBundledEngine());
+		cluster.writeQueue().waitAtNode(opened.sharesCommits());
+		connection.observeBy(cluster.leaderWatch());
+		return new Session(cluster, connection, introduction);
 	}
 
 	/**
