@@ -4,6 +4,7 @@
 #include "../gateway.h"
 #include "../utils.h"
 #include "../vfs.h"
+#include "statement_text.h"
 
 /* A larger commit gets an entry of its own, so that it does not delay earlier ones. */
 enum { MOST_PAGES = 256 };
@@ -159,6 +160,12 @@ static bool may_share(const struct exec *exec, struct new_commit new, bool is_pe
 	       raft_state(raft) == RAFT_LEADER && raft->transfer == NULL;
 }
 
+/* A BEGIN IMMEDIATE fails if it takes the lock for an open transaction, and tells nothing about the data. */
+static bool fails_by_data(const struct exec *exec)
+{
+	return exec->status != RAFT_OK && !text_begins_with(gateway_of(exec)->client.statement, "BEGIN");
+}
+
 /* Its connection may remember pages and definitions that never were. */
 static enum commit_step fail(struct exec *exec, int status)
 {
@@ -188,7 +195,7 @@ enum commit_step shared_commit_step(struct exec *exec, void (*resume)(struct exe
 	const bool is_pending = !queue_empty(&commit->sent) || !queue_empty(&commit->gathered);
 	const struct new_commit new = pending_examine(file);
 	wait->has_pages = new.pages > 0 && may_share(exec, new, is_pending) && pending_add(file);
-	const bool goes_on = !has_ended && new.pages == 0 && exec->status == RAFT_OK;
+	const bool goes_on = !has_ended && new.pages == 0 && !fails_by_data(exec);
 	if (goes_on || (!is_pending && !wait->has_pages)) {
 		return COMMIT_GO_ON;
 	}

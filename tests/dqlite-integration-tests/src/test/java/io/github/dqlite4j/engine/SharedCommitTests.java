@@ -2,6 +2,8 @@ package io.github.dqlite4j.engine;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -110,6 +112,18 @@ class SharedCommitTests {
 		assertThat(inTransaction.receive()).isEqualTo("failure 1555 UNIQUE constraint failed: t.id");
 		assertThat(inTransaction.exec("COMMIT")).isEqualTo(DONE);
 		assertThat(Sql.rows(this.node.url(), "SELECT id FROM t")).containsExactly("1", "2", "3");
+	}
+
+	@Test
+	void transactionThatTakesTheLockBeforeItsFirstWriteDoesNotWait() throws Exception {
+		committing("UPDATE t SET v = 1");
+		try (Connection connection = DriverManager.getConnection(this.node.url())) {
+			connection.setAutoCommit(false);
+			connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
+			assertThat(Sql.number(connection, "SELECT v FROM t")).isEqualTo(1);
+			resume();
+			connection.commit();
+		}
 	}
 
 	@Test
