@@ -95,6 +95,14 @@ class EndedByNodeOutcomeTests extends ScriptedTests {
 		assertThat(server.count("COMMIT")).isZero();
 	}
 
+	@Test
+	void lackOfMemoryIsNoDamage() throws Exception {
+		ScriptedServer server = server();
+		DqliteConnection connection = connect(server);
+		server.on("SELECT a", Answer.failure(7, TEXT));
+		assertFails(7, "53100", () -> execute(connection, "SELECT a"));
+	}
+
 	private static void assertFails(int code, String state, ThrowingCallable action) {
 		assertThatExceptionOfType(SQLException.class).isThrownBy(action).withMessageContaining(TEXT).satisfies((ex) -> {
 			assertThat(ex.getSQLState()).isEqualTo(state);

@@ -91,7 +91,7 @@ public final class SqlExceptions {
 			case 5, 6 -> new SQLTransactionRollbackException(message, RESTART, code);
 			case 8 -> new SQLNonTransientException(message, "25006", code);
 			case 9 -> new SQLTimeoutException(message, TIMEOUT, code);
-			case 13 -> new SQLNonTransientException(message, "53100", code);
+			case 7, 13 -> new SQLNonTransientException(message, "53100", code);
 			case 18 -> new SQLDataException(message, "22001", code);
 			case 19 -> violation(message, "23000", code);
 			case 20 -> new SQLDataException(message, "22018", code);
