@@ -231,7 +231,7 @@ class NestedWriteTests {
 	void randomValuesThatAreGoneDoNotMatter() throws SQLException {
 		rows(this.outer, "UPDATE t SET a = random() WHERE id = 1 RETURNING a");
 		execute(this.outer, "UPDATE t SET a = 0 WHERE id = 1", "SAVEPOINT s",
-				"INSERT INTO t (a) VALUES (random()) RETURNING a", "ROLLBACK TO s", "RELEASE s");
+				"INSERT INTO t (a) VALUES (random()) RETURNING a", "ROLLBACK TO s");
 		audit();
 		this.outer.commit();
 		assertThat(rows(this.stranger, "SELECT a FROM t")).containsExactly("0", "20");

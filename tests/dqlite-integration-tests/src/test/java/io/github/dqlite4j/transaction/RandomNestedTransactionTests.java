@@ -187,8 +187,9 @@ class RandomNestedTransactionTests {
 			if (condition.test(id, row)) {
 				expected.add(id.toString());
 				model.changes.put(id, change.apply(row));
-				model.hidesRandomValue |= model.changes.get(id) == null && !this.committed.containsKey(id)
-						&& model.savepoint != null;
+				model.hasDeletedOwnRow |= model.changes.get(id) == null && !this.committed.containsKey(id);
+				model.hasChangedSavedRow |= model.savepoint != null && model.saved.containsKey(id);
+				model.hidesRandomValue |= model.hasDeletedOwnRow && model.hasChangedSavedRow;
 				model.touched.add(id);
 			}
 		});
@@ -284,6 +285,10 @@ class RandomNestedTransactionTests {
 		private Map<Long, Row> saved;
 
 		private boolean hasRead;
+
+		private boolean hasDeletedOwnRow;
+
+		private boolean hasChangedSavedRow;
 
 		private boolean hidesRandomValue;
 

@@ -139,24 +139,25 @@ final class Rehearsal {
 	 */
 	private boolean endsTheSame() {
 		List<Step> uncertain = this.survey.uncertain();
-		if (this.writesDiffer || uncertain.isEmpty() || this.survey.savepoints().isOpenAfter(uncertain.get(0))) {
+		if (this.writesDiffer || uncertain.isEmpty()) {
 			return false;
 		}
-		Set<Witnesses.Row> remaining = new HashSet<>();
+		Map<Witnesses.Row, Step> remaining = new HashMap<>();
 		for (Step step : uncertain) {
 			for (Effect.Change change : this.learned.getOrDefault(step, Replay.NO_EFFECT).changes()) {
-				if (!change.inserts()) {
-					remaining.remove(rowOf(change.table(), change.before()));
+				Step earlier = change.inserts() ? null : remaining.remove(rowOf(change.table(), change.before()));
+				if (earlier != null && this.survey.savepoints().isOpenBetween(earlier, step)) {
+					return false;
 				}
 				if (!change.deletes()) {
-					remaining.add(rowOf(change));
+					remaining.put(rowOf(change), step);
 				}
 				else if (step.footprint().varies()) {
 					return false;
 				}
 			}
 		}
-		return this.witnesses.original().keySet().containsAll(remaining);
+		return this.witnesses.original().keySet().containsAll(remaining.keySet());
 	}
 
 	private void differs(Step step) {

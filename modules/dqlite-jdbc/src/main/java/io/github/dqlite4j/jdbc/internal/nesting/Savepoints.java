@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.nesting;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -63,10 +64,11 @@ final class Savepoints {
 	}
 
 	/**
-	 * Return whether the application can still return to a state after a step.
+	 * Return whether the application can still return to a state between two steps.
 	 */
-	boolean isOpenAfter(Step step) {
-		return !this.open.isEmpty() && this.kept.indexOf(this.open.get(this.open.size() - 1)) > this.kept.indexOf(step);
+	boolean isOpenBetween(Step earlier, Step later) {
+		return !this.open.isEmpty() && !Collections.disjoint(this.open,
+				this.kept.subList(this.kept.indexOf(earlier), this.kept.indexOf(later)));
 	}
 
 }
