@@ -124,6 +124,7 @@ class NestedWriteTests {
 			"INSERT INTO t (a) VALUES (40), (50) ON CONFLICT DO NOTHING", "INSERT INTO t DEFAULT VALUES",
 			"INSERT INTO t (a) SELECT a * 2 FROM t WHERE id = 2",
 			"WITH n(i) AS (VALUES (40)) INSERT INTO t SELECT NULL, i FROM n" })
+	@Tag("slow")
 	void keysWithoutACounterAreReservedInThisProcess(String insert) throws SQLException {
 		assertThat(key(this.outer, "INSERT INTO t (a) VALUES (30)")).isEqualTo(3);
 		execute(this.inner, insert);
@@ -142,6 +143,7 @@ class NestedWriteTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void keysThatNobodyHasSeenMayChange() throws SQLException {
 		execute(this.inner, "CREATE TABLE named (name TEXT PRIMARY KEY)");
 		execute(this.outer, "INSERT INTO t (a) VALUES (30)", "INSERT INTO named VALUES ('outer')");
@@ -194,6 +196,7 @@ class NestedWriteTests {
 
 	@ParameterizedTest
 	@CsvSource({ "1021, random()", "random(), 0" })
+	@Tag("slow")
 	void triggersFireOnceWithTheSameValues(String value, String stamp) throws SQLException {
 		execute(this.inner, "ALTER TABLE t ADD COLUMN changed",
 				"INSERT INTO t (a) WITH RECURSIVE n(i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n LIMIT 500) SELECT i FROM n",
@@ -210,6 +213,7 @@ class NestedWriteTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void steeredUpdateFiresNoTriggerOfAnotherColumn() throws SQLException {
 		execute(this.inner, "CREATE TRIGGER fixed BEFORE UPDATE OF id ON t BEGIN SELECT RAISE(ABORT, 'fixed'); END");
 		long value = number(this.outer, "UPDATE t SET a = random() WHERE id = 1 RETURNING a");
@@ -219,6 +223,7 @@ class NestedWriteTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void randomValueDoesNotHideWhatASerializableWriteComputes() throws SQLException {
 		execute(this.inner, "ALTER TABLE audit ADD COLUMN sum DEFAULT 30", "INSERT INTO audit (text) VALUES ('sum')");
 		this.outer.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
@@ -228,6 +233,7 @@ class NestedWriteTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void randomValuesThatAreGoneDoNotMatter() throws SQLException {
 		rows(this.outer, "UPDATE t SET a = random() WHERE id = 1 RETURNING a");
 		execute(this.outer, "UPDATE t SET a = 0 WHERE id = 1", "SAVEPOINT s",
@@ -473,6 +479,7 @@ class NestedWriteTests {
 					CREATE TABLE copy AS SELECT * FROM t | changes the schema
 					UPDATE sqlite_sequence SET seq = 5   | a table of the engine
 					""")
+	@Tag("slow")
 	void outerThatCannotBeRepeatedStays(String sql, String reason) throws SQLException {
 		execute(this.outer, sql);
 		assertStays(reason);
@@ -488,6 +495,7 @@ class NestedWriteTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void outerWithManyStatementsStays() throws SQLException {
 		try (PreparedStatement update = this.outer.prepareStatement("DELETE FROM t WHERE id = 0")) {
 			for (int i = 0; i < Recording.MAX_STATEMENTS; i++) {
@@ -525,6 +533,7 @@ class NestedWriteTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void threadsKeepTheirKeys() throws Exception {
 		ExecutorService executor = Executors.newFixedThreadPool(4);
 		try {
