@@ -9,7 +9,8 @@ import java.net.SocketTimeoutException;
 import jdk.net.ExtendedSocketOptions;
 
 /**
- * The responses of a node. The server delays a small message until the previous one is
+ * The responses of a node. A proxy, or an engine without the edit
+ * {@code undelayed-responses}, delays a small message until the previous one is
  * acknowledged (Nagle's algorithm), and the client delays the acknowledgement to send it
  * with the next request. Without a next request both wait for 40 ms. The first reads
  * after a request are therefore acknowledged before waiting for more.
