@@ -8,6 +8,8 @@ import java.sql.DriverManager;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 
+import io.github.dqlite4j.node.transport.NodeClient;
+import io.github.dqlite4j.node.transport.TcpAddress;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.NodeProcess;
@@ -113,15 +115,16 @@ class LeaseTests {
 	void leaderThatHasAskedForAnElectionNeedsAMajorityForEachRead() throws Exception {
 		start(100);
 		NodeProcess successor = this.followers.get(0);
-		this.cluster.transferLeadershipTo(successor);
-		this.cluster.transferLeadershipTo(this.leader);
+		NodeClient node = new NodeClient(TcpAddress.resolve(this.leader.address()), Awaiting.DEADLINE);
+		assertThat(node.leader().isKnown()).isTrue();
 		try (RawClient reader = client(this.leader); RawClient operator = new RawClient(this.leader.address())) {
 			RaftView.awaitFollowersOf(this.leader);
 			assertThat(reader.query(READ)).isEqualTo(ROWS);
 			this.proxied.proxyOf(this.leader).cutFrom((peer) -> peer != 0);
 			operator.send(TRANSFER, RawClient.words(id(successor)));
-			awaitChangeByAnotherLeader();
+			Awaiting.until("the transfer has begun", () -> !node.leader().isKnown());
 			assertThat(reader.query(READ)).isEqualTo(NOT_LEADER);
+			awaitChangeByAnotherLeader();
 		}
 	}
 
