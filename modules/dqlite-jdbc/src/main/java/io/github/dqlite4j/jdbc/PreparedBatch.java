@@ -1,6 +1,8 @@
 package io.github.dqlite4j.jdbc;
 
+import java.sql.SQLDataException;
 import java.sql.SQLException;
+import java.sql.SQLIntegrityConstraintViolationException;
 import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
@@ -92,6 +94,9 @@ final class PreparedBatch {
 				return ex;
 			}
 		}
+		if (values.size() == 1 && this.statement.kind().countsRows() && !this.executor.transaction().isBegun()) {
+			return runFirst(values.get(0), counts, from, deadline);
+		}
 		Response.Failure failure = null;
 		int index = from;
 		List<Response> outcomes = this.executor.executeBatch(this.statement, values, deadline);
@@ -108,6 +113,23 @@ final class PreparedBatch {
 		}
 		return (failure != null)
 				? this.executor.failedInTransaction(RewrittenBatch.gravest(failure, outcomes), deadline) : null;
+	}
+
+	/**
+	 * Run the first write of a transaction alone, which begins it in the same round trip.
+	 */
+	private @Nullable SQLException runFirst(Parameters values, long[] counts, int index, Deadline deadline)
+			throws SQLException {
+		try {
+			Response.Result result = this.executor.execute(this.statement, values, deadline);
+			this.executor.keysRead(this.keys.areRequested() ? 1 : 0);
+			this.keys.add(result);
+			counts[index] = result.rowsAffected();
+			return null;
+		}
+		catch (SQLIntegrityConstraintViolationException | SQLDataException ex) {
+			return ex;
+		}
 	}
 
 	/**

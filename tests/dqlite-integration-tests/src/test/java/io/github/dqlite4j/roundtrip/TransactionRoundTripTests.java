@@ -123,6 +123,18 @@ class TransactionRoundTripTests extends AbstractRoundTripTests {
 	}
 
 	@Test
+	void batchOfOneWriteBringsItsBegin() throws Exception {
+		this.connection.setAutoCommit(false);
+		try (PreparedStatement insert = this.connection.prepareStatement("insert into t (id) values (5000)")) {
+			insert.addBatch();
+			assertThat(this.proxy.roundTrips(() -> {
+				assertThat(insert.executeBatch()).containsExactly(1);
+				this.connection.commit();
+			})).isEqualTo(2);
+		}
+	}
+
+	@Test
 	void pooledConnection() throws Exception {
 		withPool((pool) -> assertThat(this.proxy.roundTrips(() -> {
 			for (int i = 0; i < 10; i++) {
