@@ -22,6 +22,7 @@ import io.github.dqlite4j.client.leader.LeaderSearch;
 import io.github.dqlite4j.client.leader.NoLeaderException;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.net.NodeConnection;
 import io.github.dqlite4j.client.net.NodeConnector;
@@ -270,8 +271,9 @@ public final class Cluster {
 			}
 			catch (EngineException ex) {
 				// opening a database changes nothing: an unknown outcome only means that
-				// the leader was lost
-				if (!ex.kind().isLossOfLeader() || end.remainingMillis() < MIN_SEARCH_MILLIS) {
+				// the leader was lost. A database is busy while its WAL index is built.
+				boolean passes = ex.kind().isLossOfLeader() || ex.kind() == FailureKind.BUSY;
+				if (!passes || end.remainingMillis() < MIN_SEARCH_MILLIS) {
 					throw new IOException("The database " + this.options.database() + " can't be opened at the node "
 							+ connection.address() + ": " + ex.getMessage() + " (" + ex.code() + ")", ex);
 				}

@@ -124,6 +124,13 @@ class SessionOpeningTests {
 	}
 
 	@Test
+	void databaseThatIsBusyOnANewLeaderIsOpenedAgain() throws IOException {
+		this.server.on("SELECT zeroblob", Answer.failure(261, "database is locked"));
+		TestClusters.open(this.server).close();
+		assertThat(this.server.accepted()).isEqualTo(2);
+	}
+
+	@Test
 	void connectionBrokenWhileOpeningIsReplaced() throws IOException {
 		this.server.on("OPEN", Answer.cut(), Answer.cutAfter(5, Reply.database()), Answer.of(Reply.unknown()));
 		TestClusters.open(this.server).close();
