@@ -20,7 +20,8 @@ import java.util.function.Supplier;
  */
 public final class Relay<L extends Relay.Link> implements AutoCloseable {
 
-	private static final int BACKLOG = 100;
+	/** On a busy machine, clients connect faster than threads start. */
+	private static final int BACKLOG = 4096;
 
 	private final ServerSocket listener;
 
