@@ -98,7 +98,7 @@ final class ListTransaction {
 		}
 		catch (SQLException ex) {
 			// a refusal or the end of a savepoint has not told that the leader was lost
-			if (ex instanceof SQLTransactionRollbackException && "25P02".equals(ex.getSQLState())) {
+			if ("25P02".equals(ex.getSQLState())) {
 				throw new SQLTransactionRollbackException(ex.getMessage(), "40001", ex);
 			}
 			throw ex;
