@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransactionRollbackException;
 
 import io.github.dqlite4j.client.Answer;
 import io.github.dqlite4j.client.ScriptedServer;
@@ -173,6 +174,19 @@ class TransactionOutcomeTests extends ScriptedTests {
 		connection.commit();
 		assertThat(server.executed().stream().filter((sql) -> !sql.equals("BEGIN"))).containsExactly(START,
 				"INSERT INTO t VALUES (1)", "INSERT INTO t VALUES (2)", "INSERT INTO t VALUES (3)", "COMMIT");
+	}
+
+	@Test
+	void transactionThatLosesItsLeaderAfterAViolationCanBeRetried() throws Exception {
+		ScriptedServer server = server();
+		DqliteConnection connection = connect(server);
+		connection.setAutoCommit(false);
+		execute(connection, "INSERT INTO t VALUES (1)");
+		server.on("INSERT INTO t VALUES (2)", Fault.UNIQUE.answer()).on("BEGIN;", Answer.cut());
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> execute(connection, "INSERT INTO t VALUES (2)"))
+			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("23505"));
+		assertThatExceptionOfType(SQLTransactionRollbackException.class)
+			.isThrownBy(() -> execute(connection, "INSERT INTO t VALUES (3)"));
 	}
 
 	@Test

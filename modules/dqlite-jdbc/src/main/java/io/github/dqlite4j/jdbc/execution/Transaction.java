@@ -280,7 +280,8 @@ public final class Transaction {
 			}
 			case CONSTRAINT -> {
 				this.recording.violated();
-				yield isOpen(refused, deadline) ? refused : broken(refused);
+				checkStillOpen(refused, deadline);
+				yield refused;
 			}
 			case STATEMENT -> refused;
 			default -> broken(refused);
@@ -292,27 +293,27 @@ public final class Transaction {
 	 * or a trigger may have rolled it back. The engine does not report this, but a second
 	 * BEGIN fails if a transaction is open.
 	 */
-	private boolean isOpen(SQLException cause, Deadline deadline) {
+	private void checkStillOpen(SQLException violation, Deadline deadline) {
 		Session session = this.sessions.current();
-		if (this.state != State.WRITING || session == null) {
-			return session != null;
+		if (session == null) {
+			broken(violation);
+			return;
+		}
+		if (this.state != State.WRITING) {
+			return;
 		}
 		try {
 			session.begin("BEGIN", this.sessions.exchangeDeadline(deadline));
 			session.rollback(this.sessions.exchangeDeadline(deadline));
-			return false;
+			broken(violation);
 		}
-		catch (EngineException ex) {
-			if (ex.kind() == FailureKind.STATEMENT) {
-				return true;
+		catch (EngineException | IOException ex) {
+			if (FailureKind.of(ex) != FailureKind.STATEMENT) {
+				violation.addSuppressed(ex);
+				this.sessions.discard();
+				broken(SqlExceptions.restart("it lost the leader", ex));
 			}
-			cause.addSuppressed(ex);
 		}
-		catch (IOException ex) {
-			cause.addSuppressed(ex);
-		}
-		this.sessions.discard();
-		return false;
 	}
 
 	/**
