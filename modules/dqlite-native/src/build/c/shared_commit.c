@@ -65,6 +65,7 @@ static void fail_all(struct shared_commit *commit, int status_of_entry)
 		QUEUE_DATA(link, struct commit_wait, link)->status = RAFT_NOTLEADER;
 	}
 	move_all(&commit->gathered, &commit->sent);
+	commit->seen = NULL;
 	pending_abandon(file_of_first(&commit->sent));
 }
 
@@ -73,6 +74,7 @@ static void entry_ended(struct raft_apply *apply, int status)
 	struct db *db = CONTAINER_OF(apply, struct db, commit.apply);
 	if (status == RAFT_OK) {
 		db->read_index = apply->index;
+		db->commit.seen = db->commit.seen == &db->commit.sent ? NULL : db->commit.seen;
 	} else {
 		fail_all(&db->commit, status);
 	}
@@ -104,6 +106,7 @@ static void send_gathered(struct db *db)
 {
 	struct shared_commit *commit = &db->commit;
 	move_all(&commit->gathered, &commit->sent);
+	commit->seen = commit->seen != NULL ? &commit->sent : NULL;
 	struct raft_buffer entry = { 0 };
 	int rv = commit->raft->current_term == commit->term ? encode(db, &entry) : RAFT_NOTLEADER;
 	if (rv == RAFT_OK) {
@@ -166,6 +169,32 @@ static bool fails_by_data(const struct exec *exec)
 	return exec->status != RAFT_OK && !text_begins_with(gateway_of(exec)->client.statement, "BEGIN");
 }
 
+/* A plain INSERT that succeeds takes no lock in other databases, so nobody expects others to be done after it. */
+static bool tells_about_data(const struct exec *exec)
+{
+	return sqlite3_column_count(exec->stmt) > 0 || !text_begins_with(gateway_of(exec)->client.statement, "INSERT");
+}
+
+static queue *newest_waiting(struct shared_commit *commit)
+{
+	return queue_empty(&commit->gathered) ? &commit->sent : &commit->gathered;
+}
+
+bool shared_commit_holds_back(struct exec *exec, void (*resume)(struct exec *exec))
+{
+	struct commit_wait *wait = &exec->commit;
+	const struct leader *leader = exec->leader;
+	queue *seen = leader->db->commit.seen;
+	if (wait->state == COMMIT_SETTLED || seen == NULL || exec->status != RAFT_OK || leader->db->active_leader == leader ||
+	    gateway_of(exec)->client.has_locks || sqlite3_column_count(exec->stmt) == 0) {
+		*wait = (struct commit_wait){ 0 };
+		return false;
+	}
+	*wait = (struct commit_wait){ .state = COMMIT_HOLDS_BACK, .resume = resume };
+	queue_insert_tail(seen, &wait->link);
+	return true;
+}
+
 /* Its connection may remember pages and definitions that never were. */
 static enum commit_step fail(struct exec *exec, int status)
 {
@@ -196,6 +225,9 @@ enum commit_step shared_commit_step(struct exec *exec, void (*resume)(struct exe
 	const struct new_commit new = pending_examine(file);
 	wait->has_pages = new.pages > 0 && may_share(exec, new, is_pending) && pending_add(file);
 	const bool goes_on = !has_ended && new.pages == 0 && !fails_by_data(exec);
+	if (goes_on && is_pending && tells_about_data(exec)) {
+		commit->seen = newest_waiting(commit);
+	}
 	if (goes_on || (!is_pending && !wait->has_pages)) {
 		return COMMIT_GO_ON;
 	}
@@ -206,7 +238,7 @@ enum commit_step shared_commit_step(struct exec *exec, void (*resume)(struct exe
 		commit->raft = leader->raft;
 		commit->term = leader->raft->current_term;
 	}
-	queue_insert_tail(wait->has_pages || !queue_empty(&commit->gathered) ? &commit->gathered : &commit->sent, &wait->link);
+	queue_insert_tail(wait->has_pages ? &commit->gathered : newest_waiting(commit), &wait->link);
 	shared_commit_proceed_soon(commit);
 	/* The statements of one request are not mixed with others. */
 	const bool keeps_lock = !has_ended || (new.pages > 0 && !wait->has_pages) || (exec->tail != NULL && exec->tail[0] != '\0');

@@ -6,7 +6,8 @@
  * One entry of a database is on its way at a time, and what gathers meanwhile becomes the next one.
  *
  * Whoever had the write lock has seen the pending commits. Its transaction ends, or its statement fails, only when they are
- * durable. If they are lost, it fails with them, and its database is closed.
+ * durable. If they are lost, it fails with them, and its database is closed. Once it has been told something about them, new
+ * reads wait for them too, because its client may rely on its lock when it reads on another connection.
  */
 
 #include <stdbool.h>
@@ -25,6 +26,7 @@ struct shared_commit {
 	queue gathered; /* for the next entry */
 	queue sent;     /* for the entry that is on its way */
 	queue settled;  /* for their answer */
+	queue *seen;    /* the last of the first two with commits that an open transaction was told about, or NULL */
 	struct raft_apply apply;
 	struct pending_end end; /* of the entry */
 	struct raft_timer timer;
@@ -33,7 +35,7 @@ struct shared_commit {
 /* Of a statement */
 struct commit_wait {
 	queue link;
-	enum { COMMIT_NOT_REACHED, COMMIT_WAITS, COMMIT_SETTLED } state;
+	enum { COMMIT_NOT_REACHED, COMMIT_HOLDS_BACK, COMMIT_WAITS, COMMIT_SETTLED } state;
 	bool has_pages; /* among the pending ones */
 	int status;
 	void (*resume)(struct exec *exec);
@@ -48,6 +50,9 @@ enum commit_step {
 };
 
 void shared_commit_init(struct shared_commit *commit);
+
+/* Whether a statement must wait before it runs. It will be resumed, and must then ask again. */
+bool shared_commit_holds_back(struct exec *exec, void (*resume)(struct exec *exec));
 
 /* Says what follows when a statement has run. It may change the status of the statement. */
 enum commit_step shared_commit_step(struct exec *exec, void (*resume)(struct exec *exec));

@@ -30,6 +30,7 @@ change 'src/db.h', qr/(?=\tqueue pending_queue; )/, "\tstruct shared_commit comm
 change 'src/db.c', qr/\tqueue_init\(&db->pending_queue\);\n\K/, "\tshared_commit_init(&db->commit);\n";
 change 'src/leader.h', qr/(?=\texec_work_cb work_cb;)/, "\tstruct commit_wait commit;\n";
 include 'src/leader.c', 'quick_statements.h';
+change 'src/leader.c', qr/\t\tcase EXEC_RUN_BARRIER:\n\K/, "\t\t\tif (shared_commit_holds_back(req, exec_tick)) {\n\t\t\t\tsuspend;\n\t\t\t}\n";
 change 'src/leader.c', qr/\t\t\tfile_set_reading\(.*\n\K/,
 	"\t\t\tpending_show(((struct gateway *)leader->data)->client.file, db->active_leader == leader);\n";
 change 'src/leader.c', qr/\t\t\treq->failure = req->status;\n\K/, <<'C';

@@ -52,7 +52,7 @@ class LostCommitTests {
 	void leaderThatStepsDownTellsEachCallerTheTruth() throws Exception {
 		startWithPausedFollowers();
 		FutureTask<String> sent = transaction("sent", "INSERT INTO t VALUES (2, 0)");
-		FutureTask<String> unchanged = transaction("unchanged", "DELETE FROM t WHERE id = 9");
+		FutureTask<String> unchanged = transaction("unchanged", "INSERT OR IGNORE INTO t VALUES (2, 0)");
 		FutureTask<String> gathered = transaction("gathered", "INSERT INTO t VALUES (3, 0)");
 		try (RawClient open = this.node.client("open")) {
 			assertThat(open.exec("BEGIN; INSERT INTO t VALUES (4, 0)")).isEqualTo(DONE);

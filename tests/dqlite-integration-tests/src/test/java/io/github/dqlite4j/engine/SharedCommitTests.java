@@ -6,6 +6,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.github.dqlite4j.engine.WatchedNode.DONE;
 import static io.github.dqlite4j.engine.WatchedNode.numbers;
@@ -84,14 +87,41 @@ class SharedCommitTests {
 	@Test
 	void readersDoNotSeePendingCommits() throws Exception {
 		RawClient sent = committing("UPDATE t SET v = 1");
-		RawClient gathered = committing("CREATE TABLE u (a)");
-		assertThat(this.node.number("SELECT v FROM t")).isZero();
+		RawClient gathered = waiting(client(), "CREATE TABLE u (a)");
+		committing("INSERT INTO t VALUES (2, 0)");
+		assertThat(this.node.number("SELECT sum(v + id) FROM t")).isEqualTo(1);
 		assertThat(client().query("SELECT * FROM u")).isEqualTo("failure 1 no such table: u");
 		resume();
 		assertThat(sent.receive()).isEqualTo(DONE);
-		assertThat(this.node.number("SELECT v FROM t")).isEqualTo(1);
+		assertThat(this.node.number("SELECT sum(v) FROM t")).isEqualTo(1);
 		assertThat(gathered.receive()).isEqualTo(DONE);
 		assertThat(this.node.number("SELECT count(*) FROM u")).isZero();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "SELECT v FROM t FOR UPDATE", "UPDATE t SET v = v" })
+	void holderOfTheLockFindsEarlierCommitsOnAnotherConnection(String lock) throws Exception {
+		String url = this.node.url() + "?applicationName=reader";
+		try (Connection holder = DriverManager.getConnection(this.node.url());
+				Connection other = DriverManager.getConnection(url)) {
+			Sql.number(other, "SELECT count(*) FROM t");
+			committing("UPDATE t SET v = 1");
+			waiting(client(), "UPDATE t SET v = 2");
+			holder.setAutoCommit(false);
+			Sql.execute(holder, lock);
+			FutureTask<Long> read = new FutureTask<>(() -> Sql.number(other, "SELECT max(v) FROM t"));
+			new Thread(read).start();
+			Awaiting.until("the read has arrived",
+					() -> this.node.administration()
+						.connections(this.node.address())
+						.stream()
+						.anyMatch((each) -> each.client().startsWith("reader") && each.statement().contains("max(v)")));
+			try (RawClient impatient = client()) {
+				impatient.sendQuery("SELECT * FROM t");
+			}
+			resume();
+			assertThat(read.get()).isEqualTo(2);
+		}
 	}
 
 	@Test
