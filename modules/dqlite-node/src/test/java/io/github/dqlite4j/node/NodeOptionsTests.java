@@ -29,6 +29,7 @@ public class NodeOptionsTests {
 			case "TIME" -> "7777ms";
 			case "SIZE" -> "77777777B";
 			case "NUMBER" -> "777";
+			case "BOOLEAN" -> "false";
 			default -> key.isList() ? "a:1,b:2" : "a:1";
 		};
 	}

@@ -76,6 +76,7 @@ class DqlitePropertiesTests {
 		String value = switch (key.label()) {
 			case "TIME" -> "7777ms";
 			case "SIZE" -> "77MB";
+			case "BOOLEAN" -> "false";
 			default -> "777";
 		};
 		NodeOptions options = EmbeddedNodeSettings.of(bind(Map.of("node." + key.key(), value)).getNode(), null).node();

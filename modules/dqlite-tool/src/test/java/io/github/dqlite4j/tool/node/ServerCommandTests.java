@@ -30,7 +30,9 @@ class ServerCommandTests {
 	@ParameterizedTest
 	@EnumSource
 	void hasAnOptionForEverySetting(NodeKey key) {
-		assertThat(parse("x", "--" + key.key(), " 777 ")).isEqualTo(DEFAULTS.with(key, "777")).isNotEqualTo(DEFAULTS);
+		String value = key.label().equals("BOOLEAN") ? "false" : "777";
+		assertThat(parse("x", "--" + key.key(), " " + value + " ")).isEqualTo(DEFAULTS.with(key, value))
+			.isNotEqualTo(DEFAULTS);
 	}
 
 	@Test
