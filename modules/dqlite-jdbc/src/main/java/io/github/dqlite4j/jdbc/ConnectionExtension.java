@@ -35,6 +35,17 @@ public interface ConnectionExtension {
 		Connection open(String name) throws SQLException;
 
 		/**
+		 * Open a connection whose writes fail if its thread has a write transaction,
+		 * which would otherwise step aside and be repeated after them.
+		 * @param name the name of the database
+		 * @return a new connection
+		 * @throws SQLException if no leader is found in time
+		 */
+		default Connection openAlone(String name) throws SQLException {
+			return open(name);
+		}
+
+		/**
 		 * Copy a database with all committed transactions.
 		 * @param source the name of the database
 		 * @param target the name of the database to create or replace, which nobody may

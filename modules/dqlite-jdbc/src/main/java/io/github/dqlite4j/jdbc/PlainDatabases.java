@@ -24,8 +24,15 @@ record PlainDatabases(ConnectionOptions options) implements ConnectionExtension.
 	private static final Duration COPY_TIMEOUT = Duration.ofMinutes(1);
 
 	@Override
-	public Connection open(String name) throws SQLException {
+	public DqliteConnection open(String name) throws SQLException {
 		return DqliteConnection.open(this.options.toBuilder().database(name).build());
+	}
+
+	@Override
+	public Connection openAlone(String name) throws SQLException {
+		DqliteConnection connection = open(name);
+		connection.executor().transaction().forbidNesting();
+		return connection;
 	}
 
 	@Override

@@ -44,6 +44,8 @@ final class Nesting {
 
 	private @Nullable Aside aside;
 
+	private boolean forbidden;
+
 	/**
 	 * Why the transaction was lost when it stepped aside. Its next use reports that.
 	 */
@@ -63,6 +65,10 @@ final class Nesting {
 		Writer current = new Writer(this.sessions.cluster(), Thread.currentThread());
 		this.writer = current;
 		writers.put(current, this);
+	}
+
+	void forbid() {
+		this.forbidden = true;
 	}
 
 	void released() {
@@ -88,7 +94,7 @@ final class Nesting {
 	 */
 	void makeRoom(Deadline deadline) throws SQLException {
 		Nesting outer = writers.get(new Writer(this.sessions.cluster(), Thread.currentThread()));
-		if (outer == null || outer == this) {
+		if (outer == null || outer == this || this.forbidden) {
 			return;
 		}
 		String refusal = outer.stepAside(deadline);

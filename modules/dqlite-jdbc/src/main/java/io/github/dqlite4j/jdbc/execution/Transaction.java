@@ -113,6 +113,13 @@ public final class Transaction {
 		release();
 	}
 
+	/**
+	 * Let writes fail where another transaction of the thread would step aside for them.
+	 */
+	public void forbidNesting() {
+		nesting().forbid();
+	}
+
 	public boolean isActive() {
 		return this.state != State.NONE;
 	}

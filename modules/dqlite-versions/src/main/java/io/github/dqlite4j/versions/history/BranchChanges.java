@@ -69,7 +69,7 @@ record BranchChanges(Branches branches, String branch) {
 	 */
 	<T> T change(Database.SqlFunction<Repository, T> change) throws SQLException {
 		return repeat(() -> {
-			try (Connection own = this.branches.connect(this.branch)) {
+			try (Connection own = this.branches.connectAlone(this.branch)) {
 				Repository repository = Branches.repository(this.branch, own);
 				repository.database().run("PRAGMA foreign_keys=OFF");
 				return repository.database().atomically(() -> {

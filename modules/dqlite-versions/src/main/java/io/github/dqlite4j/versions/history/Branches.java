@@ -90,6 +90,14 @@ final class Branches {
 		return this.databases.open(database(branch));
 	}
 
+	/**
+	 * Connect to a branch for a change that must not overtake a transaction of this
+	 * thread.
+	 */
+	Connection connectAlone(String branch) throws SQLException {
+		return this.databases.openAlone(database(branch));
+	}
+
 	private String database(String branch) throws SQLException {
 		return branch.equals(Versions.MAIN) ? this.main : database(number(branch));
 	}
@@ -268,7 +276,7 @@ final class Branches {
 		Instant now = Instant.now();
 		int number = number(name);
 		BranchChanges.repeat(() -> {
-			try (Connection connection = this.databases.open(database(number))) {
+			try (Connection connection = this.databases.openAlone(database(number))) {
 				Database database = new Database(connection);
 				database.run("PRAGMA foreign_keys=OFF");
 				database.atomically(() -> {
