@@ -9,6 +9,8 @@ import java.net.Socket;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -22,6 +24,16 @@ public final class Relay<L extends Relay.Link> implements AutoCloseable {
 
 	/** On a busy machine, clients connect faster than threads start. */
 	private static final int BACKLOG = 4096;
+
+	/**
+	 * Starting a thread waits until it runs. On a busy machine, clients would give up and
+	 * connect again faster than they are accepted.
+	 */
+	private static final Executor THREADS = Executors.newCachedThreadPool((task) -> {
+		Thread thread = new Thread(task, "relay");
+		thread.setDaemon(true);
+		return thread;
+	});
 
 	private final ServerSocket listener;
 
@@ -79,16 +91,14 @@ public final class Relay<L extends Relay.Link> implements AutoCloseable {
 	}
 
 	private static void start(Task task) {
-		Thread thread = new Thread(() -> {
+		THREADS.execute(() -> {
 			try {
 				task.run();
 			}
 			catch (IOException ex) {
 				// one side or the listener was closed, which the test notices by itself
 			}
-		}, "relay");
-		thread.setDaemon(true);
-		thread.start();
+		});
 	}
 
 	/**
