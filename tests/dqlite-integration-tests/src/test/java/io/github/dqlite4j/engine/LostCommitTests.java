@@ -9,7 +9,13 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.net.NodeConnection;
+import io.github.dqlite4j.client.net.NodeConnector;
 import io.github.dqlite4j.protocol.NodeInfo;
+import io.github.dqlite4j.protocol.Request;
+import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.RawClient;
@@ -30,7 +36,9 @@ class LostCommitTests {
 
 	private static final String NOT_APPLIED = "failure 10250 not leader";
 
-	private final SlowLinkCluster cluster = new SlowLinkCluster();
+	private final EntryGate gate = new EntryGate();
+
+	private final SlowLinkCluster cluster = new SlowLinkCluster().behind(this.gate);
 
 	@TempDir
 	private Path directory;
@@ -50,17 +58,19 @@ class LostCommitTests {
 
 	@Test
 	void leaderThatStepsDownTellsEachCallerTheTruth() throws Exception {
-		startWithPausedFollowers();
+		startWithClosedGate();
 		FutureTask<String> sent = transaction("sent", "INSERT INTO t VALUES (2, 0)");
 		FutureTask<String> unchanged = transaction("unchanged", "INSERT OR IGNORE INTO t VALUES (2, 0)");
 		FutureTask<String> gathered = transaction("gathered", "INSERT INTO t VALUES (3, 0)");
 		try (RawClient open = this.node.client("open")) {
 			assertThat(open.exec("BEGIN; INSERT INTO t VALUES (4, 0)")).isEqualTo(DONE);
+			this.followers.forEach(NodeProcess::pause);
 			assertThat(sent.get()).isEqualTo("08007");
 			assertThat(unchanged.get()).isEqualTo("40001");
 			assertThat(gathered.get()).isEqualTo("40001");
 			assertThat(open.exec("COMMIT")).isEqualTo(NOT_APPLIED);
 		}
+		this.gate.open();
 		this.followers.forEach(NodeProcess::resume);
 		String url = this.node.url().replace(this.leader.address(), this.followers.get(0).address());
 		Sql.execute(url, "INSERT INTO t VALUES (5, 0)");
@@ -74,7 +84,7 @@ class LostCommitTests {
 
 	@Test
 	void commitsThatATransferRefusesAreUndoneForAllWhoHaveSeenThem() throws Exception {
-		startWithPausedFollowers();
+		startWithClosedGate();
 		try (RawClient sent = this.node.client("sent");
 				RawClient gathered = this.node.client("gathered");
 				RawClient open = this.node.client("open");
@@ -84,9 +94,10 @@ class LostCommitTests {
 			gathered.sendExec("CREATE TABLE lost (a)");
 			this.node.awaitState("gathered", "committing");
 			assertThat(open.exec("BEGIN; DELETE FROM t; INSERT INTO lost VALUES (1)")).isEqualTo(DONE);
+			this.followers.get(0).pause();
 			transfer.send(17, RawClient.words(idOf(this.followers.get(0))));
-			this.node.status("term");
-			this.followers.get(1).resume();
+			Awaiting.until("the transfer has begun", () -> transferring(this.leader));
+			this.gate.open();
 
 			assertThat(sent.receive()).isEqualTo(DONE);
 			assertThat(gathered.receive()).isEqualTo(NOT_APPLIED);
@@ -106,9 +117,10 @@ class LostCommitTests {
 
 	@Test
 	void leaderStopsWithPendingCommits() throws Exception {
-		startWithPausedFollowers();
+		startWithClosedGate();
 		FutureTask<String> sent = transaction("sent", "INSERT INTO t VALUES (2, 0)");
 		FutureTask<String> gathered = transaction("gathered", "INSERT INTO t VALUES (3, 0)");
+		this.followers.forEach(NodeProcess::pause);
 		this.leader.stop();
 		assertThat(this.leader.exitStatus()).isIn(0, 143);
 		assertThat(sent.get()).isEqualTo("08007");
@@ -117,25 +129,36 @@ class LostCommitTests {
 
 	@Test
 	void withoutSharedCommitsAWriterKeepsTheLockUntilItsCommitIsDurable() throws Exception {
-		startWithPausedFollowers("--shared-commit", "false");
+		startWithClosedGate("--shared-commit", "false");
 		try (RawClient first = this.node.client("first"); RawClient second = this.node.client("second")) {
 			first.sendExec("INSERT INTO t VALUES (2, 0)");
 			this.node.awaitState("first", "committing");
 			second.introduce("second", false, 1);
 			assertThat(second.exec("INSERT INTO t VALUES (3, 0)")).startsWith("failure 5 database is locked by");
-			this.followers.forEach(NodeProcess::resume);
+			this.gate.open();
 			assertThat(first.receive()).isEqualTo(DONE);
 		}
 	}
 
-	private void startWithPausedFollowers(String... settings) throws Exception {
+	private void startWithClosedGate(String... settings) throws Exception {
 		this.cluster.start(this.directory,
 				Stream.concat(Stream.of("--latency", "400"), Stream.of(settings)).toArray(String[]::new));
 		this.leader = this.cluster.leader();
 		this.followers = this.cluster.followers();
 		this.node = new WatchedNode(this.leader);
 		this.members = this.node.administration().members();
-		this.followers.forEach(NodeProcess::pause);
+		this.gate.close();
+	}
+
+	/**
+	 * A leader names none while it hands over.
+	 */
+	private static boolean transferring(NodeProcess leader) throws Exception {
+		Deadline deadline = Deadline.within(Awaiting.DEADLINE);
+		try (NodeConnection connection = new NodeConnector(1 << 20, null, null)
+			.connect(NodeAddress.parse(leader.address()), deadline)) {
+			return !connection.exchange(Request.leader(), Response.Leader.class, deadline).isKnown();
+		}
 	}
 
 	private long idOf(NodeProcess member) {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 
 import io.github.dqlite4j.testing.Awaiting;
-import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.RawClient;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.AfterAll;
@@ -26,24 +25,24 @@ import static io.github.dqlite4j.engine.WatchedNode.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Commits that gather while an entry is on its way. It stays on its way for as long as
- * the followers are paused, because the leader is very patient.
+ * Commits that gather while an entry is on its way. It stays on its way for as long as a
+ * gate keeps it from the followers.
  */
 class SharedCommitTests {
 
-	private static final int PAGE = 4096;
+	private static final long PAGE = 4096;
 
-	private static final SlowLinkCluster cluster = new SlowLinkCluster();
+	private static final EntryGate gate = new EntryGate();
+
+	private static final SlowLinkCluster cluster = new SlowLinkCluster().behind(gate);
 
 	private final List<RawClient> clients = new ArrayList<>();
-
-	private List<NodeProcess> followers;
 
 	private WatchedNode node;
 
 	@BeforeAll
 	static void startCluster(@TempDir Path directory) throws IOException {
-		cluster.start(directory, "--latency", "4s");
+		cluster.start(directory, "--latency", "250");
 	}
 
 	@AfterAll
@@ -52,15 +51,14 @@ class SharedCommitTests {
 	}
 
 	@BeforeEach
-	void pauseFollowers() throws Exception {
+	void closeGate() throws Exception {
 		this.node = new WatchedNode(cluster.leader());
-		this.followers = cluster.followers();
-		this.followers.forEach(NodeProcess::pause);
+		gate.close();
 	}
 
 	@AfterEach
-	void resumeFollowers() throws IOException {
-		resume();
+	void disconnect() throws IOException {
+		gate.open();
 		for (RawClient client : this.clients) {
 			client.close();
 		}
@@ -74,12 +72,12 @@ class SharedCommitTests {
 			writers.add(committing("UPDATE t SET v = v + 1"));
 		}
 		assertThat(this.node.status("last_index")).isEqualTo(entries + 1);
-		long bytes = cluster.bytesReceived();
-		resume();
+		gate.takeLargestEntry();
+		gate.open();
 		for (RawClient writer : writers) {
 			assertThat(writer.receive()).isEqualTo(DONE);
 		}
-		assertThat(cluster.bytesReceived() - bytes).isLessThan(19 * PAGE);
+		assertThat(gate.takeLargestEntry()).isBetween(PAGE, 2 * PAGE);
 		assertThat(this.node.status("last_index")).isEqualTo(entries + 2);
 		assertThat(this.node.number("SELECT v FROM t")).isEqualTo(20);
 	}
@@ -91,7 +89,7 @@ class SharedCommitTests {
 		committing("INSERT INTO t VALUES (2, 0)");
 		assertThat(this.node.number("SELECT sum(v + id) FROM t")).isEqualTo(1);
 		assertThat(client().query("SELECT * FROM u")).isEqualTo("failure 1 no such table: u");
-		resume();
+		gate.open();
 		assertThat(sent.receive()).isEqualTo(DONE);
 		assertThat(this.node.number("SELECT sum(v) FROM t")).isEqualTo(1);
 		assertThat(gathered.receive()).isEqualTo(DONE);
@@ -119,7 +117,7 @@ class SharedCommitTests {
 			try (RawClient impatient = client()) {
 				impatient.sendQuery("SELECT * FROM t");
 			}
-			resume();
+			gate.open();
 			assertThat(read.get()).isEqualTo(2);
 		}
 	}
@@ -135,7 +133,7 @@ class SharedCommitTests {
 		RawClient inTransaction = client();
 		assertThat(inTransaction.exec("BEGIN; INSERT INTO t VALUES (3, 0)")).isEqualTo(DONE);
 		waiting(inTransaction, "INSERT INTO t VALUES (2, 0)");
-		resume();
+		gate.open();
 		assertThat(unchanged.receive()).isEqualTo(DONE);
 		assertThat(rolledBack.receive()).isEqualTo(DONE);
 		assertThat(alone.receive()).isEqualTo("failure 1555 UNIQUE constraint failed: t.id");
@@ -151,7 +149,7 @@ class SharedCommitTests {
 			connection.setAutoCommit(false);
 			connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
 			assertThat(Sql.number(connection, "SELECT v FROM t")).isEqualTo(1);
-			resume();
+			gate.open();
 			connection.commit();
 		}
 	}
@@ -164,7 +162,7 @@ class SharedCommitTests {
 		assertThat(slow.exec("BEGIN; " + numbers(1000) + "INSERT INTO t (v) SELECT zeroblob(4000) FROM n"))
 			.isEqualTo(DONE);
 		slow.sendExec("UPDATE t SET v = " + WatchedNode.ENDLESS);
-		resume();
+		gate.open();
 		assertThat(sent.receive()).isEqualTo(DONE);
 		assertThat(gathered.receive()).isEqualTo(DONE);
 		assertThat(Sql.rows(this.node.url(), "SELECT id FROM t")).containsExactly("1", "2", "3");
@@ -182,7 +180,7 @@ class SharedCommitTests {
 		RawClient next = client();
 		next.introduce("impatient", false, 1);
 		assertThat(next.exec("DELETE FROM t")).startsWith("failure 5 database is locked by connection");
-		resume();
+		gate.open();
 		assertThat(large.receive()).isEqualTo(DONE);
 		assertThat(this.node.status("last_index")).isEqualTo(entries + 3);
 		assertThat(this.node.number("SELECT count(*) FROM t")).isEqualTo(303);
@@ -196,7 +194,7 @@ class SharedCommitTests {
 		RawClient next = client();
 		next.introduce("impatient", false, 1);
 		assertThat(next.exec("DELETE FROM t")).startsWith("failure 5 database is locked by connection");
-		resume();
+		gate.open();
 		Awaiting.until("all have committed", () -> this.node.number("SELECT count(*) FROM t") == 1001);
 	}
 
@@ -205,7 +203,7 @@ class SharedCommitTests {
 		committing("INSERT INTO t VALUES (2, 0)").close();
 		committing("INSERT INTO t VALUES (3, 0)").close();
 		RawClient last = committing("UPDATE t SET v = (SELECT count(*) FROM t)");
-		resume();
+		gate.open();
 		assertThat(last.receive()).isEqualTo(DONE);
 		assertThat(Sql.rows(this.node.url(), "SELECT v FROM t")).containsExactly("3", "3", "3");
 	}
@@ -217,7 +215,7 @@ class SharedCommitTests {
 		RawClient deleting = client();
 		assertThat(deleting.exec("BEGIN IMMEDIATE; PRAGMA delete_database")).isEqualTo(DONE);
 		waiting(deleting, "COMMIT");
-		resume();
+		gate.open();
 		assertThat(gathered.receive()).isEqualTo(DONE);
 		assertThat(deleting.receive()).isEqualTo(DONE);
 		assertThat(gathered.query("SELECT * FROM w")).isEqualTo("failure 1 no such table: w");
@@ -241,10 +239,6 @@ class SharedCommitTests {
 		RawClient client = this.node.client("client " + this.clients.size());
 		this.clients.add(client);
 		return client;
-	}
-
-	private void resume() {
-		this.followers.forEach(NodeProcess::resume);
 	}
 
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.ClusterAdministration;
@@ -39,11 +40,21 @@ final class SlowLinkCluster implements AutoCloseable {
 
 	private volatile long bytesPerSecond = Long.MAX_VALUE;
 
+	private Supplier<Relay.Link> links = SlowLink::new;
+
+	/**
+	 * Let all links go through a gate instead. Call this before the start.
+	 */
+	SlowLinkCluster behind(EntryGate gate) {
+		this.links = () -> gate;
+		return this;
+	}
+
 	void start(Path directory, String... settings) throws IOException {
 		for (int i = 0; i < 3; i++) {
 			String bind = FreePort.address();
 			Relay<Relay.Link> relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"), () -> Relay.socketAddress(bind),
-					SlowLink::new);
+					this.links);
 			this.relays.add(relay);
 			List<String> arguments = new ArrayList<>(List.of(settings));
 			arguments.addAll(List.of("--address", relay.address(), "--bind", bind));
