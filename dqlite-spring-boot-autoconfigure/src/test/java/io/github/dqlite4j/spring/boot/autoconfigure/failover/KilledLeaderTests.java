@@ -1,5 +1,9 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.failover;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
@@ -17,6 +21,7 @@ import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.Relay;
 import io.github.dqlite4j.testing.Sql;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -200,22 +205,27 @@ class KilledLeaderTests {
 	}
 
 	/**
-	 * Without its followers, the leader can't finish the commit.
+	 * The connection ends with the COMMIT, as when the leader is killed just then.
 	 */
 	@Tag("slow")
 	@ParameterizedTest
 	@EnumSource
 	void neverRepeatsACommitInDoubt(Access access) throws Exception {
-		Till till = start(access);
-		NodeProcess leader = leader();
-		List<NodeProcess> followers = nodes.stream().filter((node) -> node != leader).toList();
-		assertThatExceptionOfType(DataAccessResourceFailureException.class)
-			.isThrownBy(() -> till.transact((attempt) -> {
-				addCoin();
-				followers.forEach(NodeProcess::kill);
-			}))
-			.satisfies((ex) -> assertThat(Stream.<Throwable>iterate(ex, (cause) -> cause != null, Throwable::getCause))
-				.anyMatch((cause) -> cause instanceof SQLException sql && "08007".equals(sql.getSQLState())));
+		CommitCutter cutter = new CommitCutter();
+		try (Relay<CommitCutter> relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"),
+				() -> Relay.socketAddress(leader().address()), () -> cutter)) {
+			Till till = start(access, "spring.datasource.url=jdbc:dqlite://" + relay.address() + "/db"
+					+ (databases.get() + 1) + "?allowedNodes=");
+			assertThatExceptionOfType(DataAccessResourceFailureException.class)
+				.isThrownBy(() -> till.transact((attempt) -> {
+					addCoin();
+					cutter.armed = true;
+				}))
+				.satisfies(
+						(ex) -> assertThat(Stream.<Throwable>iterate(ex, (cause) -> cause != null, Throwable::getCause))
+							.anyMatch(
+									(cause) -> cause instanceof SQLException sql && "08007".equals(sql.getSQLState())));
+		}
 		assertThat(this.attempts).containsExactly(1);
 	}
 
@@ -291,6 +301,28 @@ class KilledLeaderTests {
 	private static ClusterAdministration administration() {
 		return new ClusterAdministration(nodes.stream().map((node) -> NodeAddress.parse(node.address())).toList(),
 				DEADLINE);
+	}
+
+	private static final class CommitCutter implements Relay.Link {
+
+		private volatile boolean armed;
+
+		@Override
+		public void forwardRequests(InputStream client, OutputStream node) throws IOException {
+			byte[] bytes = new byte[8192];
+			for (int count = client.read(bytes); count > 0; count = client.read(bytes)) {
+				if (this.armed && new String(bytes, 0, count, StandardCharsets.ISO_8859_1).contains("COMMIT")) {
+					return;
+				}
+				node.write(bytes, 0, count);
+			}
+		}
+
+		@Override
+		public void forwardResponses(InputStream node, OutputStream client) throws IOException {
+			node.transferTo(client);
+		}
+
 	}
 
 	enum Access {
