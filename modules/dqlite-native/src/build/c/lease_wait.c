@@ -1,11 +1,10 @@
 #include "lease_wait.h"
 
-#include <poll.h>
-
 #include "../conn.h"
 #include "../protocol.h"
 #include "../server.h"
 #include "../utils.h"
+#include "hang_up.h"
 
 enum {
 	LOOK_MILLISECONDS = 50,
@@ -26,10 +25,9 @@ static bool needs_lease(const struct conn *c)
 /* To the watch of the node, a client whose request waits here would look idle. */
 static void watch_client(struct conn *c)
 {
-	struct pollfd socket = { .events = POLLRDHUP };
 	c->gateway.client.active_at = client_now(&c->gateway);
 	if (lease_now() - c->lease_wait.since >= LOOK_MILLISECONDS * UINT64_C(1000000) && needs_lease(c) &&
-	    uv_fileno((const uv_handle_t *)c->transport.stream, &socket.fd) == 0 && poll(&socket, 1, 0) > 0) {
+	    has_hung_up(c->transport.stream)) {
 		client_end(&c->gateway, FAILURE_CANCELLED, "the statement was cancelled, and its transaction is rolled back");
 	}
 }

@@ -1,25 +1,18 @@
 #include "node_watch.h"
 
 #include <inttypes.h>
-#include <poll.h>
 
 #include "../conn.h"
 #include "../server.h"
 #include "../utils.h"
 #include "file_state.h"
+#include "hang_up.h"
 
 enum {
 	INTERVAL_MILLISECONDS = 100,
 	/* for the client of an ended connection to read on, before its socket is closed */
 	READING_MILLISECONDS = 500,
 };
-
-/* The engine does not read from a socket while a request runs, so it would not see its end. */
-static bool has_hung_up(const struct conn *c)
-{
-	struct pollfd socket = { .events = POLLRDHUP };
-	return uv_fileno((const uv_handle_t *)c->transport.stream, &socket.fd) == 0 && poll(&socket, 1, 0) > 0;
-}
 
 static void warn(struct gateway *g, const char *what, const char *why)
 {
@@ -86,7 +79,7 @@ static void watch_client(struct conn *c, struct file_state file, uint64_t now)
 		if (client_is_sending(g) && now - g->client.end.at > READING_MILLISECONDS) {
 			conn__stop(c);
 		}
-	} else if (g->req != NULL && has_hung_up(c)) {
+	} else if (g->req != NULL && has_hung_up(c->transport.stream)) {
 		client_end(g, FAILURE_CANCELLED, "the statement was cancelled, and its transaction is rolled back");
 	} else if (g->leader->db->active_leader == g->leader) {
 		watch_writer(g, now);

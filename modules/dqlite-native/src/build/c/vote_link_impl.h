@@ -3,7 +3,7 @@
 
 /* Becomes a part of raft/uv_send.c, because only there the fields of a client are known. */
 
-#include <poll.h>
+#include "hang_up.h"
 
 /* Before a message of an election, replaces a connection that the other node has closed, or ends the pause between attempts. */
 static void vote_link_prepare(struct uvClient *client, const struct raft_message *message)
@@ -12,8 +12,7 @@ static void vote_link_prepare(struct uvClient *client, const struct raft_message
 		return;
 	}
 	if (client->stream != NULL) {
-		struct pollfd socket = { .fd = client->stream->io_watcher.fd, .events = POLLRDHUP };
-		if (poll(&socket, 1, 0) > 0) {
+		if (has_hung_up(client->stream)) {
 			uvClientDisconnect(client);
 		}
 	} else if (uv_is_active((uv_handle_t *)&client->timer)) {
