@@ -243,6 +243,24 @@ class DamagedMemberTests {
 	}
 
 	/**
+	 * The leader has heard from this follower that it has later entries, and nothing more
+	 * is written.
+	 */
+	@Test
+	@Tag("slow")
+	void followerWithAnOlderCopyOfItsDirectoryCatchesUp() throws Exception {
+		form("a", "b", "c");
+		transferTo(this.nodes.get("a"));
+		DirectoryImage older = whileIdle("c");
+		Ledger.pay(all(), 5);
+		long last = RaftDirectory.read(path("a")).last().index();
+		Awaiting.until("the entries have arrived", () -> RaftDirectory.read(path("c")).last().index() >= last);
+		stop("c");
+		older.writeTo(path("c"));
+		assertHasAllData(start("c"), PAYMENTS + 5);
+	}
+
+	/**
 	 * The old leader has more entries than the new one, none of which the others have.
 	 */
 	@Test
