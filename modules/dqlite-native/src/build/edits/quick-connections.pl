@@ -4,11 +4,8 @@
 # is compiled with the setting that the removed pragma made.
 include 'src/vfs.c', 'connection_setup.h';
 change 'src/vfs.c', qr/\t\/\* Disable syncs\. \*\/\n.*?\n\t\}\n\n/s, '';
-change 'src/vfs.c', qr/(?=\trv = sqlite3_wal_autocheckpoint\(db, 0\);)/, <<'C';
-	rv = connection_open_log(db, pzErrMsg);
-	if (rv != SQLITE_OK) {
-		return rv;
-	}
 
-C
+# This is the last step. Before checkpoints on close are switched off, closing a connection that failed here would make one without
+# any lock, after which the database refuses all commits.
+change 'src/vfs.c', qr/\tsqlite3_set_authorizer\(db, vfsAuthorizer, NULL\);\n+\treturn \KSQLITE_OK/, 'connection_open_log(db, pzErrMsg)';
 1;
