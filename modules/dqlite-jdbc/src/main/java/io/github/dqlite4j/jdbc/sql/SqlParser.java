@@ -19,6 +19,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SqlParser {
 
+	/**
+	 * The comment at the beginning of a text whose statements work on values exactly as
+	 * they are stored, by the rules of SQLite. The driver does not translate their
+	 * expressions.
+	 */
+	public static final String VERBATIM = "/* verbatim */";
+
 	private static final int KEPT_WORDS = 6;
 
 	private static final SqlToken NO_TOKEN = new SqlToken(" ", SqlToken.Type.SYMBOL, 0, 1);
@@ -54,12 +61,33 @@ public final class SqlParser {
 
 	private final String sql;
 
+	private final boolean verbatim;
+
 	private final List<SqlStatement> statements = new ArrayList<>();
 
 	private final List<String> texts = new ArrayList<>();
 
 	private SqlParser(String sql) {
 		this.sql = sql;
+		this.verbatim = isVerbatim(sql);
+	}
+
+	/**
+	 * Return whether a text begins with {@link #VERBATIM}, after any white space.
+	 */
+	public static boolean isVerbatim(String sql) {
+		int start = 0;
+		while (start < sql.length() && sql.charAt(start) <= ' ') {
+			start++;
+		}
+		return sql.startsWith(VERBATIM, start);
+	}
+
+	/**
+	 * Return a text with {@link #VERBATIM} at its beginning.
+	 */
+	public static String verbatim(String sql) {
+		return isVerbatim(sql) ? sql : VERBATIM + ' ' + sql;
 	}
 
 	/**
@@ -112,6 +140,7 @@ public final class SqlParser {
 
 	private void finish(Draft draft) {
 		if (draft.start >= 0) {
+			draft.addTrait(SqlStatement.Trait.VERBATIM, this.verbatim);
 			this.texts.add(this.sql.substring(draft.start, draft.end));
 			this.statements.add(new SqlStatement(draft.text(), draft.kind(), List.copyOf(draft.words), draft.pragma(),
 					draft.parameters.highest(), draft.traits, draft.lockTimeout));

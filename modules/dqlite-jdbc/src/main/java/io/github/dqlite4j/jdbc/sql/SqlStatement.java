@@ -83,7 +83,12 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 		/**
 		 * Calls {@code optimize()}, the only function that writes (to an FTS4 index).
 		 */
-		OPTIMIZES
+		OPTIMIZES,
+
+		/**
+		 * Is part of a text that begins with {@link SqlParser#VERBATIM}.
+		 */
+		VERBATIM
 
 	}
 
