@@ -49,13 +49,13 @@ public final class DeclaredTypeGuard {
 		StringBuilder rewritten = new StringBuilder();
 		int copied = 0;
 		for (TableDefinition.Column column : TableDefinition.parse(sql).columns()) {
-			Matcher type = TYPE.matcher(sql.substring(column.type(), column.typeEnd()));
+			Matcher type = TYPE.matcher(column.declaredType());
 			if (type.matches() && (type.group(3).isEmpty() || !type.group(1).isEmpty())) {
 				String replacement = type.group(3).isEmpty()
 						? REPLACEMENTS.getOrDefault(type.group(2).toUpperCase(Locale.ROOT), "")
 						: type.group(2) + type.group(3);
-				rewritten.append(sql, copied, column.type()).append(replacement);
-				copied = column.typeEnd();
+				rewritten.append(sql, copied, column.typeSpan().start()).append(replacement);
+				copied = column.typeSpan().end();
 			}
 		}
 		return (copied == 0) ? sql : rewritten.append(sql, copied, sql.length()).toString();

@@ -43,7 +43,7 @@ public final class GeneratedIds {
 		}
 		TableDefinition table = TableDefinition.parse(sql);
 		for (TableDefinition.Column column : table.columns()) {
-			Marker marker = Marker.find(sql.substring(column.type(), column.end()));
+			Marker marker = Marker.find(sql.substring(column.typeSpan().start(), Math.max(column.typeSpan().start(), column.end())));
 			if (marker != null) {
 				return rewrite(sql, column, table.primaryKeyOf(column), marker);
 			}
@@ -53,8 +53,8 @@ public final class GeneratedIds {
 
 	private static String rewrite(String sql, TableDefinition.Column column, TableDefinition.@Nullable Key key,
 			Marker marker) throws SQLException {
-		int markerStart = column.type() + marker.start();
-		int markerEnd = column.type() + marker.end();
+		int markerStart = column.typeSpan().start() + marker.start();
+		int markerEnd = column.typeSpan().start() + marker.end();
 		if (key == null) {
 			throw SqlExceptions.syntax("The column " + column.name() + " can't be "
 					+ sql.substring(markerStart, markerEnd).toUpperCase(Locale.ROOT)
@@ -62,12 +62,12 @@ public final class GeneratedIds {
 					+ column.name() + " as INTEGER PRIMARY KEY AUTOINCREMENT, or set its values in the application",
 					"42000");
 		}
-		String constraints = sql.substring(column.typeEnd(), column.end());
-		if (markerStart >= column.typeEnd()) {
-			constraints = sql.substring(column.typeEnd(), markerStart).stripTrailing()
+		String constraints = sql.substring(column.typeSpan().end(), column.end());
+		if (markerStart >= column.typeSpan().end()) {
+			constraints = sql.substring(column.typeSpan().end(), markerStart).stripTrailing()
 					+ sql.substring(markerEnd, column.end());
 		}
-		String start = sql.substring(0, column.type()) + "INTEGER";
+		String start = sql.substring(0, column.typeSpan().start()) + "INTEGER";
 		if (key.inline()) {
 			return start + spaced(PRIMARY_KEY.matcher(constraints).replaceFirst("$0 AUTOINCREMENT"))
 					+ sql.substring(column.end());

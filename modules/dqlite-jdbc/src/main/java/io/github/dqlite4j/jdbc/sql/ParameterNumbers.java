@@ -7,7 +7,7 @@ import java.util.Map;
  * Numbers the parameters of a statement like the engine: {@code ?} is one more than the
  * highest number so far, {@code ?5} is 5, and a repeated name keeps its number.
  */
-final class ParameterNumbers {
+public final class ParameterNumbers {
 
 	private static final int MAX_LENGTH = 7;
 
@@ -20,7 +20,7 @@ final class ParameterNumbers {
 	 * @param text the parameter as written in the statement
 	 * @return the number, or 0 if it exceeds the limit
 	 */
-	int next(String text) {
+	public int next(String text) {
 		int number;
 		if (text.equals("?")) {
 			number = this.highest + 1;
@@ -39,7 +39,7 @@ final class ParameterNumbers {
 	 * Return the highest number so far, which is the number of values that the statement
 	 * needs.
 	 */
-	int highest() {
+	public int highest() {
 		return this.highest;
 	}
 

@@ -68,7 +68,7 @@ public record SqlToken(String sql, Type type, int start, int end) {
 	 * Return the text of this token.
 	 * @return the text of the token
 	 */
-	String text() {
+	public String text() {
 		return this.sql.substring(this.start, this.end);
 	}
 
@@ -76,7 +76,7 @@ public record SqlToken(String sql, Type type, int start, int end) {
 	 * Return the name in this token, without quotes.
 	 * @return the name
 	 */
-	String name() {
+	public String name() {
 		String text = text();
 		if (this.type != Type.QUOTED_NAME && this.type != Type.LITERAL || text.length() < 2) {
 			return text;

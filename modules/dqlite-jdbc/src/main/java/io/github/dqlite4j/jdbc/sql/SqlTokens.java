@@ -36,6 +36,18 @@ public final class SqlTokens {
 	}
 
 	/**
+	 * Return all tokens of a text.
+	 */
+	public static List<SqlToken> all(String sql) {
+		List<SqlToken> tokens = new ArrayList<>();
+		SqlTokenizer tokenizer = new SqlTokenizer(sql);
+		for (SqlToken token = tokenizer.next(); token != null; token = tokenizer.next()) {
+			tokens.add(token);
+		}
+		return tokens;
+	}
+
+	/**
 	 * Return the token at an index, or {@code null} behind the end.
 	 */
 	private @Nullable SqlToken token(int index) {

@@ -1,121 +1,94 @@
 package io.github.dqlite4j.jdbc.sql;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
 /**
  * The columns and constraints of a {@code CREATE TABLE} or {@code ALTER TABLE … ADD
- * COLUMN}. Empty for other statements and {@code CREATE TABLE … AS}.
+ * COLUMN}, with their positions in the text. It has none for other statements and
+ * {@code CREATE TABLE … AS}. The text does not have to be valid.
  */
 public final class TableDefinition {
 
-	private static final Set<String> TABLE_CONSTRAINTS = Set.of("CONSTRAINT", "PRIMARY", "UNIQUE", "CHECK", "FOREIGN");
+	private final TableReader parts;
 
-	private static final Set<String> COLUMN_CONSTRAINTS = Set.of("CONSTRAINT", "PRIMARY", "UNIQUE", "CHECK", "NOT",
-			"NULL", "DEFAULT", "COLLATE", "REFERENCES", "GENERATED", "AS", "COMMENT");
+	private final @Nullable Key primaryKey;
 
-	private static final Set<String> AS = Set.of("AS");
-
-	private final SqlTokens tokens;
-
-	private final List<Column> columns = new ArrayList<>();
-
-	private final List<Key> keys = new ArrayList<>();
-
-	private final List<ForeignKey> foreignKeys = new ArrayList<>();
-
-	private TableDefinition(String sql) {
-		this.tokens = new SqlTokens(sql);
+	private TableDefinition(TableReader parts) {
+		this.parts = parts;
+		this.primaryKey = parts.keys.stream().filter(Key::primary).findFirst().orElse(null);
 	}
 
 	public static TableDefinition parse(String sql) {
-		TableDefinition table = new TableDefinition(sql);
-		table.read();
-		return table;
+		return new TableDefinition(TableReader.read(sql));
 	}
 
-	private void read() {
-		if (this.tokens.skip("ALTER", "TABLE")) {
-			this.tokens.takeQualifiedName();
-			if (this.tokens.skip("ADD")) {
-				this.tokens.skip("COLUMN");
-				readItem();
-			}
-			return;
-		}
-		while (!this.tokens.isAtEnd() && !this.tokens.is('(') && !this.tokens.isAny(AS)) {
-			this.tokens.skipOne();
-		}
-		if (this.tokens.skip('(')) {
-			do {
-				readItem();
-			}
-			while (this.tokens.skip(','));
-		}
+	/**
+	 * Return the name of the table without schema and quotes; empty if the statement
+	 * neither creates nor alters one.
+	 */
+	public String name() {
+		return this.parts.name;
 	}
 
-	private void readItem() {
-		int separator = this.tokens.previousEnd() - 1;
-		List<String> column = List.of();
-		int type = -1;
-		int typeEnd = -1;
-		if (!this.tokens.isAny(TABLE_CONSTRAINTS)) {
-			column = List.of(this.tokens.takeName());
-			type = this.tokens.start();
-			typeEnd = type;
-			while (!this.tokens.isAtEndOfItem() && !this.tokens.isAny(COLUMN_CONSTRAINTS)) {
-				this.tokens.skipOne();
-				typeEnd = this.tokens.previousEnd();
-			}
-		}
-		while (!this.tokens.isAtEndOfItem()) {
-			String name = this.tokens.skip("CONSTRAINT") ? this.tokens.takeName() : null;
-			readConstraint(separator, column, name);
-		}
-		if (!column.isEmpty()) {
-			this.columns.add(new Column(column.get(0), type, typeEnd, this.tokens.previousEnd()));
-		}
+	/**
+	 * Return the text inside the parentheses, or the column that is added. If there is
+	 * neither, it is empty and marks where reading stopped.
+	 */
+	public Span body() {
+		return this.parts.body;
 	}
 
-	private void readConstraint(int separator, List<String> column, @Nullable String name) {
-		boolean primary = this.tokens.skip("PRIMARY", "KEY");
-		if (primary || this.tokens.skip("UNIQUE")) {
-			List<String> names = column.isEmpty() ? this.tokens.takeNames() : column;
-			this.keys.add(new Key(name, names, primary, !column.isEmpty(), separator, this.tokens.previousEnd()));
-		}
-		else if (this.tokens.skip("FOREIGN", "KEY")) {
-			this.tokens.takeNames();
-			this.tokens.skip("REFERENCES");
-			readForeignKey(name);
-		}
-		else if (this.tokens.skip("REFERENCES")) {
-			readForeignKey(name);
-		}
-		else if (!this.tokens.isAtEndOfItem()) {
-			this.tokens.skipOne();
-		}
+	/**
+	 * Return what the commas of the body separate.
+	 */
+	public List<Item> items() {
+		return this.parts.items;
 	}
 
-	private void readForeignKey(@Nullable String name) {
-		this.tokens.takeName();
-		this.tokens.takeNames();
-		while (this.tokens.skip("MATCH") || this.tokens.skip("ON", "DELETE") || this.tokens.skip("ON", "UPDATE")) {
-			if (!this.tokens.skip("SET", "NULL") && !this.tokens.skip("SET", "DEFAULT")
-					&& !this.tokens.skip("NO", "ACTION")) {
-				this.tokens.takeName();
-			}
-		}
-		this.tokens.skip("NOT", "DEFERRABLE");
-		boolean deferrable = this.tokens.skip("DEFERRABLE");
-		boolean deferred = deferrable && this.tokens.skip("INITIALLY", "DEFERRED");
-		this.foreignKeys.add(new ForeignKey(name, deferrable, deferred));
+	public List<Column> columns() {
+		return this.parts.columns;
 	}
 
-	List<Column> columns() {
-		return this.columns;
+	public boolean withoutRowid() {
+		return this.parts.withoutRowid;
+	}
+
+	/**
+	 * Return whether a column is the alias of the rowid.
+	 */
+	public boolean isRowid(Column column) {
+		Key key = primaryKeyOf(column);
+		if (key == null || withoutRowid() || key.inline() && this.parts.descendingKey) {
+			return false;
+		}
+		// for SQLite, a COMMENT behind the type is a part of it
+		boolean commented = !column.constraints().isEmpty() && column.constraints().get(0).kind().equals("COMMENT");
+		SqlTokens type = new SqlTokens(column.declaredType());
+		return !commented && type.takeName().equalsIgnoreCase("INTEGER") && type.isAtEnd();
+	}
+
+	/**
+	 * Return the primary key and the unique constraints in the order of the text.
+	 */
+	public List<Key> keys() {
+		return this.parts.keys;
+	}
+
+	/**
+	 * Return the expressions of all CHECK constraints, without their parentheses.
+	 */
+	public List<Span> checks() {
+		return this.parts.checks;
+	}
+
+	/**
+	 * Return the foreign keys in the order of the text.
+	 */
+	public List<ForeignKey> foreignKeys() {
+		return this.parts.foreignKeys;
 	}
 
 	/**
@@ -123,10 +96,8 @@ public final class TableDefinition {
 	 * @return the constraint, or {@code null} if there is none
 	 */
 	@Nullable Key primaryKeyOf(Column column) {
-		return this.keys.stream()
-			.filter((key) -> key.primary() && hasSameNames(key.columns(), List.of(column.name())))
-			.findFirst()
-			.orElse(null);
+		Key key = this.primaryKey;
+		return (key != null && hasSameNames(key.columns(), List.of(column.name()))) ? key : null;
 	}
 
 	/**
@@ -135,9 +106,10 @@ public final class TableDefinition {
 	 * @return the name, or {@code null} if the constraint does not exist or has no name
 	 */
 	public @Nullable String keyName(List<String> names) {
-		return this.keys.stream()
-			.filter((key) -> key.name() != null && hasSameNames(key.columns(), names))
+		return keys().stream()
+			.filter((key) -> hasSameNames(key.columns(), names))
 			.map(Key::name)
+			.filter(Objects::nonNull)
 			.findFirst()
 			.orElse(null);
 	}
@@ -148,21 +120,94 @@ public final class TableDefinition {
 	}
 
 	/**
-	 * Return the foreign keys in the order of the text.
+	 * A part of a text.
+	 *
+	 * @param start the start position
+	 * @param end the end position, exclusive
 	 */
-	public List<ForeignKey> foreignKeys() {
-		return this.foreignKeys;
+	public record Span(int start, int end) {
+
+		/**
+		 * Return this part of a text.
+		 * @param sql the text that was parsed
+		 */
+		public String of(String sql) {
+			return sql.substring(this.start, this.end);
+		}
+
+	}
+
+	/**
+	 * A column, or constraints of the table. SQLite needs no comma between the latter.
+	 *
+	 * @param span its text, from the first token to the last
+	 * @param padded all text between its commas or parentheses, with comments
+	 * @param column the column, or {@code null} for constraints of the table
+	 * @param constraints the constraints of the column or the table
+	 */
+	public record Item(Span span, Span padded, @Nullable Column column, List<Constraint> constraints) {
+
 	}
 
 	/**
 	 * A column.
 	 *
 	 * @param name its name without quotes
-	 * @param type the start of its type in the text
-	 * @param typeEnd the end of its type and start of its constraints
-	 * @param end the end of the column
+	 * @param declaredType its type as written; empty if it has none
+	 * @param nameSpan its name as written
+	 * @param typeSpan its type
+	 * @param end the end of its definition
+	 * @param constraints the clauses behind the type
 	 */
-	record Column(String name, int type, int typeEnd, int end) {
+	public record Column(String name, String declaredType, Span nameSpan, Span typeSpan, int end,
+			List<Constraint> constraints) {
+
+		/**
+		 * Return whether it is declared NOT NULL.
+		 */
+		public boolean notNull() {
+			return this.constraints.stream().anyMatch((constraint) -> constraint.kind().equals("NOT"));
+		}
+
+		/**
+		 * Return the default value with its sign or parentheses, or {@code null}.
+		 */
+		public @Nullable Span defaultValue() {
+			return expression("DEFAULT");
+		}
+
+		/**
+		 * Return the expression of a generated column without its parentheses, or
+		 * {@code null}.
+		 */
+		public @Nullable Span generated() {
+			return expression("GENERATED");
+		}
+
+		private @Nullable Span expression(String kind) {
+			Span last = null;
+			for (Constraint constraint : this.constraints) {
+				if (constraint.kind().equals(kind)) {
+					last = constraint.expression();
+				}
+			}
+			return last;
+		}
+
+	}
+
+	/**
+	 * A constraint or another clause, such as a default value.
+	 *
+	 * @param name its name without quotes, or {@code null}
+	 * @param kind its first keyword in upper case, such as {@code PRIMARY}; {@code NOT}
+	 * is NOT NULL, and {@code GENERATED} is also the short form with {@code AS}
+	 * @param columns the columns of a key of the table
+	 * @param span its text, with the name
+	 * @param expression the expression of a CHECK, DEFAULT or generated column
+	 */
+	public record Constraint(@Nullable String name, String kind, List<String> columns, Span span,
+			@Nullable Span expression) {
 
 	}
 
@@ -173,11 +218,12 @@ public final class TableDefinition {
 	 * @param columns its columns
 	 * @param primary whether it is the primary key
 	 * @param inline whether it is declared with its column
-	 * @param start the start of the item with the constraint, including the comma before
-	 * it
-	 * @param end the end of the constraint
+	 * @param start the start of the constraint; if it is all of its item, the comma
+	 * before it
+	 * @param end the end of its keywords and columns
 	 */
-	record Key(@Nullable String name, List<String> columns, boolean primary, boolean inline, int start, int end) {
+	public record Key(@Nullable String name, List<String> columns, boolean primary, boolean inline, int start,
+			int end) {
 
 	}
 
