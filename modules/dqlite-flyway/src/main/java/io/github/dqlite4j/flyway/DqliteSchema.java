@@ -3,6 +3,7 @@ package io.github.dqlite4j.flyway;
 import java.sql.SQLException;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.internal.database.base.Schema;
 import org.flywaydb.core.internal.jdbc.JdbcTemplate;
@@ -14,7 +15,7 @@ public class DqliteSchema extends Schema<DqliteDatabase, DqliteTable> {
 
 	static final String MAIN = "main";
 
-	private static final String OBJECTS = "SELECT name FROM pragma_table_list"
+	private static final String OBJECTS = SqlParser.VERBATIM + " SELECT name FROM pragma_table_list"
 			+ " WHERE schema = 'main' AND name NOT GLOB 'sqlite_*' AND type IN ";
 
 	DqliteSchema(JdbcTemplate jdbcTemplate, DqliteDatabase database, String name) {

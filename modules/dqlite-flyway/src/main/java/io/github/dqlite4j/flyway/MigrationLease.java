@@ -5,6 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +42,7 @@ final class MigrationLease {
 		if (!this.history.exists()) {
 			return null;
 		}
-		try (PreparedStatement statement = this.connection.prepareStatement("SELECT installed_by, installed_on FROM "
+		try (PreparedStatement statement = this.connection.prepareStatement(SqlParser.VERBATIM + " SELECT installed_by, installed_on FROM "
 				+ this.history + " WHERE installed_rank = ? AND installed_on > "
 				+ DqliteDatabase.now("-" + MINUTES + " minutes"))) {
 			statement.setInt(1, RANK);
@@ -65,7 +66,7 @@ final class MigrationLease {
 		delete();
 		this.taken = true;
 		try (PreparedStatement statement = this.connection
-			.prepareStatement(this.database.getInsertStatement(this.history))) {
+			.prepareStatement(SqlParser.verbatim(this.database.getInsertStatement(this.history)))) {
 			statement.setInt(1, RANK);
 			statement.setString(2, null);
 			statement.setString(3, "A migration runs outside of a transaction");

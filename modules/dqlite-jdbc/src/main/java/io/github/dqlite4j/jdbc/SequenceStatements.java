@@ -251,7 +251,7 @@ final class SequenceStatements {
 	}
 
 	private void execute(String sql, Parameters parameters, Deadline deadline) throws SQLException {
-		this.connection.executor().execute(SqlParser.parse(sql).get(0), parameters, deadline);
+		this.connection.executor().execute(SqlParser.parse(SqlParser.verbatim(sql)).get(0), parameters, deadline);
 	}
 
 	private @Nullable SequenceDefinition find(String name, Deadline deadline) throws SQLException {

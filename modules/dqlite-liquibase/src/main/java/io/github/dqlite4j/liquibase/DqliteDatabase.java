@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 import io.github.dqlite4j.jdbc.DqliteConnection;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import liquibase.CatalogAndSchema;
 import liquibase.database.AbstractJdbcDatabase;
 import liquibase.database.DatabaseConnection;
@@ -185,7 +186,7 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 			throws DatabaseException {
 		try (Statement statement = connection().createStatement()) {
 			List<String> script = new ArrayList<>(List.of("PRAGMA defer_foreign_keys = ON"));
-			try (ResultSet result = statement.executeQuery(DROP_ALL)) {
+			try (ResultSet result = statement.executeQuery(SqlParser.verbatim(DROP_ALL))) {
 				while (result.next()) {
 					script.add(result.getString(1));
 				}
@@ -328,7 +329,7 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 				}
 			}
 			List<String> violations = new ArrayList<>();
-			try (ResultSet result = statement.executeQuery(VIOLATIONS)) {
+			try (ResultSet result = statement.executeQuery(SqlParser.verbatim(VIOLATIONS))) {
 				while (result.next()) {
 					violations.add(result.getLong(3) + " rows of " + result.getString(1) + " refer to missing rows of "
 							+ result.getString(2));

@@ -2,6 +2,7 @@ package io.github.dqlite4j.liquibase;
 
 import java.sql.SQLException;
 
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import liquibase.database.Database;
 import liquibase.exception.DatabaseException;
 import liquibase.exception.UnexpectedLiquibaseException;
@@ -39,7 +40,7 @@ public class DqliteSequences extends SequenceSnapshotGenerator {
 		try {
 			boolean any = new TableRebuild(((DqliteDatabase) database).connection(), "dqlite_sequence")
 				.definition() != null;
-			return new RawParameterizedSqlStatement(any ? SELECT : "SELECT NULL AS SEQUENCE_NAME WHERE 0");
+			return new RawParameterizedSqlStatement(any ? SqlParser.verbatim(SELECT) : "SELECT NULL AS SEQUENCE_NAME WHERE 0");
 		}
 		catch (SQLException | DatabaseException ex) {
 			throw new UnexpectedLiquibaseException("The sequences can't be read", ex);

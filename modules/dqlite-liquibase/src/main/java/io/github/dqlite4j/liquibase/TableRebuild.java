@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,14 +109,14 @@ final class TableRebuild {
 		List<String> script = new ArrayList<>();
 		script.add("PRAGMA defer_foreign_keys = ON");
 		addForEach(references, PROTECT, (row) -> true, script);
-		script.add("CREATE TABLE " + COPY + " AS SELECT " + columns + " FROM " + name);
+		script.add(SqlParser.verbatim("CREATE TABLE " + COPY + " AS SELECT " + columns + " FROM " + name));
 		script.add("DROP TABLE " + name);
 		script.add(definition.toString());
 		addForEach(references, List.of(INDEX),
 				(row) -> row[0].equalsIgnoreCase(this.table) && row[2].lines().allMatch(definition::hasColumn), script);
 		// a foreign key can refer to a unique index
 		addObjects("index", definition, script);
-		script.add("INSERT INTO " + name + " (" + columns + ") SELECT " + columns + " FROM " + COPY);
+		script.add(SqlParser.verbatim("INSERT INTO " + name + " (" + columns + ") SELECT " + columns + " FROM " + COPY));
 		script.add("DROP TABLE " + COPY);
 		addForEach(references, UNPROTECT, (row) -> true, script);
 		if (definition.toString().toUpperCase(Locale.ROOT).contains("AUTOINCREMENT")) {
@@ -144,7 +145,7 @@ final class TableRebuild {
 				+ "AND type = ? AND sql IS NOT NULL ORDER BY rowid", this.table, type)) {
 			if (names("SELECT name FROM pragma_index_info(?) WHERE name IS NOT NULL", object[1]).stream()
 				.allMatch(definition::hasColumn)) {
-				script.add(object[0]);
+				script.add(SqlParser.verbatim(object[0]));
 			}
 		}
 	}
@@ -164,7 +165,7 @@ final class TableRebuild {
 	}
 
 	private List<String[]> query(String sql, String... parameters) throws SQLException {
-		try (PreparedStatement statement = this.connection.prepareStatement(sql)) {
+		try (PreparedStatement statement = this.connection.prepareStatement(SqlParser.verbatim(sql))) {
 			for (int i = 0; i < parameters.length; i++) {
 				statement.setString(i + 1, parameters[i]);
 			}

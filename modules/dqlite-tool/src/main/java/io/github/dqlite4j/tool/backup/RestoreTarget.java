@@ -16,6 +16,7 @@ import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +24,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The database to restore into, in many transactions. While the restore is unfinished,
  * the database contains a journal table that counts the transactions. After a failover,
- * the count shows whether a transaction in doubt was applied or must be repeated.
+ * the count shows whether a transaction in doubt was applied or must be repeated. All
+ * statements run verbatim, so that values and definitions arrive as they are in the file.
  */
 final class RestoreTarget implements Closeable {
 
@@ -92,8 +94,7 @@ final class RestoreTarget implements Closeable {
 				current.setAutoCommit(false);
 				execute(current, "CREATE TABLE " + JOURNAL + " (source TEXT NOT NULL, started TEXT NOT NULL,"
 						+ " step INTEGER NOT NULL)");
-				try (var insert = current
-					.prepareStatement("INSERT INTO " + JOURNAL + " VALUES (?, datetime('now'), 0)")) {
+				try (var insert = prepare(current, "INSERT INTO " + JOURNAL + " VALUES (?, datetime('now'), 0)")) {
 					insert.setString(1, source);
 					insert.executeUpdate();
 				}
@@ -186,7 +187,7 @@ final class RestoreTarget implements Closeable {
 	 */
 	List<String> texts(String sql) throws SQLException {
 		List<String> texts = new ArrayList<>();
-		try (Statement statement = connect().createStatement(); ResultSet rows = statement.executeQuery(sql)) {
+		try (Statement statement = connect().createStatement(); ResultSet rows = statement.executeQuery(SqlParser.verbatim(sql))) {
 			while (rows.next()) {
 				String text = rows.getString(1);
 				texts.add((text != null) ? text : "0");
@@ -197,8 +198,12 @@ final class RestoreTarget implements Closeable {
 
 	static void execute(Connection connection, String sql) throws SQLException {
 		try (Statement statement = connection.createStatement()) {
-			statement.execute(sql);
+			statement.execute(SqlParser.verbatim(sql));
 		}
+	}
+
+	static PreparedStatement prepare(Connection connection, String sql) throws SQLException {
+		return connection.prepareStatement(SqlParser.verbatim(sql));
 	}
 
 	/**

@@ -105,7 +105,7 @@ final class RowBatchBuffer {
 	}
 
 	private void write(Connection connection, boolean[] form, List<Row> batch) throws SQLException {
-		try (PreparedStatement insert = connection.prepareStatement(this.table.insertSql(form))) {
+		try (PreparedStatement insert = RestoreTarget.prepare(connection, this.table.insertSql(form))) {
 			for (Row row : batch) {
 				for (int i = 0; i < this.width; i++) {
 					insert.setObject(i + 1, row.values()[i]);

@@ -148,8 +148,8 @@ final class TableCopy {
 	 * The driver may have renamed types, so this is not the text in the file.
 	 */
 	private String definition(Connection connection) throws SQLException {
-		try (PreparedStatement query = connection
-			.prepareStatement("SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = ?")) {
+		try (PreparedStatement query = RestoreTarget.prepare(connection,
+				"SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = ?")) {
 			query.setString(1, this.table.name());
 			try (ResultSet row = query.executeQuery()) {
 				row.next();
@@ -160,8 +160,8 @@ final class TableCopy {
 
 	private void define(Connection connection, String sql) throws SQLException {
 		RestoreTarget.set(connection, "writable_schema = ON");
-		try (PreparedStatement update = connection
-			.prepareStatement("UPDATE sqlite_schema SET sql = ? WHERE type = 'table' AND name = ?")) {
+		try (PreparedStatement update = RestoreTarget.prepare(connection,
+				"UPDATE sqlite_schema SET sql = ? WHERE type = 'table' AND name = ?")) {
 			update.setString(1, sql);
 			update.setString(2, this.table.name());
 			update.executeUpdate();

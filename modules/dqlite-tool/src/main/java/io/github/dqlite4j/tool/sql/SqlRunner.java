@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+
 /**
  * Runs statements and prints their results.
  */
@@ -72,11 +74,11 @@ final class SqlRunner {
 	}
 
 	/**
-	 * Return the first column of a query.
+	 * Return the first column of a query on the catalogue.
 	 */
 	List<String> texts(String sql, String... parameters) throws SQLException {
 		List<String> texts = new ArrayList<>();
-		try (var statement = this.connection.prepareStatement(sql)) {
+		try (var statement = this.connection.prepareStatement(SqlParser.verbatim(sql))) {
 			for (int i = 0; i < parameters.length; i++) {
 				statement.setString(i + 1, parameters[i]);
 			}

@@ -11,10 +11,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs SQL on a connection.
+ * Runs SQL on a connection, verbatim: a history keeps and compares values as they are
+ * stored.
  */
 final class Database {
 
@@ -59,7 +61,7 @@ final class Database {
 	void run(String... statements) throws SQLException {
 		try (Statement statement = this.connection.createStatement()) {
 			for (String sql : statements) {
-				statement.execute(sql);
+				statement.execute(SqlParser.verbatim(sql));
 			}
 		}
 	}
@@ -103,8 +105,7 @@ final class Database {
 	private int updateAll(String before, List<? extends Collection<@Nullable Object>> rows, int atOnce, String after)
 			throws SQLException {
 		String row = "(" + String.join(",", Collections.nCopies(rows.get(0).size(), "?")) + ")";
-		try (PreparedStatement statement = this.connection
-			.prepareStatement(before + String.join(",", Collections.nCopies(atOnce, row)) + after)) {
+		try (PreparedStatement statement = prepare(before + String.join(",", Collections.nCopies(atOnce, row)) + after)) {
 			int changed = 0;
 			for (int i = 0; i < rows.size(); i += atOnce) {
 				int parameter = 1;
@@ -157,7 +158,7 @@ final class Database {
 	}
 
 	private PreparedStatement prepare(String sql, @Nullable Object... parameters) throws SQLException {
-		PreparedStatement statement = this.connection.prepareStatement(sql);
+		PreparedStatement statement = this.connection.prepareStatement(SqlParser.verbatim(sql));
 		for (int i = 0; i < parameters.length; i++) {
 			statement.setObject(i + 1, parameters[i]);
 		}

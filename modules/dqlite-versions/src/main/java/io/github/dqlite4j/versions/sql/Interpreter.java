@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.versions.history.Literals;
 import io.github.dqlite4j.versions.history.TableChange;
 import io.github.dqlite4j.versions.sql.SqlText.Token;
@@ -89,7 +90,7 @@ final class Interpreter {
 			.stream()
 			.map((column) -> Literals.of(column.getValue()) + " AS " + column.getKey())
 			.collect(Collectors.joining(", "));
-		return new Interpretation("SELECT " + columns, 0, true);
+		return new Interpretation(SqlParser.verbatim("SELECT " + columns), 0, true);
 	}
 
 	/**
