@@ -50,6 +50,7 @@ class ArchitectureTests {
 			Map.entry("client", "protocol client.tls client.net client.leader client.internal"),
 			Map.entry("client.internal", "protocol"), Map.entry("client.backup", "protocol client.net client"),
 			Map.entry("jdbc.internal.backup", ""),
+			Map.entry("jdbc.internal.values", "jdbc.type"),
 			Map.entry("jdbc.type", "protocol client.tls client.net client.leader"),
 			Map.entry("jdbc.sql", "protocol jdbc.type"), Map.entry("jdbc.metadata", "protocol jdbc.sql"),
 			Map.entry("jdbc.internal.nesting", "protocol client.net client jdbc.type jdbc.sql"),

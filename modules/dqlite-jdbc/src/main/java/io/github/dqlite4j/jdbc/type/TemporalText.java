@@ -9,11 +9,8 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
-import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
-import java.time.temporal.TemporalQueries;
-import java.util.Locale;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  * {@code 14:30:00.000000000}, {@code 2026-11-21 14:30:00.000000000}, and with a trailing
  * {@code Z} for an instant, which is always in UTC. The date and time functions of SQLite
  * support all of these. Parsing also accepts a {@code T} as the separator, missing
- * seconds, any number of fractional digits and any offset. A date that does not exist,
- * such as February 30, is an error.
+ * seconds, up to nine fractional digits, fields of one digit, blanks around the parts,
+ * and offsets such as {@code +02}, {@code +0200}, {@code +02:00} and {@code UTC}. A date
+ * that does not exist, such as February 30, is an error.
  */
 public final class TemporalText {
 
@@ -37,28 +35,6 @@ public final class TemporalText {
 		.appendLiteral(' ')
 		.append(TIME)
 		.toFormatter();
-
-	private static final DateTimeFormatter LENIENT = new DateTimeFormatterBuilder().parseCaseInsensitive()
-		.appendOptional(DateTimeFormatter.ISO_LOCAL_DATE)
-		.optionalStart()
-		.appendPattern("['T'][ ]")
-		.appendValue(ChronoField.HOUR_OF_DAY, 2)
-		.appendLiteral(':')
-		.appendValue(ChronoField.MINUTE_OF_HOUR, 2)
-		.optionalStart()
-		.appendLiteral(':')
-		.appendValue(ChronoField.SECOND_OF_MINUTE, 2)
-		.optionalStart()
-		.appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
-		.optionalEnd()
-		.optionalEnd()
-		.appendPattern("[ ]")
-		.optionalStart()
-		.appendOffset("+HH:MM:ss", "Z")
-		.optionalEnd()
-		.optionalEnd()
-		.toFormatter(Locale.ROOT)
-		.withResolverStyle(ResolverStyle.STRICT);
 
 	private TemporalText() {
 	}
@@ -91,13 +67,7 @@ public final class TemporalText {
 	 * @throws DateTimeException if it is neither a date nor a time
 	 */
 	public static Parts parse(String text) {
-		TemporalAccessor parsed = LENIENT.parse(text);
-		LocalDate date = parsed.query(TemporalQueries.localDate());
-		LocalTime time = parsed.query(TemporalQueries.localTime());
-		if (date == null && time == null) {
-			throw new DateTimeException("'" + text + "' is not a date or time");
-		}
-		return new Parts(date, time, parsed.query(TemporalQueries.offset()));
+		return new TemporalScanner(text).scan();
 	}
 
 	/**

@@ -1,0 +1,166 @@
+package io.github.dqlite4j.jdbc.internal.values;
+
+import java.math.BigDecimal;
+import java.sql.SQLException;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives a value the form in which its type is stored.
+ */
+public final class Conversions {
+
+	private static final Refusal NO_BOOLEAN = new Refusal("22P02", "is not a boolean: use true or false");
+
+	private static final Refusal NO_UUID = new Refusal("22P02",
+			"is not a UUID: write 32 hexadecimal digits in groups of 8-4-4-4-12");
+
+	private static final Refusal NO_JSON = new Refusal("22P02",
+			"is not JSON: correct its syntax, and nest it at most 1000 deep");
+
+	private static final Refusal NO_INTEGER = new Refusal("22P02", "is not an integer: write it like -1234");
+
+	private static final Refusal NO_DOUBLE = new Refusal("22003",
+			"is out of range for a double: use a column of the type DECIMAL_TEXT(p,s)");
+
+	private static final Refusal NO_OPERAND = new Refusal("42883",
+			"can't be calculated with as a number: calculate in the application or with date functions");
+
+	private static final Pattern WORD = Pattern.compile("\\s*+(\\w{1,5}+)\\s*+");
+
+	private static final Pattern INTEGER = Pattern.compile("\\s*+[+-]?+\\d++\\s*+");
+
+	private static final Pattern UUID = Pattern.compile("(?:\\p{XDigit}{4}-?){7}\\p{XDigit}{4}");
+
+	/**
+	 * The most characters that a double has as a text, since it may have an exponent.
+	 */
+	private static final int DOUBLE_LENGTH = 24;
+
+	private Conversions() {
+	}
+
+	/**
+	 * Return the stored form of a value.
+	 * @param value the value
+	 * @param type {@code date}, {@code time}, {@code timestamp}, {@code wall},
+	 * {@code instant}, {@code utc}, {@code boolean}, {@code uuid}, {@code json},
+	 * {@code text}, {@code integer}, {@code double} or {@code number}; or {@code first}
+	 * or {@code last} for the bounds of the spellings of a stored time
+	 * @param size the digits of a second, the characters of a text or the bits of an
+	 * integer; -1 for no limit
+	 * @param name what to name in the error if the value is not valid, or {@code null} to
+	 * return such a value unchanged
+	 * @return the stored form
+	 */
+	public static @Nullable Object convert(@Nullable Object value, String type, int size, @Nullable String name)
+			throws SQLException {
+		if (value == null) {
+			return null;
+		}
+		Object result = switch (type) {
+			case "date", "time", "timestamp", "wall", "instant", "utc" -> Times.convert(value, type, size);
+			case "first" -> Times.first(value);
+			case "last" -> Times.last(value);
+			case "boolean" -> toBoolean(value);
+			case "uuid" -> toUuid(value);
+			case "json" -> (value instanceof String text && !JsonSyntax.isValid(text)) ? NO_JSON : value;
+			case "text" -> (size > 0) ? toText(value, size) : value;
+			case "integer" -> toInteger(value, (size == 16 || size == 32) ? size : 64);
+			case "double" -> toDouble(value);
+			case "number" -> (value instanceof Number) ? value : NO_OPERAND;
+			default -> throw Refusal.UNKNOWN_OPTION.of(type, null);
+		};
+		if (!(result instanceof Refusal refusal)) {
+			return result;
+		}
+		if (name != null) {
+			throw refusal.of(value, name);
+		}
+		return value;
+	}
+
+	private static Object toBoolean(Object value) {
+		Matcher word = WORD.matcher((value instanceof String || value instanceof Long) ? value.toString() : "");
+		return switch (word.matches() ? word.group(1).toLowerCase(Locale.ROOT) : "") {
+			case "1", "t", "tr", "tru", "true", "y", "ye", "yes", "on" -> 1L;
+			case "0", "f", "fa", "fal", "fals", "false", "n", "no", "of", "off" -> 0L;
+			default -> NO_BOOLEAN;
+		};
+	}
+
+	private static Object toUuid(Object value) {
+		if (!(value instanceof String text)) {
+			return (value instanceof byte[] bytes && bytes.length == 16) ? value : NO_UUID;
+		}
+		String bare = (text.startsWith("{") && text.endsWith("}")) ? text.substring(1, text.length() - 1) : text;
+		if (!UUID.matcher(bare).matches()) {
+			return NO_UUID;
+		}
+		StringBuilder digits = new StringBuilder(bare.replace("-", "").toLowerCase(Locale.ROOT));
+		return digits.insert(20, '-').insert(16, '-').insert(12, '-').insert(8, '-').toString();
+	}
+
+	private static Object toText(Object value, int size) {
+		if (value instanceof String text) {
+			if (text.length() <= size || text.codePointCount(0, text.length()) <= size) {
+				return text;
+			}
+			int end = text.offsetByCodePoints(0, size);
+			if (text.chars().skip(end).allMatch((each) -> each == ' ')) {
+				return text.substring(0, end);
+			}
+		}
+		else if (value instanceof byte[] || length(value) <= size) {
+			return value;
+		}
+		return new Refusal("22001", "is longer than " + size + " characters: shorten it or use a wider column");
+	}
+
+	private static int length(Object number) {
+		return (number instanceof Double real && Double.isFinite(real))
+				? Math.min(Decimals.ofFinite(real).toPlainString().length(), DOUBLE_LENGTH)
+				: number.toString().length();
+	}
+
+	private static Object toInteger(Object value, int bits) {
+		Long whole;
+		if (value instanceof Long number) {
+			whole = number;
+		}
+		else if (value instanceof Double number) {
+			whole = (number >= -0x1p63 && number < 0x1p63) ? Long.valueOf((long) Math.rint(number)) : null;
+		}
+		else if (value instanceof String text && INTEGER.matcher(text).matches()) {
+			BigDecimal number = Decimals.parse(text);
+			whole = (number != null && Decimals.number(number) instanceof Long fitting) ? fitting : null;
+		}
+		else {
+			return NO_INTEGER;
+		}
+		if (whole != null && whole >> (bits - 1) == whole >> 63) {
+			return whole;
+		}
+		return new Refusal("22003",
+				"is out of range for an integer of " + bits + " bits: use a smaller number or a wider type");
+	}
+
+	private static Object toDouble(Object value) {
+		if (value instanceof Number number) {
+			return number.doubleValue();
+		}
+		if (!(value instanceof String text) || !Decimals.isNumeric(text)) {
+			return Decimals.NOT_A_NUMBER;
+		}
+		BigDecimal number = Decimals.parse(text);
+		if (number == null) {
+			return NO_DOUBLE;
+		}
+		double near = Decimals.nearest(number);
+		return (Double.isInfinite(near) || near == 0 && number.signum() != 0) ? NO_DOUBLE : near;
+	}
+
+}

@@ -1,0 +1,139 @@
+package io.github.dqlite4j.jdbc.internal.values;
+
+/**
+ * Checks a text against the grammar of RFC 8259.
+ */
+final class JsonSyntax {
+
+	/**
+	 * The depth that the JSON functions of SQLite support.
+	 */
+	private static final int DEEPEST = 1000;
+
+	private static final String DIGITS = "0123456789";
+
+	private final String text;
+
+	/**
+	 * The brackets that have yet to come, the innermost last.
+	 */
+	private final StringBuilder closers = new StringBuilder();
+
+	private int position;
+
+	private JsonSyntax(String text) {
+		this.text = text;
+	}
+
+	static boolean isValid(String text) {
+		return new JsonSyntax(text).document();
+	}
+
+	private boolean document() {
+		do {
+			blanks();
+			if (take("[{")) {
+				if (this.closers.length() == DEEPEST) {
+					return false;
+				}
+				String closer = (this.text.charAt(this.position - 1) == '[') ? "]" : "}";
+				blanks();
+				if (!take(closer)) {
+					this.closers.append(closer);
+					continue;
+				}
+			}
+			else if (!scalar()) {
+				return false;
+			}
+			close();
+			if (this.closers.isEmpty()) {
+				return this.position == this.text.length();
+			}
+			if (!take(",")) {
+				return false;
+			}
+		}
+		while (closer().equals("]") || key());
+		return false;
+	}
+
+	private String closer() {
+		return this.closers.substring(this.closers.length() - 1);
+	}
+
+	private void close() {
+		blanks();
+		while (!this.closers.isEmpty() && take(closer())) {
+			this.closers.setLength(this.closers.length() - 1);
+			blanks();
+		}
+	}
+
+	private boolean key() {
+		blanks();
+		if (!take("\"") || !restOfString()) {
+			return false;
+		}
+		blanks();
+		return take(":");
+	}
+
+	private boolean scalar() {
+		return take("\"") ? restOfString() : word("true") || word("false") || word("null") || number();
+	}
+
+	private boolean restOfString() {
+		while (this.position < this.text.length()) {
+			char next = this.text.charAt(this.position++);
+			if (next == '"') {
+				return true;
+			}
+			if (next < ' ' || next == '\\' && !take("\"\\/bfnrt") && !(take("u") && hex() && hex() && hex() && hex())) {
+				return false;
+			}
+		}
+		return false;
+	}
+
+	private boolean hex() {
+		return take("0123456789abcdefABCDEF");
+	}
+
+	private boolean number() {
+		take("-");
+		if (!take("0") && !takeAll(DIGITS) || take(".") && !takeAll(DIGITS)) {
+			return false;
+		}
+		if (take("eE")) {
+			take("+-");
+			return takeAll(DIGITS);
+		}
+		return true;
+	}
+
+	private boolean word(String word) {
+		boolean found = this.text.startsWith(word, this.position);
+		this.position += found ? word.length() : 0;
+		return found;
+	}
+
+	private void blanks() {
+		takeAll(" \t\n\r");
+	}
+
+	private boolean takeAll(String characters) {
+		boolean any = false;
+		while (take(characters)) {
+			any = true;
+		}
+		return any;
+	}
+
+	private boolean take(String characters) {
+		boolean found = this.position < this.text.length() && characters.indexOf(this.text.charAt(this.position)) >= 0;
+		this.position += found ? 1 : 0;
+		return found;
+	}
+
+}

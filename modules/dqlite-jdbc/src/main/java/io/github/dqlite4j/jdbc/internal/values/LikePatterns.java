@@ -1,0 +1,51 @@
+package io.github.dqlite4j.jdbc.internal.values;
+
+import java.sql.SQLException;
+
+/**
+ * Turns patterns of LIKE into those of GLOB, which respects case.
+ */
+public final class LikePatterns {
+
+	private static final Refusal LONG_ESCAPE = new Refusal("22025",
+			"is not an escape character: give one character or none");
+
+	private static final Refusal OPEN_ESCAPE = new Refusal("22025",
+			"is a LIKE pattern that ends with its escape character: double that character or remove it");
+
+	private LikePatterns() {
+	}
+
+	/**
+	 * Return the GLOB pattern for a LIKE pattern and its escape character, which is empty
+	 * if there is none.
+	 */
+	public static String glob(String pattern, String escape) throws SQLException {
+		if (escape.codePointCount(0, escape.length()) > 1) {
+			throw LONG_ESCAPE.of(escape, null);
+		}
+		StringBuilder glob = new StringBuilder();
+		boolean escaped = false;
+		for (int point : pattern.codePoints().toArray()) {
+			if (!escaped && !escape.isEmpty() && point == escape.codePointAt(0)) {
+				escaped = true;
+				continue;
+			}
+			if (!escaped && (point == '%' || point == '_')) {
+				glob.append((point == '%') ? '*' : '?');
+			}
+			else if (point == '*' || point == '?' || point == '[') {
+				glob.append('[').appendCodePoint(point).append(']');
+			}
+			else {
+				glob.appendCodePoint(point);
+			}
+			escaped = false;
+		}
+		if (escaped) {
+			throw OPEN_ESCAPE.of(pattern, null);
+		}
+		return glob.toString();
+	}
+
+}
