@@ -1,0 +1,196 @@
+package io.github.dqlite4j.jdbc.internal.syntax;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+import io.github.dqlite4j.jdbc.sql.ParameterNumbers;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The position of the parsers in the tokens of a text.
+ */
+final class Cursor {
+
+	private static final List<String> LONG_OPERATORS = List.of("->>", "->", "||", "<=", ">=", "<>", "!=", "==", "<<",
+			">>");
+
+	/**
+	 * Words that are never a name.
+	 */
+	private static final Set<String> RESERVED = Set.of("ALL", "AND", "AS", "BETWEEN", "CASE", "COLLATE", "DEFAULT",
+			"DISTINCT", "ELSE", "ESCAPE", "EXCEPT", "EXISTS", "FROM", "GROUP", "HAVING", "IN", "INTERSECT", "INTO",
+			"IS", "ISNULL", "JOIN", "LIMIT", "NOT", "NOTNULL", "NULL", "ON", "OR", "ORDER", "RETURNING", "SELECT",
+			"SET", "THEN", "UNION", "USING", "VALUES", "WHEN", "WHERE");
+
+	/**
+	 * Names that are an alias only after AS.
+	 */
+	private static final Set<String> NO_ALIAS = Set.of("CROSS", "FULL", "INDEXED", "INNER", "LEFT", "NATURAL", "OUTER",
+			"RIGHT");
+
+	private final String sql;
+
+	private final List<SqlToken> tokens;
+
+	private final ParameterNumbers numbers = new ParameterNumbers();
+
+	private int position;
+
+	private int depth;
+
+	Cursor(String sql) {
+		this.sql = sql;
+		this.tokens = SqlTokens.all(sql);
+	}
+
+	@Nullable SqlToken peek(int ahead) {
+		return (this.position + ahead < this.tokens.size()) ? this.tokens.get(this.position + ahead) : null;
+	}
+
+	SqlToken token() {
+		SqlToken token = peek(0);
+		if (token == null) {
+			throw new NotUnderstoodException();
+		}
+		return token;
+	}
+
+	SqlToken take() {
+		SqlToken token = token();
+		this.position++;
+		return token;
+	}
+
+	int takeParameter() {
+		return this.numbers.next(take().text());
+	}
+
+	boolean isAtEnd() {
+		return peek(0) == null;
+	}
+
+	int start() {
+		return token().start();
+	}
+
+	/**
+	 * Return the text from an index to the end of the previous token.
+	 */
+	Place since(int start) {
+		return new Place(this.sql, start, this.tokens.get(this.position - 1).end());
+	}
+
+	boolean is(int ahead, String word) {
+		SqlToken token = peek(ahead);
+		return token != null && token.is(word);
+	}
+
+	boolean is(int ahead, char symbol) {
+		SqlToken token = peek(ahead);
+		return token != null && token.is(symbol);
+	}
+
+	boolean skip(char symbol) {
+		boolean found = is(0, symbol);
+		this.position += found ? 1 : 0;
+		return found;
+	}
+
+	boolean skip(String... words) {
+		for (int i = 0; i < words.length; i++) {
+			if (!is(i, words[i])) {
+				return false;
+			}
+		}
+		this.position += words.length;
+		return true;
+	}
+
+	void expect(char symbol) {
+		require(skip(symbol));
+	}
+
+	void expect(String... words) {
+		require(skip(words));
+	}
+
+	static void require(boolean condition) {
+		if (!condition) {
+			throw new NotUnderstoodException();
+		}
+	}
+
+	/**
+	 * Return the next word in upper case, or the next symbols; otherwise an empty text.
+	 */
+	String operator() {
+		SqlToken token = peek(0);
+		if (token == null || token.type() != SqlToken.Type.SYMBOL) {
+			return (token != null && token.type() == SqlToken.Type.WORD) ? token.text().toUpperCase(Locale.ROOT) : "";
+		}
+		for (String operator : LONG_OPERATORS) {
+			if (this.sql.startsWith(operator, token.start())) {
+				return operator;
+			}
+		}
+		return token.text();
+	}
+
+	void skipOperator(String operator) {
+		this.position += (token().type() == SqlToken.Type.SYMBOL) ? operator.length() : 1;
+	}
+
+	boolean isAtName() {
+		SqlToken token = peek(0);
+		return token != null && switch (token.type()) {
+			case WORD -> !RESERVED.contains(operator());
+			case QUOTED_NAME, LITERAL -> true;
+			default -> false;
+		};
+	}
+
+	String name() {
+		require(isAtName());
+		return take().name();
+	}
+
+	/**
+	 * Read names in parentheses, if there are any.
+	 */
+	List<String> names() {
+		List<String> names = new ArrayList<>();
+		if (skip('(')) {
+			do {
+				names.add(name());
+			}
+			while (skip(','));
+			expect(')');
+		}
+		return names;
+	}
+
+	@Nullable String alias() {
+		boolean isWindow = is(0, "WINDOW") && is(2, "AS");
+		return (skip("AS") || isAtName() && !NO_ALIAS.contains(operator()) && !isWindow) ? name() : null;
+	}
+
+	boolean isAtQuery(int ahead) {
+		return is(ahead, "SELECT") || is(ahead, "VALUES") || is(ahead, "WITH");
+	}
+
+	void descend() throws SQLException {
+		if (++this.depth > Limits.NESTING) {
+			throw Limits.exceeded("nests expressions and queries more than " + Limits.NESTING + " deep");
+		}
+	}
+
+	void ascend() {
+		this.depth--;
+	}
+
+}

@@ -1,0 +1,105 @@
+package io.github.dqlite4j.jdbc.internal.syntax;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An expression. Operators and the names of functions are in upper case.
+ */
+public sealed interface Expression {
+
+	Place place();
+
+	/**
+	 * A number, a text, bytes or NULL.
+	 */
+	record Literal(Place place, Kind kind, String value) implements Expression {
+
+		public enum Kind {
+
+			NUMBER, TEXT, BYTES, NULL
+
+		}
+
+	}
+
+	record Parameter(Place place, int number) implements Expression {
+	}
+
+	/**
+	 * A column, or a word such as TRUE or CURRENT_DATE.
+	 */
+	record Name(Place place, @Nullable String qualifier, String name) implements Expression {
+
+		public boolean isWord(String word) {
+			return this.place.end() - this.place.start() == word.length() && this.name.equalsIgnoreCase(word);
+		}
+
+		public boolean isDoubleQuoted() {
+			return this.qualifier == null && this.place.sql().charAt(this.place.start()) == '"';
+		}
+
+	}
+
+	/**
+	 * A sign, NOT, a test for NULL or a collation.
+	 */
+	record Unary(Place place, String operator, Expression operand) implements Expression {
+	}
+
+	/**
+	 * Operators with several spellings have one: {@code =}, {@code <>}, {@code IS} and
+	 * {@code IS NOT}.
+	 */
+	record Binary(Place place, Expression left, String operator, Expression right) implements Expression {
+	}
+
+	record Like(Place place, Expression value, boolean negated, String operator, Expression pattern,
+			@Nullable Expression escape) implements Expression {
+	}
+
+	record Between(Place place, Expression value, boolean negated, Expression low,
+			Expression high) implements Expression {
+	}
+
+	/**
+	 * Has either items or a query.
+	 */
+	record In(Place place, Expression value, boolean negated, List<Expression> items,
+			@Nullable Query query) implements Expression {
+	}
+
+	/**
+	 * A call of a function. The end of its arguments is before FILTER and OVER.
+	 */
+	record Call(Place place, String name, boolean distinct, List<Expression> arguments, List<Expression> order,
+			int argumentsEnd, @Nullable Expression filter, @Nullable Window window) implements Expression {
+	}
+
+	record Cast(Place place, Expression operand, Place type) implements Expression {
+	}
+
+	/**
+	 * The last result is that of ELSE if there are more results than conditions.
+	 */
+	record Case(Place place, @Nullable Expression subject, List<Expression> conditions,
+			List<Expression> results) implements Expression {
+	}
+
+	/**
+	 * Parentheses around one expression or a row.
+	 */
+	record Group(Place place, List<Expression> items) implements Expression {
+	}
+
+	record Subquery(Place place, boolean exists, Query query) implements Expression {
+	}
+
+	/**
+	 * The definition of a window. A frame with an offset calculates with its order.
+	 */
+	record Window(List<Expression> partition, List<Expression> order, boolean hasRangeOffset) {
+	}
+
+}

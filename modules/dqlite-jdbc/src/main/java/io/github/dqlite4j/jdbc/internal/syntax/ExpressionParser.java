@@ -1,0 +1,314 @@
+package io.github.dqlite4j.jdbc.internal.syntax;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Expression.Literal;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+
+/**
+ * Parses expressions with the precedence of SQLite, except that {@code ||} binds less
+ * than arithmetic, as in PostgreSQL.
+ */
+final class ExpressionParser {
+
+	private static final int NOT = 3;
+
+	private static final int EQUALITY = 4;
+
+	private static final int SIGN = 12;
+
+	private final Cursor cursor;
+
+	private final QueryParser queries;
+
+	ExpressionParser(Cursor cursor, QueryParser queries) {
+		this.cursor = cursor;
+		this.queries = queries;
+	}
+
+	private static int precedence(String operator) {
+		return switch (operator) {
+			case "OR" -> 1;
+			case "AND" -> 2;
+			case "=", "==", "<>", "!=", "IS", "ISNULL", "NOTNULL", "NOT", "BETWEEN", "IN", "LIKE", "ILIKE", "GLOB",
+					"MATCH", "REGEXP" ->
+				EQUALITY;
+			case "<", "<=", ">", ">=" -> 5;
+			case "&", "|", "<<", ">>" -> 6;
+			case "||" -> 7;
+			case "+", "-" -> 8;
+			case "*", "/", "%" -> 9;
+			case "->", "->>" -> 10;
+			case "COLLATE" -> 11;
+			default -> 0;
+		};
+	}
+
+	Expression expression() throws SQLException {
+		return above(0);
+	}
+
+	List<Expression> expressions() throws SQLException {
+		List<Expression> expressions = new ArrayList<>();
+		do {
+			expressions.add(expression());
+		}
+		while (this.cursor.skip(','));
+		return expressions;
+	}
+
+	/**
+	 * Read ORDER BY, if it follows.
+	 */
+	List<Expression> order() throws SQLException {
+		return this.cursor.skip("ORDER", "BY") ? terms() : List.of();
+	}
+
+	/**
+	 * Read expressions with their directions.
+	 */
+	List<Expression> terms() throws SQLException {
+		List<Expression> terms = new ArrayList<>();
+		do {
+			terms.add(expression());
+			if (!this.cursor.skip("ASC")) {
+				this.cursor.skip("DESC");
+			}
+			if (this.cursor.skip("NULLS")) {
+				this.cursor.take();
+			}
+		}
+		while (this.cursor.skip(','));
+		return terms;
+	}
+
+	/**
+	 * Read an expression whose operators bind more than a precedence.
+	 */
+	private Expression above(int least) throws SQLException {
+		this.cursor.descend();
+		Expression left = operand();
+		for (String next = this.cursor.operator(); precedence(next) > least; next = this.cursor.operator()) {
+			this.cursor.skipOperator(next);
+			left = (precedence(next) == EQUALITY) ? test(left, next) : operation(left, next);
+		}
+		this.cursor.ascend();
+		return left;
+	}
+
+	private Expression operation(Expression left, String operator) throws SQLException {
+		if (operator.equals("COLLATE")) {
+			this.cursor.name();
+			return new Expression.Unary(from(left), operator, left);
+		}
+		Expression right = above(precedence(operator));
+		// both engines take the whole concatenation as the document
+		Cursor.require(!(operator.equals("||") && right instanceof Expression.Binary binary
+				&& binary.operator().startsWith("->")));
+		return new Expression.Binary(from(left), left, operator, right);
+	}
+
+	private Place from(Expression first) {
+		return this.cursor.since(first.place().start());
+	}
+
+	private Expression test(Expression left, String word) throws SQLException {
+		boolean negated = word.equals("NOT");
+		String operator = negated ? this.cursor.take().text().toUpperCase(Locale.ROOT) : word;
+		return switch (operator) {
+			case "ISNULL", "NOTNULL", "NULL" -> new Expression.Unary(from(left), "ISNULL", left);
+			case "IN" -> in(left, negated);
+			case "BETWEEN" -> {
+				Expression low = above(NOT);
+				this.cursor.expect("AND");
+				Expression high = above(EQUALITY);
+				yield new Expression.Between(from(left), left, negated, low, high);
+			}
+			case "LIKE", "ILIKE", "GLOB", "MATCH", "REGEXP" -> {
+				Expression pattern = above(EQUALITY);
+				Expression escape = this.cursor.skip("ESCAPE") ? above(EQUALITY) : null;
+				yield new Expression.Like(from(left), left, negated, operator, pattern, escape);
+			}
+			default -> {
+				Cursor.require(!negated);
+				String spelling = equality(operator);
+				Expression right = above(EQUALITY);
+				yield new Expression.Binary(from(left), left, spelling, right);
+			}
+		};
+	}
+
+	private String equality(String operator) {
+		if (operator.equals("IS")) {
+			return (this.cursor.skip("NOT") != this.cursor.skip("DISTINCT", "FROM")) ? "IS NOT" : "IS";
+		}
+		return operator.startsWith("=") ? "=" : "<>";
+	}
+
+	private Expression in(Expression left, boolean negated) throws SQLException {
+		this.cursor.expect('(');
+		Query query = this.cursor.isAtQuery(0) ? this.queries.query() : null;
+		List<Expression> items = (query != null || this.cursor.is(0, ')')) ? List.of() : expressions();
+		this.cursor.expect(')');
+		return new Expression.In(from(left), left, negated, items, query);
+	}
+
+	private Expression operand() throws SQLException {
+		SqlToken token = this.cursor.token();
+		int start = token.start();
+		String word = this.cursor.operator();
+		switch (word) {
+			case "NOT", "-", "+", "~" -> {
+				this.cursor.take();
+				Expression operand = above(word.equals("NOT") ? NOT : SIGN);
+				return new Expression.Unary(this.cursor.since(start), word, operand);
+			}
+			case "(", "EXISTS" -> {
+				return (word.equals("(") && !this.cursor.isAtQuery(1)) ? group() : subquery();
+			}
+			case "CASE" -> {
+				return choice();
+			}
+			default -> {
+				return (word.equals("CAST") && this.cursor.is(1, '(')) ? cast() : simple(token);
+			}
+		}
+	}
+
+	private Expression simple(SqlToken token) throws SQLException {
+		int start = token.start();
+		if (token.type() == SqlToken.Type.PARAMETER) {
+			int number = this.cursor.takeParameter();
+			return new Expression.Parameter(this.cursor.since(start), number);
+		}
+		if (token.type() == SqlToken.Type.NUMBER || token.is("NULL")
+				|| token.type() == SqlToken.Type.LITERAL && !this.cursor.is(1, '.')) {
+			return literal(this.cursor.take());
+		}
+		String name = this.cursor.name();
+		if (this.cursor.skip('(')) {
+			return call(start, name.toUpperCase(Locale.ROOT));
+		}
+		String qualifier = null;
+		while (this.cursor.skip('.')) {
+			qualifier = name;
+			name = this.cursor.name();
+		}
+		return new Expression.Name(this.cursor.since(start), qualifier, name);
+	}
+
+	private Expression literal(SqlToken token) {
+		Place place = this.cursor.since(token.start());
+		String text = token.text();
+		if (token.type() != SqlToken.Type.LITERAL) {
+			return new Literal(place, token.is("NULL") ? Literal.Kind.NULL : Literal.Kind.NUMBER, text);
+		}
+		// an unclosed literal has an odd number of quotes
+		Cursor.require(text.chars().filter((c) -> c == '\'').count() % 2 == 0);
+		return text.startsWith("'") ? new Literal(place, Literal.Kind.TEXT, token.name())
+				: new Literal(place, Literal.Kind.BYTES, text);
+	}
+
+	Expression.Group group() throws SQLException {
+		int start = this.cursor.start();
+		this.cursor.expect('(');
+		List<Expression> items = expressions();
+		this.cursor.expect(')');
+		return new Expression.Group(this.cursor.since(start), items);
+	}
+
+	private Expression subquery() throws SQLException {
+		int start = this.cursor.start();
+		boolean exists = this.cursor.skip("EXISTS");
+		this.cursor.expect('(');
+		Query query = this.queries.query();
+		this.cursor.expect(')');
+		return new Expression.Subquery(this.cursor.since(start), exists, query);
+	}
+
+	private Expression choice() throws SQLException {
+		int start = this.cursor.take().start();
+		Expression subject = this.cursor.is(0, "WHEN") ? null : expression();
+		List<Expression> conditions = new ArrayList<>();
+		List<Expression> results = new ArrayList<>();
+		do {
+			this.cursor.expect("WHEN");
+			conditions.add(expression());
+			this.cursor.expect("THEN");
+			results.add(expression());
+		}
+		while (this.cursor.is(0, "WHEN"));
+		if (this.cursor.skip("ELSE")) {
+			results.add(expression());
+		}
+		this.cursor.expect("END");
+		return new Expression.Case(this.cursor.since(start), subject, conditions, results);
+	}
+
+	private Expression cast() throws SQLException {
+		int start = this.cursor.take().start();
+		this.cursor.expect('(');
+		Expression operand = expression();
+		this.cursor.expect("AS");
+		int typeStart = this.cursor.start();
+		do {
+			this.cursor.name();
+			if (this.cursor.is(0, '(')) {
+				group();
+			}
+		}
+		while (!this.cursor.is(0, ')'));
+		Place type = this.cursor.since(typeStart);
+		this.cursor.expect(')');
+		return new Expression.Cast(this.cursor.since(start), operand, type);
+	}
+
+	private Expression call(int start, String name) throws SQLException {
+		boolean distinct = !this.cursor.skip("ALL") && this.cursor.skip("DISTINCT");
+		List<Expression> arguments = (this.cursor.skip('*') || this.cursor.is(0, ')')) ? List.of() : expressions();
+		List<Expression> order = order();
+		this.cursor.expect(')');
+		int argumentsEnd = this.cursor.since(start).end();
+		Expression filter = null;
+		if (this.cursor.is(1, '(') && this.cursor.skip("FILTER")) {
+			this.cursor.expect('(');
+			this.cursor.expect("WHERE");
+			filter = expression();
+			this.cursor.expect(')');
+		}
+		Expression.Window window = this.cursor.skip("OVER") ? window() : null;
+		return new Expression.Call(this.cursor.since(start), name, distinct, arguments, order, argumentsEnd, filter,
+				window);
+	}
+
+	/**
+	 * Read the name or the definition of a window.
+	 */
+	Expression.Window window() throws SQLException {
+		if (!this.cursor.skip('(')) {
+			this.cursor.name();
+			return new Expression.Window(List.of(), List.of(), false);
+		}
+		if (this.cursor.isAtName() && !this.cursor.is(0, "PARTITION") && !this.cursor.is(0, "RANGE")) {
+			this.cursor.name();
+		}
+		List<Expression> partition = this.cursor.skip("PARTITION", "BY") ? expressions() : List.of();
+		List<Expression> order = order();
+		boolean range = this.cursor.is(0, "RANGE");
+		boolean hasOffset = false;
+		while (!this.cursor.skip(')')) {
+			if (this.cursor.token().type() == SqlToken.Type.WORD && !this.cursor.is(1, '(')) {
+				this.cursor.take();
+			}
+			else {
+				above(EQUALITY);
+				hasOffset = true;
+			}
+		}
+		return new Expression.Window(partition, order, range && hasOffset);
+	}
+
+}

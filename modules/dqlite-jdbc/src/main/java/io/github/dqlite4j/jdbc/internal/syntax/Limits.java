@@ -1,0 +1,31 @@
+package io.github.dqlite4j.jdbc.internal.syntax;
+
+import java.sql.SQLException;
+
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+
+/**
+ * The limits of a statement that is parsed. They bound the stack and the memory.
+ */
+public final class Limits {
+
+	/**
+	 * The depth of parentheses, calls and queries.
+	 */
+	public static final int NESTING = 400;
+
+	/**
+	 * The number of words, values and symbols.
+	 */
+	public static final int TOKENS = 2_000_000;
+
+	private Limits() {
+	}
+
+	public static SQLException exceeded(String how) {
+		return SqlExceptions.state("The statement is too complex: it " + how + ". Divide it, or begin it with "
+				+ SqlParser.VERBATIM + " to run it by the rules of SQLite", "54001");
+	}
+
+}

@@ -1,0 +1,14 @@
+package io.github.dqlite4j.jdbc.internal.syntax;
+
+/**
+ * The text is not what the parser knows. The engine will run it or report the mistake.
+ */
+final class NotUnderstoodException extends RuntimeException {
+
+	private static final long serialVersionUID = 1L;
+
+	NotUnderstoodException() {
+		super(null, null, false, false);
+	}
+
+}

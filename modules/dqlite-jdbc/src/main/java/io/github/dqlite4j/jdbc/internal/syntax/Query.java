@@ -1,0 +1,62 @@
+package io.github.dqlite4j.jdbc.internal.syntax;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A query: one or more parts that UNION or its like connect.
+ *
+ * @param place the text
+ * @param with the tables of WITH
+ * @param parts the parts
+ * @param comparesRows whether an operator other than UNION ALL connects parts
+ * @param order the expressions of ORDER BY
+ * @param limit the expressions of LIMIT and OFFSET
+ */
+public record Query(Place place, List<CommonTable> with, List<Part> parts, boolean comparesRows, List<Expression> order,
+		List<Expression> limit) implements Statement {
+
+	public sealed interface Part {
+
+	}
+
+	public record Select(boolean distinct, List<Item> items, From from, @Nullable Expression where,
+			List<Expression> groups, @Nullable Expression having, List<Expression.Window> windows) implements Part {
+	}
+
+	public record Values(List<Expression.Group> rows) implements Part {
+	}
+
+	public record CommonTable(String name, List<String> columns, Query query) {
+	}
+
+	/**
+	 * A result column. Without an expression it is a star, and the name is its table.
+	 */
+	public record Item(Place place, @Nullable Expression expression, @Nullable String name) {
+	}
+
+	/**
+	 * The joined tables and the conditions of their joins.
+	 */
+	public record From(List<Source> sources, List<Expression> conditions) {
+
+		public static final From NONE = new From(List.of(), List.of());
+
+	}
+
+	/**
+	 * A table, a function with arguments, or a query. The place has no alias.
+	 */
+	public record Source(Place place, @Nullable String schema, String name, @Nullable String alias,
+			@Nullable List<Expression> arguments, @Nullable Query query, boolean natural, List<String> using) {
+
+		Source joined(boolean isNatural, List<String> columns) {
+			return new Source(this.place, this.schema, this.name, this.alias, this.arguments, this.query, isNatural,
+					columns);
+		}
+
+	}
+
+}

@@ -1,0 +1,206 @@
+package io.github.dqlite4j.jdbc.internal.syntax;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Query.Source;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses queries, and the clauses that writes share with them.
+ */
+final class QueryParser {
+
+	private static final Set<String> JOINS = Set.of("NATURAL", "LEFT", "RIGHT", "FULL", "INNER", "CROSS", "OUTER");
+
+	private final Cursor cursor;
+
+	private final ExpressionParser expressions;
+
+	QueryParser(Cursor cursor) {
+		this.cursor = cursor;
+		this.expressions = new ExpressionParser(cursor, this);
+	}
+
+	ExpressionParser expressions() {
+		return this.expressions;
+	}
+
+	Query query() throws SQLException {
+		int start = this.cursor.start();
+		return query(start, with());
+	}
+
+	/**
+	 * Read a query whose WITH has been read.
+	 */
+	Query query(int start, List<Query.CommonTable> with) throws SQLException {
+		this.cursor.descend();
+		List<Query.Part> parts = new ArrayList<>(List.of(part()));
+		boolean comparesRows = false;
+		while (this.cursor.skip("UNION") || this.cursor.skip("INTERSECT") || this.cursor.skip("EXCEPT")) {
+			comparesRows |= !this.cursor.skip("ALL");
+			parts.add(part());
+		}
+		List<Expression> order = this.expressions.order();
+		List<Expression> limit = limit();
+		this.cursor.ascend();
+		return new Query(this.cursor.since(start), with, parts, comparesRows, order, limit);
+	}
+
+	List<Expression> limit() throws SQLException {
+		List<Expression> limit = this.cursor.skip("LIMIT") ? this.expressions.expressions() : List.of();
+		return (!limit.isEmpty() && this.cursor.skip("OFFSET")) ? List.of(limit.get(0), this.expressions.expression())
+				: limit;
+	}
+
+	List<Query.CommonTable> with() throws SQLException {
+		List<Query.CommonTable> tables = new ArrayList<>();
+		if (this.cursor.skip("WITH")) {
+			this.cursor.descend();
+			this.cursor.skip("RECURSIVE");
+			do {
+				String name = this.cursor.name();
+				List<String> columns = this.cursor.names();
+				this.cursor.expect("AS");
+				this.cursor.skip("NOT");
+				this.cursor.skip("MATERIALIZED");
+				this.cursor.expect('(');
+				tables.add(new Query.CommonTable(name, columns, query()));
+				this.cursor.expect(')');
+			}
+			while (this.cursor.skip(','));
+			this.cursor.ascend();
+		}
+		return tables;
+	}
+
+	private Query.Part part() throws SQLException {
+		if (this.cursor.skip("VALUES")) {
+			List<Expression.Group> rows = new ArrayList<>();
+			do {
+				rows.add(this.expressions.group());
+			}
+			while (this.cursor.skip(','));
+			return new Query.Values(rows);
+		}
+		this.cursor.expect("SELECT");
+		boolean distinct = !this.cursor.skip("ALL") && this.cursor.skip("DISTINCT");
+		List<Query.Item> items = items();
+		Query.From from = from();
+		Expression where = condition("WHERE");
+		List<Expression> groups = this.cursor.skip("GROUP", "BY") ? this.expressions.expressions() : List.of();
+		Expression having = condition("HAVING");
+		return new Query.Select(distinct, items, from, where, groups, having, windows());
+	}
+
+	@Nullable Expression condition(String word) throws SQLException {
+		return this.cursor.skip(word) ? this.expressions.expression() : null;
+	}
+
+	private List<Expression.Window> windows() throws SQLException {
+		List<Expression.Window> windows = new ArrayList<>();
+		if (this.cursor.skip("WINDOW")) {
+			do {
+				this.cursor.name();
+				this.cursor.expect("AS");
+				windows.add(this.expressions.window());
+			}
+			while (this.cursor.skip(','));
+		}
+		return windows;
+	}
+
+	List<Query.Item> items() throws SQLException {
+		List<Query.Item> items = new ArrayList<>();
+		do {
+			int start = this.cursor.start();
+			String table = null;
+			if (this.cursor.is(1, '.') && this.cursor.is(2, '*')) {
+				table = this.cursor.name();
+				this.cursor.expect('.');
+			}
+			Expression expression = this.cursor.skip('*') ? null : this.expressions.expression();
+			String name = (expression != null) ? this.cursor.alias() : table;
+			items.add(new Query.Item(this.cursor.since(start), expression, name));
+		}
+		while (this.cursor.skip(','));
+		return items;
+	}
+
+	Query.From from() throws SQLException {
+		if (!this.cursor.skip("FROM")) {
+			return Query.From.NONE;
+		}
+		Query.From from = new Query.From(new ArrayList<>(), new ArrayList<>());
+		joins(from);
+		return from;
+	}
+
+	private void joins(Query.From from) throws SQLException {
+		this.cursor.descend();
+		boolean natural = false;
+		do {
+			int first = from.sources().size();
+			if (!this.cursor.isAtQuery(1) && this.cursor.skip('(')) {
+				joins(from);
+				this.cursor.expect(')');
+			}
+			else {
+				from.sources().add(source());
+			}
+			if (!this.cursor.is(1, "CONFLICT") && this.cursor.skip("ON")) {
+				from.conditions().add(this.expressions.expression());
+			}
+			List<String> using = this.cursor.skip("USING") ? this.cursor.names() : List.of();
+			if (natural || !using.isEmpty()) {
+				Cursor.require(from.sources().size() == first + 1);
+				from.sources().set(first, from.sources().get(first).joined(natural, using));
+			}
+			natural = false;
+			while (JOINS.contains(this.cursor.operator())) {
+				natural |= this.cursor.take().is("NATURAL");
+			}
+		}
+		while (this.cursor.skip("JOIN") || this.cursor.skip(','));
+		this.cursor.ascend();
+	}
+
+	private Source source() throws SQLException {
+		if (!this.cursor.is(0, '(')) {
+			return table(true);
+		}
+		int start = this.cursor.take().start();
+		Query query = query();
+		this.cursor.expect(')');
+		return new Source(this.cursor.since(start), null, "", this.cursor.alias(), null, query, false, List.of());
+	}
+
+	/**
+	 * Read the name of a table with its alias.
+	 * @param mayBeFunction whether parentheses after the name are arguments
+	 */
+	Source table(boolean mayBeFunction) throws SQLException {
+		int start = this.cursor.start();
+		String schema = null;
+		String name = this.cursor.name();
+		if (this.cursor.skip('.')) {
+			schema = name;
+			name = this.cursor.name();
+		}
+		List<Expression> arguments = null;
+		if (mayBeFunction && this.cursor.skip('(')) {
+			arguments = this.cursor.is(0, ')') ? List.of() : this.expressions.expressions();
+			this.cursor.expect(')');
+		}
+		Place place = this.cursor.since(start);
+		String alias = (mayBeFunction || this.cursor.is(0, "AS")) ? this.cursor.alias() : null;
+		if (!this.cursor.skip("NOT", "INDEXED") && this.cursor.skip("INDEXED", "BY")) {
+			this.cursor.name();
+		}
+		return new Source(place, schema, name, alias, arguments, null, false, List.of());
+	}
+
+}

@@ -1,0 +1,43 @@
+package io.github.dqlite4j.jdbc.internal.syntax;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A statement that has expressions.
+ */
+public sealed interface Statement permits Query, Statement.Insert, Statement.Change, Statement.Derived, Statement.Index {
+
+	/**
+	 * An INSERT. The names are the text in its list of columns. Without a query it has
+	 * DEFAULT VALUES, which are at the place of the names.
+	 */
+	record Insert(List<Query.CommonTable> with, Query.Source target, List<String> columns, @Nullable Place names,
+			@Nullable Query query, List<Upsert> upserts, List<Query.Item> returning) implements Statement {
+	}
+
+	record Upsert(List<Assignment> assignments, @Nullable Expression where) {
+	}
+
+	/**
+	 * An UPDATE, or a DELETE if it has no assignments.
+	 */
+	record Change(List<Query.CommonTable> with, Query.Source target, List<Assignment> assignments, Query.From from,
+			@Nullable Expression where, List<Query.Item> returning, List<Expression> order) implements Statement {
+	}
+
+	record Assignment(List<String> columns, Expression value) {
+	}
+
+	/**
+	 * The definition of a view, or of a table by a query.
+	 */
+	record Derived(boolean view, List<String> columns, Query query) implements Statement {
+	}
+
+	record Index(String name, boolean unique, String table, List<Expression> terms,
+			@Nullable Expression where) implements Statement {
+	}
+
+}

@@ -1,0 +1,170 @@
+package io.github.dqlite4j.jdbc.internal.syntax;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Parses one statement. It accepts a little more than the engine, which has the last
+ * word.
+ */
+public final class StatementParser {
+
+	private final Cursor cursor;
+
+	private final QueryParser queries;
+
+	private final ExpressionParser expressions;
+
+	private StatementParser(String sql) {
+		this.cursor = new Cursor(sql);
+		this.queries = new QueryParser(this.cursor);
+		this.expressions = this.queries.expressions();
+	}
+
+	/**
+	 * Parse a query, a write, or the definition of a view, an index or a table with a
+	 * query. EXPLAIN is skipped.
+	 * @param sql the statement
+	 * @return the tree, or {@code null} for other statements and mistakes
+	 * @throws SQLException if it exceeds the {@link Limits}
+	 */
+	public static @Nullable Statement parse(String sql) throws SQLException {
+		try {
+			StatementParser parser = new StatementParser(sql);
+			Statement statement = parser.statement();
+			return parser.cursor.isAtEnd() ? statement : null;
+		}
+		catch (NotUnderstoodException ex) {
+			return null;
+		}
+	}
+
+	/**
+	 * Parse an expression.
+	 * @param sql the expression
+	 * @return the tree, or {@code null} after a mistake
+	 * @throws SQLException if it exceeds the {@link Limits}
+	 */
+	public static @Nullable Expression expression(String sql) throws SQLException {
+		try {
+			StatementParser parser = new StatementParser(sql);
+			Expression expression = parser.expressions.expression();
+			return parser.cursor.isAtEnd() ? expression : null;
+		}
+		catch (NotUnderstoodException ex) {
+			return null;
+		}
+	}
+
+	private Statement statement() throws SQLException {
+		if (this.cursor.skip("EXPLAIN")) {
+			this.cursor.skip("QUERY", "PLAN");
+		}
+		if (this.cursor.skip("CREATE")) {
+			return definition();
+		}
+		int start = this.cursor.start();
+		List<Query.CommonTable> with = this.queries.with();
+		if (this.cursor.isAtQuery(0)) {
+			return this.queries.query(start, with);
+		}
+		if (this.cursor.skip("DELETE", "FROM")) {
+			return change(with, this.queries.table(false), List.of());
+		}
+		boolean updates = this.cursor.skip("UPDATE");
+		Cursor.require(updates || this.cursor.skip("INSERT") || this.cursor.skip("REPLACE"));
+		if (this.cursor.skip("OR")) {
+			this.cursor.take();
+		}
+		return updates ? change(with, this.queries.table(false), assignments()) : insert(with);
+	}
+
+	private Statement definition() throws SQLException {
+		boolean unique = this.cursor.skip("UNIQUE");
+		if (!this.cursor.skip("TEMP")) {
+			this.cursor.skip("TEMPORARY");
+		}
+		boolean view = this.cursor.skip("VIEW");
+		boolean index = !view && this.cursor.skip("INDEX");
+		Cursor.require(view || index || this.cursor.skip("TABLE"));
+		this.cursor.skip("IF", "NOT", "EXISTS");
+		String name = this.cursor.name();
+		name = this.cursor.skip('.') ? this.cursor.name() : name;
+		if (!index) {
+			List<String> columns = view ? this.cursor.names() : List.of();
+			this.cursor.expect("AS");
+			return new Statement.Derived(view, columns, this.queries.query());
+		}
+		this.cursor.expect("ON");
+		String table = this.cursor.name();
+		this.cursor.expect('(');
+		List<Expression> terms = this.expressions.terms();
+		this.cursor.expect(')');
+		return new Statement.Index(name, unique, table, terms, this.queries.condition("WHERE"));
+	}
+
+	private Statement change(List<Query.CommonTable> with, Query.Source target, List<Statement.Assignment> assignments)
+			throws SQLException {
+		Query.From from = this.queries.from();
+		Expression where = this.queries.condition("WHERE");
+		List<Query.Item> returning = returning();
+		List<Expression> order = this.expressions.order();
+		this.queries.limit();
+		return new Statement.Change(with, target, assignments, from, where, returning, order);
+	}
+
+	private List<Query.Item> returning() throws SQLException {
+		return this.cursor.skip("RETURNING") ? this.queries.items() : List.of();
+	}
+
+	private List<Statement.Assignment> assignments() throws SQLException {
+		this.cursor.expect("SET");
+		List<Statement.Assignment> assignments = new ArrayList<>();
+		do {
+			List<String> columns = this.cursor.is(0, '(') ? this.cursor.names() : List.of(this.cursor.name());
+			this.cursor.expect('=');
+			assignments.add(new Statement.Assignment(columns, this.expressions.expression()));
+		}
+		while (this.cursor.skip(','));
+		return assignments;
+	}
+
+	private Statement insert(List<Query.CommonTable> with) throws SQLException {
+		this.cursor.expect("INTO");
+		Query.Source target = this.queries.table(false);
+		int start = this.cursor.start();
+		if (this.cursor.skip("DEFAULT", "VALUES")) {
+			return new Statement.Insert(with, target, List.of(), this.cursor.since(start), null, List.of(),
+					returning());
+		}
+		List<String> columns = this.cursor.names();
+		Place list = this.cursor.since(start);
+		Place names = columns.isEmpty() ? null : new Place(list.sql(), list.start() + 1, list.end() - 1);
+		Query query = this.queries.query();
+		List<Statement.Upsert> upserts = new ArrayList<>();
+		while (this.cursor.skip("ON", "CONFLICT")) {
+			upserts.add(upsert());
+		}
+		return new Statement.Insert(with, target, columns, names, query, upserts, returning());
+	}
+
+	/**
+	 * The target of a conflict must stay as it is written, to match its index.
+	 */
+	private Statement.Upsert upsert() throws SQLException {
+		if (this.cursor.skip('(')) {
+			this.expressions.terms();
+			this.cursor.expect(')');
+			this.queries.condition("WHERE");
+		}
+		if (this.cursor.skip("DO", "NOTHING")) {
+			return new Statement.Upsert(List.of(), null);
+		}
+		this.cursor.expect("DO", "UPDATE");
+		return new Statement.Upsert(assignments(), this.queries.condition("WHERE"));
+	}
+
+}
