@@ -47,12 +47,14 @@ import org.jspecify.annotations.Nullable;
  * @param tls the TLS options, or {@code null} for plain text
  * @param applicationName the name by which operators know the application, or
  * {@code null}
+ * @param strict whether to refuse what PostgreSQL refuses
  */
 public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
 		Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
 		int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
 		boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
-		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName) {
+		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName,
+		boolean strict) {
 
 	private static final Duration MAX_DURATION = Duration.ofDays(1);
 
@@ -92,7 +94,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 	}
 
 	/**
-	 * Create options without the name of an application.
+	 * Create options that are not strict, without the name of an application.
 	 */
 	public ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
 			Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
@@ -101,7 +103,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 			@Nullable DataVersion dataVersion, @Nullable TlsOptions tls) {
 		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode,
 				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
-				groupCommit, allowList, dataVersion, tls, null);
+				groupCommit, allowList, dataVersion, tls, null, false);
 	}
 
 	/**
@@ -323,6 +325,15 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		}
 
 		/**
+		 * Set whether to refuse the values and statements that PostgreSQL refuses.
+		 * @param strict whether to refuse them; default {@code false}
+		 * @return this
+		 */
+		public Builder strict(boolean strict) {
+			return put(OptionKey.STRICT, strict);
+		}
+
+		/**
 		 * Set whether to insert batches with multi-row statements.
 		 * @param rewriteBatchedInserts whether to use them; default {@code true}
 		 * @return this
@@ -436,7 +447,8 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 					get(OptionKey.DECLARED_TYPE_GUARD), get(OptionKey.REWRITE_BATCHED_INSERTS),
 					get(OptionKey.GROUP_COMMIT), get(OptionKey.ALLOWED_NODES),
 					versions ? new DataVersion(get(OptionKey.BRANCH), get(OptionKey.AT)) : null,
-					(this.tls != null) ? this.tls.build() : null, get(OptionKey.APPLICATION_NAME));
+					(this.tls != null) ? this.tls.build() : null, get(OptionKey.APPLICATION_NAME),
+					get(OptionKey.STRICT));
 		}
 
 	}

@@ -73,6 +73,10 @@ public enum OptionKey {
 			"The name of the application in the node's list of connections and its warnings", String::toString, null,
 			ConnectionOptions::applicationName),
 
+	STRICT("strict",
+			"Whether to refuse what PostgreSQL refuses, such as a text that is too long for its column: true or false",
+			SettingText::flag, false, ConnectionOptions::strict),
+
 	VERSIONS("versions", "Whether the data has versions, which needs dqlite-versions on the class path: true or false",
 			SettingText::flag, false, (options) -> options.dataVersion() != null),
 
