@@ -54,8 +54,13 @@ class ArchitectureTests {
 			Map.entry("jdbc.type", "protocol client.tls client.net client.leader"),
 			Map.entry("jdbc.sql", "protocol jdbc.type"), Map.entry("jdbc.metadata", "protocol jdbc.sql"),
 			Map.entry("jdbc.internal.nesting", "protocol client.net client jdbc.type jdbc.sql"),
-			Map.entry("jdbc.execution", "protocol client.net client jdbc.type jdbc.sql jdbc.internal.nesting"),
-			Map.entry("jdbc", "protocol client.tls client.net client jdbc.type jdbc.sql jdbc.metadata jdbc.execution"));
+			Map.entry("jdbc.internal.syntax", "jdbc.type jdbc.sql"),
+			Map.entry("jdbc.internal.translation",
+					"jdbc.type jdbc.sql jdbc.metadata jdbc.internal.values jdbc.internal.syntax"),
+			Map.entry("jdbc.execution",
+					"protocol client.net client jdbc.type jdbc.sql jdbc.internal.nesting jdbc.internal.translation"),
+			Map.entry("jdbc", "protocol client.tls client.net client jdbc.type jdbc.sql jdbc.metadata jdbc.execution "
+					+ "jdbc.internal.translation"));
 
 	@ArchTest
 	void packagesOnlyUseAllowedPackages(JavaClasses classes) {

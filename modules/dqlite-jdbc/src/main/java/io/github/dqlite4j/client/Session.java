@@ -58,7 +58,10 @@ public final class Session implements Closeable {
 
 	private Introduction introduction;
 
-	Session(Cluster cluster, NodeConnection connection, Introduction introduction) {
+	private final boolean functions;
+
+	Session(Cluster cluster, NodeConnection connection, Introduction introduction, boolean functions) {
+		this.functions = functions;
 		this.cluster = cluster;
 		this.connection = connection;
 		this.introduction = introduction;
@@ -71,6 +74,15 @@ public final class Session implements Closeable {
 	 */
 	public boolean isBundledEngine() {
 		return this.connection.isBundledEngine();
+	}
+
+	/**
+	 * Return whether the node has the functions of translated statements, and checks the
+	 * version of their schema.
+	 * @return whether it does
+	 */
+	public boolean hasFunctions() {
+		return this.functions;
 	}
 
 	/**
@@ -188,6 +200,11 @@ public final class Session implements Closeable {
 		this.unread.settle(deadline);
 		Response response = begins ? exchangeWithBegin(request, deadline) : this.connection.exchange(request, deadline);
 		this.lastAnswerAt = System.nanoTime();
+		if (begins && response instanceof Response.Failure failure
+				&& failure.code() == FailureKind.SCHEMA_CHANGED_CODE) {
+			// reading the new schema must not determine the snapshot of the transaction
+			rollback(deadline);
+		}
 		if (mayHaveOutdatedSchema(response)) {
 			if (begins) {
 				// the schema check must not determine the snapshot of the transaction

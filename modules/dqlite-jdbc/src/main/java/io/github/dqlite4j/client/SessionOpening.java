@@ -49,6 +49,11 @@ final class SessionOpening {
 	 */
 	private static final long SHARED_COMMIT = 1;
 
+	/**
+	 * Another bit in it.
+	 */
+	private static final long FUNCTIONS = 2;
+
 	private SessionOpening() {
 	}
 
@@ -67,7 +72,7 @@ final class SessionOpening {
 		cluster.writeQueue().allowOvertaking(connection.isBundledEngine());
 		cluster.writeQueue().waitAtNode(opened.sharesCommits());
 		connection.observeBy(cluster.leaderWatch());
-		return new Session(cluster, connection, introduction);
+		return new Session(cluster, connection, introduction, opened.hasFunctions());
 	}
 
 	/**
@@ -88,10 +93,10 @@ final class SessionOpening {
 					SchemaCheck.prepare(), Request.query(PROBE, Parameters.NONE), Request.members()));
 		connection.send(deadline);
 		// other engines reject the introduction and go on
-		boolean sharesCommits = false;
+		long offered = 0;
 		if (receive(connection, deadline) instanceof Response.Empty features) {
 			connection.markBundledEngine();
-			sharesCommits = (features.padding() & SHARED_COMMIT) != 0;
+			offered = features.padding();
 		}
 		Response opened = receive(connection, deadline);
 		Response warmedUp = receive(connection, deadline);
@@ -109,7 +114,8 @@ final class SessionOpening {
 					"it runs a version of dqlite before 1.18.3, which can lose data or stop after a change of leader."
 							+ " Upgrade the nodes"));
 		}
-		return new Outcome((listed instanceof Response.Members members) ? members.nodes() : List.of(), sharesCommits);
+		return new Outcome((listed instanceof Response.Members members) ? members.nodes() : List.of(),
+				(offered & SHARED_COMMIT) != 0, (offered & FUNCTIONS) != 0);
 	}
 
 	/**
@@ -128,8 +134,10 @@ final class SessionOpening {
 	 *
 	 * @param members the members of the cluster
 	 * @param sharesCommits whether it commits the transactions of its clients together
+	 * @param hasFunctions whether it has the functions of translated statements, and
+	 * checks the version of their schema
 	 */
-	record Outcome(List<NodeInfo> members, boolean sharesCommits) {
+	record Outcome(List<NodeInfo> members, boolean sharesCommits, boolean hasFunctions) {
 	}
 
 }

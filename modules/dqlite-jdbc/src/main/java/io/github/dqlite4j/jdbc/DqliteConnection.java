@@ -38,6 +38,7 @@ import io.github.dqlite4j.jdbc.execution.Reading;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.execution.Transaction;
+import io.github.dqlite4j.jdbc.execution.Translations;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.JdbcEscapes;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -78,6 +79,8 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 
 	private final StatementExecutor executor;
 
+	private final Translations translations;
+
 	private final SequenceStatements sequences;
 
 	private final ReentrantLock lock = new ReentrantLock();
@@ -103,6 +106,7 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 	private DqliteConnection(SessionHolder sessions) {
 		this.sessions = sessions;
 		this.executor = new StatementExecutor(sessions, this.lock);
+		this.translations = new Translations(this.executor, sessions);
 		this.sequences = new SequenceStatements(this);
 		this.loan = new PoolLoan(this, sessions, this.statements);
 	}
@@ -139,6 +143,10 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 
 	StatementExecutor executor() {
 		return this.executor;
+	}
+
+	Translations translations() {
+		return this.translations;
 	}
 
 	SequenceStatements sequences() {

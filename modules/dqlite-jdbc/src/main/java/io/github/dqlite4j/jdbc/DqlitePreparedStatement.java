@@ -28,11 +28,11 @@ import java.util.Calendar;
 import java.util.List;
 
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.internal.translation.TypedText;
 import io.github.dqlite4j.jdbc.sql.ForeignSql;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.type.ParameterConverter;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import io.github.dqlite4j.protocol.Parameters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +49,7 @@ public final class DqlitePreparedStatement extends DqliteStatement implements Pr
 
 	private final @Nullable Object[] values;
 
-	private final List<Parameters> batch = new ArrayList<>();
+	private final List<@Nullable Object[]> batch = new ArrayList<>();
 
 	DqlitePreparedStatement(DqliteConnection connection, SqlStatement statement, boolean scrollable,
 			GeneratedKeys keys) {
@@ -69,7 +69,7 @@ public final class DqlitePreparedStatement extends DqliteStatement implements Pr
 		this.values[parameter - 1] = value;
 	}
 
-	private Parameters parameters() throws SQLException {
+	private @Nullable Object[] arguments() throws SQLException {
 		for (int i = 0; i < this.values.length; i++) {
 			if (this.values[i] == UNSET) {
 				// the engine reads value::type as a parameter named :type
@@ -77,7 +77,7 @@ public final class DqlitePreparedStatement extends DqliteStatement implements Pr
 						+ ForeignSql.hint(this.statement.get(0).sql()), "07001");
 			}
 		}
-		return Parameters.of(this.values);
+		return this.values;
 	}
 
 	/**
@@ -95,44 +95,35 @@ public final class DqlitePreparedStatement extends DqliteStatement implements Pr
 		parse(sql);
 	}
 
-	private Parameters checkedParameters() throws SQLException {
-		Parameters parameters = parameters();
-		RoundingGuard.check(this.statement.get(0), List.of(parameters), connection());
-		return parameters;
-	}
-
 	@Override
 	public boolean execute() throws SQLException {
-		run(this.statement, checkedParameters(), this.keys.renewed());
+		run(this.statement, arguments(), this.keys.renewed());
 		return getResultSet() != null;
 	}
 
 	@Override
 	public ResultSet executeQuery() throws SQLException {
 		requireRows(this.statement);
-		run(this.statement, checkedParameters(), this.keys.renewed());
+		run(this.statement, arguments(), this.keys.renewed());
 		return rows();
 	}
 
 	@Override
 	public long executeLargeUpdate() throws SQLException {
-		requireNoRows(this.statement);
-		run(this.statement, checkedParameters(), this.keys.renewed());
+		run(this.statement, arguments(), forUpdate(this.statement, this.keys.renewed()));
 		return updateCount();
 	}
 
 	@Override
 	public int executeUpdate() throws SQLException {
-		requireNoRows(this.statement);
-		run(this.statement, checkedParameters(), this.keys.renewed());
+		run(this.statement, arguments(), forUpdate(this.statement, this.keys.renewed()));
 		return toInt(updateCount());
 	}
 
 	@Override
 	public void addBatch() throws SQLException {
 		requireOpen();
-		parameters();
-		this.batch.add(Parameters.of(this.values.clone()));
+		this.batch.add(arguments().clone());
 	}
 
 	@Override
@@ -144,18 +135,16 @@ public final class DqlitePreparedStatement extends DqliteStatement implements Pr
 	@Override
 	public long[] executeLargeBatch() throws SQLException {
 		requireOpen();
-		requireNoRows(this.statement);
-		List<Parameters> executions = List.copyOf(this.batch);
+		GeneratedKeys batchKeys = forUpdate(this.statement, this.keys.renewed());
+		List<@Nullable Object[]> executions = List.copyOf(this.batch);
 		this.batch.clear();
-		GeneratedKeys batchKeys = this.keys.renewed();
 		useKeys(batchKeys);
 		if (executions.isEmpty()) {
 			return new long[0];
 		}
-		RoundingGuard.check(this.statement.get(0), executions, connection());
 		Deadline deadline = deadline();
 		PreparedBatch prepared = new PreparedBatch(connection(), this.statement.get(0), batchKeys);
-		return runBatch(executions.size(), deadline, () -> prepared.run(executions, deadline));
+		return runBatch(executions.size(), deadline, () -> prepared.translateAndRun(executions, deadline));
 	}
 
 	@Override
@@ -247,7 +236,7 @@ public final class DqlitePreparedStatement extends DqliteStatement implements Pr
 
 	@Override
 	public void setDate(int parameter, @Nullable Date value, @Nullable Calendar calendar) throws SQLException {
-		set(parameter, (value != null) ? ParameterConverter.convertDate(value, calendar) : null);
+		set(parameter, (value != null) ? TypedText.of(value, ParameterConverter.convertDate(value, calendar)) : null);
 	}
 
 	@Override
@@ -257,7 +246,7 @@ public final class DqlitePreparedStatement extends DqliteStatement implements Pr
 
 	@Override
 	public void setTime(int parameter, @Nullable Time value, @Nullable Calendar calendar) throws SQLException {
-		set(parameter, (value != null) ? ParameterConverter.convertDate(value, calendar) : null);
+		set(parameter, (value != null) ? TypedText.of(value, ParameterConverter.convertDate(value, calendar)) : null);
 	}
 
 	@Override
@@ -268,7 +257,7 @@ public final class DqlitePreparedStatement extends DqliteStatement implements Pr
 	@Override
 	public void setTimestamp(int parameter, @Nullable Timestamp value, @Nullable Calendar calendar)
 			throws SQLException {
-		set(parameter, (value != null) ? ParameterConverter.convertDate(value, calendar) : null);
+		set(parameter, (value != null) ? TypedText.of(value, ParameterConverter.convertDate(value, calendar)) : null);
 	}
 
 	@Override
@@ -278,17 +267,17 @@ public final class DqlitePreparedStatement extends DqliteStatement implements Pr
 
 	@Override
 	public void setObject(int parameter, @Nullable Object value) throws SQLException {
-		set(parameter, ParameterConverter.convert(value));
+		set(parameter, TypedText.of(value, ParameterConverter.convert(value)));
 	}
 
 	@Override
 	public void setObject(int parameter, @Nullable Object value, int type) throws SQLException {
-		set(parameter, ParameterConverter.convert(value, type));
+		set(parameter, TypedText.of(value, ParameterConverter.convert(value, type), type));
 	}
 
 	@Override
 	public void setObject(int parameter, @Nullable Object value, int type, int scaleOrLength) throws SQLException {
-		set(parameter, ParameterConverter.convert(value, type, scaleOrLength));
+		set(parameter, TypedText.of(value, ParameterConverter.convert(value, type, scaleOrLength), type));
 	}
 
 	@Override

@@ -22,13 +22,16 @@ import java.sql.SQLXML;
 import java.sql.Statement;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
+import io.github.dqlite4j.jdbc.internal.translation.SqlType;
+import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
-import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.jdbc.type.DqliteBlob;
 import io.github.dqlite4j.jdbc.type.DqliteClob;
@@ -46,7 +49,7 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 
 	private final ResultCursor cursor;
 
-	private final @Nullable SqlStatement query;
+	private final @Nullable Translation query;
 
 	private @Nullable List<@Nullable CatalogColumn> origins;
 
@@ -61,7 +64,7 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 	 * @param cursor the cursor over the rows
 	 * @param query the query, or {@code null} if the rows do not come from a table
 	 */
-	public DqliteResultSet(ResultCursor cursor, @Nullable SqlStatement query) {
+	public DqliteResultSet(ResultCursor cursor, @Nullable Translation query) {
 		this.cursor = cursor;
 		this.query = query;
 	}
@@ -150,7 +153,19 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 
 	@Override
 	public @Nullable String getString(int column) throws SQLException {
-		return ColumnReader.getString(value(column), column - 1);
+		RowBatch row = value(column);
+		BigDecimal decimal = TypedValues.decimal(type(column), row, column - 1);
+		return (decimal != null && Math.abs(decimal.scale()) < Short.MAX_VALUE) ? decimal.toPlainString()
+				: ColumnReader.getString(row, column - 1);
+	}
+
+	private @Nullable SqlType type(int column) {
+		return (this.query != null) ? this.query.resultType(column - 1) : null;
+	}
+
+	private @Nullable Instant instant(int column) throws SQLException {
+		RowBatch row = value(column);
+		return TypedValues.instant(type(column), row, column - 1);
 	}
 
 	@Override
@@ -191,6 +206,10 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 	@Override
 	public @Nullable BigDecimal getBigDecimal(int column) throws SQLException {
 		RowBatch row = value(column);
+		BigDecimal typed = TypedValues.decimal(type(column), row, column - 1);
+		if (typed != null) {
+			return typed;
+		}
 		BigDecimal value = ColumnReader.getBigDecimal(row, column - 1);
 		if (value == null || row.type(column - 1) == ValueType.TEXT) {
 			return value;
@@ -213,7 +232,8 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 
 	@Override
 	public @Nullable Date getDate(int column, @Nullable Calendar calendar) throws SQLException {
-		return TemporalReader.getDate(value(column), column - 1, calendar);
+		Instant instant = instant(column);
+		return (instant != null) ? TypedValues.date(instant, calendar) : TemporalReader.getDate(value(column), column - 1, calendar);
 	}
 
 	@Override
@@ -223,7 +243,8 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 
 	@Override
 	public @Nullable Time getTime(int column, @Nullable Calendar calendar) throws SQLException {
-		return TemporalReader.getTime(value(column), column - 1, calendar);
+		Instant instant = instant(column);
+		return (instant != null) ? TypedValues.time(instant, calendar) : TemporalReader.getTime(value(column), column - 1, calendar);
 	}
 
 	@Override
@@ -233,7 +254,8 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 
 	@Override
 	public @Nullable Timestamp getTimestamp(int column, @Nullable Calendar calendar) throws SQLException {
-		return TemporalReader.getTimestamp(value(column), column - 1, calendar);
+		Instant instant = instant(column);
+		return (instant != null) ? Timestamp.from(instant) : TemporalReader.getTimestamp(value(column), column - 1, calendar);
 	}
 
 	@Override
@@ -244,7 +266,9 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 	@Override
 	public @Nullable Object getObject(int column) throws SQLException {
 		RowBatch row = value(column);
-		return switch (row.type(column - 1)) {
+		Instant instant = instant(column);
+		Object typed = (instant != null) ? Timestamp.from(instant) : TypedValues.decimal(type(column), row, column - 1);
+		return (typed != null) ? typed : switch (row.type(column - 1)) {
 			case NULL -> null;
 			case INTEGER -> number(row.getLong(column - 1), column);
 			case FLOAT -> number(row.getDouble(column - 1), column);
@@ -281,7 +305,8 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 
 	@Override
 	public <T> @Nullable T getObject(int column, Class<T> type) throws SQLException {
-		return ObjectReader.read(this, value(column), column, type);
+		Instant instant = TypedValues.isLocal(type) ? instant(column) : null;
+		return (instant != null) ? TypedValues.local(instant, type) : ObjectReader.read(this, value(column), column, type);
 	}
 
 	@Override
@@ -498,8 +523,12 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 		if (found == null) {
 			List<String> names = this.cursor.columnNames();
 			found = (this.query != null && !this.cursor.isClosed())
-					? this.cursor.connection().origins().find(this.query.sql(), names, isReceived())
+					? this.cursor.connection().origins().find(this.query.statement().sql(), names, isReceived())
 					: Collections.nCopies(names.size(), null);
+			found = new ArrayList<>(found);
+			for (int i = 0; i < found.size(); i++) {
+				found.set(i, TypedValues.declaration(type(i + 1), found.get(i), names.get(i)));
+			}
 			this.origins = found;
 		}
 		return found;

@@ -57,7 +57,11 @@ final class DqliteResultSetMetaData implements ResultSetMetaData, DqliteWrapper 
 	 */
 	private @Nullable CatalogColumn declaration(int column) throws SQLException {
 		CatalogColumn origin = origin(column);
-		return (origin != null && origin.type().mayHold(this.types[column - 1])) ? origin : null;
+		ValueType value = this.types[column - 1];
+		// calculated decimals, and those with many digits, arrive as text
+		boolean digits = origin != null && origin.type() == CatalogType.NUMERIC && value == ValueType.TEXT
+				&& (origin.table().isEmpty() || origin.typeName().equalsIgnoreCase("decimal_text"));
+		return (origin != null && (digits || origin.type().mayHold(value))) ? origin : null;
 	}
 
 	@Override

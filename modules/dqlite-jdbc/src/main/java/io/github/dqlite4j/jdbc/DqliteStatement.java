@@ -17,6 +17,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.execution.Translations;
+import io.github.dqlite4j.jdbc.internal.translation.Translation;
+import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.sql.ForeignSql;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -31,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * {@link #getMoreResults()} returns their results.
  */
 public class DqliteStatement implements Statement, DqliteWrapper {
+
+	private static final Object[] NO_ARGUMENTS = {};
 
 	private final DqliteConnection connection;
 
@@ -99,24 +104,34 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	 * @param parameters the parameter values for each statement
 	 * @param keys receives the generated keys
 	 */
-	final void run(List<SqlStatement> statements, Parameters parameters, GeneratedKeys keys) throws SQLException {
+	final void run(List<SqlStatement> statements, @Nullable Object[] arguments, GeneratedKeys keys) throws SQLException {
 		requireOpen();
 		closeResults();
 		this.generatedKeys = keys;
 		Deadline deadline = deadline();
 		boolean outermost = enter();
 		try {
-			if (this.connection.executor().defineTogether(statements, deadline)) {
+			if (statements.size() > 1 && defineTogether(statements, deadline)) {
 				this.connection.origins().clear();
 				statements.forEach((statement) -> this.results.add(StatementResult.of(0)));
 				return;
 			}
 			for (SqlStatement statement : statements) {
-				this.results.add(runOne(statement, parameters, deadline));
+				int done = this.results.size();
+				for (int attempts = 1; this.results.size() == done; attempts++) {
+					Translations.Translated translated = null;
+					try {
+						translated = this.connection.translations().of(statement, arguments, deadline);
+						this.results.add(runOne(translated, translated.bind(arguments), deadline));
+					}
+					catch (SQLException ex) {
+						this.connection.translations().recover(ex, translated, attempts);
+					}
+				}
 			}
 		}
 		catch (SQLSyntaxErrorException ex) {
-			throw ForeignSql.explain(ex, statements.get(this.results.size()).sql());
+			throw ForeignSql.explain(this.connection.options().strict() ? SqlExceptions.precise(ex) : ex, statements.get(this.results.size()).sql());
 		}
 		finally {
 			try {
@@ -128,6 +143,21 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 				leave(outermost);
 			}
 		}
+	}
+
+	/**
+	 * A table that is defined by a query needs the tables before it to be translated.
+	 */
+	private boolean defineTogether(List<SqlStatement> statements, Deadline deadline) throws SQLException {
+		List<SqlStatement> translated = new ArrayList<>();
+		for (SqlStatement statement : statements) {
+			if (statement.kind() != StatementKind.DEFINITION || Translator.definesByQuery(statement)
+					|| !this.connection.executor().transaction().isBegun()) {
+				return false;
+			}
+			translated.add(this.connection.translations().of(statement, NO_ARGUMENTS, deadline).statement());
+		}
+		return this.connection.executor().defineTogether(translated, deadline);
 	}
 
 	/**
@@ -185,8 +215,9 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 		}
 	}
 
-	private StatementResult runOne(SqlStatement statement, Parameters parameters, Deadline deadline)
+	private StatementResult runOne(Translations.Translated translated, Parameters parameters, Deadline deadline)
 			throws SQLException {
+		SqlStatement statement = translated.statement();
 		StatementExecutor executor = this.connection.executor();
 		switch (statement.kind()) {
 			case BEGIN, COMMIT, ROLLBACK -> {
@@ -202,8 +233,8 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 						getLargeMaxRows()));
 			}
 			default -> {
-				if (statement.kind().returnsRows()) {
-					SqlStatement query = statement.kind().readsTables() ? statement : null;
+				if (statement.kind().returnsRows() && !(this.generatedKeys.areReturned() && statement.kind().writes())) {
+					Translation query = statement.kind().readsTables() ? translated.translation() : null;
 					return StatementResult
 						.of(open(query, executor.query(statement, parameters, deadline), getLargeMaxRows()));
 				}
@@ -222,7 +253,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 		}
 	}
 
-	final DqliteResultSet open(@Nullable SqlStatement query, RowStream rows, long limit) throws SQLException {
+	final DqliteResultSet open(@Nullable Translation query, RowStream rows, long limit) throws SQLException {
 		if (rows.isArriving()) {
 			this.streamed = rows;
 		}
@@ -253,7 +284,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	 * @return whether the first result has rows
 	 */
 	private boolean runText(String sql, GeneratedKeys keys) throws SQLException {
-		run(parse(sql), Parameters.NONE, keys);
+		run(parse(sql), NO_ARGUMENTS, keys);
 		return current().rows() != null;
 	}
 
@@ -286,7 +317,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	public ResultSet executeQuery(String sql) throws SQLException {
 		List<SqlStatement> statements = parse(sql);
 		requireRows(statements);
-		run(statements, Parameters.NONE, GeneratedKeys.none());
+		run(statements, NO_ARGUMENTS, GeneratedKeys.none());
 		return rows();
 	}
 
@@ -309,8 +340,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 
 	private long update(String sql, GeneratedKeys keys) throws SQLException {
 		List<SqlStatement> statements = parse(sql);
-		requireNoRows(statements);
-		run(statements, Parameters.NONE, keys);
+		run(statements, NO_ARGUMENTS, forUpdate(statements, keys));
 		return updateCount();
 	}
 
@@ -321,11 +351,18 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 		return Math.max(current().updateCount(), 0);
 	}
 
-	static void requireNoRows(List<SqlStatement> statements) throws SQLException {
+	/**
+	 * Check that a statement returns no rows other than requested keys.
+	 */
+	static GeneratedKeys forUpdate(List<SqlStatement> statements, GeneratedKeys keys) throws SQLException {
 		if (!statements.isEmpty() && statements.get(0).kind().returnsRows()) {
+			if (statements.get(0).kind() == StatementKind.RETURNING && keys.areRequested()) {
+				return keys.fromReturning();
+			}
 			throw SqlExceptions
 				.state("executeUpdate can't run a statement that returns rows: use executeQuery or execute", "07005");
 		}
+		return keys;
 	}
 
 	@Override

@@ -58,6 +58,11 @@ final class GeneratedKeys {
 	 */
 	private @Nullable String lookup;
 
+	/**
+	 * Whether the rows of the statement's own RETURNING are the keys.
+	 */
+	private boolean returned;
+
 	private GeneratedKeys(boolean requested, List<String> columnNames, List<Integer> columnIndexes) {
 		this.requested = requested;
 		this.columnNames = columnNames;
@@ -88,6 +93,18 @@ final class GeneratedKeys {
 	 */
 	GeneratedKeys renewed() {
 		return new GeneratedKeys(this.requested, this.columnNames, this.columnIndexes);
+	}
+
+	/**
+	 * Take the rows of the statement's own RETURNING as the keys.
+	 */
+	GeneratedKeys fromReturning() {
+		this.returned = true;
+		return this;
+	}
+
+	boolean areReturned() {
+		return this.returned;
 	}
 
 	/**

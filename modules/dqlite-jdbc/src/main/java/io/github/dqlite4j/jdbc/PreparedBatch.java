@@ -1,15 +1,19 @@
 package io.github.dqlite4j.jdbc;
 
+import java.sql.BatchUpdateException;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.RewrittenBatch;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.execution.Translations;
+import io.github.dqlite4j.jdbc.internal.translation.TypedText;
 import io.github.dqlite4j.jdbc.sql.MultiRowInsert;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -48,6 +52,34 @@ final class PreparedBatch {
 	}
 
 	/**
+	 * Run the batch for the values of the application.
+	 */
+	long[] translateAndRun(List<@Nullable Object[]> executions, Deadline deadline) throws SQLException {
+		Translations translations = this.connection.translations();
+		SqlStatement original = this.statement;
+		@Nullable Object[] typical = TypedText.typical(executions);
+		for (int attempts = 1;; attempts++) {
+			Translations.Translated translated = null;
+			try {
+				translated = translations.of(original, typical, deadline);
+				List<Parameters> values = new ArrayList<>(executions.size());
+				for (@Nullable Object[] arguments : executions) {
+					values.add(translated.bind(arguments));
+				}
+				this.statement = translated.statement();
+				return run(values, deadline);
+			}
+			catch (SQLException ex) {
+				if (ex instanceof BatchUpdateException failed
+						&& Arrays.stream(failed.getLargeUpdateCounts()).anyMatch((count) -> count >= 0)) {
+					throw ex;
+				}
+				translations.recover(ex, translated, attempts);
+			}
+		}
+	}
+
+	/**
 	 * Run the batch.
 	 * @param values the parameter values of each execution
 	 * @param deadline when to give up
@@ -55,7 +87,7 @@ final class PreparedBatch {
 	 * @throws SQLException if an execution failed; the others were still tried unless the
 	 * transaction has ended
 	 */
-	long[] run(List<Parameters> values, Deadline deadline) throws SQLException {
+	private long[] run(List<Parameters> values, Deadline deadline) throws SQLException {
 		// the write permit keeps the schema unchanged until the end
 		this.executor.prepareContext(this.statement, deadline);
 		this.statement = this.keys.adaptBatch(this.statement, this.connection);

@@ -94,6 +94,14 @@ public final class FrameWriter {
 	}
 
 	/**
+	 * Put the last 15 bits of a version of the schema into the last bytes of the header.
+	 */
+	void markSchema(int version) {
+		this.buffer[this.frameStart + 6] = (byte) version;
+		this.buffer[this.frameStart + 7] = (byte) (version >> 8 | 0x80);
+	}
+
+	/**
 	 * End a message by writing its header.
 	 * @param type the type of the message
 	 * @param schema the version of the message's format

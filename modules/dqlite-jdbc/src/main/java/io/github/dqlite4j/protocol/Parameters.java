@@ -12,14 +12,17 @@ public final class Parameters {
 	/**
 	 * No values.
 	 */
-	public static final Parameters NONE = new Parameters(new Object[0]);
+	public static final Parameters NONE = new Parameters(new Object[0], -1);
 
 	private static final int MAX_COUNT_OF_FIRST_FORM = 255;
 
 	private final @Nullable Object[] values;
 
-	private Parameters(@Nullable Object[] values) {
+	private final int schemaVersion;
+
+	private Parameters(@Nullable Object[] values, int schemaVersion) {
 		this.values = values;
+		this.schemaVersion = schemaVersion;
 	}
 
 	/**
@@ -29,7 +32,26 @@ public final class Parameters {
 	 * @return the parameters
 	 */
 	public static Parameters of(@Nullable Object... values) {
-		return (values.length != 0) ? new Parameters(values) : NONE;
+		return (values.length != 0) ? new Parameters(values, -1) : NONE;
+	}
+
+	/**
+	 * Like {@link #of}, for an execution that the bundled engine refuses unless the schema
+	 * has a certain version.
+	 * @param schemaVersion the version, or -1 for any
+	 * @param values the values
+	 * @return the parameters
+	 */
+	public static Parameters forSchema(int schemaVersion, @Nullable Object[] values) {
+		return (schemaVersion < 0) ? of(values) : new Parameters(values, schemaVersion);
+	}
+
+	/**
+	 * Return the version that the schema must have.
+	 * @return the version, or -1 for any
+	 */
+	public int schemaVersion() {
+		return this.schemaVersion;
 	}
 
 	/**
@@ -76,6 +98,9 @@ public final class Parameters {
 	}
 
 	void writeTo(FrameWriter writer) {
+		if (this.schemaVersion >= 0) {
+			writer.markSchema(this.schemaVersion);
+		}
 		if (this.values.length == 0) {
 			return;
 		}

@@ -207,6 +207,11 @@ public final class ScriptedServer implements Closeable {
 			}
 			while (!socket.isClosed()) {
 				ServerCall call = ServerCall.read(socket, prepared);
+				if (call.sql().contains("pragma_schema_version")) {
+					// the database has no tables
+					(call.kind().equals("PREPARE") ? prepare(call, prepared) : Answer.rows()).run(call);
+					continue;
+				}
 				this.received.add(call);
 				answer(call, prepared).run(call);
 			}

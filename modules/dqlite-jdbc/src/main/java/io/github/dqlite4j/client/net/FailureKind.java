@@ -75,6 +75,11 @@ public enum FailureKind {
 	 */
 	ENDED_BY_NODE(true, true);
 
+	/**
+	 * The code for a statement that was translated for another schema, and not executed.
+	 */
+	public static final int SCHEMA_CHANGED_CODE = 17;
+
 	static final int CANCELLED_CODE = 26633;
 
 	private static final int IDLE_TRANSACTION = 25865;

@@ -202,7 +202,7 @@ public final class RewrittenBatch {
 		for (int i = 0; i < joined.length; i++) {
 			joined[i] = rows.get(i / count).value(i % count);
 		}
-		return Parameters.of(joined);
+		return Parameters.forSchema(rows.get(0).schemaVersion(), joined);
 	}
 
 	/**

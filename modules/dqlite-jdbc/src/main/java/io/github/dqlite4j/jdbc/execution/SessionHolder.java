@@ -49,6 +49,8 @@ public final class SessionHolder {
 
 	private boolean mayIdle;
 
+	private boolean functions;
+
 	private volatile boolean closed;
 
 	private volatile boolean cancelled;
@@ -176,6 +178,8 @@ public final class SessionHolder {
 			Session opened = open(deadline);
 			opened.prepareOnNextUse(this.statements);
 			this.session = opened;
+			this.functions = opened.hasFunctions();
+			this.state.sessionOpened();
 			if (this.closed) {
 				opened.close();
 			}
@@ -271,6 +275,14 @@ public final class SessionHolder {
 			// only the result matters here; the next statement reports the reason
 			return false;
 		}
+	}
+
+	/**
+	 * Return whether the node of the last session has the functions of translated
+	 * statements.
+	 */
+	boolean hasFunctions() {
+		return this.functions;
 	}
 
 	SessionState state() {

@@ -3,12 +3,14 @@ package io.github.dqlite4j.jdbc.execution;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.sql.Pragma;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.protocol.Parameters;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * in a new session, but temporary tables are lost.
  */
 final class SessionState {
+
+	private static final AtomicLong schemaChangesInJvm = new AtomicLong();
 
 	/**
 	 * The last PRAGMA for each setting.
@@ -37,6 +41,10 @@ final class SessionState {
 	 */
 	private boolean deferred;
 
+	private long schemaChanges;
+
+	private boolean definedInTransaction;
+
 	/**
 	 * Record a statement that has succeeded.
 	 * @param statement any statement
@@ -44,6 +52,10 @@ final class SessionState {
 	 * foreign key setting
 	 */
 	void ran(SqlStatement statement, boolean inTransaction) {
+		if (statement.kind() == StatementKind.DEFINITION
+				|| statement.kind() == StatementKind.SAVEPOINT && this.definedInTransaction) {
+			defined(inTransaction);
+		}
 		Pragma pragma = statement.pragma();
 		if (pragma == null) {
 			this.temporary |= statement.changesSession()
@@ -59,6 +71,40 @@ final class SessionState {
 				this.settings.put(setting, statement);
 			}
 		}
+	}
+
+	/**
+	 * Record that the schema has changed, or may have been changed back.
+	 */
+	void defined(boolean inTransaction) {
+		this.definedInTransaction = inTransaction;
+		this.schemaChanges++;
+		schemaChangesInJvm.incrementAndGet();
+	}
+
+	void transactionEnded() {
+		if (this.definedInTransaction) {
+			defined(false);
+		}
+	}
+
+	/**
+	 * A new session has no temporary tables, and may find a restored database.
+	 */
+	void sessionOpened() {
+		this.schemaChanges++;
+	}
+
+	/**
+	 * Return a number that changes when the connection may see another schema because of
+	 * what it has done itself.
+	 */
+	long schemaChanges() {
+		return this.schemaChanges;
+	}
+
+	static long schemaChangesInJvm() {
+		return schemaChangesInJvm.get();
 	}
 
 	/**

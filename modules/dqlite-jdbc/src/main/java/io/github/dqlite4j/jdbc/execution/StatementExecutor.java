@@ -327,6 +327,7 @@ public final class StatementExecutor {
 			defined = true;
 		}
 		finally {
+			this.sessions.state().defined(true);
 			this.recording.addDefinitions(statements, texts, defined);
 		}
 		return true;

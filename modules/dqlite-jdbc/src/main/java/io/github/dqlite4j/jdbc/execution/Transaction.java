@@ -426,6 +426,7 @@ public final class Transaction {
 		this.failure = null;
 		this.savepoints.clear();
 		this.recording.end();
+		this.sessions.state().transactionEnded();
 		this.nesting.ended();
 		release();
 	}

@@ -117,6 +117,15 @@ public enum CatalogType {
 	}
 
 	/**
+	 * Return the type with a name.
+	 * @param name the name in upper case, without a size
+	 * @return the type, or {@code null} if the name is not listed
+	 */
+	public static @Nullable CatalogType named(String name) {
+		return Arrays.stream(values()).filter((type) -> type.names.contains(name)).findFirst().orElse(null);
+	}
+
+	/**
 	 * Return the type of a value without a declaration.
 	 * @return the type; {@link #OTHER} for NULL
 	 */

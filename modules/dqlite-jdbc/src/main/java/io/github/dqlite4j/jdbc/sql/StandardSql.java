@@ -2,8 +2,6 @@ package io.github.dqlite4j.jdbc.sql;
 
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -26,15 +24,6 @@ final class StandardSql {
 	private static final Set<String> BEHIND_CONDITION = Set.of("GROUP", "HAVING", "UNION", "INTERSECT", "EXCEPT");
 
 	private static final Set<String> ROWS = Set.of("ROW", "ROWS");
-
-	private static final Set<String> BEHIND_OPERAND = Set.of("AS");
-
-	/**
-	 * What replaces a cast to a type whose values are text here. The engine would make a
-	 * number of the digits at the start of the text.
-	 */
-	private static final Map<String, String> CASTS = Map.of("DATE", "date(", "TIME", "strftime('%H:%M:%f000000', ",
-			"TIMESTAMP", "(", "TIMESTAMPTZ", "(", "DATETIME", "(", "UUID", "(", "JSON", "(", "JSONB", "(");
 
 	private static final Pattern SECONDS = Pattern.compile("\\d{1,7}(\\.\\d+)?");
 
@@ -142,9 +131,6 @@ final class StandardSql {
 				limit(start, offset + ", ", "-1");
 			}
 		}
-		else if (this.tokens.skip("CAST")) {
-			cast(start);
-		}
 		else if (!limit(start, "", "")) {
 			this.tokens.next();
 		}
@@ -169,26 +155,6 @@ final class StandardSql {
 			replace(start, this.tokens.previousEnd(), "LIMIT " + offset + count);
 		}
 		return !count.isEmpty();
-	}
-
-	private void cast(int start) {
-		if (!this.tokens.skip('(')) {
-			return;
-		}
-		String cast = this.sql.substring(start, this.tokens.previousEnd());
-		replace(start, this.tokens.previousEnd(), "");
-		int call = this.translated.length();
-		nextUntil(BEHIND_OPERAND);
-		int end = this.tokens.previousEnd();
-		String replacement = this.tokens.skip("AS") ? CASTS.get(this.tokens.text().toUpperCase(Locale.ROOT)) : null;
-		while (!this.tokens.isAtEnd() && !this.tokens.is(')')) {
-			this.tokens.skipOne();
-		}
-		if (replacement != null) {
-			replace(end, this.tokens.start(), "");
-		}
-		this.translated.insert(call, (replacement != null) ? replacement : cast);
-		this.tokens.next();
 	}
 
 	private String value() {

@@ -15,6 +15,8 @@ import java.sql.SQLTransactionRollbackException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import io.github.dqlite4j.client.leader.NoLeaderException;
 import io.github.dqlite4j.client.net.EngineException;
@@ -61,6 +63,11 @@ public final class SqlExceptions {
 			Map.entry("unterminated string", "22023"), Map.entry("unknown special query", "22023"),
 			Map.entry("malformed MATCH expression", "22023"));
 
+	/**
+	 * The functions of translated statements begin their messages with an SQLState.
+	 */
+	private static final Pattern STATED = Pattern.compile("\\[([0-9A-Z]{5})] ");
+
 	private SqlExceptions() {
 	}
 
@@ -102,6 +109,10 @@ public final class SqlExceptions {
 	}
 
 	private static SQLException ofError(String message, int code) {
+		Matcher stated = STATED.matcher(message);
+		if (stated.lookingAt()) {
+			return ofState(message.substring(stated.end()), stated.group(1), code);
+		}
 		for (Map.Entry<String, String> error : DATA_ERRORS.entrySet()) {
 			if (message.startsWith(error.getKey())) {
 				return new SQLDataException(message, error.getValue(), code);
@@ -111,8 +122,26 @@ public final class SqlExceptions {
 				? message + ": procedures need the URL option versions=true" : message, "42000", code);
 	}
 
+	private static SQLException ofState(String message, String state, int code) {
+		return switch (state.substring(0, 2)) {
+			case "23" -> violation(message, state, state.equals("23505") ? 2067 : 1299);
+			case "42" -> new SQLSyntaxErrorException(message, state, code);
+			default -> new SQLDataException(message, state, code);
+		};
+	}
+
 	private static SQLException violation(String message, String state, int code) {
 		return new SQLIntegrityConstraintViolationException(message, state, code);
+	}
+
+	/**
+	 * Give an unknown column the SQLState that it has in PostgreSQL.
+	 * @param ex an error of the engine
+	 * @return the error to report
+	 */
+	public static SQLSyntaxErrorException precise(SQLSyntaxErrorException ex) {
+		return String.valueOf(ex.getMessage()).contains("no such column")
+				? new SQLSyntaxErrorException(ex.getMessage(), "42703", ex.getErrorCode(), ex.getCause()) : ex;
 	}
 
 	/**

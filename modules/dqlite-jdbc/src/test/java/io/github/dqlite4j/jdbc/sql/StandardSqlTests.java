@@ -36,7 +36,7 @@ class StandardSqlTests {
 					update t set a = 1 where b in (select b from t for update skip locked) | update t set a = 1 where b in (select b from t )
 					""")
 	void isTranslated(String sql, String translated) {
-		assertThat(SqlParser.parse(sql)).singleElement().extracting(SqlStatement::sql).isEqualTo(translated);
+		assertThat(SqlParser.parse(sql)).map(SqlStatement::sql).map(TextCasts::replace).containsExactly(translated);
 	}
 
 	@ParameterizedTest
@@ -51,7 +51,7 @@ class StandardSqlTests {
 			"insert into t (a) values (1) on conflict (a) do update set a = excluded.a",
 			"create trigger x after update on t for each row begin update t set a = 1; end" })
 	void anythingElseIsUntouched(String sql) {
-		assertThat(SqlParser.parse(sql)).singleElement().extracting(SqlStatement::sql).isEqualTo(sql);
+		assertThat(SqlParser.parse(sql)).map(SqlStatement::sql).map(TextCasts::replace).containsExactly(sql);
 	}
 
 	@Test

@@ -1,0 +1,125 @@
+package io.github.dqlite4j.jdbc;
+
+import java.math.BigDecimal;
+import java.sql.Date;
+import java.sql.SQLException;
+import java.sql.Time;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.Calendar;
+
+import io.github.dqlite4j.jdbc.internal.translation.SqlType;
+import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
+import io.github.dqlite4j.jdbc.metadata.CatalogType;
+import io.github.dqlite4j.jdbc.type.ColumnReader;
+import io.github.dqlite4j.jdbc.type.TemporalText;
+import io.github.dqlite4j.protocol.RowBatch;
+import io.github.dqlite4j.protocol.ValueType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads values whose type only the translation of their query knows: calculated
+ * decimals, and instants without an offset.
+ */
+final class TypedValues {
+
+	private static final int LOCAL_LENGTH = "2026-11-21 14:30:00.000000000".length();
+
+	private TypedValues() {
+	}
+
+	/**
+	 * Return a decimal with its scale, or {@code null} if the value is none.
+	 */
+	static @Nullable BigDecimal decimal(@Nullable SqlType type, RowBatch row, int column) {
+		if (type == null || type.kind() != SqlType.Kind.DECIMAL) {
+			return null;
+		}
+		try {
+			BigDecimal value = ColumnReader.getBigDecimal(row, column);
+			return (value != null && value.scale() < type.leastScale() && value.scale() > -Short.MAX_VALUE)
+					? value.setScale(type.leastScale()) : value;
+		}
+		catch (SQLException ex) {
+			// the engine stores any value in any column
+			return null;
+		}
+	}
+
+	/**
+	 * Return an instant, or {@code null} if the value is none. A text without an offset is
+	 * in UTC, unless it is a local time that an earlier release has written.
+	 */
+	static @Nullable Instant instant(@Nullable SqlType type, RowBatch row, int column) {
+		if (type == null || type.kind() != SqlType.Kind.INSTANT || row.type(column) != ValueType.TEXT) {
+			return null;
+		}
+		String text = row.getText(column);
+		try {
+			TemporalText.Parts parts = TemporalText.parse(text);
+			return (parts.offset() == null && text.length() == LOCAL_LENGTH) ? null
+					: parts.offsetDateTime().toInstant();
+		}
+		catch (DateTimeException ex) {
+			// the reader of the stored value reports it
+			return null;
+		}
+	}
+
+	/**
+	 * Return an instant as a class without a zone, or {@code null} for other classes.
+	 */
+	static <T> @Nullable T local(Instant instant, Class<T> type) {
+		LocalDateTime local = LocalDateTime.ofInstant(instant, ZoneId.systemDefault());
+		Object value = (type == LocalDate.class) ? local.toLocalDate()
+				: (type == LocalTime.class) ? local.toLocalTime() : local;
+		return isLocal(type) ? type.cast(value) : null;
+	}
+
+	static boolean isLocal(Class<?> type) {
+		return type == LocalDateTime.class || type == LocalDate.class || type == LocalTime.class;
+	}
+
+	static Date date(Instant instant, @Nullable Calendar calendar) {
+		ZoneId zone = zone(calendar);
+		return new Date(LocalDate.ofInstant(instant, zone).atStartOfDay(zone).toInstant().toEpochMilli());
+	}
+
+	static Time time(Instant instant, @Nullable Calendar calendar) {
+		ZoneId zone = zone(calendar);
+		return new Time(
+				LocalDate.EPOCH.atTime(LocalTime.ofInstant(instant, zone)).atZone(zone).toInstant().toEpochMilli());
+	}
+
+	private static ZoneId zone(@Nullable Calendar calendar) {
+		return (calendar != null) ? calendar.getTimeZone().toZoneId() : ZoneId.systemDefault();
+	}
+
+	/**
+	 * Return the declaration of a result column.
+	 * @param origin the column of a table that the engine names
+	 */
+	static @Nullable CatalogColumn declaration(@Nullable SqlType type, @Nullable CatalogColumn origin, String name) {
+		if (type == null || origin != null && (type.kind() != SqlType.Kind.DECIMAL || origin.type().isNumeric())) {
+			return origin;
+		}
+		CatalogType declared = switch (type.kind()) {
+			case DATE -> CatalogType.DATE;
+			case TIME -> CatalogType.TIME;
+			case TIMESTAMP -> CatalogType.TIMESTAMP;
+			case INSTANT -> CatalogType.TIMESTAMP_WITH_TIMEZONE;
+			default -> CatalogType.NUMERIC;
+		};
+		int size = (declared == CatalogType.NUMERIC) ? Math.max(type.size(), 0) : declared.precision();
+		return (origin != null)
+				? new CatalogColumn(origin.table(), origin.name(), declared, origin.typeName(), size, type.leastScale(),
+						origin.nullable(), false, origin.generated())
+				: new CatalogColumn("", name, declared, declared.name().replace("_TIMEZONE", " TIME ZONE").replace('_', ' '),
+						size, type.leastScale(), false, false, false);
+	}
+
+}

@@ -1,0 +1,150 @@
+package io.github.dqlite4j.jdbc.execution;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+import io.github.dqlite4j.client.RowStream;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.internal.translation.Table;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.protocol.Parameters;
+import io.github.dqlite4j.protocol.RowBatch;
+import io.github.dqlite4j.protocol.ValueType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tables that one connection has read from one version of the schema. The bundled
+ * engine refuses a statement that was translated for another version. Other engines are
+ * asked for theirs every second, and after each definition in this JVM.
+ */
+final class KnownTables {
+
+	private static final SqlStatement DEFINITIONS = SqlStatement.ofCatalog("""
+			SELECT schema_version, place, type, sql FROM pragma_schema_version LEFT JOIN (
+			SELECT 'main' AS place, * FROM sqlite_schema UNION ALL SELECT 'temp', * FROM sqlite_temp_schema)
+			ON tbl_name = ? COLLATE NOCASE AND type <> 'trigger' AND sql IS NOT NULL""", 1);
+
+	private static final long TRUSTED_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	private static final int MAX_TABLES = 5_000;
+
+	private static final int NONE = -1;
+
+	private final StatementExecutor executor;
+
+	private final SessionHolder sessions;
+
+	/**
+	 * The tables by name, and then by schema.
+	 */
+	private final Map<String, Map<String, Table>> tables = new HashMap<>();
+
+	private long version = NONE;
+
+	private long generation;
+
+	private long ownChanges;
+
+	private long changesInJvm;
+
+	private long checkedAt;
+
+	KnownTables(StatementExecutor executor, SessionHolder sessions) {
+		this.executor = executor;
+		this.sessions = sessions;
+	}
+
+	/**
+	 * Return a number that changes whenever the tables are forgotten.
+	 */
+	long generation() {
+		return this.generation;
+	}
+
+	long version() {
+		return this.version;
+	}
+
+	void forget() {
+		this.tables.clear();
+		this.version = NONE;
+		this.generation++;
+	}
+
+	/**
+	 * Forget the tables if the schema is known to have changed.
+	 */
+	void check(Deadline deadline) throws SQLException {
+		long changes = this.sessions.state().schemaChanges();
+		if (changes != this.ownChanges || this.tables.size() > MAX_TABLES) {
+			this.ownChanges = changes;
+			forget();
+		}
+		if (this.version != NONE && !this.sessions.hasFunctions()
+				&& (this.changesInJvm != SessionState.schemaChangesInJvm()
+						|| System.nanoTime() - this.checkedAt > TRUSTED_NANOS)) {
+			read("", deadline);
+		}
+	}
+
+	/**
+	 * Ask whether the schema has changed since the tables were read.
+	 */
+	boolean hasChanged(Deadline deadline) throws SQLException {
+		long before = this.generation;
+		if (this.version != NONE && this.executor.transaction().isUsable()) {
+			read("", deadline);
+		}
+		return this.generation != before;
+	}
+
+	@Nullable Table find(@Nullable String schema, String name, Deadline deadline) throws SQLException {
+		String key = name.toLowerCase(Locale.ROOT);
+		Map<String, Table> found = this.tables.get(key);
+		if (found == null) {
+			found = read(name, deadline);
+			this.tables.put(key, found);
+		}
+		return (schema != null) ? found.get(schema.toLowerCase(Locale.ROOT))
+				: found.getOrDefault("temp", found.get("main"));
+	}
+
+	private Map<String, Table> read(String name, Deadline deadline) throws SQLException {
+		long changes = SessionState.schemaChangesInJvm();
+		Map<String, String> definitions = new HashMap<>();
+		Map<String, List<String>> indexes = new HashMap<>();
+		RowStream rows = this.executor.query(DEFINITIONS, Parameters.of(name), deadline);
+		long seen = this.executor.reading(() -> {
+			long number = 0;
+			while (rows.next()) {
+				RowBatch row = rows.row();
+				number = row.getLong(0) & Integer.MAX_VALUE;
+				if (row.type(1) != ValueType.NULL && row.getText(2).equals("index")) {
+					indexes.computeIfAbsent(row.getText(1), (schema) -> new ArrayList<>()).add(row.getText(3));
+				}
+				else if (row.type(1) != ValueType.NULL) {
+					definitions.put(row.getText(1), row.getText(3));
+				}
+			}
+			return number;
+		});
+		if (seen != this.version && this.version != NONE) {
+			forget();
+		}
+		this.version = seen;
+		this.changesInJvm = changes;
+		this.checkedAt = System.nanoTime();
+		Map<String, Table> found = new HashMap<>();
+		for (Map.Entry<String, String> definition : definitions.entrySet()) {
+			found.put(definition.getKey(),
+					new Table(definition.getValue(), indexes.getOrDefault(definition.getKey(), List.of())));
+		}
+		return found;
+	}
+
+}

@@ -1,0 +1,189 @@
+package io.github.dqlite4j.jdbc.execution;
+
+import java.sql.BatchUpdateException;
+import java.sql.SQLException;
+import java.sql.SQLTransactionRollbackException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.FailureKind;
+import io.github.dqlite4j.jdbc.internal.translation.Translation;
+import io.github.dqlite4j.jdbc.internal.translation.Translator;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.StatementKind;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import io.github.dqlite4j.protocol.Parameters;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates the statements of one connection, and keeps the results until the schema
+ * changes.
+ */
+public final class Translations {
+
+	private static final int MAX_CACHED = 500;
+
+	private static final int MAX_CACHED_LENGTH = 20_000;
+
+	/**
+	 * The most translations of one text for different types of parameters.
+	 */
+	private static final int MAX_VARIANTS = 4;
+
+	private static final int ATTEMPTS_WITHOUT_PAUSE = 2;
+
+	private static final long PAUSE_MILLIS = 5;
+
+	private final SessionHolder sessions;
+
+	private final KnownTables tables;
+
+	private final Map<String, List<Translated>> cache = new HashMap<>();
+
+	private long generation;
+
+	private boolean functions;
+
+	private boolean usesTables;
+
+	public Translations(StatementExecutor executor, SessionHolder sessions) {
+		this.sessions = sessions;
+		this.tables = new KnownTables(executor, sessions);
+	}
+
+	/**
+	 * Translate a statement.
+	 * @param statement the statement
+	 * @param arguments the values of its parameters
+	 * @param deadline when to give up reading the schema
+	 * @return the statement to run
+	 * @throws SQLException if it has no right answer, or the schema can't be read
+	 */
+	public Translated of(SqlStatement statement, @Nullable Object[] arguments, Deadline deadline) throws SQLException {
+		if (!Translator.concerns(statement)) {
+			return new Translated(Translation.none(statement, arguments.length), statement, -1);
+		}
+		this.tables.check(deadline);
+		if (this.generation != this.tables.generation() || this.functions != this.sessions.hasFunctions()) {
+			this.cache.clear();
+			this.generation = this.tables.generation();
+			this.functions = this.sessions.hasFunctions();
+		}
+		List<Translated> variants = this.cache.getOrDefault(statement.sql(), List.of());
+		for (int i = 0; i < variants.size(); i++) {
+			Translated known = variants.get(i);
+			if ((known.original == statement || known.original.equals(statement)) && known.translation.fits(arguments)) {
+				return known;
+			}
+		}
+		Translated translated = translate(statement, arguments, variants, deadline);
+		// another table may have been read from a newer schema than the first one
+		return (this.generation == this.tables.generation() && this.functions == this.sessions.hasFunctions())
+				? translated : of(statement, arguments, deadline);
+	}
+
+	private Translated translate(SqlStatement statement, @Nullable Object[] arguments, List<Translated> earlier,
+			Deadline deadline) throws SQLException {
+		this.usesTables = false;
+		Translation translation = new Translator((schema, name) -> {
+			this.usesTables = true;
+			return this.tables.find(schema, name, deadline);
+		}, this.functions, this.sessions.cluster().options().strict())
+			.translate(statement, arguments, earlier.isEmpty() ? null : earlier.get(0).translation);
+		Translated translated = new Translated(translation, statement,
+				(this.usesTables && this.functions) ? (int) this.tables.version() : -1);
+		if (statement.sql().length() <= MAX_CACHED_LENGTH && statement.kind() != StatementKind.DEFINITION
+				&& arguments.length == statement.parameterCount()) {
+			if (this.cache.size() >= MAX_CACHED) {
+				this.cache.clear();
+			}
+			this.cache.put(statement.sql(),
+					Stream.concat(Stream.of(translated), earlier.stream()).limit(MAX_VARIANTS).toList());
+		}
+		return translated;
+	}
+
+	/**
+	 * Prepare for another attempt after a failure, if the statement was translated for
+	 * another schema or node. It was then not executed.
+	 * @param failure what the translation or the execution has thrown
+	 * @param used the translation, or {@code null} if there was none
+	 * @param attempts the number of attempts so far
+	 * @throws SQLException the failure, if another attempt would not help
+	 */
+	public void recover(SQLException failure, @Nullable Translated used, int attempts) throws SQLException {
+		boolean outdated = used != null && used.schemaVersion >= 0
+				&& failure.getErrorCode() == FailureKind.SCHEMA_CHANGED_CODE;
+		if (outdated) {
+			this.tables.forget();
+			pause(failure, attempts);
+			return;
+		}
+		boolean lacksFunction = used != null && this.functions && !this.sessions.hasFunctions()
+				&& failure.getErrorCode() == 1 && String.valueOf(failure.getMessage()).contains(": dqlite_");
+		// the driver itself may have refused a value for a column that has changed
+		boolean refusedHere = attempts == 1 && failure.getErrorCode() == 0 && isRefusal(failure) && this.tables.hasChanged(Deadline.NEVER);
+		if (!lacksFunction && !refusedHere) {
+			throw failure;
+		}
+	}
+
+	private static boolean isRefusal(SQLException failure) {
+		String state = String.valueOf(failure.getSQLState());
+		return !(failure instanceof BatchUpdateException)
+				&& (state.startsWith("22") || state.startsWith("23") || state.equals("42883"));
+	}
+
+	/**
+	 * A writer sees a definition of another one before it is durable, and a reader only
+	 * afterwards.
+	 */
+	private void pause(SQLException failure, int attempts) throws SQLException {
+		if (attempts <= ATTEMPTS_WITHOUT_PAUSE) {
+			return;
+		}
+		if ((attempts - ATTEMPTS_WITHOUT_PAUSE) * PAUSE_MILLIS > this.sessions.cluster()
+			.options()
+			.leaderTimeout()
+			.toMillis()) {
+			throw new SQLTransactionRollbackException("The schema was changed again and again while the "
+					+ "statement was prepared; nothing was executed. Repeat it", "40001", failure);
+		}
+		try {
+			Thread.sleep(PAUSE_MILLIS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw SqlExceptions.timedOut("The thread was interrupted while it waited for a change of the schema", ex);
+		}
+	}
+
+	/**
+	 * A statement to run.
+	 *
+	 * @param translation its text, parameters and result types
+	 * @param original the statement of the application
+	 * @param schemaVersion the version of the schema for the node to check, or -1
+	 */
+	public record Translated(Translation translation, SqlStatement original, int schemaVersion) {
+
+		public SqlStatement statement() {
+			return this.translation.statement();
+		}
+
+		/**
+		 * Return the parameters of one execution.
+		 * @param arguments the values of the application
+		 * @return the parameters
+		 * @throws SQLException if a value does not fit its column
+		 */
+		public Parameters bind(@Nullable Object[] arguments) throws SQLException {
+			return Parameters.forSchema(this.schemaVersion, this.translation.bind(arguments));
+		}
+
+	}
+
+}

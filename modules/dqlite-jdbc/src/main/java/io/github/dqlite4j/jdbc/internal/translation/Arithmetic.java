@@ -1,0 +1,135 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+
+import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.sql.Quoting;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+
+/**
+ * The operators {@code + - * / %} on numbers and dates.
+ */
+final class Arithmetic {
+
+	private Arithmetic() {
+	}
+
+	static boolean isOperator(String operator) {
+		return operator.length() == 1 && "+-*/%".contains(operator);
+	}
+
+	/**
+	 * Translate an operation.
+	 * @param plain writes it with other operands
+	 */
+	static Value of(Context context, Value left, String operator, Value right, Operation plain) throws SQLException {
+		if (isTime(left) || isTime(right)) {
+			return withTime(context, left, operator, right, plain);
+		}
+		boolean approximate = left.is(Kind.DOUBLE) || right.is(Kind.DOUBLE);
+		if (!approximate && (isDecimalBeside(left, right) || isDecimalBeside(right, left))) {
+			return DecimalSql.calculate(context, left, operator, right);
+		}
+		String second = DecimalSql.number(context, right);
+		boolean divides = "/%".contains(operator) && context.checksOnNode() && !isOtherThanZero(right);
+		String sql = plain.with(DecimalSql.number(context, left), divides ? "dqlite_divisor(" + second + ")" : second);
+		return Value.of(sql, approximate ? Kind.DOUBLE : (isWhole(left) && isWhole(right)) ? Kind.INTEGER : Kind.UNKNOWN);
+	}
+
+	private static boolean isOtherThanZero(Value value) {
+		return value.known() != null && value.known().literal() instanceof Long number && number != 0;
+	}
+
+	private static boolean isWhole(Value value) {
+		return value.is(Kind.INTEGER) || value.is(Kind.BOOLEAN);
+	}
+
+	/**
+	 * A literal with a point is no reason to take an unknown value for a decimal.
+	 */
+	private static boolean isDecimalBeside(Value value, Value other) {
+		return value.is(Kind.DECIMAL) && (!value.soft() || isWhole(other) || other.is(Kind.DECIMAL));
+	}
+
+	private static boolean isTime(Value value) {
+		return value.kind().isTemporal() && !(value.is(Kind.TIMESTAMP) && value.is(Form.SPELLED));
+	}
+
+	private static Value withTime(Context context, Value left, String operator, Value right, Operation plain)
+			throws SQLException {
+		boolean subtracts = operator.equals("-");
+		if (left.is(Kind.NULL) || right.is(Kind.NULL)) {
+			return Value.of(plain.with(left.sql(), right.sql()), Kind.UNKNOWN);
+		}
+		if (subtracts && (left.is(Kind.DATE) || right.is(Kind.DATE)) && isDate(left) && isDate(right)) {
+			return Value.of(unlessNumber(left, "CAST(julianday(" + day(left) + ") - julianday(" + day(right)
+					+ ") AS INTEGER)", plain.with(left.sql(), right.sql())), Kind.INTEGER);
+		}
+		boolean addsToLeft = (subtracts || operator.equals("+")) && left.is(Kind.DATE) && isDays(right);
+		if (addsToLeft || operator.equals("+") && right.is(Kind.DATE) && isDays(left)) {
+			Value date = addsToLeft ? left : right;
+			String days = (subtracts ? "-(" : "(") + (addsToLeft ? right : left).sql() + ")";
+			return Value.of(unlessNumber(date, "date(" + day(date) + ", (" + days + ") || ' days')",
+					plain.with(left.sql(), right.sql())), Kind.DATE);
+		}
+		return Value.of(plain.with(asNumber(context, left), asNumber(context, right)), Kind.UNKNOWN);
+	}
+
+	private static boolean isDate(Value value) {
+		return value.is(Kind.DATE) || value.is(Kind.TEXT) && value.known() != null;
+	}
+
+	private static boolean isDays(Value value) {
+		return value.is(Kind.INTEGER) || value.is(Kind.UNKNOWN);
+	}
+
+	private static String day(Value date) {
+		return "substr(" + date.sql() + ", 1, " + TimeValue.DATE_LENGTH + ")";
+	}
+
+	/**
+	 * Programs for SQLite keep numbers in columns of dates and times.
+	 */
+	private static String unlessNumber(Value date, String sql, String forNumbers) {
+		return (date.column() != null)
+				? "CASE typeof(" + date.sql() + ") WHEN 'text' THEN " + sql + " ELSE " + forNumbers + " END" : sql;
+	}
+
+	/**
+	 * The engine would take the year of a time for its value.
+	 */
+	private static String asNumber(Context context, Value value) throws SQLException {
+		if (!isTime(value)) {
+			return DecimalSql.number(context, value);
+		}
+		if (value.known() != null || value.is(Form.NOW)) {
+			throw SqlExceptions.syntax("A time can't be calculated with as a number. Only whole days can be added to "
+					+ "a date or subtracted from it. Calculate in the application, and bind the result", "42883");
+		}
+		String name = (value.column() != null) ? value.column().fullName() : "a time";
+		return context.hasFunctions()
+				? "dqlite_convert(" + value.sql() + ", 'number', -1, " + Quoting.literal(name) + ")" : value.sql();
+	}
+
+	static Value negated(Context context, Value value, String plain) throws SQLException {
+		Object literal = (value.known() != null) ? value.known().literal() : null;
+		if (literal != null && (value.is(Kind.INTEGER) || value.is(Kind.DECIMAL))) {
+			return Literals.number(plain, Decimals.of(TypedText.plain(literal)).negate().toPlainString());
+		}
+		if (value.is(Form.DIGITS)) {
+			return DecimalSql.calculate(context, Literals.number("0", "0"), "-", value);
+		}
+		return (value.is(Kind.INTEGER) || value.is(Kind.DECIMAL) || value.is(Kind.DOUBLE)) ? value.like(plain)
+				: Value.of(plain, Kind.UNKNOWN);
+	}
+
+	@FunctionalInterface
+	interface Operation {
+
+		String with(String left, String right) throws SQLException;
+
+	}
+
+}

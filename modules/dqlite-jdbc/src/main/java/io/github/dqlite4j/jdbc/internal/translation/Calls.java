@@ -1,0 +1,226 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates one call of a function.
+ */
+final class Calls {
+
+	private static final Set<String> OF_TEXTS = Set.of("CONCAT", "CONCAT_WS", "GROUP_CONCAT", "STRING_AGG", "LTRIM",
+			"RTRIM", "TRIM", "REPLACE", "SUBSTR", "SUBSTRING");
+
+	private static final Set<String> INTEGERS = Set.of("COUNT", "LENGTH", "INSTR", "ROW_NUMBER", "RANK", "DENSE_RANK",
+			"NTILE", "SIGN", "UNICODE", "OCTET_LENGTH");
+
+	private static final Set<String> DOUBLES = Set.of("SQRT", "POW", "POWER", "EXP", "LN", "LOG", "LOG2", "LOG10", "PI",
+			"SIN", "COS", "TAN", "TOTAL", "PERCENT_RANK", "CUME_DIST");
+
+	private static final Map<String, String> ROUNDINGS = Map.of("ROUND", "nearest", "FLOOR", "floor", "CEIL", "ceiling",
+			"CEILING", "ceiling", "TRUNC", "zero");
+
+	private final Context context;
+
+	private final Expression.Call call;
+
+	private final List<Value> arguments;
+
+	private final Splice text;
+
+	/**
+	 * Create the translation.
+	 * @param text the call, in which all but the name and the arguments is translated
+	 */
+	Calls(Context context, Expression.Call call, List<Value> arguments, Splice text) {
+		this.context = context;
+		this.call = call;
+		this.arguments = arguments;
+		this.text = text;
+	}
+
+	Value translate() throws SQLException {
+		String name = this.call.name();
+		Value special = this.arguments.isEmpty() ? null : switch (name) {
+			case "SUM", "AVG" -> total(name);
+			case "MIN", "MAX" -> (this.arguments.size() == 1) ? extreme() : choice(0, true);
+			case "COALESCE", "IFNULL" -> choice(0, false);
+			case "IIF", "IF" -> (this.arguments.size() <= 3) ? choice(1, false) : null;
+			case "NULLIF" -> (this.arguments.size() == 2) ? nullIf() : null;
+			case "LAG", "LEAD", "FIRST_VALUE", "LAST_VALUE", "NTH_VALUE" -> neighbour();
+			case "ABS" -> absolute();
+			case "ROUND", "FLOOR", "CEIL", "CEILING", "TRUNC" -> round(name);
+			case "MOD" -> (this.arguments.size() == 2) ? modulo() : null;
+			case "LOWER", "UPPER" -> (this.arguments.size() == 1) ? CaseFolding.of(this.context, name.equals("LOWER"),
+					first(), write(List.of(first().sql()))) : null;
+			case "DATE", "TIME", "DATETIME", "STRFTIME", "JULIANDAY", "UNIXEPOCH" -> clock(name);
+			default -> null;
+		};
+		return (special != null) ? special : other(name);
+	}
+
+	private Value first() {
+		return this.arguments.get(0);
+	}
+
+	private String write(List<String> sql) throws SQLException {
+		return this.text.put(this.call.arguments(), sql).text();
+	}
+
+	private Value other(String name) throws SQLException {
+		boolean textual = OF_TEXTS.contains(name);
+		boolean positions = name.startsWith("SUBSTR");
+		List<String> sql = new ArrayList<>();
+		for (Value argument : this.arguments) {
+			if (name.equals("COUNT")) {
+				sql.add(this.call.distinct() ? Comparisons.group(this.context, argument) : argument.sql());
+			}
+			else if ((textual || name.equals("LENGTH")) && !(positions && !sql.isEmpty())) {
+				sql.add(Texts.text(this.context, argument));
+			}
+			else {
+				sql.add(DecimalSql.loose(this.context, argument));
+			}
+		}
+		return Value.of(write(sql), textual ? Kind.TEXT
+				: INTEGERS.contains(name) ? Kind.INTEGER : DOUBLES.contains(name) ? Kind.DOUBLE : Kind.UNKNOWN);
+	}
+
+	private @Nullable Value total(String name) throws SQLException {
+		Value value = first();
+		boolean sums = name.equals("SUM");
+		if (this.arguments.size() > 1 || !value.is(Kind.DECIMAL) && !value.is(Kind.INTEGER) && !value.is(Kind.DOUBLE)) {
+			return null;
+		}
+		if (value.is(Kind.DOUBLE) || value.is(Kind.INTEGER) && (sums || !this.context.hasFunctions())) {
+			return Value.of(write(List.of(value.sql())), sums ? value.kind() : Kind.DOUBLE);
+		}
+		int scale = sums ? DecimalSql.scale(value) : -1;
+		if (!this.context.hasFunctions()) {
+			String sql = write(List.of(DecimalSql.number(this.context, value)));
+			return Value.of(sums ? DecimalSql.rounded(sql, scale) : sql, SqlType.decimal(scale), Form.STORED)
+				.softIf(value.soft());
+		}
+		String arguments = this.call.distinct()
+				? "DISTINCT " + DecimalSql.digits(this.context, value).sql() + DecimalSql.COLLATION
+				: DecimalSql.argument(this.context, value) + ", " + value.type().leastScale();
+		Place whole = this.call.place();
+		Place start = new Place(whole.sql(), whole.start(), this.call.arguments().get(0).place().end());
+		return DecimalSql.result(this.text.put(start, (sums ? "dqlite_sum(" : "dqlite_avg(") + arguments).text(), scale,
+				DecimalSql.isSoft(value));
+	}
+
+	private Value extreme() throws SQLException {
+		Value value = first();
+		Value ordered = (value.isIndexedColumn() && !value.is(Form.DIGITS)) ? value
+				: Comparisons.distinct(this.context, value);
+		return ordered.like(write(List.of(ordered.sql())));
+	}
+
+	/**
+	 * Translate a function that returns one of its arguments.
+	 */
+	private Value choice(int from, boolean compares) throws SQLException {
+		List<Value> results = Coercions.unify(this.context, this.arguments.subList(from, this.arguments.size()));
+		List<String> sql = new ArrayList<>(this.arguments.subList(0, from).stream().map(Value::sql).toList());
+		for (Value result : results) {
+			sql.add(compares ? Comparisons.distinct(this.context, result).sql() : result.sql());
+		}
+		return results.isEmpty() ? Value.of(write(sql), Kind.UNKNOWN) : results.get(0).like(write(sql));
+	}
+
+	private Value nullIf() throws SQLException {
+		List<String> forms = Comparisons.forms(this.context, this.arguments, false);
+		return first().like(forms.get(0).equals(first().sql()) ? write(forms)
+				: "CASE WHEN (" + forms.get(0) + ") = (" + forms.get(1) + ") THEN NULL ELSE " + first().sql() + " END");
+	}
+
+	private Value neighbour() throws SQLException {
+		List<String> sql = new ArrayList<>(this.arguments.stream().map(Value::sql).toList());
+		Value result = first();
+		if (sql.size() == 3) {
+			List<Value> both = Coercions.unify(this.context, List.of(first(), this.arguments.get(2)));
+			result = both.get(0);
+			sql.set(0, result.sql());
+			sql.set(2, both.get(1).sql());
+		}
+		return result.like(write(sql));
+	}
+
+	private @Nullable Value absolute() throws SQLException {
+		Value value = first();
+		if (this.arguments.size() > 1 || !value.is(Kind.DECIMAL) && !value.is(Kind.INTEGER) && !value.is(Kind.DOUBLE)) {
+			return null;
+		}
+		return value.like(value.is(Form.DIGITS) ? "ltrim(" + value.sql() + ", '-')" : write(List.of(value.sql())));
+	}
+
+	private @Nullable Value round(String name) throws SQLException {
+		Value value = first();
+		int count = this.arguments.size();
+		boolean tens = count == 2 && value.is(Kind.INTEGER);
+		if (!value.is(Kind.DECIMAL) && !tens || count > 2 || count == 2 && !name.equals("ROUND") && !name.equals("TRUNC")) {
+			return value.is(Kind.DOUBLE) ? Value.of(other(name).sql(), Kind.DOUBLE) : null;
+		}
+		Value digits = (count == 2) ? this.arguments.get(1) : Literals.number("0", "0");
+		int scale = (digits.known() != null && digits.known().literal() instanceof Long number)
+				? (int) Math.max(Math.min(number, Short.MAX_VALUE), 0) : -1;
+		return DecimalSql.round(this.context, value, DecimalSql.number(this.context, digits), scale,
+				Objects.requireNonNull(ROUNDINGS.get(name)));
+	}
+
+	private Value modulo() throws SQLException {
+		Value result = Arithmetic.of(this.context, first(), "%", this.arguments.get(1),
+				(left, right) -> "mod(" + left + ", " + right + ")");
+		// SQLite's function returns a double
+		return result.is(Kind.INTEGER) ? Value.of(result.sql(), Kind.UNKNOWN) : result;
+	}
+
+	/**
+	 * In SQLite's functions of dates, the local time is that of the application, not of
+	 * the node that happens to lead.
+	 */
+	private Value clock(String name) throws SQLException {
+		List<String> sql = new ArrayList<>();
+		for (Value argument : this.arguments) {
+			sql.add(DecimalSql.loose(this.context, argument));
+		}
+		int index = name.equals("STRFTIME") ? 1 : 0;
+		if (index + 1 < sql.size() && isText(index + 1, "localtime")) {
+			Value time = this.arguments.get(index);
+			if (isText(index, "now") || time.is(Form.NOW)) {
+				sql.set(index + 1, this.context.currentOffsetModifier());
+			}
+			else if (time.kind().isTemporal() && this.context.hasFunctions()) {
+				sql.set(index, "dqlite_shift(" + time.sql() + ", " + this.context.zoneRules() + ", 'local')");
+				sql.set(index + 1, "'0 seconds'");
+			}
+		}
+		else if (name.equals("DATE") && sql.size() == 1 && !this.context.isIndexed(this.call)) {
+			sql.set(0, TimeSql.local(this.context, first().at(sql.get(0))));
+		}
+		return switch (name) {
+			case "DATE" -> Value.of(write(sql), Kind.DATE);
+			case "TIME" -> Value.of(write(sql), Kind.TIME);
+			case "DATETIME" -> Value.of(write(sql), SqlType.of(Kind.TIMESTAMP), Form.SPELLED);
+			case "STRFTIME" -> Value.of(write(sql), Kind.TEXT);
+			default -> Value.of(write(sql), Kind.UNKNOWN);
+		};
+	}
+
+	private boolean isText(int index, String word) {
+		Value.Known known = this.arguments.get(index).known();
+		return known != null && known.literal() instanceof String literal && literal.equalsIgnoreCase(word);
+	}
+
+}

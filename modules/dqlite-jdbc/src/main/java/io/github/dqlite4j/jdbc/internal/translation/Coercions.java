@@ -1,0 +1,228 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+
+import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.sql.Quoting;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts a value to a type: for a column, a cast, or beside other values.
+ */
+final class Coercions {
+
+	private static final String CAST = "the cast";
+
+	private Coercions() {
+	}
+
+	/**
+	 * Convert a parameter or literal in the driver.
+	 */
+	static String known(Context context, Value value, SqlType type, String name) throws SQLException {
+		Object literal = Objects.requireNonNull(value.known()).literal();
+		if (literal instanceof String text && (type.kind() == Kind.BINARY || type.kind() == Kind.BYTEA)) {
+			return context.derive(value, (given) -> StoredValues.bytes(text, type.kind()));
+		}
+		StoredValues stored = new StoredValues(type, name, context.isStrict());
+		if (literal instanceof TypedText number && !type.keepsText()) {
+			// as it is written, unless the column changes it
+			boolean free = type.kind() == Kind.DECIMAL && type.scale() < 0 && !context.isStrict();
+			Object converted = free ? number.text() : stored.apply(number);
+			return (converted != null && Decimals.of(converted).compareTo(Decimals.of(number.text())) != 0)
+					? Literals.of(converted) : value.sql();
+		}
+		return context.derive(value, stored);
+	}
+
+	/**
+	 * Return the SQL that stores a value in a column.
+	 */
+	static String stored(Context context, Value value, SqlType type, String name) throws SQLException {
+		if (value.known() != null) {
+			return known(context, value, type, name);
+		}
+		if (value.column() != null && value.type().equals(type)) {
+			return value.sql();
+		}
+		return switch (type.kind()) {
+			case DECIMAL -> decimal(context, value, type, name);
+			case INTEGER -> checked(context, value.is(Kind.DECIMAL)
+					? DecimalSql.fit(context, value, SqlType.decimal(0), "exact", name).sql() : value.sql(), "integer",
+					type.size(), name);
+			case TEXT -> (type.size() > 0) ? checked(context, Texts.text(context, value), "text", type.size(), name)
+					: Texts.text(context, value);
+			case DATE, TIME, TIMESTAMP, INSTANT -> time(context, value, type, name, false);
+			case BOOLEAN, UUID -> (value.kind() == type.kind()) ? value.sql()
+					: converted(context, DecimalSql.number(context, value), type, -1, name);
+			case JSON -> checked(context, value.sql(), "json", -1, name);
+			case DOUBLE -> checked(context, value.sql(), "double", -1, name);
+			default -> DecimalSql.loose(context, value);
+		};
+	}
+
+	private static String decimal(Context context, Value value, SqlType type, String name) throws SQLException {
+		boolean asText = type.keepsText();
+		if (!context.isStrict() && (value.is(Kind.TEXT)
+				|| !asText && (value.is(Kind.INTEGER) || type.scale() < 0 && !value.is(Form.DIGITS)))) {
+			return value.sql();
+		}
+		String storage = asText ? "text" : (type.scale() >= 0 || context.isStrict()) ? "exact" : "near";
+		return (asText && !context.hasFunctions() && value.is(Form.DIGITS)) ? value.sql()
+				: DecimalSql.fit(context, value, type, storage, name).sql();
+	}
+
+	private static String checked(Context context, String sql, String kind, int size, String name) {
+		return context.checksOnNode() ? call(sql, kind, size, name) : sql;
+	}
+
+	private static String converted(Context context, String sql, SqlType type, int size, String name) {
+		return context.hasFunctions()
+				? call(sql, type.kind().name().toLowerCase(Locale.ROOT), size, context.isStrict() ? name : null) : sql;
+	}
+
+	private static String call(String sql, String kind, int size, @Nullable String name) {
+		return "dqlite_convert(" + sql + ", '" + kind + "', " + size + ", "
+				+ ((name != null) ? Quoting.literal(name) : "NULL") + ")";
+	}
+
+	private static String time(Context context, Value value, SqlType type, String name, boolean casts)
+			throws SQLException {
+		int digits = StoredValues.digits(type, context.isStrict());
+		if (type.kind() == Kind.INSTANT) {
+			String utc = TimeSql.utc(context, value);
+			return (value.is(Form.NOW) && digits < 0) ? utc : converted(context, utc, type, digits, name);
+		}
+		String local = TimeSql.local(context, value);
+		if (value.is(Form.NOW) && type.kind() == Kind.TIMESTAMP && digits < 0 && !casts
+				|| value.is(Kind.DATE) && type.kind() == Kind.DATE && value.column() == null) {
+			return local;
+		}
+		if (!context.hasFunctions() && (casts || value.kind().isTemporal())) {
+			return switch (type.kind()) {
+				case DATE -> value.is(Kind.DATE) && !casts ? local : "date(" + local + ")";
+				case TIME -> value.is(Kind.TIME) ? local : "strftime('%H:%M:%f000000', " + local + ")";
+				default -> local;
+			};
+		}
+		return converted(context, DecimalSql.number(context, value.at(local)), type, digits, name);
+	}
+
+	/**
+	 * Translate a cast.
+	 * @param plain writes the engine's cast of another operand
+	 */
+	static Value cast(Context context, Value value, SqlType type, Cast plain) throws SQLException {
+		return switch (type.kind()) {
+			case DECIMAL -> castToDecimal(context, value, type, plain);
+			case INTEGER -> Value.of(plain.of(whole(context, value, type)), Kind.INTEGER);
+			case TEXT -> {
+				String text = plain.of(Texts.text(context, value));
+				yield Value.of((type.size() > 0) ? "substr(" + text + ", 1, " + type.size() + ")" : text, Kind.TEXT);
+			}
+			case DATE, TIME, TIMESTAMP, INSTANT -> {
+				String sql = (value.known() != null) ? known(context, value, type, CAST)
+						: time(context, value, type, CAST, true);
+				boolean spelled = value.is(Form.NOW) && (type.kind() == Kind.INSTANT || !context.isStrict());
+				yield Value.of("(" + sql + ")", SqlType.of(type.kind()), spelled ? Form.SPELLED : Form.STORED);
+			}
+			case BOOLEAN -> Value.of(value.is(Kind.INTEGER) ? "((" + value.sql() + ") <> 0)"
+					: plain.of(stored(context, textOf(value), type, CAST)), Kind.BOOLEAN);
+			case UUID, JSON -> Value.of("(" + stored(context, textOf(value), new SqlType(type.kind(), -1, -1, true), CAST)
+					+ ")", type.kind());
+			case BYTEA -> Value.of("CAST(" + stored(context, value, type, CAST) + " AS BLOB)", Kind.BYTEA);
+			default -> Value.of(plain.of(value.sql()), type.kind());
+		};
+	}
+
+	private static Value textOf(Value value) {
+		return (value.is(Form.JSON_PART) && value.inner() != null) ? value.inner() : value;
+	}
+
+	private static Value castToDecimal(Context context, Value value, SqlType type, Cast plain) throws SQLException {
+		if (type.scale() < 0 && value.is(Kind.DECIMAL)) {
+			return value.at("(" + value.sql() + ")").softIf(false);
+		}
+		if (type.scale() < 0 && value.is(Kind.INTEGER)) {
+			return Value.of(plain.of(value.sql()), SqlType.decimal(0), Form.STORED);
+		}
+		if (!context.hasFunctions()) {
+			Value number = Value.of(plain.of(value.sql()), SqlType.decimal(DecimalSql.scale(value)), Form.STORED);
+			return DecimalSql.fit(context, number, type, "text", CAST);
+		}
+		return DecimalSql.fit(context, textOf(value), type, "text", CAST);
+	}
+
+	/**
+	 * The engine cuts the fraction off, and takes any text for a number.
+	 */
+	private static String whole(Context context, Value value, SqlType type) throws SQLException {
+		String sql = value.is(Kind.DECIMAL) ? DecimalSql.round(context, value, "0", 0, "nearest").sql() : value.sql();
+		boolean given = value.column() != null || value.known() != null || value.is(Kind.DECIMAL);
+		return (given && !value.is(Kind.INTEGER)) ? checked(context, sql, "integer", Long.SIZE, CAST) : sql;
+	}
+
+	/**
+	 * Give values that are results of one expression, or of one column, the same type and
+	 * form.
+	 */
+	static List<Value> unify(Context context, List<Value> values) throws SQLException {
+		List<Value> typed = values.stream().filter((value) -> !value.is(Kind.NULL)).toList();
+		if (typed.stream().anyMatch((value) -> value.is(Kind.DECIMAL))) {
+			return unifyNumbers(context, values, typed);
+		}
+		List<Value> fixed = typed.stream().filter((value) -> value.known() == null && !value.is(Form.NOW)).toList();
+		List<Value> leading = fixed.isEmpty() ? typed : fixed;
+		Value widest = leading.stream()
+			.max(Comparator.comparing((value) -> value.like("").kind()))
+			.orElse(Value.of("", Kind.NULL))
+			.like("");
+		boolean times = widest.kind().isTemporal();
+		boolean converts = times || StoredValues.hasSpellings(widest.kind());
+		boolean alike = typed.stream()
+			.allMatch((value) -> value.kind() == widest.kind() || times && value.kind().isTemporal()
+					|| converts && value.known() != null && value.is(Kind.TEXT));
+		Value common = alike ? Value.of("", SqlType.of(widest.kind()), widest.form()) : Value.of("", Kind.UNKNOWN);
+		List<Value> unified = new ArrayList<>();
+		for (Value value : values) {
+			boolean other = value.kind() != widest.kind() || value.is(Form.NOW);
+			unified.add(common.at((alike && converts && other && !widest.is(Form.SPELLED))
+					? stored(context, value, common.type(), "the value") : value.sql()));
+		}
+		return unified;
+	}
+
+	private static List<Value> unifyNumbers(Context context, List<Value> values, List<Value> typed)
+			throws SQLException {
+		boolean exact = typed.stream().allMatch((value) -> value.is(Kind.DECIMAL) || value.is(Kind.INTEGER));
+		boolean soft = typed.stream().allMatch(DecimalSql::isSoft);
+		int least = typed.stream().mapToInt(DecimalSql::scale).min().orElse(-1);
+		int most = typed.stream().mapToInt(DecimalSql::scale).max().orElse(-1);
+		boolean asDigits = exact && context.hasFunctions()
+				&& (typed.stream().anyMatch((value) -> value.is(Form.DIGITS)) || least != most && !soft);
+		boolean approximate = typed.stream().anyMatch((value) -> value.is(Kind.DOUBLE));
+		SqlType type = SqlType.decimal((least == most) ? least : -1);
+		List<Value> unified = new ArrayList<>();
+		for (Value value : values) {
+			String sql = asDigits ? DecimalSql.digits(context, value).sql() : DecimalSql.number(context, value);
+			unified.add(exact ? Value.of(sql, type, asDigits ? Form.DIGITS : Form.STORED).softIf(soft)
+					: Value.of(sql, approximate ? Kind.DOUBLE : Kind.UNKNOWN));
+		}
+		return unified;
+	}
+
+	@FunctionalInterface
+	interface Cast {
+
+		String of(String operand) throws SQLException;
+
+	}
+
+}

@@ -1,0 +1,213 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Brings operands into forms that the engine compares by value, and keeps indexes in use.
+ */
+final class Comparisons {
+
+	/**
+	 * The longest list of IN for which each item gets a range in an index.
+	 */
+	private static final int MOST_RANGES = 100;
+
+	private static final Map<String, String> MIRRORED = Map.of("=", "=", "<", ">", "<=", ">=", ">", "<", ">=", "<=");
+
+	/**
+	 * Operations after which a double may be far from the decimal.
+	 */
+	private static final Pattern JUMPS = Pattern.compile("[/%,]|\\b(ROUND|FLOOR|CEIL|CEILING|TRUNC|CASE|\\w*INT\\w*)\\b",
+			Pattern.CASE_INSENSITIVE);
+
+	private Comparisons() {
+	}
+
+	static boolean isOperator(String operator) {
+		return MIRRORED.containsKey(operator) || operator.equals("<>") || operator.startsWith("IS");
+	}
+
+	/**
+	 * Return the operands of a comparison of the first with the others.
+	 * @param orders whether it asks for more than equality
+	 */
+	static List<String> forms(Context context, List<Value> operands, boolean orders) throws SQLException {
+		TimeComparisons times = TimeComparisons.of(context, operands);
+		if (times != null) {
+			return times.forms(operands);
+		}
+		if (operands.stream().anyMatch((value) -> value.is(Form.DIGITS))) {
+			return decimals(context, operands, orders);
+		}
+		boolean withText = operands.stream().anyMatch((value) -> value.is(Kind.TEXT) && !value.is(Form.JSON_PART));
+		boolean keepsIndex = orders && operands.stream().anyMatch(CaseFolding::isIndexed);
+		Value typed = operands.stream().filter((value) -> StoredValues.hasSpellings(value.kind())).findFirst().orElse(null);
+		List<String> forms = new ArrayList<>();
+		for (Value value : operands) {
+			if (typed != null && value.is(Kind.TEXT) && value.known() != null) {
+				forms.add(Coercions.known(context, value, typed.type(), "the value in the comparison"));
+			}
+			else if (value.is(Form.JSON_PART) && withText) {
+				forms.add(Texts.text(context, value));
+			}
+			else {
+				forms.add(keepsIndex ? CaseFolding.builtIn(value) : value.sql());
+			}
+		}
+		return forms;
+	}
+
+	private static List<String> decimals(Context context, List<Value> operands, boolean orders) throws SQLException {
+		boolean inHand = operands.stream().allMatch((value) -> value.known() != null);
+		boolean onlyDigits = operands.stream().allMatch((value) -> value.is(Form.DIGITS) || value.known() != null);
+		// whole numbers have one spelling, which the index of a key finds
+		boolean asStored = !orders && onlyDigits && !inHand && operands.stream()
+			.allMatch((value) -> value.known() != null || value.column() != null && value.type().scale() == 0);
+		boolean withText = operands.stream().anyMatch((value) -> value.is(Kind.TEXT) && value.column() != null);
+		List<String> forms = new ArrayList<>();
+		for (Value value : operands) {
+			if (withText && value.known() != null) {
+				forms.add(value.sql());
+			}
+			else if (asStored) {
+				forms.add((value.known() != null) ? context.derive(value, Comparisons::shortest) : value.sql());
+			}
+			else if (onlyDigits && context.hasFunctions()) {
+				String digits = (value.known() != null) ? DecimalSql.digits(context, value).sql() : value.sql();
+				forms.add(forms.isEmpty() ? digits + DecimalSql.COLLATION : digits);
+			}
+			else {
+				boolean text = value.is(Kind.TEXT) && value.known() != null;
+				forms.add(text ? "CAST(" + value.sql() + " AS NUMERIC)" : DecimalSql.number(context, value));
+			}
+		}
+		return forms;
+	}
+
+	private static Object shortest(Object value) throws SQLException {
+		return Decimals.of(TypedText.plain(value)).stripTrailingZeros().toPlainString();
+	}
+
+	/**
+	 * Put a condition for an index before a comparison, if that can't use the index
+	 * itself.
+	 */
+	static String indexed(Context context, Value left, String operator, Value right, String comparison)
+			throws SQLException {
+		String mirrored = MIRRORED.get(operator);
+		return (mirrored == null) ? comparison : and(narrow(context, left, operator, right),
+				narrow(context, right, mirrored, left), comparison);
+	}
+
+	static String indexedBetween(Context context, Value value, Value low, Value high, String comparison)
+			throws SQLException {
+		return and(narrow(context, value, ">=", low), narrow(context, value, "<=", high), comparison);
+	}
+
+	static String indexedIn(Context context, Value value, List<Value> items, String comparison) throws SQLException {
+		if (items.isEmpty() || items.size() > MOST_RANGES) {
+			return comparison;
+		}
+		List<String> ranges = new ArrayList<>();
+		for (Value item : items) {
+			String range = narrow(context, value, "=", item);
+			if (range == null) {
+				return comparison;
+			}
+			ranges.add(range);
+		}
+		return and("(" + String.join(" OR ", ranges) + ")", null, comparison);
+	}
+
+	private static String and(@Nullable String first, @Nullable String second, String comparison) {
+		return (first == null && second == null) ? comparison : Stream.of(first, second, comparison)
+			.filter(Objects::nonNull)
+			.collect(Collectors.joining(" AND ", "(", ")"));
+	}
+
+	private static @Nullable String narrow(Context context, Value rows, String operator, Value value)
+			throws SQLException {
+		String indexed = rows.indexed();
+		if (indexed == null) {
+			TimeComparisons times = rows.isIndexedColumn() ? TimeComparisons.of(context, List.of(rows, value)) : null;
+			return (times != null) ? times.range(rows, operator, value) : null;
+		}
+		if (indexed.equals(rows.sql()) && !rows.is(Form.JSON_PART)) {
+			return null;
+		}
+		if (rows.is(Kind.DECIMAL)) {
+			return JUMPS.matcher(indexed).find() ? null : near(indexed, operator, DecimalSql.number(context, value));
+		}
+		if (!operator.equals("=")) {
+			return null;
+		}
+		if (rows.is(Form.JSON_PART) && value.is(Kind.TEXT) && value.known() != null) {
+			String text = value.sql();
+			return indexed + " IN (" + text + ", CAST(" + text + " AS NUMERIC), " + text + " = 'true')";
+		}
+		return CaseFolding.isIndexed(rows) ? CaseFolding.spellings(rows, value.sql()) : null;
+	}
+
+	/**
+	 * The index has the result of a calculation with doubles.
+	 */
+	private static String near(String indexed, String operator, String number) {
+		String margin = " (abs(" + number + ") * 1e-9 + 1e-3)";
+		String low = "(" + indexed + ") >= (" + number + ") -" + margin;
+		String high = "(" + indexed + ") <= (" + number + ") +" + margin;
+		return operator.equals("=") ? low + " AND " + high : operator.startsWith(">") ? low : high;
+	}
+
+	/**
+	 * Return a value in a form that the engine groups by value.
+	 */
+	static String group(Context context, Value value) throws SQLException {
+		if (value.is(Form.DIGITS)) {
+			return context.hasFunctions() ? value.sql() + DecimalSql.COLLATION : DecimalSql.number(context, value);
+		}
+		if (value.is(Form.JSON_PART) && context.isStrict()) {
+			return Texts.text(context, value);
+		}
+		boolean spellings = value.kind().isTemporal() && !value.is(Kind.DATE) && value.known() == null
+				&& !value.is(Form.NOW) && context.hasFunctions();
+		return spellings
+				? TimeSql.spelled(context, value.sql(), value.is(Kind.TIME) ? "time" : value.is(Kind.INSTANT) ? "utc" : "wall")
+				: value.sql();
+	}
+
+	/**
+	 * Return a value in a form that the engine sorts by value, or by which an index is
+	 * sorted.
+	 */
+	static String order(Context context, Value value) throws SQLException {
+		String indexed = value.indexed();
+		if (indexed != null && !(value.is(Kind.DECIMAL) && JUMPS.matcher(indexed).find())) {
+			return indexed;
+		}
+		return (value.isIndexedColumn() && !value.is(Form.DIGITS)) ? value.sql() : group(context, value);
+	}
+
+	/**
+	 * Return a result column in a form in which DISTINCT and UNION find equal values.
+	 */
+	static Value distinct(Context context, Value value) throws SQLException {
+		if (!value.is(Form.DIGITS)) {
+			return TimeSql.stored(context, value);
+		}
+		String sql = group(context, value);
+		return context.hasFunctions() ? value.at(sql) : Value.of(sql, value.type(), Form.STORED);
+	}
+
+}

@@ -1,0 +1,201 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Limits;
+import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.values.Zones;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the rules may use while one statement is translated, and a record of what they
+ * have used.
+ */
+final class Context {
+
+	/**
+	 * The engine refuses a tree of expressions that is higher than 1000.
+	 */
+	private static final int MAX_DEPTH = 1100;
+
+	private static final int GROWTH = 100;
+
+	private static final int SHORT_TEXT = 1_000_000;
+
+	private static final int LONGEST_INDEXED = 1000;
+
+	private final Translator translator;
+
+	private final Kind[] kinds;
+
+	private final @Nullable Kind[] usedKinds;
+
+	private final List<Slot> slots = new ArrayList<>();
+
+	private final Set<String> indexedExpressions = new HashSet<>();
+
+	private @Nullable ZoneId usedZone;
+
+	private @Nullable String zoneSlot;
+
+	private @Nullable String offsetSlot;
+
+	private int depth;
+
+	Context(Translator translator, Kind[] kinds) {
+		this.translator = translator;
+		this.kinds = kinds;
+		this.usedKinds = new Kind[kinds.length];
+		for (int number = 1; number <= kinds.length; number++) {
+			this.slots.add(new Slot(number, null, null));
+		}
+	}
+
+	boolean isStrict() {
+		return this.translator.strict();
+	}
+
+	/**
+	 * Return whether the node has the functions whose names begin with {@code dqlite_}.
+	 */
+	boolean hasFunctions() {
+		return this.translator.functions();
+	}
+
+	/**
+	 * Return whether the node can refuse invalid values, and should.
+	 */
+	boolean checksOnNode() {
+		return isStrict() && hasFunctions();
+	}
+
+	@Nullable Table table(@Nullable String schema, String name) throws SQLException {
+		String lower = name.toLowerCase(Locale.ROOT);
+		boolean builtIn = lower.startsWith("sqlite_") || lower.startsWith("pragma_");
+		Table table = builtIn ? null : this.translator.catalog().table(schema, name);
+		if (table != null) {
+			this.indexedExpressions.addAll(table.indexedExpressions());
+		}
+		return table;
+	}
+
+	boolean isIndexed(Expression expression) {
+		return !this.indexedExpressions.isEmpty() && !(expression instanceof Expression.Name)
+				&& expression.place().end() - expression.place().start() < LONGEST_INDEXED
+				&& this.indexedExpressions.contains(Table.signature(expression));
+	}
+
+	Kind kindOf(int parameter) {
+		this.usedKinds[parameter - 1] = this.kinds[parameter - 1];
+		return this.kinds[parameter - 1];
+	}
+
+	/**
+	 * Return the SQL for a value that is derived from a parameter or literal.
+	 */
+	String derive(Value value, Slot.Conversion conversion) throws SQLException {
+		Value.Known known = Objects.requireNonNull(value.known());
+		if (known.parameter() > 0) {
+			return add(new Slot(known.parameter(), conversion, null));
+		}
+		Object literal = known.literal();
+		if (literal == null) {
+			return value.sql();
+		}
+		// a literal may be converted to an instant
+		if (literal instanceof String text && !text.isEmpty() && text.charAt(0) <= '9') {
+			zone();
+		}
+		Object derived = conversion.apply(literal);
+		return (derived == literal || literal instanceof String && literal.equals(derived)) ? value.sql()
+				: Literals.of(derived);
+	}
+
+	String add(Slot slot) {
+		this.slots.add(slot);
+		return "?" + this.slots.size();
+	}
+
+	ZoneId zone() {
+		ZoneId zone = (this.usedZone != null) ? this.usedZone : ZoneId.systemDefault();
+		this.usedZone = zone;
+		return zone;
+	}
+
+	boolean isInUtc() {
+		return TimeValue.isUtc(zone());
+	}
+
+	/**
+	 * Return the SQL for the rules of the JVM's zone.
+	 */
+	String zoneRules() {
+		byte[] rules = Zones.table(zone());
+		this.zoneSlot = (this.zoneSlot != null) ? this.zoneSlot : add(new Slot(0, (none) -> rules, null));
+		return this.zoneSlot;
+	}
+
+	/**
+	 * Return the SQL for the JVM's offset at the time of an execution, in the form that
+	 * {@code dqlite_shift} takes.
+	 */
+	String currentOffset() {
+		this.offsetSlot = (this.offsetSlot != null) ? this.offsetSlot
+				: add(new Slot(0, (none) -> Zones.table(offset()), null));
+		return this.offsetSlot;
+	}
+
+	/**
+	 * Like {@link #currentOffset()}, as a modifier of SQLite's date functions.
+	 */
+	String currentOffsetModifier() {
+		return add(new Slot(0, (none) -> offset().getTotalSeconds() + " seconds", null));
+	}
+
+	private static ZoneOffset offset() {
+		return ZoneId.systemDefault().getRules().getOffset(Instant.now());
+	}
+
+	void descend(int levels) throws SQLException {
+		this.depth += levels;
+		if (this.depth > MAX_DEPTH) {
+			throw Limits.exceeded("has expressions, queries and views that are more than 1000 levels deep");
+		}
+	}
+
+	void ascend(int levels) {
+		this.depth -= levels;
+	}
+
+	/**
+	 * Some rules repeat an operand, so a text could double with each level.
+	 */
+	static void requireProportion(int length, String original) throws SQLException {
+		if (length > SHORT_TEXT && length / GROWTH > original.length()) {
+			throw Limits.exceeded("would become more than " + GROWTH + " times as long");
+		}
+	}
+
+	List<Slot> slots() {
+		return this.slots;
+	}
+
+	@Nullable Kind[] usedKinds() {
+		return this.usedKinds;
+	}
+
+	@Nullable ZoneId usedZone() {
+		return this.usedZone;
+	}
+
+}

@@ -1,0 +1,148 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.Map;
+
+import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.sql.Quoting;
+
+/**
+ * Calculates with decimals. The node's functions return all digits as text, which
+ * becomes a number only where the engine needs one. Without them, doubles are rounded to
+ * the scale that the result must have.
+ */
+final class DecimalSql {
+
+	static final String COLLATION = " COLLATE dqlite_decimal";
+
+	/**
+	 * The digits that are kept after the point if the scale is that of a parameter.
+	 */
+	private static final int USUAL_SCALE = 9;
+
+	private static final Map<String, String> FUNCTIONS = Map.of("+", "add", "-", "subtract", "*", "multiply", "/",
+			"divide", "%", "modulo");
+
+	private DecimalSql() {
+	}
+
+	/**
+	 * Return a value as a number that the engine compares correctly with stored ones.
+	 */
+	static String number(Context context, Value value) throws SQLException {
+		if (!value.is(Form.DIGITS)) {
+			return value.sql();
+		}
+		if (value.known() != null) {
+			return context.derive(value, (given) -> Decimals.number(Decimals.of(TypedText.plain(given))));
+		}
+		return context.hasFunctions() ? "dqlite_number(" + value.sql() + ")" : "CAST(" + value.sql() + " AS NUMERIC)";
+	}
+
+	/**
+	 * Return a value for a place whose needs are not known. Columns and parameters keep
+	 * all their digits there.
+	 */
+	static String loose(Context context, Value value) throws SQLException {
+		return (value.column() != null || value.known() != null) ? value.sql() : number(context, value);
+	}
+
+	/**
+	 * Return a number as text with its scale.
+	 */
+	static Value digits(Context context, Value value) throws SQLException {
+		String sql = value.sql();
+		if (value.known() != null) {
+			sql = context.derive(value, (given) -> TypedText.plain(given).toString());
+		}
+		else if (!value.is(Form.DIGITS) || value.column() != null) {
+			sql = "dqlite_decimal(" + sql + ", " + value.type().leastScale() + ")";
+		}
+		return Value.of(sql, SqlType.decimal(scale(value)), Form.DIGITS).softIf(isSoft(value));
+	}
+
+	static boolean isSoft(Value value) {
+		return value.soft() || !value.is(Kind.DECIMAL);
+	}
+
+	static int scale(Value value) {
+		return (value.is(Kind.INTEGER) || value.is(Kind.BOOLEAN)) ? 0 : value.type().scale();
+	}
+
+	/**
+	 * Return the argument of one of the node's functions. The engine would read a long
+	 * literal as a double.
+	 */
+	static String argument(Context context, Value value) throws SQLException {
+		return (value.known() != null && value.is(Kind.DECIMAL) && !value.is(Form.DIGITS))
+				? digits(context, value).sql() : value.sql();
+	}
+
+	static Value calculate(Context context, Value left, String operator, Value right) throws SQLException {
+		int scale = (scale(left) < 0 || scale(right) < 0 || operator.equals("/")) ? -1
+				: operator.equals("*") ? scale(left) + scale(right) : Math.max(scale(left), scale(right));
+		boolean soft = isSoft(left) && isSoft(right);
+		if (context.hasFunctions()) {
+			String second = argument(context, right);
+			second = (context.isStrict() && "/%".contains(operator)) ? "dqlite_divisor(" + second + ")" : second;
+			return result("dqlite_" + FUNCTIONS.get(operator) + "(" + argument(context, left) + ", "
+					+ left.type().leastScale() + ", " + second + ", " + right.type().leastScale() + ")", scale, soft);
+		}
+		String first = "(" + number(context, left) + ")";
+		String second = "(" + number(context, right) + ")";
+		String sql = switch (operator) {
+			case "/" -> "(" + first + " * 1.0 / " + second + ")";
+			case "%" -> rounded(first + " - " + second + " * CAST(round(" + first + " * 1.0 / " + second + ", "
+					+ USUAL_SCALE + ") AS INTEGER)", scale);
+			default -> rounded(first + " " + operator + " " + second, scale);
+		};
+		return Value.of(sql, SqlType.decimal(scale), Form.STORED).softIf(soft);
+	}
+
+	static Value result(String sql, int scale, boolean soft) {
+		return Value.of(sql, SqlType.decimal(scale), Form.DIGITS).softIf(soft);
+	}
+
+	/**
+	 * Remove the error of a calculation with doubles.
+	 */
+	static String rounded(String sql, int scale) {
+		return (scale == 0) ? "(" + sql + ")" : "round(" + sql + ", " + ((scale < 0) ? USUAL_SCALE : scale) + ")";
+	}
+
+	/**
+	 * Round a decimal.
+	 * @param digits the SQL for the digits after the point
+	 * @param scale their number if it is a literal, otherwise -1
+	 * @param mode {@code nearest}, {@code floor}, {@code ceiling} or {@code zero}
+	 */
+	static Value round(Context context, Value value, String digits, int scale, String mode) throws SQLException {
+		if (context.hasFunctions()) {
+			return result("dqlite_round(" + argument(context, value) + ", " + digits + ", '" + mode + "')", scale,
+					isSoft(value));
+		}
+		String factor = "CAST('1e' || (" + digits + ") AS REAL)";
+		String function = mode.equals("nearest") ? "round" : mode.equals("zero") ? "trunc" : mode;
+		String whole = function + "(round((" + number(context, value) + ") * " + factor + ", 6))";
+		return Value.of("round(" + whole + " / " + factor + ", " + digits + ")", SqlType.decimal(scale), Form.STORED)
+			.softIf(isSoft(value));
+	}
+
+	/**
+	 * Round a value to a type, and refuse it if it is too large.
+	 * @param storage {@code text}, {@code exact} or {@code near}
+	 */
+	static Value fit(Context context, Value value, SqlType type, String storage, String name) throws SQLException {
+		if (!context.hasFunctions()) {
+			boolean fits = type.scale() < 0 || scale(value) >= 0 && scale(value) <= type.scale();
+			return fits ? Value.of(number(context, value), SqlType.decimal(type.scale()), Form.STORED)
+					: round(context, value, Integer.toString(type.scale()), type.scale(), "nearest").softIf(false);
+		}
+		int precision = context.isStrict() ? Math.max(type.size(), 0) : 0;
+		return result("dqlite_fit(" + argument(context, value) + ", " + precision + ", " + type.scale() + ", '"
+				+ storage + "', " + Quoting.literal(name) + ")", type.scale(), false);
+	}
+
+}

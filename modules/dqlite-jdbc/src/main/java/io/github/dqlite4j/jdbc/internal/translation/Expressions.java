@@ -1,0 +1,212 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Walks the expressions of one scope, and asks the rules for their values.
+ */
+final class Expressions {
+
+	private final Context context;
+
+	private final Scope scope;
+
+	Expressions(Context context, Scope scope) {
+		this.context = context;
+		this.scope = scope;
+	}
+
+	Value of(Expression expression) throws SQLException {
+		int levels = (expression instanceof Expression.Group) ? 0 : 1;
+		this.context.descend(levels);
+		Value value = (expression instanceof Expression.Binary binary) ? binary(binary) : other(expression);
+		this.context.ascend(levels);
+		Context.requireProportion(value.sql().length(), expression.place().sql());
+		return this.context.isIndexed(expression) ? value.indexedAs(expression.place().text()) : value;
+	}
+
+	List<Value> of(List<Expression> expressions) throws SQLException {
+		List<Value> values = new ArrayList<>(expressions.size());
+		for (Expression expression : expressions) {
+			values.add(of(expression));
+		}
+		return values;
+	}
+
+	/**
+	 * Translate an expression for which only the engine cares what it is.
+	 */
+	void put(Splice text, @Nullable Expression expression) throws SQLException {
+		if (expression != null) {
+			text.put(expression, DecimalSql.number(this.context, of(expression)));
+		}
+	}
+
+	void putOrder(Splice text, List<Expression> order) throws SQLException {
+		for (Expression term : order) {
+			text.put(term, Comparisons.order(this.context, of(term)));
+		}
+	}
+
+	void put(Splice text, Expression.Window window) throws SQLException {
+		for (Expression term : window.partition()) {
+			text.put(term, Comparisons.group(this.context, of(term)));
+		}
+		for (Expression term : window.order()) {
+			Value value = of(term);
+			text.put(term, window.hasRangeOffset() ? DecimalSql.number(this.context, value)
+					: Comparisons.group(this.context, value));
+		}
+	}
+
+	private Value other(Expression expression) throws SQLException {
+		if (expression instanceof Expression.Name name) {
+			return name(name);
+		}
+		if (expression instanceof Expression.Literal literal) {
+			return Literals.value(literal);
+		}
+		if (expression instanceof Expression.Parameter parameter) {
+			Kind kind = this.context.kindOf(parameter.number());
+			return Value.of(parameter.place().text(), SqlType.of(kind), (kind == Kind.DECIMAL) ? Form.DIGITS : Form.STORED)
+				.knownAs(new Value.Known(parameter.number(), null));
+		}
+		if (expression instanceof Expression.Call call) {
+			return call(call);
+		}
+		if (expression instanceof Expression.Group group) {
+			return group(group);
+		}
+		if (expression instanceof Expression.Unary unary) {
+			return unary(unary);
+		}
+		if (expression instanceof Expression.Cast cast) {
+			return Coercions.cast(this.context, of(cast.operand()), SqlType.declared(cast.type().text()),
+					(operand) -> new Splice(cast.place()).put(cast.operand(), operand).text());
+		}
+		if (expression instanceof Expression.Case choice) {
+			return choice(choice);
+		}
+		if (expression instanceof Expression.Subquery subquery) {
+			return subquery(subquery);
+		}
+		return Value.of(new Predicates(this.context, this.scope, this).translate(expression), Kind.BOOLEAN);
+	}
+
+	private Value name(Expression.Name name) {
+		Value value = TimeSql.word(this.context, name);
+		value = (value != null) ? value : this.scope.find(name);
+		if (value == null || value.is(Kind.UNKNOWN) && value.column() == null) {
+			if (name.isWord("TRUE") || name.isWord("FALSE")) {
+				return Value.of(name.place().text(), Kind.BOOLEAN);
+			}
+			Value time = TimeSql.localWord(this.context, name);
+			value = (time != null) ? time : value;
+		}
+		return (value != null) ? value : Value.of(name.place().text(), Kind.UNKNOWN);
+	}
+
+	private Value group(Expression.Group group) throws SQLException {
+		Splice text = new Splice(group.place());
+		if (group.items().size() == 1) {
+			Value value = of(group.items().get(0));
+			return value.at(text.put(group.items().get(0), value.sql()).text());
+		}
+		for (Expression item : group.items()) {
+			put(text, item);
+		}
+		return Value.of(text.text(), Kind.UNKNOWN);
+	}
+
+	private Value unary(Expression.Unary unary) throws SQLException {
+		Value value = of(unary.operand());
+		String sql = new Splice(unary.place()).put(unary.operand(), value.sql()).text();
+		return switch (unary.operator()) {
+			case "-" -> Arithmetic.negated(this.context, value, sql);
+			case "+" -> value.like(sql);
+			case "COLLATE" -> value.is(Form.DIGITS) ? value : value.is(Kind.TEXT) ? value.like(sql) : Value.of(sql, Kind.UNKNOWN);
+			default -> Value.of(sql, unary.operator().equals("~") ? Kind.INTEGER : Kind.BOOLEAN);
+		};
+	}
+
+	private Value binary(Expression.Binary binary) throws SQLException {
+		String operator = binary.operator();
+		if (Comparisons.isOperator(operator)) {
+			return Value.of(new Predicates(this.context, this.scope, this).compare(binary), Kind.BOOLEAN);
+		}
+		Value left = of(binary.left());
+		Value right = of(binary.right());
+		Arithmetic.Operation plain = (first, second) -> new Splice(binary.place()).put(binary.left(), first)
+			.put(binary.right(), second)
+			.text();
+		if (Arithmetic.isOperator(operator)) {
+			return Arithmetic.of(this.context, left, operator, right, plain);
+		}
+		if (operator.equals("||")) {
+			return Value.of(plain.with(piece(binary.left(), left), piece(binary.right(), right)), Kind.TEXT);
+		}
+		String sql = plain.with(left.sql(), right.sql());
+		return switch (operator) {
+			case "->>" -> Texts.jsonPart(left, right, sql);
+			case "->" -> Value.of(sql, Kind.UNKNOWN);
+			default -> Value.of(sql, (operator.equals("AND") || operator.equals("OR")) ? Kind.BOOLEAN : Kind.INTEGER);
+		};
+	}
+
+	/**
+	 * The engine would concatenate before it calculates.
+	 */
+	private String piece(Expression expression, Value value) throws SQLException {
+		String text = Texts.text(this.context, value);
+		return (expression instanceof Expression.Binary binary && Arithmetic.isOperator(binary.operator()))
+				? "(" + text + ")" : text;
+	}
+
+	private Value call(Expression.Call call) throws SQLException {
+		Splice text = new Splice(call.place());
+		putOrder(text, call.order());
+		put(text, call.filter());
+		if (call.window() != null) {
+			put(text, call.window());
+		}
+		return new Calls(this.context, call, of(call.arguments()), text).translate();
+	}
+
+	private Value choice(Expression.Case choice) throws SQLException {
+		Splice text = new Splice(choice.place());
+		if (choice.subject() != null) {
+			List<Expression> operands = new ArrayList<>(List.of(choice.subject()));
+			operands.addAll(choice.conditions());
+			text.put(operands, Comparisons.forms(this.context, of(operands), false));
+		}
+		else {
+			for (Expression condition : choice.conditions()) {
+				put(text, condition);
+			}
+		}
+		List<Value> results = Coercions.unify(this.context, of(choice.results()));
+		return results.get(0).like(text.put(choice.results(), results.stream().map(Value::sql).toList()).text());
+	}
+
+	private Value subquery(Expression.Subquery subquery) throws SQLException {
+		Rows rows = Rows.of(this.context, subquery.query(), this.scope);
+		boolean single = rows.relation().complete() && rows.relation().columns().size() == 1;
+		String sql = rows.write((index, value) -> single ? value.sql() : DecimalSql.number(this.context, value));
+		if (single && !subquery.exists() && this.context.checksOnNode() && rows.mayBeSeveral()) {
+			sql = "WITH dqlite_rows(dqlite_value) AS (" + sql + ") SELECT CASE WHEN count(*) > 1 THEN dqlite_fail('21000', "
+					+ "'A subquery that is used as a value has more than one row. Narrow it, or add LIMIT 1') "
+					+ "ELSE dqlite_value END FROM (SELECT dqlite_value FROM dqlite_rows LIMIT 2)";
+		}
+		String text = new Splice(subquery.place()).put(subquery.query().place(), sql).text();
+		return subquery.exists() ? Value.of(text, Kind.BOOLEAN)
+				: single ? rows.relation().at(0).like(text) : Value.of(text, Kind.UNKNOWN);
+	}
+
+}

@@ -1,0 +1,156 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.sql.Quoting;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates the rows of an INSERT, and adds the defaults that the engine would store in
+ * another form.
+ */
+final class Inserts {
+
+	private final Context context;
+
+	private final Splice text;
+
+	private final Statement.Insert insert;
+
+	private final @Nullable Table table;
+
+	private final Scope scope;
+
+	private final Assignments assignments;
+
+	private final UniqueCase unique;
+
+	private final List<String> names = new ArrayList<>();
+
+	private final Map<String, String> defaults = new LinkedHashMap<>();
+
+	Inserts(Context context, Splice text, Statement.Insert insert, @Nullable Table table, Scope scope) {
+		this.context = context;
+		this.text = text;
+		this.insert = insert;
+		this.table = table;
+		this.scope = scope;
+		this.assignments = new Assignments(context, table);
+		this.unique = new UniqueCase(context, table);
+	}
+
+	void translate() throws SQLException {
+		this.names.addAll(this.insert.columns());
+		Place list = this.insert.names();
+		for (Table.Column column : (this.table != null) ? this.table.columns() : List.<Table.Column>of()) {
+			if (list == null && !column.generated()) {
+				this.names.add(column.name());
+			}
+			else if (!column.generated() && this.names.stream().noneMatch(column.name()::equalsIgnoreCase)) {
+				addDefault(column);
+			}
+		}
+		String added = this.defaults.keySet().stream().map(Quoting::identifier).collect(Collectors.joining(", "));
+		Query query = this.insert.query();
+		if (list != null && !this.defaults.isEmpty()) {
+			this.text.put((query != null) ? list.behind() : list, (query != null) ? ", " + added
+					: "(" + added + ") VALUES (" + String.join(", ", this.defaults.values()) + ")");
+		}
+		if (query != null && query.with().isEmpty() && query.parts().size() == 1
+				&& query.parts().get(0) instanceof Query.Values values) {
+			for (Expression.Group row : values.rows()) {
+				row(row.items());
+			}
+		}
+		else if (query != null) {
+			select(query);
+		}
+	}
+
+	private void addDefault(Table.Column column) throws SQLException {
+		Expression expression = (column.defaultValue() != null) ? StatementParser.expression(column.defaultValue())
+				: null;
+		if (expression == null) {
+			if (column.defaultValue() == null && this.assignments.needsValue(column)) {
+				throw Assignments.nullInKey(column.fullName());
+			}
+			return;
+		}
+		Value value = new Expressions(this.context, new Scope()).of(expression);
+		boolean clock = value.kind().isTemporal() && !value.is(Form.SPELLED) && column.type().kind().isTemporal();
+		if (value.known() != null || clock) {
+			String sql = this.assignments.sql(column, value);
+			if (!sql.equals(column.defaultValue())) {
+				this.defaults.put(column.name(), sql);
+			}
+		}
+	}
+
+	private Table.@Nullable Column column(int index) {
+		return (index >= 0 && index < this.names.size()) ? this.assignments.column(this.names.get(index)) : null;
+	}
+
+	private void row(List<Expression> items) throws SQLException {
+		Expressions expressions = new Expressions(this.context, this.scope);
+		List<String> values = new ArrayList<>();
+		for (Expression item : items) {
+			values.add(this.assignments.sql(column(values.size()), item, expressions));
+		}
+		this.text.put(items, guarded(values));
+		for (String value : this.defaults.values()) {
+			this.text.put(items.get(items.size() - 1).place().behind(), ", " + value);
+		}
+	}
+
+	private List<String> guarded(List<String> values) throws SQLException {
+		if (!this.unique.applies() || values.size() != this.names.size()) {
+			return values;
+		}
+		Map<String, String> row = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+		for (int i = 0; i < values.size(); i++) {
+			row.put(this.names.get(i), values.get(i));
+		}
+		this.unique.guard(row, null);
+		return this.names.stream().map((name) -> Objects.requireNonNull(row.get(name))).toList();
+	}
+
+	/**
+	 * The values of a query are converted in a query around it if that must see them as
+	 * they are, or if its columns can't be named.
+	 */
+	private void select(Query query) throws SQLException {
+		Rows rows = Rows.of(this.context, query, this.scope);
+		Relation relation = rows.relation();
+		if (this.names.isEmpty() || relation.complete() && (relation.columns().size() != this.names.size()
+				|| this.defaults.isEmpty() && !rows.removesDuplicates() && !this.unique.applies() && query.order().isEmpty()
+						&& query.parts().get(0) instanceof Query.Select select && select.groups().isEmpty())) {
+			this.text.put(query.place(), rows.write((index, value) -> this.assignments.sql(column(index), value)));
+			return;
+		}
+		String inner = rows.write((index, value) -> (index < 0) ? DecimalSql.loose(this.context, value) : value.sql());
+		List<String> columns = new ArrayList<>();
+		List<String> values = new ArrayList<>();
+		for (int i = 0; i < this.names.size(); i++) {
+			columns.add("dqlite_" + i);
+			values.add(this.assignments.sql(column(i), relation.at(i).at(columns.get(i))));
+		}
+		values = new ArrayList<>(guarded(values));
+		values.addAll(this.defaults.values());
+		this.text.put(query.place(), values.equals(columns) ? inner : "WITH dqlite_rows(" + String.join(", ", columns)
+				+ ") AS (" + inner + ") SELECT " + String.join(", ", values) + " FROM dqlite_rows WHERE 1");
+	}
+
+}

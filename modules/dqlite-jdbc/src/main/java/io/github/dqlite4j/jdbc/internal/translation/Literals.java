@@ -1,0 +1,63 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.math.BigDecimal;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.sql.Quoting;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and writes literals.
+ */
+final class Literals {
+
+	private static final Pattern DECIMAL = Pattern.compile("-?(\\d{0,1000}+\\.\\d{0,1000}+|\\d{19,1000}+)");
+
+	private static final Pattern INTEGER = Pattern.compile("-?\\d{1,19}+");
+
+	private Literals() {
+	}
+
+	static Value value(Expression.Literal literal) {
+		String sql = literal.place().text();
+		return switch (literal.kind()) {
+			case NULL -> Value.of(sql, Kind.NULL).knownAs(new Value.Known(0, null));
+			case TEXT -> Value.of(sql, Kind.TEXT).knownAs(new Value.Known(0, literal.value()));
+			case BYTES -> Value.of(sql, Kind.BINARY);
+			case NUMBER -> number(sql, sql);
+		};
+	}
+
+	/**
+	 * Return the value of a number, which may have a minus sign.
+	 */
+	static Value number(String sql, String digits) {
+		if (INTEGER.matcher(digits).matches() && new BigDecimal(digits).unscaledValue().bitLength() < Long.SIZE) {
+			return Value.of(sql, Kind.INTEGER).knownAs(new Value.Known(0, Long.parseLong(digits)));
+		}
+		if (DECIMAL.matcher(digits).matches()) {
+			BigDecimal number = new BigDecimal(digits);
+			return Value.of(sql, SqlType.decimal(number.scale()), Form.STORED)
+				.softIf(true)
+				.knownAs(new Value.Known(0, TypedText.decimal(number.toPlainString())));
+		}
+		return Value.of(sql, (digits.contains("x") || digits.contains("X") || digits.contains("_")) ? Kind.UNKNOWN
+				: Kind.DOUBLE);
+	}
+
+	static String of(@Nullable Object value) {
+		if (value instanceof String text) {
+			return Quoting.literal(text);
+		}
+		if (value instanceof byte[] bytes) {
+			return "x'" + HexFormat.of().formatHex(bytes) + "'";
+		}
+		String text = String.valueOf(value).replace("Infinity", "9e999");
+		return text.startsWith("-") ? "(" + text + ")" : text;
+	}
+
+}

@@ -1,0 +1,131 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+
+/**
+ * Translates comparisons, BETWEEN, IN and LIKE, also of rows.
+ */
+final class Predicates {
+
+	private final Context context;
+
+	private final Scope scope;
+
+	private final Expressions expressions;
+
+	Predicates(Context context, Scope scope, Expressions expressions) {
+		this.context = context;
+		this.scope = scope;
+		this.expressions = expressions;
+	}
+
+	String translate(Expression predicate) throws SQLException {
+		if (predicate instanceof Expression.Between between) {
+			Splice text = new Splice(between.place());
+			List<Value> values = operands(text, List.of(between.value(), between.low(), between.high()), true);
+			return (between.negated() || values.isEmpty()) ? text.text()
+					: Comparisons.indexedBetween(this.context, values.get(0), values.get(1), values.get(2), text.text());
+		}
+		if (predicate instanceof Expression.In in) {
+			return (in.query() != null) ? inQuery(in, in.query()) : inList(in);
+		}
+		return like((Expression.Like) predicate);
+	}
+
+	String compare(Expression.Binary binary) throws SQLException {
+		Splice text = new Splice(binary.place());
+		String operator = binary.operator();
+		if (operator.startsWith("IS") && (binary.right() instanceof Expression.Literal literal
+				&& literal.kind() == Expression.Literal.Kind.NULL)) {
+			return text.put(binary.left(), this.expressions.of(binary.left()).sql()).text();
+		}
+		boolean orders = !operator.equals("<>") && "<>".indexOf(operator.charAt(0)) >= 0;
+		List<Value> values = operands(text, List.of(binary.left(), binary.right()), orders);
+		if (values.isEmpty()) {
+			return text.text();
+		}
+		String folded = (operator.equals("=") && items(binary.left()).size() == 1)
+				? CaseFolding.byPattern(this.context, values.get(0), values.get(1)) : null;
+		return (folded != null) ? folded
+				: Comparisons.indexed(this.context, values.get(0), operator, values.get(1), text.text());
+	}
+
+	private static List<Expression> items(Expression expression) {
+		return (expression instanceof Expression.Group row && row.items().size() > 1) ? row.items() : List.of(expression);
+	}
+
+	/**
+	 * Put values or rows into forms that can be compared.
+	 * @return the values, or the first of each row; none if the operands do not match
+	 */
+	private List<Value> operands(Splice text, List<Expression> operands, boolean orders) throws SQLException {
+		int width = items(operands.get(0)).size();
+		List<Value> firsts = List.of();
+		if (operands.stream().anyMatch((operand) -> items(operand).size() != width)) {
+			for (Expression operand : operands) {
+				this.expressions.put(text, operand);
+			}
+			return firsts;
+		}
+		for (int i = 0; i < width; i++) {
+			List<Expression> column = new ArrayList<>();
+			for (Expression operand : operands) {
+				column.add(items(operand).get(i));
+			}
+			List<Value> values = this.expressions.of(column);
+			text.put(column, Comparisons.forms(this.context, values, orders));
+			firsts = (i == 0) ? values : firsts;
+		}
+		return firsts;
+	}
+
+	private String inList(Expression.In in) throws SQLException {
+		Splice text = new Splice(in.place());
+		List<Expression> operands = new ArrayList<>(List.of(in.value()));
+		operands.addAll(in.items());
+		List<Value> values = operands(text, operands, false);
+		return (in.negated() || values.isEmpty()) ? text.text()
+				: Comparisons.indexedIn(this.context, values.get(0), values.subList(1, values.size()), text.text());
+	}
+
+	private String inQuery(Expression.In in, Query query) throws SQLException {
+		Splice text = new Splice(in.place());
+		List<Expression> items = items(in.value());
+		// both sides must choose the same form, so neither has more than its type
+		List<Value> values = this.expressions.of(items).stream().map(Predicates::typeOnly).toList();
+		Rows rows = Rows.of(this.context, query, this.scope);
+		for (int i = 0; i < items.size(); i++) {
+			text.put(items.get(i), pair(values.get(i), rows.relation().at(i)).get(0));
+		}
+		return text.put(query.place(), rows.write((index, value) -> (index < 0 || index >= values.size())
+				? DecimalSql.number(this.context, value)
+				: pair(values.get(index), rows.relation().at(index).at(value.sql())).get(1))).text();
+	}
+
+	private static Value typeOnly(Value value) {
+		return (value.column() != null) ? value : value.like(value.sql());
+	}
+
+	private List<String> pair(Value value, Value item) throws SQLException {
+		return Comparisons.forms(this.context, List.of(value, item), false);
+	}
+
+	private String like(Expression.Like like) throws SQLException {
+		Value value = this.expressions.of(like.value());
+		Value pattern = this.expressions.of(like.pattern());
+		Value escape = (like.escape() != null) ? this.expressions.of(like.escape()) : null;
+		String sql = Texts.like(this.context, like, value, pattern, escape);
+		if (sql != null) {
+			return sql;
+		}
+		Splice text = new Splice(like.place()).put(like.value(), Texts.text(this.context, value))
+			.put(like.pattern(), pattern.sql());
+		return ((like.escape() != null && escape != null) ? text.put(like.escape(), escape.sql()) : text).text();
+	}
+
+}

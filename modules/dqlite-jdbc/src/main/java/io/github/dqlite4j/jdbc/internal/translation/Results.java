@@ -1,0 +1,121 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.sql.Quoting;
+
+/**
+ * The result columns of a SELECT, a row of VALUES or RETURNING.
+ */
+final class Results {
+
+	private final List<Query.Item> items;
+
+	/**
+	 * The columns of each item.
+	 */
+	private final List<Relation> written = new ArrayList<>();
+
+	private final List<Value> values = new ArrayList<>();
+
+	private final List<String> names = new ArrayList<>();
+
+	private final boolean named;
+
+	Results(Expressions expressions, Scope scope, List<Query.Item> items, boolean named) throws SQLException {
+		this.items = items;
+		this.named = named;
+		for (Query.Item item : items) {
+			Expression expression = item.expression();
+			Relation columns = (expression == null) ? scope.star(item.name())
+					: new Relation(List.of(new Relation.Output(name(item, expression), expressions.of(expression))), true);
+			this.written.add(columns);
+			for (Relation.Output column : columns.columns()) {
+				this.values.add(column.value());
+				this.names.add(column.name());
+			}
+		}
+	}
+
+	private static String name(Query.Item item, Expression expression) {
+		if (item.name() != null) {
+			return item.name();
+		}
+		Expression bare = expression;
+		while (bare instanceof Expression.Group group && group.items().size() == 1) {
+			bare = group.items().get(0);
+		}
+		return (bare instanceof Expression.Name column) ? column.name() : expression.place().text();
+	}
+
+	boolean isComplete() {
+		return this.written.stream().allMatch(Relation::complete);
+	}
+
+	/**
+	 * Return the values, which the caller may replace.
+	 */
+	List<Value> values() {
+		return this.values;
+	}
+
+	Relation relation() {
+		return new Relation(IntStream.range(0, this.values.size())
+			.mapToObj((i) -> new Relation.Output(this.names.get(i), this.values.get(i).fromOutside()))
+			.toList(), isComplete());
+	}
+
+	void declareAliases(Scope scope) {
+		for (int i = 0; i < this.items.size(); i++) {
+			Query.Item item = this.items.get(i);
+			if (item.expression() != null && item.name() != null) {
+				scope.alias(item.name(), this.written.get(i).at(0));
+			}
+		}
+	}
+
+	/**
+	 * Write the columns. They keep their names.
+	 */
+	void write(Splice text, Delivery delivery) throws SQLException {
+		boolean complete = isComplete();
+		int index = 0;
+		for (int i = 0; i < this.items.size(); i++) {
+			Query.Item item = this.items.get(i);
+			Relation original = this.written.get(i);
+			List<String> columns = new ArrayList<>();
+			boolean changed = false;
+			for (Relation.Output column : original.columns()) {
+				String sql = delivery.sql(complete ? index : -1, this.values.get(index++));
+				Expression expression = item.expression();
+				changed |= !sql.equals((expression != null) ? expression.place().text() : column.value().sql());
+				boolean needsName = this.named && (expression == null || item.name() == null);
+				columns.add(needsName ? sql + " AS " + Quoting.identifier(column.name()) : sql);
+			}
+			if (changed && original.complete()) {
+				text.put((item.expression() != null) ? item.expression().place() : item.place(),
+						String.join(", ", columns));
+			}
+		}
+	}
+
+	/**
+	 * Decides on the SQL of result columns.
+	 */
+	@FunctionalInterface
+	interface Delivery {
+
+		/**
+		 * Return the SQL of a column.
+		 * @param index its position from 0, or -1 if that is not known
+		 */
+		String sql(int index, Value value) throws SQLException;
+
+	}
+
+}

@@ -1,0 +1,233 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A translated query whose result columns are not written yet, because their form depends
+ * on where they go.
+ */
+final class Rows {
+
+	private static final int LEVELS_OF_A_QUERY = 2;
+
+	private static final Set<String> AGGREGATES = Set.of("COUNT", "SUM", "AVG", "MIN", "MAX");
+
+	private final Context context;
+
+	private final Query query;
+
+	private final Splice text;
+
+	private final List<Results> parts = new ArrayList<>();
+
+	private Relation relation = Relation.UNKNOWN;
+
+	private Rows(Context context, Query query) {
+		this.context = context;
+		this.query = query;
+		this.text = new Splice(query.place());
+	}
+
+	static Rows of(Context context, Query query, Scope outer) throws SQLException {
+		return of(context, query, outer, (first) -> {
+		});
+	}
+
+	/**
+	 * Translate a query.
+	 * @param afterFirst gets the columns of the first part before the others are read
+	 */
+	static Rows of(Context context, Query query, Scope outer, Consumer<Relation> afterFirst)
+			throws SQLException {
+		context.descend(LEVELS_OF_A_QUERY);
+		Rows rows = new Rows(context, query);
+		Scope scope = new Sources(context, rows.text).with(query.with(), outer);
+		for (Query.Part part : query.parts()) {
+			if (part instanceof Query.Select select) {
+				rows.select(select, scope);
+			}
+			else {
+				rows.values((Query.Values) part, scope);
+			}
+			if (part == query.parts().get(0)) {
+				afterFirst.accept(rows.parts.get(0).relation());
+			}
+		}
+		rows.combine();
+		for (Expression limit : query.limit()) {
+			new Expressions(context, scope).put(rows.text, limit);
+		}
+		context.ascend(LEVELS_OF_A_QUERY);
+		return rows;
+	}
+
+	private void values(Query.Values values, Scope scope) throws SQLException {
+		Expressions expressions = new Expressions(this.context, scope);
+		for (Expression.Group row : values.rows()) {
+			List<Query.Item> items = new ArrayList<>();
+			for (Expression item : row.items()) {
+				items.add(new Query.Item(item.place(), item, "column" + (items.size() + 1)));
+			}
+			this.parts.add(new Results(expressions, scope, items, false));
+		}
+	}
+
+	private void select(Query.Select select, Scope outer) throws SQLException {
+		Scope scope = outer.inner();
+		Expressions expressions = new Expressions(this.context, scope);
+		new Sources(this.context, this.text).from(select.from(), scope, outer);
+		Results results = new Results(expressions, scope, select.items(), true);
+		results.declareAliases(scope);
+		expressions.put(this.text, select.where());
+		for (Expression term : select.groups()) {
+			Value item = item(term, results, scope, false);
+			this.text.put(term, key(term, item, Comparisons.group(this.context, (item != null) ? item : expressions.of(term))));
+		}
+		expressions.put(this.text, select.having());
+		for (Expression.Window window : select.windows()) {
+			expressions.put(this.text, window);
+		}
+		for (Expression term : (this.query.parts().size() == 1) ? this.query.order() : List.<Expression>of()) {
+			Value item = item(term, results, scope, true);
+			this.text.put(term, key(term, item, Comparisons.order(this.context, (item != null) ? item : expressions.of(term))));
+		}
+		if (select.distinct()) {
+			distinct(results);
+		}
+		this.parts.add(results);
+	}
+
+	/**
+	 * Return the result column that a term names by its position or its alias.
+	 */
+	private static @Nullable Value item(Expression term, Results results, Scope scope, boolean aliasFirst) {
+		if (term instanceof Expression.Name name && name.qualifier() == null
+				&& (aliasFirst || !scope.hasColumn(name.name()))) {
+			return scope.alias(name.name());
+		}
+		int index = position(term);
+		return (index >= 0 && index < results.values().size() && results.isComplete()) ? results.values().get(index)
+				: null;
+	}
+
+	private static int position(Expression term) {
+		return (term instanceof Expression.Literal literal && literal.kind() == Expression.Literal.Kind.NUMBER
+				&& literal.value().matches("\\d{1,4}")) ? Integer.parseInt(literal.value()) - 1 : -1;
+	}
+
+	/**
+	 * A term that names a result column goes on naming it, where that is enough.
+	 */
+	private static String key(Expression term, @Nullable Value item, String key) {
+		if (item == null) {
+			return key;
+		}
+		return key.equals(item.sql()) ? term.place().text()
+				: key.equals(item.sql() + DecimalSql.COLLATION) ? term.place().text() + DecimalSql.COLLATION : key;
+	}
+
+	private void distinct(Results results) throws SQLException {
+		List<Value> values = results.values();
+		for (int i = 0; i < values.size(); i++) {
+			values.set(i, Comparisons.distinct(this.context, values.get(i)));
+		}
+	}
+
+	/**
+	 * Give each column one type in all parts.
+	 */
+	private void combine() throws SQLException {
+		int width = this.parts.get(0).values().size();
+		boolean aligned = this.parts.stream().allMatch((part) -> part.isComplete() && part.values().size() == width);
+		for (int i = 0; this.parts.size() > 1 && aligned && i < width; i++) {
+			List<Value> column = new ArrayList<>();
+			for (Results part : this.parts) {
+				column.add(part.values().get(i));
+			}
+			List<Value> unified = Coercions.unify(this.context, column);
+			boolean compared = this.query.comparesRows() || !this.query.order().isEmpty();
+			for (int part = 0; part < unified.size(); part++) {
+				Value value = unified.get(part);
+				this.parts.get(part).values().set(i, compared ? Comparisons.distinct(this.context, value) : value);
+			}
+		}
+		for (Results part : (this.parts.size() > 1 && !aligned) ? this.parts : List.<Results>of()) {
+			for (int i = 0; i < part.values().size(); i++) {
+				part.values().set(i, Value.of(DecimalSql.number(this.context, part.values().get(i)), Kind.UNKNOWN));
+			}
+		}
+		this.relation = this.parts.get(0).relation();
+		if (this.query.parts().size() > 1) {
+			orderByPosition();
+		}
+	}
+
+	/**
+	 * A term of a compound query must match a result column, whose text may have changed.
+	 */
+	private void orderByPosition() {
+		List<Query.Item> items = (this.query.parts().get(0) instanceof Query.Select first) ? first.items() : List.of();
+		if (items.stream().anyMatch((item) -> item.expression() == null)) {
+			return;
+		}
+		for (Expression term : this.query.order()) {
+			boolean isName = term instanceof Expression.Name name && name.qualifier() == null
+					&& this.relation.find(name.name()) != null;
+			for (int i = 0; !isName && position(term) < 0 && i < items.size(); i++) {
+				if (Objects.requireNonNull(items.get(i).expression()).place().text().equalsIgnoreCase(term.place().text())) {
+					this.text.put(term, Integer.toString(i + 1));
+					break;
+				}
+			}
+		}
+	}
+
+	Relation relation() {
+		return this.relation;
+	}
+
+	/**
+	 * Return the values of the first part, with all that is known of them.
+	 */
+	List<Value> firstValues() {
+		return this.parts.get(0).values();
+	}
+
+	boolean removesDuplicates() {
+		return this.query.comparesRows()
+				|| this.query.parts().stream().anyMatch((part) -> part instanceof Query.Select select && select.distinct());
+	}
+
+	boolean mayBeSeveral() {
+		if (this.query.limit().size() == 1 && this.query.limit().get(0).place().text().equals("1")) {
+			return false;
+		}
+		if (this.parts.size() > 1 || !(this.query.parts().get(0) instanceof Query.Select select)) {
+			return this.parts.size() > 1;
+		}
+		boolean aggregate = select.items().get(0).expression() instanceof Expression.Call call && call.window() == null
+				&& call.arguments().size() < 2 && AGGREGATES.contains(call.name());
+		return !select.from().sources().isEmpty() && !(aggregate && select.groups().isEmpty());
+	}
+
+	/**
+	 * Return the text of the query. It can only be written once.
+	 */
+	String write(Results.Delivery delivery) throws SQLException {
+		for (Results part : this.parts) {
+			part.write(this.text, delivery);
+		}
+		return this.text.text();
+	}
+
+}

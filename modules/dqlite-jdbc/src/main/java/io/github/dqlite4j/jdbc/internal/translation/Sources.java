@@ -1,0 +1,142 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.sql.Quoting;
+
+/**
+ * Adds the tables of WITH and FROM to a scope.
+ */
+final class Sources {
+
+	private static final int LEVELS_OF_A_VIEW = 5;
+
+	private final Context context;
+
+	private final Splice text;
+
+	Sources(Context context, Splice text) {
+		this.context = context;
+		this.text = text;
+	}
+
+	/**
+	 * Return the scope that has some tables of WITH.
+	 */
+	Scope with(List<Query.CommonTable> tables, Scope outer) throws SQLException {
+		Scope scope = tables.isEmpty() ? outer : outer.inner();
+		tables.forEach((table) -> scope.define(table.name(), Relation.UNKNOWN));
+		for (Query.CommonTable table : tables) {
+			boolean recursive = table.query()
+				.parts()
+				.stream()
+				.anyMatch((part) -> part instanceof Query.Select select && select.from()
+					.sources()
+					.stream()
+					.anyMatch((source) -> source.name().equalsIgnoreCase(table.name())));
+			Rows rows = Rows.of(this.context, table.query(), scope, (first) -> {
+				if (recursive) {
+					scope.define(table.name(), numbers(first).named(table.columns()));
+				}
+			});
+			boolean asNumbers = recursive || !rows.relation().complete() && !table.columns().isEmpty();
+			this.text.put(table.query().place(),
+					rows.write((index, value) -> asNumbers ? DecimalSql.number(this.context, value) : value.sql()));
+			scope.define(table.name(), (asNumbers ? numbers(rows.relation()) : rows.relation()).named(table.columns()));
+		}
+		return scope;
+	}
+
+	/**
+	 * A recursive query needs the form of its columns before all its parts are known.
+	 */
+	private static Relation numbers(Relation relation) {
+		List<Relation.Output> columns = new ArrayList<>();
+		for (Relation.Output column : relation.columns()) {
+			Value value = column.value().like("");
+			columns.add(new Relation.Output(column.name(),
+					value.is(Kind.DECIMAL) ? Value.of("", value.type(), Form.STORED).softIf(value.soft()) : value));
+		}
+		return new Relation(columns, relation.complete());
+	}
+
+	/**
+	 * Add the tables of FROM, and translate the conditions of their joins.
+	 * @param outer the scope of their queries, which do not see each other
+	 */
+	void from(Query.From from, Scope scope, Scope outer) throws SQLException {
+		Expressions expressions = new Expressions(this.context, scope);
+		for (Query.Source source : from.sources()) {
+			Relation relation = Relation.UNKNOWN;
+			if (source.query() != null) {
+				Rows rows = Rows.of(this.context, source.query(), outer);
+				this.text.put(source.query().place(), rows.write((index, value) -> value.sql()));
+				relation = rows.relation();
+			}
+			else if (source.arguments() != null) {
+				for (Expression argument : source.arguments()) {
+					expressions.put(this.text, argument);
+				}
+			}
+			else {
+				relation = named(source, scope);
+			}
+			scope.add(name(source), relation, (column) -> source.natural() ? scope.hasColumn(column)
+					: source.using().stream().anyMatch(column::equalsIgnoreCase));
+		}
+		for (Expression condition : from.conditions()) {
+			expressions.put(this.text, condition);
+		}
+	}
+
+	static String name(Query.Source source) {
+		return (source.alias() != null) ? source.alias() : source.name();
+	}
+
+	private Relation named(Query.Source source, Scope scope) throws SQLException {
+		Relation common = (source.schema() == null) ? scope.commonTable(source.name()) : null;
+		if (common != null) {
+			return common;
+		}
+		Table table = this.context.table(source.schema(), source.name());
+		Statement.Derived view = (table != null) ? table.view() : null;
+		Relation relation = (view != null) ? view(source, view, scope) : null;
+		if (relation == null && source.schema() == null && scope.hides(source.name())) {
+			this.text.put(source.place(), "main." + source.place().text());
+		}
+		return (relation != null) ? relation : Relation.of(table);
+	}
+
+	/**
+	 * A view is stored in plain SQL. If the rules change its query, that takes its place.
+	 */
+	private Relation view(Query.Source source, Statement.Derived view, Scope scope) throws SQLException {
+		if (scope.isInView(source.name())) {
+			// the engine reports the circle
+			return Relation.UNKNOWN;
+		}
+		this.context.descend(LEVELS_OF_A_VIEW);
+		Rows rows = Rows.of(this.context, view.query(), scope.ofView(source.name()));
+		boolean asNumbers = !rows.relation().complete() && !view.columns().isEmpty();
+		String sql = rows.write((index, value) -> asNumbers ? DecimalSql.number(this.context, value) : value.sql());
+		this.context.ascend(LEVELS_OF_A_VIEW);
+		if (!sql.equals(view.query().place().text())) {
+			if (!view.columns().isEmpty()) {
+				sql = "WITH dqlite_view(" + view.columns().stream().map(Quoting::identifier).collect(Collectors.joining(", "))
+						+ ") AS (" + sql + ") SELECT * FROM dqlite_view";
+			}
+			this.text.put(source.place(),
+					"(" + sql + ")" + ((source.alias() == null) ? " AS " + Quoting.identifier(source.name()) : ""));
+		}
+		return rows.relation().named(view.columns());
+	}
+
+}

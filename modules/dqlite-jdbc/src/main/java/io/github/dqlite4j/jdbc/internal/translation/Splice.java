@@ -1,0 +1,72 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+
+/**
+ * A text in which some places are replaced.
+ */
+final class Splice {
+
+	private final Place whole;
+
+	private final List<Map.Entry<Place, String>> replacements = new ArrayList<>();
+
+	Splice(Place whole) {
+		this.whole = whole;
+	}
+
+	Splice put(Place place, String text) {
+		this.replacements.add(Map.entry(place, text));
+		return this;
+	}
+
+	Splice put(Expression expression, String text) {
+		return put(expression.place(), text);
+	}
+
+	Splice put(List<? extends Expression> expressions, List<String> texts) {
+		for (int i = 0; i < expressions.size(); i++) {
+			put(expressions.get(i), texts.get(i));
+		}
+		return this;
+	}
+
+	String text() throws SQLException {
+		this.replacements.sort(Comparator.comparingInt((replacement) -> replacement.getKey().start()));
+		StringBuilder text = new StringBuilder();
+		int copied = this.whole.start();
+		for (Map.Entry<Place, String> replacement : this.replacements) {
+			Place place = replacement.getKey();
+			text.append(this.whole.sql(), copied, place.start());
+			append(text, place, replacement.getValue());
+			copied = place.end();
+			Context.requireProportion(text.length(), this.whole.sql());
+		}
+		return text.append(this.whole.sql(), copied, this.whole.end()).toString();
+	}
+
+	/**
+	 * The old text may have touched its neighbours, as in {@code and'a'or}.
+	 */
+	private static void append(StringBuilder text, Place place, String replacement) {
+		String sql = place.sql();
+		boolean changed = replacement.length() != place.end() - place.start()
+				|| !sql.startsWith(replacement, place.start());
+		boolean before = changed && place.start() < place.end() && place.start() > 0
+				&& mayJoin(sql.charAt(place.start() - 1));
+		boolean after = changed && place.end() < sql.length() && mayJoin(sql.charAt(place.end()));
+		text.append(before ? " " : "").append(replacement).append(after ? " " : "");
+	}
+
+	private static boolean mayJoin(char c) {
+		return Character.isLetterOrDigit(c) || c > Byte.MAX_VALUE || "_'\"`".indexOf(c) >= 0;
+	}
+
+}

@@ -1,0 +1,118 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import io.github.dqlite4j.jdbc.metadata.CatalogType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The type of a column or an expression.
+ *
+ * @param kind what the values are
+ * @param size the length of a text, the precision of a decimal, the bits of an integer,
+ * or the digits after the seconds; -1 if there is no limit
+ * @param scale the scale of a decimal, or -1 if it is not fixed
+ * @param keepsText whether a column of this type stores a numeric text as text
+ */
+public record SqlType(Kind kind, int size, int scale, boolean keepsText) {
+
+	static final SqlType UNKNOWN = of(Kind.UNKNOWN);
+
+	private static final Pattern SIZE = Pattern.compile("\\(\\s*+(\\d{1,9})\\s*+(?:,\\s*+(\\d{1,4})\\s*+)?\\)");
+
+	private static final Pattern INTEGER = Pattern.compile("\\b(TINY|SMALL|MEDIUM|BIG)?INT(EGER)?\\b");
+
+	private static final Pattern TEXT = Pattern.compile("CHAR|CLOB|TEXT");
+
+	static SqlType of(Kind kind) {
+		return new SqlType(kind, -1, -1, false);
+	}
+
+	static SqlType decimal(int scale) {
+		return new SqlType(Kind.DECIMAL, -1, scale, false);
+	}
+
+	/**
+	 * Return the type for a declaration such as {@code numeric(12, 2)}.
+	 */
+	static SqlType declared(String declaration) {
+		Matcher sizes = SIZE.matcher(declaration);
+		boolean sized = sizes.find();
+		int size = sized ? Integer.parseInt(sizes.group(1)) : -1;
+		int scale = (sized && sizes.group(2) != null) ? Integer.parseInt(sizes.group(2)) : Math.min(size, 0);
+		String name = sizes.replaceFirst(" ").replaceAll("[\\s\"'`]+", " ").strip().toUpperCase(Locale.ROOT);
+		boolean keepsText = !name.contains("INT") && TEXT.matcher(name).find();
+		CatalogType listed = CatalogType.named(name);
+		Kind kind = switch (name) {
+			case "DECIMAL_TEXT" -> Kind.DECIMAL;
+			case "JSON", "JSONB", "JSON_TEXT" -> Kind.JSON;
+			case "UUID", "UUID_TEXT" -> Kind.UUID;
+			case "BYTEA" -> Kind.BYTEA;
+			default -> (listed != null) ? kind(listed, size)
+					: INTEGER.matcher(name).find() ? Kind.INTEGER : keepsText ? Kind.TEXT : Kind.UNKNOWN;
+		};
+		return new SqlType(kind, (kind == Kind.INTEGER) ? bits(listed) : size, (kind == Kind.DECIMAL) ? scale : -1,
+				keepsText);
+	}
+
+	private static Kind kind(CatalogType type, int size) {
+		return switch (type) {
+			case BIT -> (size <= 1) ? Kind.BOOLEAN : Kind.UNKNOWN;
+			case BOOLEAN -> Kind.BOOLEAN;
+			case TINYINT, SMALLINT, INTEGER, BIGINT -> Kind.INTEGER;
+			case DOUBLE, FLOAT -> Kind.DOUBLE;
+			case NUMERIC, DECIMAL -> Kind.DECIMAL;
+			case DATE -> Kind.DATE;
+			case TIME -> Kind.TIME;
+			case TIMESTAMP -> Kind.TIMESTAMP;
+			case TIMESTAMP_WITH_TIMEZONE -> Kind.INSTANT;
+			case CHAR, NCHAR, VARCHAR, NVARCHAR, LONGVARCHAR -> Kind.TEXT;
+			case BINARY, VARBINARY, LONGVARBINARY, BLOB -> Kind.BINARY;
+			case TIME_WITH_TIMEZONE, OTHER -> Kind.UNKNOWN;
+		};
+	}
+
+	private static int bits(@Nullable CatalogType type) {
+		if (type == CatalogType.INTEGER) {
+			return Integer.SIZE;
+		}
+		return (type == CatalogType.TINYINT || type == CatalogType.SMALLINT) ? Short.SIZE : Long.SIZE;
+	}
+
+	/**
+	 * Return the number of digits that every value has after the point.
+	 * @return the number
+	 */
+	public int leastScale() {
+		return Math.max(this.scale, 0);
+	}
+
+	/**
+	 * What values are.
+	 */
+	public enum Kind {
+
+		UNKNOWN, NULL, BOOLEAN, INTEGER, DECIMAL, DOUBLE, TEXT, UUID, JSON, BINARY,
+
+		/** Bytes, for which any literal stands for bytes too. */
+		BYTEA,
+
+		DATE, TIME,
+
+		/** A date and time without a zone. */
+		TIMESTAMP,
+
+		INSTANT,
+
+		/** A parameter such as {@code Timestamp}: both a local time and an instant. */
+		MOMENT;
+
+		boolean isTemporal() {
+			return this == DATE || this == TIME || this == TIMESTAMP || this == INSTANT || this == MOMENT;
+		}
+
+	}
+
+}

@@ -1,0 +1,117 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates a query or a write.
+ */
+final class Statements {
+
+	private final Context context;
+
+	private final Splice text;
+
+	Statements(Context context, Splice text) {
+		this.context = context;
+		this.text = text;
+	}
+
+	/**
+	 * Put the translation into the text.
+	 * @return the types that the result columns are read as, where the engine can't tell
+	 * them
+	 */
+	List<@Nullable SqlType> translate(Statement statement) throws SQLException {
+		if (statement instanceof Query query) {
+			Rows rows = Rows.of(this.context, query, new Scope());
+			this.text.put(query.place(), rows.write(this::deliver));
+			return types(rows.firstValues(), rows.relation().complete());
+		}
+		if (statement instanceof Statement.Derived table && !table.view()) {
+			this.text.put(table.query().place(), Rows.of(this.context, table.query(), new Scope())
+				.write((index, value) -> DecimalSql.loose(this.context, value)));
+		}
+		if (statement instanceof Statement.Insert insert) {
+			Scope outer = new Sources(this.context, this.text).with(insert.with(), new Scope());
+			Table table = this.context.table(insert.target().schema(), insert.target().name());
+			new Inserts(this.context, this.text, insert, table, outer).translate();
+			upserts(insert, table, outer);
+			return returning(insert.returning(), insert.target(), table, outer);
+		}
+		return (statement instanceof Statement.Change change) ? change(change) : List.of();
+	}
+
+	private String deliver(int index, Value value) throws SQLException {
+		if (value.is(Form.DIGITS) && (index < 0 || !isDecimal(value))) {
+			return value.soft() ? "CAST(" + value.sql() + " AS REAL)" : DecimalSql.loose(this.context, value);
+		}
+		if (this.context.isStrict() && (value.is(Form.NOW) || value.is(Form.JSON_PART))) {
+			return value.is(Form.NOW) ? TimeSql.now(this.context) : Texts.text(this.context, value);
+		}
+		return value.sql();
+	}
+
+	/**
+	 * What only literals and integers make a decimal stays a double for programs that
+	 * expect one.
+	 */
+	private boolean isDecimal(Value value) {
+		return value.is(Kind.DECIMAL) && (!value.soft() || this.context.isStrict());
+	}
+
+	private List<@Nullable SqlType> types(List<Value> values, boolean complete) {
+		List<@Nullable SqlType> types = new ArrayList<>();
+		for (Value value : complete ? values : List.<Value>of()) {
+			boolean time = value.is(Kind.INSTANT) || value.kind().isTemporal() && value.column() != null;
+			types.add((isDecimal(value) || time) ? value.type() : null);
+		}
+		return types;
+	}
+
+	private Scope scope(String name, @Nullable Table table, Scope outer) {
+		Scope scope = outer.inner();
+		scope.add(name, Relation.of(table), (column) -> false);
+		return scope;
+	}
+
+	private void upserts(Statement.Insert insert, @Nullable Table table, Scope outer) throws SQLException {
+		String name = Sources.name(insert.target());
+		Scope scope = scope(name, table, outer);
+		scope.add("excluded", Relation.of(table), (column) -> true);
+		for (Statement.Upsert upsert : insert.upserts()) {
+			new Assignments(this.context, table).put(this.text, upsert.assignments(), name, scope);
+			new Expressions(this.context, scope).put(this.text, upsert.where());
+		}
+	}
+
+	private List<@Nullable SqlType> change(Statement.Change change) throws SQLException {
+		Sources sources = new Sources(this.context, this.text);
+		Scope outer = sources.with(change.with(), new Scope());
+		Table table = this.context.table(change.target().schema(), change.target().name());
+		String name = Sources.name(change.target());
+		Scope scope = scope(name, table, outer);
+		sources.from(change.from(), scope, outer);
+		new Assignments(this.context, table).put(this.text, change.assignments(), name, scope);
+		Expressions expressions = new Expressions(this.context, scope);
+		expressions.put(this.text, change.where());
+		expressions.putOrder(this.text, change.order());
+		return returning(change.returning(), change.target(), table, outer);
+	}
+
+	private List<@Nullable SqlType> returning(List<Query.Item> items, Query.Source target, @Nullable Table table,
+			Scope outer) throws SQLException {
+		Scope scope = scope(target.name(), table, outer);
+		Results results = new Results(new Expressions(this.context, scope), scope, items, true);
+		results.write(this.text, this::deliver);
+		return types(results.values(), results.isComplete());
+	}
+
+}

@@ -1,0 +1,139 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
+
+import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.values.Conversions;
+import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.type.ColumnReader;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts a parameter or literal to what a column of a type stores.
+ *
+ * @param type the type of the column
+ * @param name its name, for errors
+ * @param strict whether to refuse a value that is not valid
+ */
+record StoredValues(SqlType type, String name, boolean strict) implements Slot.Conversion {
+
+	/**
+	 * The number of decimal digits that a double always preserves.
+	 */
+	private static final int DIGITS_OF_A_DOUBLE = 15;
+
+	/**
+	 * PostgreSQL has no more digits after the seconds.
+	 */
+	private static final int MICROSECONDS = 6;
+
+	private static final Pattern NUMBER = Pattern
+		.compile("\\s*+[-+]?+(\\d++(\\.\\d*+)?+|\\.\\d++)([eE][-+]?+\\d{1,9}+)?+\\s*+");
+
+	private static final Pattern HEX = Pattern.compile("\\\\x(\\p{XDigit}{2})*+");
+
+	/**
+	 * Return whether a text may stand for a value of a kind that is stored otherwise.
+	 */
+	static boolean hasSpellings(Kind kind) {
+		return kind == Kind.BOOLEAN || kind == Kind.UUID || kind == Kind.BYTEA;
+	}
+
+	/**
+	 * Return the digits to which a column rounds times, or -1.
+	 */
+	static int digits(SqlType type, boolean strict) {
+		return (strict && type.kind() != Kind.DATE && type.size() < MICROSECONDS) ? type.size() : -1;
+	}
+
+	@Override
+	public @Nullable Object apply(Object value) throws SQLException {
+		Object plain = TypedText.plain(value);
+		return switch (this.type.kind()) {
+			case DECIMAL -> decimal(value);
+			case INTEGER -> integer(value);
+			case DATE, TIME, TIMESTAMP, INSTANT -> (plain instanceof String || this.strict)
+					? new TimeValue(value).stored(this.type.kind(), digits(this.type, this.strict), refusal()) : plain;
+			case BOOLEAN -> convert(plain, "boolean", -1);
+			case UUID -> convert(plain, "uuid", -1);
+			case JSON -> json(plain);
+			case TEXT -> (this.strict && this.type.size() > 0) ? convert(plain, "text", this.type.size()) : plain;
+			case DOUBLE -> this.strict ? convert(plain, "double", -1) : plain;
+			default -> plain;
+		};
+	}
+
+	private @Nullable String refusal() {
+		return this.strict ? this.name : null;
+	}
+
+	private @Nullable Object convert(Object value, String kind, int size) throws SQLException {
+		return Conversions.convert(value, kind, size, refusal());
+	}
+
+	private static boolean isNumber(Object plain) {
+		return (plain instanceof String text) ? NUMBER.matcher(text).matches()
+				: plain instanceof Long || plain instanceof Double number && Double.isFinite(number);
+	}
+
+	private Object decimal(Object value) throws SQLException {
+		Object plain = TypedText.plain(value);
+		boolean asText = this.type.keepsText();
+		if (!this.strict && !(value instanceof TypedText typed && typed.kind() == Kind.DECIMAL)
+				&& (!isNumber(plain) || !asText && (plain instanceof Long || plain instanceof Double && this.type.scale() < 0))) {
+			return plain;
+		}
+		if (!isNumber(plain)) {
+			throw SqlExceptions.data("The value '" + ColumnReader.shorten(String.valueOf(plain)) + "' is not a number, "
+					+ "which " + this.name + " needs. Write it with a point, as in 12.50", "22P02");
+		}
+		BigDecimal number = Decimals.fit(Decimals.of(plain), this.strict ? Math.max(this.type.size(), 0) : 0,
+				this.type.scale(), asText ? "text" : "exact", this.name);
+		return asText ? number.toPlainString() : Decimals.number(number);
+	}
+
+	private @Nullable Object integer(Object value) throws SQLException {
+		Object plain = TypedText.plain(value);
+		boolean decimal = TypedText.kindOf(value) == Kind.DECIMAL;
+		if (decimal || !this.strict && plain instanceof String text && text.length() > DIGITS_OF_A_DOUBLE
+				&& isNumber(text)) {
+			plain = Decimals.number(Decimals.fit(Decimals.of(plain), 0, decimal ? 0 : -1, "exact", this.name));
+		}
+		return this.strict ? convert(plain, "integer", this.type.size()) : plain;
+	}
+
+	/**
+	 * A column that is declared as JSON makes a number of a document that is only one.
+	 */
+	private @Nullable Object json(Object plain) throws SQLException {
+		if (!this.type.keepsText() && plain instanceof String text && isNumber(text)) {
+			Number number = Decimals.number(Decimals.of(text));
+			if (!number.toString().equals(text.strip())) {
+				throw SqlExceptions.data("The JSON number " + ColumnReader.shorten(text) + " would be stored as " + number
+						+ " in " + this.name + ". Declare the column as JSON_TEXT, or put the number into an object",
+						"22023");
+			}
+		}
+		return this.strict ? convert(plain, "json", -1) : plain;
+	}
+
+	/**
+	 * Return the bytes that a literal stands for, or the text if it stands for itself.
+	 */
+	static Object bytes(String literal, Kind kind) throws SQLException {
+		if (HEX.matcher(literal).matches()) {
+			return HexFormat.of().parseHex(literal, 2, literal.length());
+		}
+		if (kind == Kind.BYTEA && literal.contains("\\")) {
+			throw SqlExceptions.data("The literal '" + ColumnReader.shorten(literal) + "' has escapes that are not "
+					+ "supported for bytes. Write all bytes in hexadecimal, as in '\\x00ff'", "22P02");
+		}
+		return (kind == Kind.BYTEA) ? literal.getBytes(StandardCharsets.UTF_8) : literal;
+	}
+
+}

@@ -1,0 +1,182 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.sql.TableDefinition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A table with the types of its columns and its indexes, or a view.
+ */
+public final class Table {
+
+	private final String name;
+
+	private final List<Column> columns = new ArrayList<>();
+
+	private final List<Statement.Index> indexes = new ArrayList<>();
+
+	private final Set<String> indexedExpressions = new HashSet<>();
+
+	private final Statement.@Nullable Derived view;
+
+	private final boolean hasRowid;
+
+	/**
+	 * Read the definitions that the database has stored.
+	 * @param definition that of the table or view
+	 * @param indexDefinitions those of its indexes
+	 * @throws SQLException if one exceeds the limits of the parser
+	 */
+	public Table(String definition, List<String> indexDefinitions) throws SQLException {
+		this.view = (StatementParser.parse(definition) instanceof Statement.Derived derived) ? derived : null;
+		TableDefinition table = TableDefinition.parse(definition);
+		this.name = table.name();
+		this.hasRowid = !table.withoutRowid();
+		List<List<String>> keys = new ArrayList<>();
+		table.keys().forEach((key) -> keys.add(key.columns()));
+		for (String sql : indexDefinitions) {
+			if (StatementParser.parse(sql) instanceof Statement.Index index) {
+				this.indexes.add(index);
+				keys.add(index.terms().stream().map(this::noteTerm).toList());
+			}
+		}
+		SqlTokens start = new SqlTokens(definition);
+		if (!start.skip("CREATE", "VIRTUAL") && !start.skip("CREATE", "VIEW")) {
+			table.columns().forEach((column) -> this.columns.add(column(definition, table, column, keys)));
+		}
+	}
+
+	/**
+	 * Return the column of a term of an index, or an empty text for an expression.
+	 */
+	private String noteTerm(Expression term) {
+		Expression bare = (term instanceof Expression.Unary unary && unary.operator().equals("COLLATE"))
+				? unary.operand() : term;
+		if (bare instanceof Expression.Name column) {
+			return column.name();
+		}
+		this.indexedExpressions.add(signature(bare));
+		return "";
+	}
+
+	private Column column(String sql, TableDefinition table, TableDefinition.Column column, List<List<String>> keys) {
+		Use use = Use.NONE;
+		boolean leads = false;
+		for (List<String> key : keys) {
+			for (int i = 0; i < key.size(); i++) {
+				if (key.get(i).equalsIgnoreCase(column.name())) {
+					leads |= i == 0;
+					use = (i < key.size() - 1 || use == Use.BEFORE_OTHERS) ? Use.BEFORE_OTHERS : Use.LAST;
+				}
+			}
+		}
+		boolean rowid = table.isRowid(column);
+		boolean key = table.keys()
+			.stream()
+			.anyMatch((each) -> each.primary() && each.columns().stream().anyMatch(column.name()::equalsIgnoreCase));
+		TableDefinition.Span value = column.defaultValue();
+		return new Column(this.name, column.name(), SqlType.declared(rowid ? "BIGINT" : column.declaredType()),
+				(value != null) ? value.of(sql) : null, column.generated() != null, key && !rowid && !column.notNull(),
+				use, leads);
+	}
+
+	/**
+	 * Return a text that is equal for expressions that the engine matches with each
+	 * other.
+	 */
+	static String signature(Expression expression) {
+		Expression bare = expression;
+		while (bare instanceof Expression.Group group && group.items().size() == 1) {
+			bare = group.items().get(0);
+		}
+		List<String> words = new ArrayList<>();
+		for (SqlToken token : SqlTokens.all(bare.place().text())) {
+			if (token.is('.') && !words.isEmpty()) {
+				words.remove(words.size() - 1);
+			}
+			else if (!token.is('(') && !token.is(')')) {
+				words.add((token.type() == SqlToken.Type.LITERAL) ? token.text()
+						: token.name().toUpperCase(Locale.ROOT));
+			}
+		}
+		return String.join(" ", words);
+	}
+
+	String name() {
+		return this.name;
+	}
+
+	/**
+	 * Return the columns; none for a view or a virtual table.
+	 * @return the columns in their order
+	 */
+	public List<Column> columns() {
+		return this.columns;
+	}
+
+	@Nullable Column column(String columnName) {
+		return this.columns.stream().filter((column) -> column.name.equalsIgnoreCase(columnName)).findAny().orElse(null);
+	}
+
+	List<Statement.Index> indexes() {
+		return this.indexes;
+	}
+
+	/**
+	 * Return the {@link #signature signatures} of the expressions in indexes.
+	 */
+	Set<String> indexedExpressions() {
+		return this.indexedExpressions;
+	}
+
+	Statement.@Nullable Derived view() {
+		return this.view;
+	}
+
+	boolean hasRowid() {
+		return this.hasRowid;
+	}
+
+	/**
+	 * A column of a table.
+	 *
+	 * @param table the name of the table
+	 * @param name its own name
+	 * @param type its declared type
+	 * @param defaultValue the SQL of its default
+	 * @param generated whether the engine calculates it
+	 * @param nullableKey whether it is a part of the primary key in which the engine
+	 * accepts NULL
+	 * @param use its place in indexes
+	 * @param leads whether an index begins with it
+	 */
+	public record Column(String table, String name, SqlType type, @Nullable String defaultValue, boolean generated,
+			boolean nullableKey, Use use, boolean leads) {
+
+		public String fullName() {
+			return this.table + "." + this.name;
+		}
+
+	}
+
+	/**
+	 * The place of a column in indexes.
+	 */
+	public enum Use {
+
+		NONE, LAST, BEFORE_OTHERS
+
+	}
+
+}

@@ -1,0 +1,74 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
+import io.github.dqlite4j.jdbc.sql.Quoting;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Values as text, parts of JSON, and patterns.
+ */
+final class Texts {
+
+	private static final String BACKSLASH = "\\";
+
+	private Texts() {
+	}
+
+	/**
+	 * Return a value as PostgreSQL writes it.
+	 */
+	static String text(Context context, Value value) throws SQLException {
+		if (value.is(Form.JSON_PART) && value.inner() != null) {
+			return value.inner().sql();
+		}
+		if (value.is(Kind.BOOLEAN) && value.column() != null) {
+			String sql = value.sql();
+			return "CASE " + sql + " WHEN 1 THEN 'true' WHEN 0 THEN 'false' ELSE " + sql + " END";
+		}
+		return (value.is(Kind.DECIMAL) && context.hasFunctions()) ? DecimalSql.digits(context, value).sql()
+				: value.sql();
+	}
+
+	/**
+	 * Translate {@code ->>}. With a key instead of a path of SQLite, it returns a text in
+	 * PostgreSQL.
+	 */
+	static Value jsonPart(Value document, Value key, String plain) {
+		if (key.known() != null && key.known().literal() instanceof String path && path.startsWith("$")) {
+			return Value.of(plain, Kind.UNKNOWN);
+		}
+		String json = document.sql() + " -> " + key.sql();
+		String text = "CASE WHEN typeof(" + plain + ") IN ('integer', 'real') THEN " + json + " ELSE " + plain + " END";
+		return Value.of(plain, SqlType.UNKNOWN, Form.JSON_PART).around(Value.of(text, Kind.TEXT));
+	}
+
+	/**
+	 * Return the SQL of a test with a pattern, or {@code null} if the engine's is right.
+	 */
+	static @Nullable String like(Context context, Expression.Like like, Value value, Value pattern,
+			@Nullable Value escape) throws SQLException {
+		String start = "((" + text(context, value) + ")" + (like.negated() ? " NOT" : "");
+		if (like.operator().equals("ILIKE")) {
+			String fold = context.hasFunctions() ? "dqlite_lower(" : "lower(";
+			String character = (escape != null) ? fold + escape.sql() + ")" : Quoting.literal(BACKSLASH);
+			return "(" + fold + text(context, value) + ")" + (like.negated() ? " NOT" : "") + " LIKE " + fold
+					+ pattern.sql() + ") ESCAPE " + character + ")";
+		}
+		if (!like.operator().equals("LIKE") || !context.isStrict()) {
+			return null;
+		}
+		Object character = (escape == null) ? BACKSLASH : (escape.known() != null) ? escape.known().literal() : null;
+		if (pattern.known() != null && character instanceof String given) {
+			return start + " GLOB " + context.derive(pattern,
+					(text) -> LikePatterns.glob(TypedText.plain(text).toString(), given)) + ")";
+		}
+		return !context.hasFunctions() ? null : start + " GLOB dqlite_glob(" + pattern.sql() + ", "
+				+ ((escape != null) ? escape.sql() : Quoting.literal(BACKSLASH)) + "))";
+	}
+
+}

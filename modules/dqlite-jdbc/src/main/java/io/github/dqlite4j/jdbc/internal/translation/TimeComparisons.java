@@ -1,0 +1,264 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+
+import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.sql.Quoting;
+import io.github.dqlite4j.jdbc.type.TemporalText;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares times by their value, although they are stored in several spellings. Both
+ * sides get one spelling, and a range of spellings lets an index find the rows.
+ */
+final class TimeComparisons {
+
+	private static final String NAME = "the time in the comparison";
+
+	private final Context context;
+
+	/**
+	 * The operand that the others are compared with, unless all are in hand.
+	 */
+	private final @Nullable Value subject;
+
+	/**
+	 * The spelling: {@code date}, {@code time}, {@code wall} or {@code utc}.
+	 */
+	private final String form;
+
+	private TimeComparisons(Context context, @Nullable Value subject, String form) {
+		this.context = context;
+		this.subject = subject;
+		this.form = form;
+	}
+
+	/**
+	 * Return the comparison of some operands, or {@code null} if they are no times.
+	 */
+	static @Nullable TimeComparisons of(Context context, List<Value> operands) {
+		List<Value> times = operands.stream().filter((value) -> value.kind().isTemporal()).toList();
+		if (times.isEmpty() || !operands.stream().allMatch((value) -> mayBeTime(context, value))) {
+			return null;
+		}
+		List<Value> stored = operands.stream().filter((value) -> !isInHand(value)).toList();
+		Value subject = stored.stream()
+			.filter((value) -> value.column() != null)
+			.findFirst()
+			.orElse(stored.isEmpty() ? null : stored.get(0));
+		if (times.stream().anyMatch((value) -> value.is(Kind.TIME))) {
+			return times.stream().allMatch((value) -> value.is(Kind.TIME)) ? new TimeComparisons(context, subject, "time")
+					: null;
+		}
+		if (times.stream().allMatch((value) -> value.is(Kind.DATE))) {
+			return stored.stream().allMatch((value) -> value.is(Kind.DATE))
+					? new TimeComparisons(context, subject, "date") : null;
+		}
+		boolean utc = subject == null || stored.stream().anyMatch(TimeComparisons::isInstant);
+		return new TimeComparisons(context, subject, utc ? "utc" : "wall");
+	}
+
+	private static boolean isInHand(Value value) {
+		return value.known() != null || value.is(Form.NOW);
+	}
+
+	private static boolean isInstant(Value value) {
+		return value.is(Kind.INSTANT) && !value.is(Form.SPELLED);
+	}
+
+	private static boolean mayBeTime(Context context, Value value) {
+		if (value.known() != null && value.known().literal() instanceof String text) {
+			return context.isStrict() || TimeValue.parse(text) != null;
+		}
+		return value.indexed() == null
+				&& (value.kind().isTemporal() || value.is(Kind.NULL) || value.is(Kind.TEXT) && value.column() == null);
+	}
+
+	List<String> forms(List<Value> operands) throws SQLException {
+		// a join of dates keeps its indexes
+		boolean joins = operands.stream().allMatch((value) -> value.column() != null);
+		List<String> forms = new ArrayList<>();
+		for (Value value : operands) {
+			String main = (joins && this.form.equals("date")) ? value.sql() : main(value, UnaryOperator.identity());
+			String other = other(value, UnaryOperator.identity());
+			forms.add((other != null) ? "CASE WHEN " + isOtherRow() + " THEN " + other + " ELSE " + main + " END" : main);
+		}
+		return forms;
+	}
+
+	/**
+	 * Return an operand in the spelling of this comparison.
+	 * @param edge changes the text of a parameter or literal
+	 */
+	private String main(Value value, UnaryOperator<Object> edge) throws SQLException {
+		if (value.known() != null) {
+			return this.context.derive(value, (given) -> edge.apply(spelled(given, this.form.equals("utc"))));
+		}
+		if (this.form.equals("date")) {
+			return mayHaveTime(value) ? "CASE typeof(" + value.sql() + ") WHEN 'text' THEN substr(" + value.sql()
+					+ ", 1, " + TimeValue.DATE_LENGTH + ") ELSE " + value.sql() + " END" : value.sql();
+		}
+		if (value.is(Form.NOW)) {
+			return isNowLocal() ? TimeSql.localNow(this.context) : utcNow();
+		}
+		return TimeSql.spelled(this.context, this.form.equals("utc") ? TimeSql.utc(this.context, value) : value.sql(),
+				this.form);
+	}
+
+	/**
+	 * Earlier releases stored a time in a column of dates if they were given one. Only an
+	 * equality lets an index use its further columns, so such a date is taken as it is.
+	 */
+	private static boolean mayHaveTime(Value date) {
+		return date.column() != null && date.column().use() != Table.Use.BEFORE_OTHERS;
+	}
+
+	private String utcNow() {
+		return "substr(" + TimeSql.now(this.context) + ", 1, " + TimeValue.TIMESTAMP_LENGTH + ")";
+	}
+
+	private boolean isNowLocal() {
+		return this.context.isStrict() && this.form.equals("wall") && this.subject != null
+				&& this.subject.kind().isTemporal() && !this.subject.is(Form.SPELLED);
+	}
+
+	private Object spelled(Object given, boolean utc) throws SQLException {
+		TimeValue time = new TimeValue(given);
+		String name = this.context.isStrict() ? NAME : null;
+		if (this.form.equals("date") || this.form.equals("time")) {
+			return time.stored(this.form.equals("date") ? Kind.DATE : Kind.TIME, -1, name);
+		}
+		if (this.subject != null && this.subject.is(Kind.DATE) && TypedText.kindOf(given) == Kind.INSTANT) {
+			return time.local();
+		}
+		return utc ? time.utc(name) : time.wall(name);
+	}
+
+	/**
+	 * Return an operand for the rows that are not of their column's kind, if it is
+	 * another one for them: instants in a column without a zone, as Hibernate stores
+	 * them, and local times that an earlier release stored in a column of instants.
+	 */
+	private @Nullable String other(Value value, UnaryOperator<Object> edge) throws SQLException {
+		Value rows = this.subject;
+		if (rows == null || rows.column() == null || !isInHand(value) || value.is(Kind.NULL)) {
+			return null;
+		}
+		if (rows.is(Kind.INSTANT) && this.form.equals("utc")) {
+			boolean local = !value.is(Kind.INSTANT) && !(value.known() != null
+					&& value.known().literal() instanceof String text && hasOffset(text));
+			return (local && !this.context.isInUtc()) ? this.context.derive(value, (given) -> edge
+				.apply(spelled(given, given instanceof String text && hasOffset(text)))) : null;
+		}
+		if (!rows.is(Kind.TIMESTAMP) || !this.form.equals("wall")
+				|| !(value.is(Kind.MOMENT) || value.is(Form.NOW) && isNowLocal()) || this.context.isInUtc()) {
+			return null;
+		}
+		return value.is(Form.NOW) ? utcNow() : this.context.derive(value, (given) -> edge.apply(spelled(given, true)));
+	}
+
+	private static boolean hasOffset(String text) {
+		TemporalText.Parts parts = TimeValue.parse(text);
+		return parts != null && parts.offset() != null;
+	}
+
+	private String isOtherRow() {
+		Value rows = Objects.requireNonNull(this.subject);
+		return rows.is(Kind.INSTANT) ? TimeSql.isLocalInstant(rows.sql()) : "substr(" + rows.sql() + ", -1) = 'Z'";
+	}
+
+	/**
+	 * Return a condition for an index that holds for all rows for which a comparison
+	 * does, or {@code null}.
+	 */
+	@Nullable String range(Value rows, String operator, Value value) throws SQLException {
+		boolean dates = this.form.equals("date");
+		boolean shifted = this.form.equals("utc") && !rows.is(Kind.INSTANT) && !this.context.isInUtc();
+		if (!rows.isIndexedColumn() || shifted
+				|| (dates ? !mayHaveTime(rows) || value.column() != null : !isInHand(value) && !this.context.hasFunctions())) {
+			return null;
+		}
+		List<String> firsts = edges(value, true);
+		List<String> lasts = edges(value, false);
+		if (operator.equals("=")) {
+			List<String> ranges = new ArrayList<>();
+			for (int i = 0; i < firsts.size(); i++) {
+				ranges.add(rows.sql() + " BETWEEN " + firsts.get(i) + " AND " + lasts.get(i));
+				if (mayHaveT() && value.known() != null) {
+					ranges.add(rows.sql() + " BETWEEN " + withT(firsts.get(i)) + " AND " + withT(lasts.get(i)));
+				}
+			}
+			return "(" + String.join(" OR ", ranges) + ")";
+		}
+		return operator.startsWith(">") ? rows.sql() + " >= " + extreme("min", firsts)
+				: rows.sql() + " <= " + lastOfDay(Objects.requireNonNull(rows.column()), extreme("max", lasts), value);
+	}
+
+	private boolean mayHaveT() {
+		return this.form.equals("wall") || this.form.equals("utc");
+	}
+
+	private static String withT(String time) {
+		return "replace(" + time + ", ' ', 'T')";
+	}
+
+	/**
+	 * Earlier releases stored a literal with its T, which sorts behind all other times of
+	 * its day. One look into the index tells whether that day has any.
+	 */
+	private String lastOfDay(Table.Column column, String last, Value value) {
+		if (!mayHaveT() || !column.leads() || !isInHand(value)) {
+			return last;
+		}
+		String name = Quoting.identifier(column.name());
+		String day = "substr(" + last + ", 1, " + TimeValue.DATE_LENGTH + ")";
+		return "coalesce((SELECT " + day + " || 'U' FROM " + Quoting.identifier(column.table()) + " WHERE " + name + " > "
+				+ day + " || 'T' AND " + name + " < " + day + " || 'U'), " + last + ")";
+	}
+
+	private static String extreme(String function, List<String> edges) {
+		return (edges.size() == 1) ? edges.get(0) : function + "(" + String.join(", ", edges) + ")";
+	}
+
+	private List<String> edges(Value value, boolean first) throws SQLException {
+		UnaryOperator<Object> edge = (text) -> edge(text, first);
+		List<String> edges = new ArrayList<>();
+		for (String sql : Arrays.asList(main(value, edge), other(value, edge))) {
+			if (sql != null) {
+				edges.add((value.known() != null) ? sql : edgeOnNode(sql, first));
+			}
+		}
+		return edges;
+	}
+
+	private Object edge(Object time, boolean first) {
+		if (!(time instanceof String text) || TimeValue.parse(text) == null) {
+			return time;
+		}
+		if (this.form.equals("date")) {
+			return first ? text : text + "~";
+		}
+		int end = text.length();
+		while (end > "00:00".length() && "0:. ".indexOf(text.charAt(end - 1)) >= 0) {
+			end--;
+		}
+		return first ? text.substring(0, end) : text + "Z";
+	}
+
+	private String edgeOnNode(String time, boolean first) {
+		if (this.form.equals("date")) {
+			return first ? time : "(" + time + " || '~')";
+		}
+		if (this.context.hasFunctions()) {
+			return "dqlite_convert(" + time + ", '" + (first ? "first" : "last") + "', -1, NULL)";
+		}
+		return first ? "rtrim(" + time + ", '0:. ')" : "(" + time + " || 'Z')";
+	}
+
+}

@@ -1,0 +1,125 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.util.Locale;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The current time, and conversions between the forms of times.
+ */
+final class TimeSql {
+
+	private static final String MILLISECONDS = "strftime('%Y-%m-%d %H:%M:%f', 'now'";
+
+	private TimeSql() {
+	}
+
+	/**
+	 * Return the value of a word such as {@code CURRENT_DATE}, or {@code null}.
+	 */
+	static @Nullable Value word(Context context, Expression.Name name) {
+		String sql = name.place().text();
+		if (name.isWord("CURRENT_TIMESTAMP")) {
+			return Value.of(sql, SqlType.of(Kind.INSTANT), Form.NOW);
+		}
+		if (name.isWord("CURRENT_DATE")) {
+			return Value.of(context.isStrict() ? "substr(" + localNow(context) + ", 1, 10)" : sql, Kind.DATE);
+		}
+		if (name.isWord("CURRENT_TIME")) {
+			return Value.of(context.isStrict() ? "substr(" + localNow(context) + ", 12)" : sql, Kind.TIME);
+		}
+		return null;
+	}
+
+	/**
+	 * Like {@link #word}, for the words that SQLite lacks, and that columns may have as
+	 * names.
+	 */
+	static @Nullable Value localWord(Context context, Expression.Name name) {
+		if (name.isWord("LOCALTIMESTAMP")) {
+			return Value.of(localNow(context), Kind.TIMESTAMP);
+		}
+		return name.isWord("LOCALTIME") ? Value.of("substr(" + localNow(context) + ", 12)", Kind.TIME) : null;
+	}
+
+	static String now(Context context) {
+		return context.hasFunctions() ? "dqlite_now()" : "(" + MILLISECONDS + ") || '000000Z')";
+	}
+
+	static String localNow(Context context) {
+		return context.hasFunctions() ? "dqlite_shift(dqlite_now(), " + context.currentOffset() + ", 'local')"
+				: "(" + MILLISECONDS + ", " + context.currentOffsetModifier() + ") || '000000')";
+	}
+
+	/**
+	 * Return whether a value is an instant whose local time differs from its text.
+	 */
+	static boolean needsZone(Context context, Value value) {
+		return value.is(Kind.INSTANT) && !value.is(Form.SPELLED) && !value.is(Form.NOW) && context.hasFunctions()
+				&& !context.isInUtc();
+	}
+
+	/**
+	 * Return the local time of an instant, and any other time as it is.
+	 */
+	static String local(Context context, Value value) {
+		if (value.is(Form.NOW)) {
+			return context.isStrict() ? localNow(context) : value.sql();
+		}
+		return needsZone(context, value) ? "dqlite_shift(" + value.sql() + ", " + context.zoneRules() + ", 'local')"
+				: value.sql();
+	}
+
+	/**
+	 * Return a local time in UTC, and any other time as it is.
+	 */
+	static String utc(Context context, Value value) {
+		if (value.is(Form.NOW)) {
+			return now(context);
+		}
+		boolean local = value.is(Kind.TIMESTAMP) || value.is(Kind.DATE) || value.is(Kind.TEXT) && value.column() != null;
+		return (local && !value.is(Form.SPELLED) && context.hasFunctions() && !context.isInUtc())
+				? "dqlite_shift(" + value.sql() + ", " + context.zoneRules() + ", 'utc')" : value.sql();
+	}
+
+	/**
+	 * Return a time in one spelling, so that texts compare like times.
+	 * @param form {@code time}, {@code wall} or {@code utc}
+	 */
+	static String spelled(Context context, String sql, String form) {
+		if (context.hasFunctions()) {
+			return "dqlite_convert(" + sql + ", '" + form + "', -1, NULL)";
+		}
+		String zeros = form.equals("time") ? "00:00:00.000000000" : "0000-01-01 00:00:00.000000000";
+		return "CASE typeof(" + sql + ") WHEN 'text' THEN substr(replace(" + sql + ", 'T', ' ') || substr('" + zeros
+				+ "', length(" + sql + ") + 1), 1, " + zeros.length() + ") ELSE " + sql + " END";
+	}
+
+	/**
+	 * Return a time in the spelling of a parameter. A local time that an earlier release
+	 * has stored as an instant stays one.
+	 */
+	static Value stored(Context context, Value value) {
+		String sql = value.sql();
+		if (!context.hasFunctions() || value.known() != null || value.is(Form.NOW) || value.is(Kind.DATE)
+				|| !value.kind().isTemporal()) {
+			return value;
+		}
+		String form = value.kind().name().toLowerCase(Locale.ROOT);
+		String converted = "dqlite_convert(" + sql + ", '" + form + "', -1, NULL)";
+		return value.at((value.is(Kind.INSTANT) && value.column() != null)
+				? "iif(" + isLocalInstant(sql) + ", " + sql + ", " + converted + ")" : converted);
+	}
+
+	/**
+	 * Return the test for a value in a column of instants that an earlier release has
+	 * stored as a local time.
+	 */
+	static String isLocalInstant(String column) {
+		return "length(" + column + ") = " + TimeValue.TIMESTAMP_LENGTH;
+	}
+
+}

@@ -1,0 +1,98 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Locale;
+import java.util.Objects;
+
+import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.values.Conversions;
+import io.github.dqlite4j.jdbc.internal.values.Zones;
+import io.github.dqlite4j.jdbc.type.TemporalText;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A parameter or literal that is a date or time, in the forms in which it is stored. A
+ * time without a zone is one of the JVM.
+ *
+ * @param value a text or a {@link TypedText}
+ */
+record TimeValue(Object value) {
+
+	static final int DATE_LENGTH = 10;
+
+	static final int TIME_LENGTH = 18;
+
+	static final int TIMESTAMP_LENGTH = 29;
+
+	static boolean isUtc(ZoneId zone) {
+		return zone.normalized().equals(ZoneOffset.UTC);
+	}
+
+	private Kind kind() {
+		return TypedText.kindOf(this.value);
+	}
+
+	/**
+	 * Return what a column of a type stores, or the value itself if it is no such time.
+	 * @param name the name for an error instead of that
+	 */
+	Object stored(Kind type, int digits, @Nullable String name) throws SQLException {
+		Object plain = TypedText.plain(this.value);
+		if (digits < 0 && (kind() == type || type == Kind.TIMESTAMP && kind() == Kind.MOMENT)) {
+			return plain;
+		}
+		Object text = switch (type) {
+			case INSTANT -> instant();
+			case DATE, TIME -> (kind() == Kind.INSTANT) ? local() : plain;
+			default -> plain;
+		};
+		return Objects.requireNonNull(Conversions.convert(text, type.name().toLowerCase(Locale.ROOT), digits, name));
+	}
+
+	/**
+	 * Return the date and time as they are written, without an offset.
+	 */
+	Object wall(@Nullable String name) throws SQLException {
+		return Objects.requireNonNull(Conversions.convert(TypedText.plain(this.value), "wall", -1, name));
+	}
+
+	/**
+	 * Return the date and time in UTC, without an offset.
+	 */
+	Object utc(@Nullable String name) throws SQLException {
+		return Objects.requireNonNull(Conversions.convert(instant(), "utc", -1, name));
+	}
+
+	/**
+	 * Return the local time of an instant.
+	 */
+	String local() {
+		Instant instant = TemporalText.parse(TypedText.plain(this.value).toString()).offsetDateTime().toInstant();
+		return TemporalText.of(LocalDateTime.ofInstant(instant, ZoneId.systemDefault()));
+	}
+
+	private Object instant() {
+		if (this.value instanceof TypedText typed && typed.kind() == Kind.MOMENT && typed.instant() != null) {
+			return TemporalText.of(typed.instant());
+		}
+		Object plain = TypedText.plain(this.value);
+		TemporalText.Parts parts = (kind() == Kind.INSTANT) ? null : parse(plain);
+		return (parts == null || parts.date() == null || parts.offset() != null) ? plain
+				: TemporalText.of(Zones.instant(parts.dateTime(), ZoneId.systemDefault()));
+	}
+
+	static TemporalText.@Nullable Parts parse(Object value) {
+		try {
+			return (value instanceof String text) ? TemporalText.parse(text) : null;
+		}
+		catch (DateTimeException ex) {
+			return null;
+		}
+	}
+
+}

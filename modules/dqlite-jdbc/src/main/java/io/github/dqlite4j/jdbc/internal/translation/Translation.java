@@ -1,0 +1,103 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A translated statement, with the way from the application's values to its parameters.
+ */
+public final class Translation {
+
+	private final SqlStatement statement;
+
+	private final Slot[] slots;
+
+	private final List<@Nullable SqlType> resultTypes;
+
+	private final @Nullable Kind[] kinds;
+
+	private final @Nullable ZoneId zone;
+
+	Translation(SqlStatement statement, List<Slot> slots, List<@Nullable SqlType> resultTypes, @Nullable Kind[] kinds,
+			@Nullable ZoneId zone) {
+		this.statement = statement;
+		this.slots = slots.toArray(Slot[]::new);
+		this.resultTypes = resultTypes;
+		this.kinds = kinds;
+		this.zone = zone;
+	}
+
+	/**
+	 * Return the translation that passes a statement and its values on.
+	 * @param statement the statement
+	 * @param values the number of its values
+	 * @return the translation
+	 */
+	public static Translation none(SqlStatement statement, int values) {
+		List<Slot> slots = IntStream.rangeClosed(1, values).mapToObj((number) -> new Slot(number, null, null)).toList();
+		return new Translation(statement, slots, List.of(), new Kind[0], null);
+	}
+
+	public SqlStatement statement() {
+		return this.statement;
+	}
+
+	/**
+	 * Return the type that a result column is read as, if the engine can't tell it.
+	 * @param column the index, from 0
+	 * @return a decimal, a date or a time, or {@code null}
+	 */
+	public @Nullable SqlType resultType(int column) {
+		return (column < this.resultTypes.size()) ? this.resultTypes.get(column) : null;
+	}
+
+	/**
+	 * Return whether this translation is right for the types of some values, and for the
+	 * present zone of the JVM. NULL has every type.
+	 * @param arguments values of the engine or {@link TypedText}s
+	 * @return whether it can be used
+	 */
+	public boolean fits(@Nullable Object[] arguments) {
+		for (int i = 0; i < this.kinds.length && i < arguments.length; i++) {
+			if (this.kinds[i] != null && arguments[i] != null && this.kinds[i] != TypedText.kindOf(arguments[i])) {
+				return false;
+			}
+		}
+		return this.zone == null || this.zone.equals(ZoneId.systemDefault());
+	}
+
+	/**
+	 * Return the values for the engine.
+	 * @param arguments the values of the application
+	 * @return the values in the order of the translated text
+	 * @throws SQLException if one does not fit its column
+	 */
+	public @Nullable Object[] bind(@Nullable Object[] arguments) throws SQLException {
+		@Nullable Object[] values = new Object[this.slots.length];
+		for (int i = 0; i < values.length; i++) {
+			values[i] = this.slots[i].value(arguments);
+		}
+		return values;
+	}
+
+	/**
+	 * Return the types to translate for: those of the values, and for NULL those of an
+	 * earlier translation. So optional parameters do not multiply the translations.
+	 */
+	static Kind[] kinds(int count, @Nullable Object[] arguments, @Nullable Translation earlier) {
+		Kind[] kinds = new Kind[count];
+		for (int i = 0; i < count; i++) {
+			Object argument = (i < arguments.length) ? arguments[i] : null;
+			Kind before = (earlier != null && i < earlier.kinds.length) ? earlier.kinds[i] : null;
+			kinds[i] = (argument == null && before != null) ? before : TypedText.kindOf(argument);
+		}
+		return kinds;
+	}
+
+}

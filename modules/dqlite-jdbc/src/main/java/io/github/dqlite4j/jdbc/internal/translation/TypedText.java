@@ -1,0 +1,118 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.math.BigDecimal;
+import java.sql.Timestamp;
+import java.sql.Types;
+import java.time.Instant;
+import java.time.temporal.TemporalAccessor;
+import java.util.Calendar;
+import java.util.List;
+
+import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.metadata.CatalogType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The value of a parameter that the engine gets as text, although it is none.
+ *
+ * @param kind what it is
+ * @param text the text for the engine
+ * @param instant the instant of a {@link Kind#MOMENT}
+ */
+public record TypedText(Kind kind, String text, @Nullable Instant instant) {
+
+	/**
+	 * Add the type to a converted value.
+	 * @param given the value of the application
+	 * @param converted the value for the engine
+	 * @return a typed text, or the converted value if that says all
+	 */
+	public static @Nullable Object of(@Nullable Object given, @Nullable Object converted) {
+		if (!(converted instanceof String text) || given instanceof String) {
+			return converted;
+		}
+		if (given instanceof BigDecimal) {
+			return decimal(text);
+		}
+		Instant instant = instant(given);
+		Kind kind = (instant == null && !(given instanceof TemporalAccessor)) ? Kind.TEXT : switch (text.length()) {
+			case TimeValue.DATE_LENGTH -> Kind.DATE;
+			case TimeValue.TIME_LENGTH -> Kind.TIME;
+			case TimeValue.TIMESTAMP_LENGTH -> (instant != null) ? Kind.MOMENT : Kind.TIMESTAMP;
+			default -> (text.length() == TimeValue.TIMESTAMP_LENGTH + 1 && text.endsWith("Z")) ? Kind.INSTANT
+					: Kind.TEXT;
+		};
+		return (kind != Kind.TEXT) ? new TypedText(kind, text, instant) : text;
+	}
+
+	private static @Nullable Instant instant(@Nullable Object given) {
+		if (given instanceof Timestamp timestamp) {
+			return timestamp.toInstant();
+		}
+		if (given instanceof java.util.Date date) {
+			return Instant.ofEpochMilli(date.getTime());
+		}
+		return (given instanceof Calendar calendar) ? calendar.toInstant() : null;
+	}
+
+	/**
+	 * Add the type to a value that was converted to a JDBC type.
+	 * @param given the value of the application
+	 * @param converted the value for the engine
+	 * @param type the constant of {@link Types}
+	 * @return a typed text, or the converted value if that says all
+	 */
+	public static @Nullable Object of(@Nullable Object given, @Nullable Object converted, int type) {
+		if ((type == Types.DECIMAL || type == Types.NUMERIC) && converted instanceof String text) {
+			return decimal(text);
+		}
+		return CatalogType.of(type).isCharacter() ? converted : of(given, converted);
+	}
+
+	/**
+	 * Return values whose translation also serves all executions of a batch.
+	 * @param executions the values of each, at least one
+	 * @return for each parameter, the value that asks for most
+	 */
+	public static @Nullable Object[] typical(List<@Nullable Object[]> executions) {
+		@Nullable Object[] typical = executions.get(0).clone();
+		for (@Nullable Object[] values : executions) {
+			for (int i = 0; i < values.length; i++) {
+				typical[i] = (rank(values[i]) > rank(typical[i])) ? values[i] : typical[i];
+			}
+		}
+		return typical;
+	}
+
+	private static int rank(@Nullable Object value) {
+		if (value instanceof TypedText typed) {
+			return 3 + typed.kind.ordinal();
+		}
+		return (value == null) ? 0 : (value instanceof Double) ? 2 : 1;
+	}
+
+	static TypedText decimal(String text) {
+		return new TypedText(Kind.DECIMAL, text, null);
+	}
+
+	/**
+	 * Return a value as the engine gets it.
+	 */
+	static Object plain(Object value) {
+		return (value instanceof TypedText typed) ? typed.text : value;
+	}
+
+	static Kind kindOf(@Nullable Object value) {
+		if (value instanceof Long) {
+			return Kind.INTEGER;
+		}
+		if (value instanceof String) {
+			return Kind.TEXT;
+		}
+		if (value instanceof TypedText typed) {
+			return typed.kind;
+		}
+		return (value == null) ? Kind.NULL : (value instanceof Double) ? Kind.DOUBLE : Kind.BINARY;
+	}
+
+}

@@ -1,0 +1,126 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A translated expression.
+ *
+ * @param sql its SQL, which can stand where the expression stood
+ * @param type its type
+ * @param form how the engine holds its values
+ * @param soft whether no column, parameter or cast has declared it a decimal
+ * @param column the column, if it is just that
+ * @param known the parameter or literal, if it is just that
+ * @param inner the argument of {@code lower} and {@code upper}, or the text of a part of
+ * JSON
+ * @param indexed the expression as it was written, if an index has it
+ */
+record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable Column column, @Nullable Known known,
+		@Nullable Value inner, @Nullable String indexed) {
+
+	static Value of(String sql, Kind kind) {
+		return of(sql, SqlType.of(kind), Form.STORED);
+	}
+
+	static Value of(String sql, SqlType type, Form form) {
+		return new Value(sql, type, form, false, null, null, null, null);
+	}
+
+	static Value of(Table.Column column) {
+		boolean digits = column.type().kind() == Kind.DECIMAL && column.type().keepsText();
+		return new Value("", column.type(), digits ? Form.DIGITS : Form.STORED, false, column, null, null, null);
+	}
+
+	Kind kind() {
+		return this.type.kind();
+	}
+
+	boolean is(Kind kind) {
+		return kind() == kind;
+	}
+
+	boolean is(Form other) {
+		return this.form == other;
+	}
+
+	boolean isIndexedColumn() {
+		return this.column != null && this.column.use() != Table.Use.NONE;
+	}
+
+	/**
+	 * Return the same value under another text.
+	 */
+	Value at(String text) {
+		return new Value(text, this.type, this.form, this.soft, this.column, this.known, this.inner, this.indexed);
+	}
+
+	/**
+	 * Return a value of the same type that is calculated from this one.
+	 */
+	Value like(String text) {
+		Form kept = switch (this.form) {
+			case DIGITS, SPELLED -> this.form;
+			case NOW -> Form.SPELLED;
+			default -> (this.known != null && is(Kind.INSTANT)) ? Form.SPELLED : Form.STORED;
+		};
+		return of(text, is(Kind.MOMENT) ? SqlType.of(Kind.TIMESTAMP) : this.type, kept).softIf(this.soft);
+	}
+
+	/**
+	 * Return this value as an outer query sees it.
+	 */
+	Value fromOutside() {
+		return (this.column != null) ? this : like("");
+	}
+
+	Value softIf(boolean isSoft) {
+		return new Value(this.sql, this.type, this.form, isSoft, this.column, this.known, this.inner, this.indexed);
+	}
+
+	Value knownAs(Known source) {
+		return new Value(this.sql, this.type, this.form, this.soft, null, source, null, null);
+	}
+
+	Value around(Value argument) {
+		return new Value(this.sql, this.type, this.form, this.soft, null, null, argument, null);
+	}
+
+	Value indexedAs(String text) {
+		return new Value(this.sql, this.type, this.form, this.soft, this.column, this.known, this.inner, text);
+	}
+
+	/**
+	 * How the engine holds values.
+	 */
+	enum Form {
+
+		/** As a column of their type does. */
+		STORED,
+
+		/** Decimals as text, with all their digits. */
+		DIGITS,
+
+		/** Times that no zone is applied to. */
+		SPELLED,
+
+		/** {@code CURRENT_TIMESTAMP}, which is in UTC and has whole seconds. */
+		NOW,
+
+		LOWER, UPPER,
+
+		/** The result of {@code ->>}, which may be a number. */
+		JSON_PART
+
+	}
+
+	/**
+	 * A value that the driver has in hand.
+	 *
+	 * @param parameter the number of the parameter, or 0
+	 * @param literal otherwise the value, like that of a parameter
+	 */
+	record Known(int parameter, @Nullable Object literal) {
+	}
+
+}

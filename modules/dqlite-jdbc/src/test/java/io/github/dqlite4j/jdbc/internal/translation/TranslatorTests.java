@@ -1,0 +1,83 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.math.BigDecimal;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Limits;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for the text of translations. The integration tests check their answers.
+ */
+class TranslatorTests {
+
+	private static final String ITEM = "CREATE TABLE item (id bigint PRIMARY KEY, name varchar(20), price numeric(12,2),"
+			+ " qty integer, created timestamp)";
+
+	@ParameterizedTest
+	@ValueSource(strings = { "select id, name, price from item where id = ?", "insert into item values (?, ?, ?, ?, ?)",
+			"update item set qty = qty + 1, name = ? where id in (?, ?)", "select count(*), max(qty) from item i",
+			"select * from item i left join item j on i.id = j.qty order by 2 desc limit ? offset ?",
+			"select 'price * 2', \"name\" /* price / 2 */ from item", "delete from item where price > 10.50",
+			"select price / from item", "select price / 2 from elsewhere", "insert into item (id) values (1), (2)" })
+	void statementThatNoRuleConcernsKeepsItsText(String sql) throws SQLException {
+		assertThat(translate(sql, 1L, 1L, 1L, 1L, 1L).statement().sql()).isEqualTo(sql);
+	}
+
+	@Test
+	void changedColumnKeepsItsName() throws SQLException {
+		assertThat(translate("select price/qty from item").statement().sql())
+			.isEqualTo("select dqlite_divide(price, 2, qty, 0) AS `price/qty` from item");
+	}
+
+	@Test
+	void verbatimTextIsNotTranslated() throws SQLException {
+		assertThat(translate(SqlParser.VERBATIM + " select price/qty from item").statement().sql())
+			.isEqualTo("select price/qty from item");
+	}
+
+	@Test
+	void translationFitsOnlyTheTypesThatItDependsOn() throws SQLException {
+		Translation translation = translate("update item set price = ? where qty / ? = 1", 1L, 1L);
+		Object decimal = TypedText.of(BigDecimal.ONE, "1");
+		assertThat(translation.fits(new Object[] { decimal, 2L })).isTrue();
+		assertThat(translation.fits(new Object[] { null, null })).isTrue();
+		assertThat(translation.fits(new Object[] { 1L, decimal })).isFalse();
+	}
+
+	@Test
+	void nestingUpToTheLimitIsTranslated() throws SQLException {
+		int depth = Limits.NESTING - 5;
+		assertThat(translate("select " + "abs(".repeat(depth) + "price * 2" + ")".repeat(depth) + " from item").statement()
+			.sql()).contains("dqlite_multiply");
+		assertThat(translate("select price" + " + 1".repeat(990) + " from item").statement().sql()).contains("dqlite_add");
+	}
+
+	@Test
+	void statementsPastTheLimitsAreRefused() {
+		for (String sql : List.of("select " + "(".repeat(100_000), "select 1" + " + 1".repeat(100_000),
+				"select 1" + " from (select 1".repeat(10_000), "values (1" + ",1".repeat(Limits.TOKENS / 2) + ")",
+				"select " + "nullif(".repeat(100) + "price * 2" + ", 1)".repeat(100) + " from item")) {
+			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> translate(sql))
+				.withMessageContaining(SqlParser.VERBATIM)
+				.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("54001"));
+		}
+	}
+
+	private static Translation translate(String sql, Object... values) throws SQLException {
+		SqlStatement statement = SqlParser.parse(sql).get(0);
+		Table item = new Table(ITEM, List.of());
+		return new Translator((schema, name) -> name.equalsIgnoreCase("item") ? item : null, true, false)
+			.translate(statement, Arrays.copyOf(values, statement.parameterCount()), null);
+	}
+
+}
