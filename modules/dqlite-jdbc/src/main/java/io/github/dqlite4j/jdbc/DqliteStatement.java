@@ -21,6 +21,7 @@ import io.github.dqlite4j.jdbc.execution.Translations;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.sql.ForeignSql;
+import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -237,6 +238,10 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 					Translation query = statement.kind().readsTables() ? translated.translation() : null;
 					return StatementResult
 						.of(open(query, executor.query(statement, parameters, deadline), getLargeMaxRows()));
+				}
+				if (GeneratedIds.startsLater(statement)) {
+					this.connection.sequences().createTable(statement, parameters, deadline);
+					return StatementResult.of(0);
 				}
 				SqlStatement adapted = this.generatedKeys.adapt(statement, this.connection);
 				if (adapted.kind() == StatementKind.RETURNING) {

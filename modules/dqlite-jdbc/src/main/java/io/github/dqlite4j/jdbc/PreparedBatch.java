@@ -14,6 +14,7 @@ import io.github.dqlite4j.jdbc.execution.RewrittenBatch;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.execution.Translations;
 import io.github.dqlite4j.jdbc.internal.translation.TypedText;
+import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.MultiRowInsert;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -90,6 +91,12 @@ final class PreparedBatch {
 	private long[] run(List<Parameters> values, Deadline deadline) throws SQLException {
 		// the write permit keeps the schema unchanged until the end
 		this.executor.prepareContext(this.statement, deadline);
+		if (GeneratedIds.startsLater(this.statement)) {
+			for (Parameters each : values) {
+				this.connection.sequences().createTable(this.statement, each, deadline);
+			}
+			return new long[values.size()];
+		}
 		this.statement = this.keys.adaptBatch(this.statement, this.connection);
 		int window = (values.size() <= SMALL || mustRunOneByOne(deadline)) ? 1 : values.size();
 		long[] counts = new long[values.size()];

@@ -3,8 +3,10 @@ package io.github.dqlite4j.jdbc;
 import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -64,6 +66,43 @@ final class SequenceChange {
 	 */
 	@Nullable Long lastValue() {
 		return this.values.get(Option.RESTART_AFTER);
+	}
+
+	/**
+	 * Return the next id of an identity column, or {@code null} if it does not restart.
+	 * @param start the start that its table declares
+	 */
+	@Nullable Long nextId(long start) {
+		Long last = lastValue();
+		if (last != null) {
+			return last + 1;
+		}
+		return this.named.contains(Option.RESTART) ? value(Option.RESTART, value(Option.START, start)) : null;
+	}
+
+	/**
+	 * Return the options that an identity column can't follow.
+	 * @param start the start that its table declares
+	 */
+	List<String> ignoredByIdentity(long start) {
+		List<String> ignored = new ArrayList<>();
+		Long next = nextId(start);
+		if (next != null && next < 1) {
+			ignored.add("RESTART WITH " + next);
+		}
+		if (next == null && value(Option.START, start) != start) {
+			ignored.add("START WITH " + value(Option.START, start) + " without RESTART");
+		}
+		if (value(Option.INCREMENT, 1) != 1) {
+			ignored.add("INCREMENT BY " + value(Option.INCREMENT, 1));
+		}
+		if (!TYPE_MAXIMA.contains(value(Option.MAXVALUE, Long.MAX_VALUE))) {
+			ignored.add("MAXVALUE " + value(Option.MAXVALUE, Long.MAX_VALUE));
+		}
+		if (value(Option.CYCLE, 0) != 0) {
+			ignored.add("CYCLE");
+		}
+		return ignored;
 	}
 
 	/**

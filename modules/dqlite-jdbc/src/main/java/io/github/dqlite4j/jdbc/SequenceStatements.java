@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc;
 
 import java.math.BigDecimal;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +16,8 @@ import io.github.dqlite4j.client.SequenceDefinition;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.SequenceCommand.Clause;
 import io.github.dqlite4j.jdbc.SequenceCommand.Verb;
+import io.github.dqlite4j.jdbc.execution.IdentityCounters;
+import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.NextValue;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -25,14 +28,19 @@ import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.RowsEncoder;
 import io.github.dqlite4j.protocol.ValueType;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs the statements for sequences on one connection. The definitions are rows of a
  * table, which this connection reads and writes in its transaction. The values come from
  * {@link SequenceCounters}. A sequence gets a new counter each time it is created or
- * restarted, so that it never continues an old one.
+ * restarted, so that it never continues an old one. The counters of serial and identity
+ * columns are those of the engine, see {@link IdentityCounters}.
  */
 final class SequenceStatements {
+
+	private static final Logger logger = LoggerFactory.getLogger(SequenceStatements.class);
 
 	private static final SqlStatement FIND = SqlStatement.ofCatalog(SequenceDefinition.SELECT + " WHERE name = ?", 1);
 
@@ -128,12 +136,61 @@ final class SequenceStatements {
 			// take the write lock first, so that the definition can't change meanwhile
 			this.connection.executor().prepareContext(statement, deadline);
 			SequenceDefinition existing = find(command.name(), deadline);
+			if (existing == null && command.verb() == Verb.ALTER && command.newName() == null
+					&& alterIdentity(command, parameters, deadline)) {
+				return true;
+			}
 			boolean applies = (command.verb() == Verb.CREATE) == (existing == null);
 			if (applies || !command.conditional()) {
 				run(command, existing, evaluate(command.clauses(), parameters, deadline), deadline);
 			}
 			return true;
 		});
+	}
+
+	/**
+	 * Create a table whose ids start above 1, together with its counter.
+	 * @param statement a statement for which {@link GeneratedIds#startsLater} holds
+	 * @param parameters the parameter values
+	 * @param deadline when to give up
+	 * @throws SQLException if it fails; nothing has changed then
+	 */
+	void createTable(SqlStatement statement, Parameters parameters, Deadline deadline) throws SQLException {
+		this.connection.executor().requireWritable(statement);
+		this.connection.atomically(() -> {
+			this.connection.executor().prepareContext(statement, deadline);
+			new IdentityCounters(this.connection.executor(), deadline).createTable(statement, parameters);
+			return true;
+		});
+		this.connection.origins().clear();
+	}
+
+	/**
+	 * Alter the counter of a serial or identity column. With IF EXISTS, options that it
+	 * can't follow only cause a warning, because scripts rely on that never failing.
+	 * @return whether the command names such a counter
+	 */
+	private boolean alterIdentity(SequenceCommand command, Parameters parameters, Deadline deadline)
+			throws SQLException {
+		IdentityCounters identities = new IdentityCounters(this.connection.executor(), deadline);
+		IdentityCounters.Counter counter = identities.find(command.name());
+		if (counter == null) {
+			return false;
+		}
+		SequenceChange change = evaluate(command.clauses(), parameters, deadline);
+		List<String> ignored = change.ignoredByIdentity(counter.firstId());
+		if (!ignored.isEmpty()) {
+			String message = GeneratedIds.ignoredOptions(counter.table(), counter.column(), String.join(", ", ignored));
+			if (!command.conditional()) {
+				throw new SQLFeatureNotSupportedException(message, "0A000");
+			}
+			logger.warn(message);
+		}
+		Long next = change.nextId(counter.firstId());
+		if (next != null && next >= 1) {
+			identities.restart(counter, next);
+		}
+		return true;
 	}
 
 	private void run(SequenceCommand command, @Nullable SequenceDefinition existing, SequenceChange change,

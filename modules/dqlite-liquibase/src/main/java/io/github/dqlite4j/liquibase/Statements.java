@@ -1,6 +1,5 @@
 package io.github.dqlite4j.liquibase;
 
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 import liquibase.sqlgenerator.core.InsertGenerator;
-import liquibase.statement.AutoIncrementConstraint;
 import liquibase.statement.core.AddUniqueConstraintStatement;
 import liquibase.statement.core.CreateTableStatement;
 import liquibase.statement.core.CreateViewStatement;
@@ -29,15 +27,7 @@ final class Statements {
 	static List<String> createTable(CreateTableStatement statement, List<String> standard, DqliteDatabase database) {
 		CreateTable table = new CreateTable(standard.get(0));
 		table.normalize();
-		List<String> script = new ArrayList<>(List.of(table.toString()));
-		statement.getAutoIncrementConstraints()
-			.stream()
-			.map(AutoIncrementConstraint::getStartWith)
-			.filter(Objects::nonNull)
-			.forEach((first) -> script.add("INSERT INTO sqlite_sequence (name, seq) VALUES ('"
-					+ database.escapeStringForDatabase(statement.getTableName()) + "', "
-					+ first.subtract(BigInteger.ONE) + ")"));
-		return script;
+		return List.of(table.toString());
 	}
 
 	static List<String> renameTable(RenameTableStatement statement, List<String> standard, DqliteDatabase database) {

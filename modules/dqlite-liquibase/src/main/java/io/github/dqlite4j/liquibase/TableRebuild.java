@@ -6,11 +6,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,8 +120,8 @@ final class TableRebuild {
 		script.add(SqlParser.verbatim("INSERT INTO " + name + " (" + columns + ") SELECT " + columns + " FROM " + COPY));
 		script.add("DROP TABLE " + COPY);
 		addForEach(references, UNPROTECT, (row) -> true, script);
-		if (definition.toString().toUpperCase(Locale.ROOT).contains("AUTOINCREMENT")) {
-			addLastId(script);
+		if (SqlTokens.all(definition.toString()).stream().anyMatch((token) -> token.is("AUTOINCREMENT") || token.is("IDENTITY"))) {
+			addLastId(GeneratedIds.firstId(definition.toString()) - 1, script);
 		}
 		addObjects("trigger", definition, script);
 		return script;
@@ -153,14 +154,14 @@ final class TableRebuild {
 	/**
 	 * Keep the last ID, so that IDs of deleted rows are not used again.
 	 */
-	private void addLastId(List<String> script) throws SQLException {
+	private void addLastId(long least, List<String> script) throws SQLException {
 		if (query("SELECT 1 FROM sqlite_schema WHERE name = ?", "sqlite_sequence").isEmpty()) {
 			return;
 		}
 		for (String[] row : query("SELECT quote(name), seq FROM sqlite_sequence WHERE name = ? COLLATE NOCASE",
 				this.table)) {
 			script.add("DELETE FROM sqlite_sequence WHERE name = " + row[0]);
-			script.add("INSERT INTO sqlite_sequence (name, seq) VALUES (" + row[0] + ", " + row[1] + ")");
+			script.add("INSERT INTO sqlite_sequence (name, seq) VALUES (" + row[0] + ", max(" + row[1] + ", " + least + "))");
 		}
 	}
 

@@ -152,6 +152,16 @@ class TableChangeTests {
 	}
 
 	@Test
+	void addsAutoIncrementWithAStart() throws Exception {
+		this.database
+			.apply("- addAutoIncrement: {tableName: invoice, columnName: id, columnDataType: int, startWith: 100}");
+		this.database.execute("insert into invoice (customer_id) values (1)");
+		assertThat(this.database.query("select id from invoice")).containsExactly("1", "2", "100");
+		assertThat(this.database.query("select seq from sqlite_sequence where name = 'invoice'"))
+			.containsExactly("100");
+	}
+
+	@Test
 	void requiresATransactionToRecreateATable() throws Exception {
 		this.database.changeSet("id: 1\nrunInTransaction: false",
 				"- dropDefaultValue: {tableName: customer, columnName: credit}\n");

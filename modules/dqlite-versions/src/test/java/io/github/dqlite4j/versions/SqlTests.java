@@ -65,6 +65,16 @@ class SqlTests {
 	}
 
 	@Test
+	void identityKeepsItsStartWhenItsTableIsRestored() throws SQLException {
+		run(this.connection, "CREATE TABLE t (id BIGINT GENERATED ALWAYS AS IDENTITY (START WITH 1000) PRIMARY KEY)",
+				"CALL dolt_commit('-Am', 'second')", "INSERT INTO t DEFAULT VALUES");
+		assertThat(query(this.connection, "SELECT id FROM t")).containsExactly("1000");
+		run(this.connection, "DROP TABLE t", "CALL dolt_reset('--hard')", "INSERT INTO t DEFAULT VALUES",
+				"ALTER SEQUENCE t_id_seq RESTART WITH 2000", "INSERT INTO t DEFAULT VALUES");
+		assertThat(query(this.connection, "SELECT id FROM t")).containsExactly("1000", "2000");
+	}
+
+	@Test
 	void parametersCanBeRepeated() throws SQLException {
 		try (PreparedStatement statement = this.connection.prepareStatement(
 				"SELECT name, message FROM person AS OF ? p, dolt_log WHERE committer = :who OR email = :who")) {

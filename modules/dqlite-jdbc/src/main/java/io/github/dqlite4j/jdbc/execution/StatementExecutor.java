@@ -305,7 +305,8 @@ public final class StatementExecutor {
 	 */
 	public boolean defineTogether(List<SqlStatement> statements, Deadline deadline) throws SQLException {
 		if (statements.size() < 2 || !this.transaction.isBegun() || !statements.stream()
-			.allMatch((statement) -> statement.kind() == StatementKind.DEFINITION && !statement.changesSession())) {
+			.allMatch((statement) -> statement.kind() == StatementKind.DEFINITION && !statement.changesSession()
+					&& !GeneratedIds.startsLater(statement))) {
 			return false;
 		}
 		List<String> texts = new ArrayList<>();

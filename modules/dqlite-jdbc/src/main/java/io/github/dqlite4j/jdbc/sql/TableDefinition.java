@@ -34,6 +34,13 @@ public final class TableDefinition {
 	}
 
 	/**
+	 * Return whether the statement says TEMP, or names the schema {@code temp}.
+	 */
+	public boolean isTemporary() {
+		return this.parts.temporary;
+	}
+
+	/**
 	 * Return the text inside the parentheses, or the column that is added. If there is
 	 * neither, it is empty and marks where reading stopped.
 	 */

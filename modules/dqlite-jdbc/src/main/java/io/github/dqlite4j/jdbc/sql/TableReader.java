@@ -40,6 +40,8 @@ final class TableReader {
 
 	Span body = new Span(0, 0);
 
+	boolean temporary;
+
 	boolean withoutRowid;
 
 	/**
@@ -68,7 +70,7 @@ final class TableReader {
 	}
 
 	private void readAlteration() {
-		this.name = this.tokens.takeQualifiedName();
+		readName();
 		if (this.tokens.skip("ADD")) {
 			this.tokens.skip("COLUMN");
 			this.body = readItem().span();
@@ -76,12 +78,13 @@ final class TableReader {
 	}
 
 	private void readCreation() {
+		this.temporary = this.tokens.skip("TEMP") || this.tokens.skip("TEMPORARY");
 		skipHead();
 		if (!this.tokens.skip("TABLE")) {
 			return;
 		}
 		this.tokens.skip("IF", "NOT", "EXISTS");
-		this.name = this.tokens.takeQualifiedName();
+		readName();
 		skipHead();
 		if (!this.tokens.skip('(')) {
 			this.body = new Span(this.tokens.start(), this.tokens.start());
@@ -96,6 +99,14 @@ final class TableReader {
 		while (!this.tokens.isAtEnd() && !this.withoutRowid) {
 			this.tokens.next();
 			this.withoutRowid = this.tokens.skip("WITHOUT", "ROWID");
+		}
+	}
+
+	private void readName() {
+		this.name = this.tokens.takeName();
+		if (this.tokens.skip('.')) {
+			this.temporary |= this.name.equalsIgnoreCase("temp");
+			this.name = this.tokens.takeName();
 		}
 	}
 

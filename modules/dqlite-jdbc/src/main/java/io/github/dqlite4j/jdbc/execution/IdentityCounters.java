@@ -1,0 +1,133 @@
+package io.github.dqlite4j.jdbc.execution;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.github.dqlite4j.client.RowStream;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.sql.GeneratedIds;
+import io.github.dqlite4j.jdbc.sql.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.TableDefinition;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import io.github.dqlite4j.protocol.Parameters;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sets the next id of serial and identity columns. The engine keeps the last one in
+ * {@code sqlite_sequence}, and continues after it or the highest id in the table. The
+ * caller must have a transaction with the write lock.
+ *
+ * @param executor runs the statements
+ * @param deadline when to give up
+ */
+public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
+
+	/**
+	 * PostgreSQL shortens the name of a sequence to this length.
+	 */
+	private static final int MAX_NAME_LENGTH = 63;
+
+	private static final String SUFFIX = "_seq";
+
+	/**
+	 * Create a table, and let its ids start where it says. A table that exists keeps its
+	 * counter.
+	 */
+	public void createTable(SqlStatement statement, Parameters parameters) throws SQLException {
+		TableDefinition table = TableDefinition.parse(statement.sql());
+		String schema = table.isTemporary() ? "temp" : "main";
+		Long existing = number("SELECT 1 FROM " + schema + ".sqlite_schema WHERE type <> 'trigger' AND name = "
+				+ Quoting.literal(table.name()) + " COLLATE NOCASE");
+		this.executor.execute(statement, parameters, this.deadline);
+		if (existing == null) {
+			set(schema, table.name(), GeneratedIds.firstId(statement.sql()));
+		}
+	}
+
+	/**
+	 * Find the column to which PostgreSQL would give a sequence of some name.
+	 * @return its counter, or {@code null} if there is no such column
+	 */
+	public @Nullable Counter find(String sequence) throws SQLException {
+		List<Counter> counters = new ArrayList<>();
+		for (String schema : List.of("temp", "main")) {
+			RowStream rows = this.executor.query(SqlStatement.ofCatalog("SELECT sql FROM " + schema
+					+ ".sqlite_schema WHERE type = 'table' AND instr(upper(sql), 'AUTOINCREMENT')", 0), Parameters.NONE,
+					this.deadline);
+			this.executor.reading(() -> {
+				while (rows.next()) {
+					addCounter(schema, rows.row().getText(0), counters);
+				}
+				rows.close();
+				return true;
+			});
+		}
+		return counters.stream().filter((counter) -> counter.isNamed(sequence)).findFirst().orElse(null);
+	}
+
+	private static void addCounter(String schema, String sql, List<Counter> counters) {
+		TableDefinition table = TableDefinition.parse(sql);
+		for (TableDefinition.Column column : table.columns()) {
+			if (table.isRowid(column) && GeneratedIds.hasCounter(sql)) {
+				counters.add(new Counter(schema, table.name(), column.name(), GeneratedIds.firstId(sql)));
+			}
+		}
+	}
+
+	/**
+	 * Set the next id.
+	 * @throws SQLException if the table has this id or a higher one (55000)
+	 */
+	public void restart(Counter counter, long next) throws SQLException {
+		Long highest = number("SELECT " + Quoting.identifier(counter.column()) + " FROM " + counter.schema() + "."
+				+ Quoting.name(counter.table()) + " ORDER BY 1 DESC LIMIT 1");
+		if (highest != null && highest >= next) {
+			throw SqlExceptions.state("The ids of " + counter.table() + "." + counter.column() + " can't restart with "
+					+ next + ": the table has the id " + highest + ", and dqlite (SQLite) always continues after "
+					+ "the highest one. Restart with a higher value, or delete the rows first", "55000");
+		}
+		set(counter.schema(), counter.table(), next);
+	}
+
+	private void set(String schema, String table, long next) throws SQLException {
+		String script = "DELETE FROM %1$s.sqlite_sequence WHERE name = %2$s; "
+				+ "INSERT INTO %1$s.sqlite_sequence VALUES (%2$s, %3$s)";
+		for (SqlStatement statement : SqlParser
+			.parse(SqlParser.verbatim(script.formatted(schema, Quoting.literal(table), next - 1)))) {
+			this.executor.execute(statement, Parameters.NONE, this.deadline);
+		}
+	}
+
+	private @Nullable Long number(String query) throws SQLException {
+		return this.executor.first(SqlStatement.ofCatalog(query, 0), Parameters.NONE, this.deadline,
+				(row) -> row.getLong(0));
+	}
+
+	/**
+	 * The counter of a column.
+	 *
+	 * @param schema {@code main} or {@code temp}
+	 * @param table the name of the table
+	 * @param column the name of the column
+	 * @param firstId the start that the table declares
+	 */
+	public record Counter(String schema, String table, String column, long firstId) {
+
+		/**
+		 * Return whether a name is {@code table_column_seq}. If that is too long, the
+		 * longer of the two parts may be shortened.
+		 */
+		boolean isNamed(String sequence) {
+			int room = MAX_NAME_LENGTH - 1 - SUFFIX.length();
+			int ofColumn = Math.min(this.column.length(), Math.max(room / 2, room - this.table.length()));
+			int ofTable = Math.min(this.table.length(), room - ofColumn);
+			return sequence.equalsIgnoreCase(this.table + "_" + this.column + SUFFIX) || sequence
+				.equalsIgnoreCase(this.table.substring(0, ofTable) + "_" + this.column.substring(0, ofColumn) + SUFFIX);
+		}
+
+	}
+
+}
