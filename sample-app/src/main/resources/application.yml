@@ -3,6 +3,7 @@ spring:
     name: sample-app
   datasource:
     dqlite:
+      strict: true # refuse what PostgreSQL refuses
       versions:
         enabled: true
         branch-parameter: branch # the sample has no login, so every user can access all branches

@@ -73,8 +73,14 @@ class ReadmeTests {
 	}
 
 	@Test
+	void firstExampleAndSampleAreStrict() throws IOException {
+		assertThat(bind(blocks("yaml").get(0)).getStrict()).isTrue();
+		assertThat(bind(read("sample-app/src/main/resources/application.yml")).getStrict()).isTrue();
+	}
+
+	@Test
 	void configurationOfAMemberWorks() throws IOException {
-		DqliteProperties properties = bind(blocks("yaml").get(0));
+		DqliteProperties properties = bind(blocks("yaml").get(1));
 		assertThat(properties.getNode().getAddress()).isEqualTo("10.0.0.1:9001");
 		assertThat(properties.getNode().getJoin()).containsExactly("10.0.0.1:9001", "10.0.0.2:9001", "10.0.0.3:9001");
 		assertThat(properties.getNode().getDataDir()).hasToString("/var/lib/app/dqlite");
@@ -82,7 +88,7 @@ class ReadmeTests {
 
 	@Test
 	void configurationOfAClientWorks() throws IOException {
-		DqliteProperties properties = bind(blocks("yaml").get(1));
+		DqliteProperties properties = bind(blocks("yaml").get(2));
 		String url = this.readme.replaceAll("(?s).*spring\\.datasource\\.url=(jdbc:dqlite:[^`]*)`.*", "$1");
 		ConnectionOptions options = DqliteUrl.parse(url);
 		assertThat(properties.getNodes().stream().map(NodeAddress::parse)).isEqualTo(options.nodes());

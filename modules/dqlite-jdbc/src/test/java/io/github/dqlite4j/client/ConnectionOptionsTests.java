@@ -54,6 +54,7 @@ class ConnectionOptionsTests {
 			.set(OptionKey.DECLARED_TYPE_GUARD, "false")
 			.set(OptionKey.REWRITE_BATCHED_INSERTS, "false")
 			.set(OptionKey.GROUP_COMMIT, "false")
+			.set(OptionKey.STRICT, "true")
 			.set(OptionKey.BRANCH, "feature")
 			.set(OptionKey.AT, "v1")
 			.build();

@@ -225,6 +225,7 @@ final class ConnectionOptionsFactory {
 		map.from(this.properties::getDeclaredTypeGuard)
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("declaredTypeGuard", value));
+		map.from(this.properties::getStrict).as(String::valueOf).to((value) -> settings.setProperty("strict", value));
 		map.from(this.properties::getAllowedNodes)
 			.as((values) -> String.join(",", values))
 			.to((value) -> settings.setProperty("allowedNodes", value));

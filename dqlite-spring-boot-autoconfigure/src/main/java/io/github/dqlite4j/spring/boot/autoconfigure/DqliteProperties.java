@@ -88,6 +88,12 @@ public class DqliteProperties {
 	private @Nullable Boolean declaredTypeGuard;
 
 	/**
+	 * Whether to refuse what PostgreSQL refuses, such as a text that is too long for its
+	 * column, an invalid date or a division by zero.
+	 */
+	private @Nullable Boolean strict;
+
+	/**
 	 * Whether to rewrite batches of inserts to multi-row statements if the result is the
 	 * same.
 	 */
@@ -229,6 +235,14 @@ public class DqliteProperties {
 
 	public void setDeclaredTypeGuard(@Nullable Boolean declaredTypeGuard) {
 		this.declaredTypeGuard = declaredTypeGuard;
+	}
+
+	public @Nullable Boolean getStrict() {
+		return this.strict;
+	}
+
+	public void setStrict(@Nullable Boolean strict) {
+		this.strict = strict;
 	}
 
 	public @Nullable Boolean getRewriteBatchedInserts() {

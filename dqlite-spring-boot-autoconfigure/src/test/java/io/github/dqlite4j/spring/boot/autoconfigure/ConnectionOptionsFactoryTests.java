@@ -170,6 +170,7 @@ class ConnectionOptionsFactoryTests {
 		this.properties.setBusyTimeout(Duration.ofSeconds(4));
 		this.properties.setStatementCacheSize(7);
 		this.properties.setDeclaredTypeGuard(false);
+		this.properties.setStrict(true);
 		this.properties.setAllowedNodes(List.of("10.0.0.2", "db1"));
 		this.properties.setRewriteBatchedInserts(false);
 		this.properties.setGroupCommit(false);
@@ -187,6 +188,7 @@ class ConnectionOptionsFactoryTests {
 			.set(OptionKey.BUSY_TIMEOUT, "4s")
 			.set(OptionKey.STATEMENT_CACHE_SIZE, "7")
 			.set(OptionKey.DECLARED_TYPE_GUARD, "false")
+			.set(OptionKey.STRICT, "true")
 			.set(OptionKey.ALLOWED_NODES, "10.0.0.2,db1")
 			.set(OptionKey.REWRITE_BATCHED_INSERTS, "false")
 			.set(OptionKey.GROUP_COMMIT, "false")
