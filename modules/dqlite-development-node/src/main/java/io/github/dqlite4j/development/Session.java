@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.github.dqlite4j.jdbc.sql.StatementSplitter;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConnection;
@@ -89,36 +90,27 @@ final class Session implements AutoCloseable {
 	 */
 	SqliteStatement compile(String text) throws SQLException, RequestFailure {
 		String sql = SqlText.skipEmpty(text);
-		if (firstStatement(sql).length() < sql.length()) {
+		String first = firstStatement(sql);
+		if (first.length() < sql.length()) {
+			// an error in the first statement takes precedence
+			this.connection.prepareStatement(first).close();
 			throw new RequestFailure(Codes.SQLITE_ERROR, "nonempty statement tail");
 		}
 		return new SqliteStatement(this.connection, sql);
 	}
 
 	/**
-	 * Return the first statement of a text: the shortest beginning that SQLite accepts as
-	 * complete.
+	 * Return the first statement of a text; the whole text if no other one follows.
 	 */
-	private String firstStatement(String sql) throws SQLException, RequestFailure {
+	private String firstStatement(String sql) throws RequestFailure {
 		if (sql.isEmpty()) {
 			throw new RequestFailure(0, "empty statement");
 		}
 		if (SqlText.isForbidden(sql)) {
 			throw new RequestFailure(Codes.SQLITE_AUTH, "not authorized");
 		}
-		for (int end : SqlText.possibleEnds(sql)) {
-			String beginning = sql.substring(0, end);
-			try {
-				this.connection.prepareStatement(beginning).close();
-				return beginning;
-			}
-			catch (SQLException ex) {
-				if (!RequestFailure.of(ex).getMessage().equals("incomplete input")) {
-					throw ex;
-				}
-			}
-		}
-		return sql;
+		int end = (sql.indexOf(';') < 0) ? sql.length() : StatementSplitter.endOfFirst(sql);
+		return SqlText.skipEmpty(sql.substring(end)).isEmpty() ? sql : sql.substring(0, end);
 	}
 
 	/**

@@ -1,12 +1,11 @@
 package io.github.dqlite4j.development;
 
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
  * Examines SQL before SQLite compiles it. This is necessary because settings take effect
@@ -14,11 +13,6 @@ import java.util.stream.Stream;
  * statement.
  */
 final class SqlText {
-
-	private static final Pattern TOKEN = Pattern
-		.compile("(?s)\\s+|--[^\\n]*|/\\*.*?(?:\\*/|\\z)|'[^']*'?|\"[^\"]*\"?|`[^`]*`?|\\[[^]]*]?|\\w+|.");
-
-	private static final Pattern BLANK = Pattern.compile("(?s)\\s+|--.*|/\\*.*");
 
 	/** The longest beginning to examine: EXPLAIN QUERY PLAN PRAGMA schema.name=. */
 	private static final int BEGINNING = 8;
@@ -29,17 +23,9 @@ final class SqlText {
 	private static final List<String> READ_ONLY = List.of("journal_mode", "page_size", "wal_autocheckpoint",
 			"synchronous");
 
-	private static final Pattern VALUE = Pattern.compile("(?s)'.*|\\d.*");
-
-	private static final Pattern VALUE_IN_PARTS = Pattern.compile("(?:\\b[xX])?\\.?\\?(?:\\.?\\?)*");
-
 	private static final int SHOWN = 250;
 
 	private SqlText() {
-	}
-
-	private static Stream<MatchResult> tokens(String sql) {
-		return TOKEN.matcher(sql).results().filter((token) -> !BLANK.matcher(token.group()).matches());
 	}
 
 	/**
@@ -47,22 +33,11 @@ final class SqlText {
 	 * empty text if there is no statement.
 	 */
 	static String skipEmpty(String sql) {
-		return tokens(sql).filter((token) -> !token.group().equals(";"))
-			.findFirst()
-			.map((token) -> sql.substring(token.start()))
-			.orElse("");
-	}
-
-	/**
-	 * Return the positions at which the first statement may end if more text follows:
-	 * after each semicolon. A semicolon within a trigger does not end the statement.
-	 */
-	static Iterable<Integer> possibleEnds(String sql) {
-		return () -> (sql.indexOf(';') < 0) ? Collections.emptyIterator()
-				: tokens(sql).filter((token) -> token.group().equals(";"))
-					.map(MatchResult::end)
-					.filter((end) -> !skipEmpty(sql.substring(end)).isEmpty())
-					.iterator();
+		SqlTokens tokens = new SqlTokens(sql);
+		while (tokens.is(';')) {
+			tokens.next();
+		}
+		return sql.substring(tokens.start());
 	}
 
 	/**
@@ -71,12 +46,14 @@ final class SqlText {
 	 */
 	static String withoutValues(String sql) {
 		StringBuilder text = new StringBuilder();
-		Matcher token = TOKEN.matcher(sql);
-		while (text.length() < SHOWN && token.find()) {
-			String part = token.group();
-			text.append(BLANK.matcher(part).matches() ? " " : VALUE.matcher(part).matches() ? "?" : part);
+		SqlTokens tokens = new SqlTokens(sql);
+		while (text.length() < SHOWN && !tokens.isAtEnd()) {
+			boolean value = tokens.type() == SqlToken.Type.LITERAL || tokens.type() == SqlToken.Type.NUMBER;
+			text.append((tokens.previousEnd() < tokens.start() && !text.isEmpty()) ? " " : "")
+				.append(value ? "?" : tokens.text());
+			tokens.next();
 		}
-		return VALUE_IN_PARTS.matcher(text.substring(0, Math.min(text.length(), SHOWN))).replaceAll("?").strip();
+		return text.substring(0, Math.min(text.length(), SHOWN)).strip();
 	}
 
 	/**
@@ -84,10 +61,11 @@ final class SqlText {
 	 * setting on which the engine relies, or attaches a database.
 	 */
 	static boolean isForbidden(String sql) {
-		List<String> words = tokens(sql).limit(BEGINNING)
-			.map((token) -> token.group().replaceAll("[\"'`\\[\\]]", "").toLowerCase(Locale.ROOT))
-			.dropWhile((word) -> List.of("explain", "query", "plan").contains(word))
-			.toList();
+		List<String> beginning = new ArrayList<>();
+		for (SqlTokens tokens = new SqlTokens(sql); beginning.size() < BEGINNING && !tokens.isAtEnd(); tokens.next()) {
+			beginning.add(tokens.name(tokens.position()).toLowerCase(Locale.ROOT));
+		}
+		List<String> words = beginning.stream().dropWhile(List.of("explain", "query", "plan")::contains).toList();
 		if (words.isEmpty() || !words.get(0).equals("pragma")) {
 			return !words.isEmpty() && words.get(0).equals("attach");
 		}

@@ -2,39 +2,29 @@ package io.github.dqlite4j.liquibase;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import liquibase.exception.UnexpectedLiquibaseException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A parsed {@code CREATE TABLE} statement with its columns and constraints. Unchanged
+ * A {@code CREATE TABLE} statement whose columns and constraints can be changed. Other
  * parts keep their original text.
  */
 final class CreateTable {
 
 	static final String PRIMARY_KEY = "PRIMARY";
 
-	private static final Set<String> TABLE_CONSTRAINTS = Set.of("CONSTRAINT", PRIMARY_KEY, "UNIQUE", "CHECK",
-			"FOREIGN");
-
-	private static final Set<String> COLUMN_CONSTRAINTS = Set.of("CONSTRAINT", PRIMARY_KEY, "UNIQUE", "CHECK", "NOT",
-			"NULL", "DEFAULT", "COLLATE", "REFERENCES", "GENERATED", "AS");
-
 	private static final Pattern DEFAULT_FUNCTION = Pattern.compile("DEFAULT\\s+(\\w+\\s*\\(.*)",
 			Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
 	private static final Pattern DEFERRED = Pattern.compile("(DEFERRABLE )?INITIALLY DEFERRED( DEFERRABLE)?");
-
-	private final String sql;
-
-	private final SqlTokens tokens;
 
 	private final String start;
 
@@ -43,68 +33,43 @@ final class CreateTable {
 	private final String end;
 
 	CreateTable(String sql) {
-		this.sql = sql;
-		this.tokens = new SqlTokens(sql);
-		while (!this.tokens.is('(')) {
-			this.tokens.skipOne();
-		}
-		this.start = sql.substring(0, this.tokens.start());
-		this.tokens.skip('(');
-		do {
-			this.items.add(readItem());
-		}
-		while (this.tokens.skip(','));
-		this.end = sql.substring(this.tokens.start());
-	}
-
-	private String textFrom(int from) {
-		return this.sql.substring(from, Math.max(from, this.tokens.previousEnd()));
-	}
-
-	private Item readItem() {
-		if (this.tokens.isAny(TABLE_CONSTRAINTS)) {
-			return new Item("", "", "", new ArrayList<>(List.of(readConstraint(true))));
-		}
-		int begin = this.tokens.start();
-		String name = this.tokens.takeName();
-		String quoted = textFrom(begin);
-		int type = this.tokens.start();
-		while (!this.tokens.isAtEndOfItem() && !this.tokens.isAny(COLUMN_CONSTRAINTS)) {
-			this.tokens.skipOne();
-		}
-		Item column = new Item(name, quoted, textFrom(type), new ArrayList<>());
-		while (!this.tokens.isAtEndOfItem()) {
-			column.constraints().add(readConstraint(false));
-		}
-		return column;
-	}
-
-	private Constraint readConstraint(boolean ofTable) {
-		int begin = this.tokens.start();
-		String name = this.tokens.skip("CONSTRAINT") ? this.tokens.takeName() : "";
-		String kind = this.tokens.text().toUpperCase(Locale.ROOT);
-		if (!this.tokens.skip("NOT", "NULL") && !this.tokens.skip("GENERATED", "ALWAYS", "AS")) {
-			this.tokens.skipOne();
-		}
-		this.tokens.skip("KEY");
-		List<String> columns = ofTable ? this.tokens.takeNames() : List.of();
-		if (kind.equals("DEFAULT")) {
-			this.tokens.skipOne();
-		}
-		while (!this.tokens.isAtEndOfItem() && (ofTable || !this.tokens.isAny(COLUMN_CONSTRAINTS))) {
-			if (!this.tokens.skip("SET", "NULL") && !this.tokens.skip("SET", "DEFAULT")) {
-				this.tokens.skipOne();
+		TableDefinition table = TableDefinition.parse(sql);
+		this.start = sql.substring(0, table.body().start());
+		this.end = sql.substring(table.body().end());
+		for (TableDefinition.Item item : table.items()) {
+			List<Constraint> constraints = item.constraints().stream().map((each) -> Constraint.of(each, sql)).toList();
+			TableDefinition.Column column = item.column();
+			if (column != null) {
+				this.items.add(new Item(column.name(), writtenName(column, sql), column.declaredType(),
+						new ArrayList<>(constraints)));
 			}
-			this.tokens.skip("NOT", "DEFERRABLE");
+			else {
+				constraints.forEach((each) -> this.items.add(new Item("", "", "", new ArrayList<>(List.of(each)))));
+			}
 		}
-		return new Constraint(name, kind, columns, textFrom(begin));
+	}
+
+	/**
+	 * Return the name with a comment before the type, in which the driver keeps the start
+	 * of an identity.
+	 */
+	private static String writtenName(TableDefinition.Column column, String sql) {
+		String comment = sql.substring(column.nameSpan().end(), column.typeSpan().start());
+		return column.nameSpan().of(sql) + (comment.contains("--") ? "" : comment.stripTrailing());
+	}
+
+	/**
+	 * Parse columns or constraints, separated by commas.
+	 */
+	static CreateTable ofBody(String definitions) {
+		return new CreateTable("CREATE TABLE t (" + definitions + ")");
 	}
 
 	/**
 	 * Add columns or constraints, separated by commas.
 	 */
 	void add(String definitions) {
-		for (Item item : new CreateTable("(" + definitions + ")").items) {
+		for (Item item : ofBody(definitions).items) {
 			long columns = this.items.stream().filter(Item::isColumn).count();
 			this.items.add(item.isColumn() ? (int) columns : this.items.size(), item);
 			normalize(item);
@@ -213,9 +178,16 @@ final class CreateTable {
 		keys.forEach((column) -> setClause(column, "NOT", "NOT NULL"));
 	}
 
+	/**
+	 * Return the columns and constraints, separated by commas.
+	 */
+	String body() {
+		return this.items.stream().map(Item::toString).collect(Collectors.joining(", "));
+	}
+
 	@Override
 	public String toString() {
-		return this.items.stream().map(Item::toString).collect(Collectors.joining(", ", this.start + "(", this.end));
+		return this.start + body() + this.end;
 	}
 
 	/**
@@ -254,6 +226,11 @@ final class CreateTable {
 	 * @param text the complete text
 	 */
 	private record Constraint(String name, String kind, List<String> columns, String text) {
+
+		static Constraint of(TableDefinition.Constraint constraint, String sql) {
+			return new Constraint(Objects.requireNonNullElse(constraint.name(), ""), constraint.kind(),
+					constraint.columns(), constraint.span().of(sql));
+		}
 
 		Constraint normalized() {
 			String normal = DEFAULT_FUNCTION.matcher(this.text).replaceFirst("DEFAULT ($1)");

@@ -223,9 +223,9 @@ final class TableChanges {
 				.filter(ForeignKeyConstraint.class::isInstance)
 				.map((key) -> references((ForeignKeyConstraint) key, database))
 				.collect(Collectors.joining());
-			CreateTable normal = new CreateTable("(" + text + references + ")");
+			CreateTable normal = CreateTable.ofBody(text + references);
 			normal.normalize();
-			return normal.toString().replaceFirst("^\\(", "").replaceFirst("\\)$", "");
+			return normal.body();
 		}
 
 		private static String references(ForeignKeyConstraint key, DqliteDatabase database) {

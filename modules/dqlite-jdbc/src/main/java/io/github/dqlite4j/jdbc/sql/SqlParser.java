@@ -30,9 +30,6 @@ public final class SqlParser {
 
 	private static final SqlToken NO_TOKEN = new SqlToken(" ", SqlToken.Type.SYMBOL, 0, 1);
 
-	private static final Pattern CREATE_TRIGGER = Pattern
-		.compile("(EXPLAIN (QUERY PLAN )?)?CREATE (TEMP |TEMPORARY )?TRIGGER");
-
 	private static final Pattern SEQUENCE = Pattern.compile("(CREATE|ALTER|DROP) SEQUENCE( |$)");
 
 	/**
@@ -125,9 +122,10 @@ public final class SqlParser {
 
 	private void run() {
 		SqlTokenizer tokenizer = new SqlTokenizer(this.sql);
+		StatementEnd end = new StatementEnd();
 		Draft draft = new Draft();
 		for (SqlToken token = tokenizer.next(); token != null; token = tokenizer.next()) {
-			if (token.is(';') && !draft.isOpenTrigger()) {
+			if (end.isAt(token)) {
 				finish(draft);
 				draft = new Draft();
 			}
@@ -162,11 +160,7 @@ public final class SqlParser {
 
 		private int depth;
 
-		private boolean trigger;
-
 		private SqlToken previous = NO_TOKEN;
-
-		private boolean afterEndOfTrigger;
 
 		private @Nullable String mainVerb;
 
@@ -189,7 +183,6 @@ public final class SqlParser {
 				this.start = token.start();
 			}
 			this.end = token.end();
-			this.afterEndOfTrigger = this.trigger && token.is("END") && isBehind(';');
 			switch (token.type()) {
 				case WORD -> addWord(token);
 				case PARAMETER -> this.parameters.next(token.text());
@@ -221,9 +214,6 @@ public final class SqlParser {
 			if (this.words.size() < KEPT_WORDS && this.depth == 0) {
 				this.words.add(word);
 			}
-			if (word.equals("TRIGGER") && CREATE_TRIGGER.matcher(String.join(" ", this.words)).matches()) {
-				this.trigger = true;
-			}
 			this.mentionsSequence |= word.startsWith("NEXT") || word.startsWith("CURR");
 			this.hasClauses |= CLAUSES.contains(word);
 			if (this.depth != 0) {
@@ -241,14 +231,6 @@ public final class SqlParser {
 				default -> {
 				}
 			}
-		}
-
-		/**
-		 * The body of a trigger contains semicolons. It ends with an END after a
-		 * semicolon; any other END closes a CASE or is a name.
-		 */
-		private boolean isOpenTrigger() {
-			return this.trigger && !this.afterEndOfTrigger;
 		}
 
 		/**

@@ -14,6 +14,8 @@ final class SqlTokenizer {
 
 	private int position;
 
+	private String unclosed = "";
+
 	SqlTokenizer(String sql) {
 		this.sql = sql;
 	}
@@ -31,6 +33,14 @@ final class SqlTokenizer {
 		char c = this.sql.charAt(start);
 		SqlToken.Type type = scan(c);
 		return new SqlToken(this.sql, type, start, this.position);
+	}
+
+	/**
+	 * Return what has opened a literal, name or block comment that the text does not
+	 * close; empty if none was read.
+	 */
+	String unclosed() {
+		return this.unclosed;
 	}
 
 	private SqlToken.Type scan(char c) {
@@ -117,15 +127,16 @@ final class SqlTokenizer {
 	}
 
 	private SqlToken.Type quoted(char quote, SqlToken.Type type) {
-		this.position++;
+		int start = this.position++;
 		while (this.position < this.sql.length()) {
 			if (this.sql.charAt(this.position++) == quote) {
 				if (quote == ']' || at(this.position) != quote) {
-					break;
+					return type;
 				}
 				this.position++;
 			}
 		}
+		this.unclosed = this.sql.substring(start, start + 1);
 		return type;
 	}
 
@@ -139,6 +150,7 @@ final class SqlTokenizer {
 			else if (c == '/' && at(this.position + 1) == '*') {
 				int end = this.sql.indexOf("*/", this.position + 2);
 				this.position = (end < 0) ? this.sql.length() : end + 2;
+				this.unclosed = (end < 0) ? "/*" : "";
 			}
 			else if (c <= ' ' || c == BYTE_ORDER_MARK) {
 				this.position++;

@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +25,6 @@ record RelaxedTable(List<String> storedColumns, Set<String> failingColumns) {
 	private static final int VIRTUAL = 2;
 
 	private static final int STORED = 3;
-
-	private static final Set<String> CONSTRAINTS = Set.of("CONSTRAINT", "PRIMARY", "UNIQUE", "CHECK", "FOREIGN");
 
 	/**
 	 * Look at the rows of a table.
@@ -77,8 +75,7 @@ record RelaxedTable(List<String> storedColumns, Set<String> failingColumns) {
 		for (Clause clause : clauses(sql)) {
 			boolean dropped = clause.expression() == null || this.storedColumns.contains(clause.column());
 			if (dropped || this.failingColumns.contains(clause.column())) {
-				// NULL is a constraint that demands nothing, and may have a name and ON
-				// CONFLICT
+				// NULL is a constraint that demands nothing
 				relaxed.append(sql, copied, clause.start()).append(dropped ? " NULL " : " AS (NULL) ");
 				copied = clause.end();
 			}
@@ -88,31 +85,15 @@ record RelaxedTable(List<String> storedColumns, Set<String> failingColumns) {
 
 	private static List<Clause> clauses(String sql) {
 		List<Clause> clauses = new ArrayList<>();
-		SqlTokens tokens = new SqlTokens(sql);
-		while (!tokens.isAtEnd() && !tokens.skip('(')) {
-			tokens.next();
-		}
-		do {
-			String column = tokens.isAny(CONSTRAINTS) ? "" : tokens.takeName();
-			while (!tokens.isAtEndOfItem()) {
-				int start = tokens.start();
-				if (tokens.skip("NOT", "NULL")) {
-					clauses.add(new Clause(column, start, tokens.previousEnd(), null));
-				}
-				else if (tokens.skip("GENERATED", "ALWAYS", "AS") || tokens.skip("AS")) {
-					int open = tokens.start();
-					tokens.skipOne();
-					String expression = sql.substring(open, tokens.previousEnd());
-					tokens.skip("STORED");
-					tokens.skip("VIRTUAL");
-					clauses.add(new Clause(column, start, tokens.previousEnd(), expression));
-				}
-				else {
-					tokens.skipOne();
+		for (TableDefinition.Column column : TableDefinition.parse(sql).columns()) {
+			for (TableDefinition.Constraint constraint : column.constraints()) {
+				TableDefinition.Span expression = constraint.expression();
+				if (constraint.kind().equals("NOT") || constraint.kind().equals("GENERATED") && expression != null) {
+					clauses.add(new Clause(column.name(), constraint.span().start(), constraint.span().end(),
+							(expression != null) ? "(" + expression.of(sql) + ")" : null));
 				}
 			}
 		}
-		while (tokens.skip(','));
 		return clauses;
 	}
 

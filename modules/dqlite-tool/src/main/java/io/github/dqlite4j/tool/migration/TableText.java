@@ -1,6 +1,5 @@
 package io.github.dqlite4j.tool.migration;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -9,49 +8,35 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.sql.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The text of a {@code CREATE TABLE} statement with its columns and constraints.
  *
  * @param sql the complete statement
- * @param head the text before the parenthesis
+ * @param head the text before the first column
  * @param parts the columns and constraints; empty for {@code CREATE TABLE … AS}
  */
 record TableText(String sql, String head, List<Part> parts) {
 
-	private static final Set<String> CONSTRAINTS = Set.of("CONSTRAINT", "PRIMARY", "UNIQUE", "CHECK", "FOREIGN", "KEY",
-			"INDEX", "FULLTEXT", "SPATIAL", "EXCLUDE", "LIKE");
+	/**
+	 * Constraints of other databases, which SQLite takes for the names of columns.
+	 */
+	private static final Set<String> FOREIGN_CONSTRAINTS = Set.of("KEY", "INDEX", "FULLTEXT", "SPATIAL", "EXCLUDE",
+			"LIKE");
 
-	private static final Set<String> NO_TYPE = Set.of("", "CONSTRAINT", "PRIMARY", "UNIQUE", "CHECK", "NOT", "NULL",
-			"DEFAULT", "COLLATE", "REFERENCES", "GENERATED", "AS", "ANY", "UUID", "JSON", "JSONB", "BYTEA", "RAW");
+	private static final Set<String> NO_TYPE = Set.of("", "ANY", "UUID", "JSON", "JSONB", "BYTEA", "RAW");
 
 	private static final Pattern KNOWN_TYPE = Pattern.compile(
 			"INT|CHAR|CLOB|TEXT|BLOB|REAL|FLOA|DOUB|NUM|DEC|BOOL|BIT|DATE|TIME|YEAR|SERIAL|BINARY|IDENTITY|NATIONAL|LONG");
 
 	static TableText parse(String sql) {
-		SqlTokens tokens = new SqlTokens(sql);
-		while (!tokens.isAtEnd() && !tokens.is('(') && !tokens.isAny(Set.of("AS"))) {
-			tokens.skipOne();
-		}
-		String head = sql.substring(0, tokens.start());
-		List<Part> parts = new ArrayList<>();
-		if (tokens.skip('(')) {
-			do {
-				int start = tokens.start();
-				boolean constraint = tokens.isAny(CONSTRAINTS);
-				String name = tokens.takeName();
-				String type = constraint ? "" : tokens.text().toUpperCase(Locale.ROOT);
-				while (!tokens.isAtEndOfItem()) {
-					tokens.skipOne();
-				}
-				parts.add(new Part(start, sql.substring(start, tokens.previousEnd()),
-						constraint ? null : '"' + name.replace("\"", "\"\"") + '"', type));
-			}
-			while (tokens.skip(','));
-		}
-		return new TableText(sql, head, parts);
+		TableDefinition table = TableDefinition.parse(sql);
+		return new TableText(sql, sql.substring(0, table.body().start()),
+				table.items().stream().map((item) -> Part.of(item, sql)).toList());
 	}
 
 	/**
@@ -59,7 +44,7 @@ record TableText(String sql, String head, List<Part> parts) {
 	 * @param texts the columns and constraints; {@code null} for those to omit
 	 */
 	String with(@Nullable String[] texts) {
-		return Arrays.stream(texts).filter(Objects::nonNull).collect(Collectors.joining(", ", this.head + "(", ")"));
+		return Arrays.stream(texts).filter(Objects::nonNull).collect(Collectors.joining(", ", this.head, ")"));
 	}
 
 	/**
@@ -68,9 +53,19 @@ record TableText(String sql, String head, List<Part> parts) {
 	 * @param start the position in the statement
 	 * @param sql the text
 	 * @param name the quoted name of the column, or {@code null} for a constraint
-	 * @param type the first word after the name
+	 * @param type the first word of its type
 	 */
 	record Part(int start, String sql, @Nullable String name, String type) {
+
+		static Part of(TableDefinition.Item item, String sql) {
+			String text = item.span().of(sql);
+			TableDefinition.Column column = item.column();
+			if (column == null || new SqlTokens(text).isAny(FOREIGN_CONSTRAINTS)) {
+				return new Part(item.span().start(), text, null, "");
+			}
+			return new Part(item.span().start(), text, Quoting.name(column.name()),
+					new SqlTokens(column.declaredType()).text().toUpperCase(Locale.ROOT));
+		}
 
 		boolean hasUnknownType() {
 			return !NO_TYPE.contains(this.type) && !KNOWN_TYPE.matcher(this.type).find();

@@ -5,11 +5,12 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.sql.TableDefinition;
 
 /**
  * A CREATE TABLE statement, split into its columns and constraints.
@@ -18,27 +19,12 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
  * @param parts the columns and constraints
  * @param end the text after the last one
  */
-record TableParts(String start, List<String> parts, String end) {
-
-	private static final Set<String> CONSTRAINTS = Set.of("CONSTRAINT", "PRIMARY", "UNIQUE", "CHECK", "FOREIGN");
+record TableParts(String start, List<Part> parts, String end) {
 
 	static TableParts parse(String sql) {
-		SqlTokens tokens = new SqlTokens(sql);
-		while (!tokens.isAtEnd() && !tokens.is('(')) {
-			tokens.next();
-		}
-		tokens.next();
-		String start = sql.substring(0, tokens.previousEnd());
-		List<String> parts = new ArrayList<>();
-		do {
-			int begin = tokens.previousEnd();
-			while (!tokens.isAtEndOfItem()) {
-				tokens.skipOne();
-			}
-			parts.add(sql.substring(begin, tokens.start()).strip());
-		}
-		while (tokens.skip(','));
-		return new TableParts(start, parts, sql.substring(tokens.start()));
+		TableDefinition table = TableDefinition.parse(sql);
+		return new TableParts(sql.substring(0, table.body().start()),
+				table.items().stream().map((item) -> Part.of(item, sql)).toList(), sql.substring(table.body().end()));
 	}
 
 	/**
@@ -47,19 +33,19 @@ record TableParts(String start, List<String> parts, String end) {
 	 * or something else than columns and constraints, or if no column remains
 	 */
 	@Nullable String merge(TableParts base, TableParts theirs) {
-		List<String> own = without(this.parts, base.parts);
-		List<String> their = without(theirs.parts, base.parts);
-		List<String> added = without(their, own);
-		List<String> dropped = without(base.parts, theirs.parts);
+		List<Part> own = without(this.parts, base.parts);
+		List<Part> their = without(theirs.parts, base.parts);
+		List<Part> added = without(their, own);
+		List<Part> dropped = without(base.parts, theirs.parts);
 		boolean bothReplaced = without(dropped, this.parts).size() > their.size() - added.size() && !added.isEmpty()
 				&& !without(own, their).isEmpty();
 		if (bothReplaced || !Collections.disjoint(names(without(own, their)), names(added))
 				|| !theirs.start.equals(base.start) || !theirs.end.equals(base.end)) {
 			return null;
 		}
-		List<String> merged = new ArrayList<>(this.parts);
+		List<Part> merged = new ArrayList<>(this.parts);
 		int next = 0;
-		for (String part : theirs.parts) {
+		for (Part part : theirs.parts) {
 			if (base.parts.contains(part)) {
 				next = base.parts.indexOf(part) + 1;
 			}
@@ -70,28 +56,43 @@ record TableParts(String start, List<String> parts, String end) {
 			}
 		}
 		merged.removeAll(dropped);
-		if (merged.stream().allMatch((part) -> new SqlTokens(part).isAny(CONSTRAINTS))) {
+		if (merged.stream().allMatch(Part::constraint)) {
 			return null;
 		}
-		merged.sort(Comparator.comparing((part) -> new SqlTokens(part).isAny(CONSTRAINTS)));
+		merged.sort(Comparator.comparing(Part::constraint));
 		// a part may end with a comment
-		merged.replaceAll((part) -> part.contains("--") ? part + '\n' : part);
-		return this.start + String.join(", ", merged) + this.end;
+		return merged.stream()
+			.map((part) -> part.text().contains("--") ? part.text() + '\n' : part.text())
+			.collect(Collectors.joining(", ", this.start, this.end));
 	}
 
-	private static List<String> without(List<String> parts, List<String> others) {
+	private static List<Part> without(List<Part> parts, List<Part> others) {
 		return parts.stream().filter((part) -> !others.contains(part)).toList();
 	}
 
-	private static List<String> names(List<String> parts) {
-		return parts.stream().map(TableParts::name).toList();
+	private static List<String> names(List<Part> parts) {
+		return parts.stream().map(Part::name).toList();
 	}
 
 	/**
-	 * Return the name of a column, or the first word of a constraint.
+	 * A column or constraint.
+	 *
+	 * @param text its text with the comments around it
+	 * @param constraint whether it is a constraint of the table
 	 */
-	private static String name(String part) {
-		return new SqlTokens(part).takeName().toLowerCase(Locale.ROOT);
+	record Part(String text, boolean constraint) {
+
+		static Part of(TableDefinition.Item item, String sql) {
+			return new Part(item.padded().of(sql).strip(), item.column() == null);
+		}
+
+		/**
+		 * Return the name of a column, or the first word of a constraint.
+		 */
+		String name() {
+			return new SqlTokens(this.text).takeName().toLowerCase(Locale.ROOT);
+		}
+
 	}
 
 }

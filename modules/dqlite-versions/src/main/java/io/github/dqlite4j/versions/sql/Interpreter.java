@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.versions.history.Literals;
 import io.github.dqlite4j.versions.history.TableChange;
-import io.github.dqlite4j.versions.sql.SqlText.Token;
 
 /**
  * Runs procedures for versions, and rewrites other statements that use versions to SQL
@@ -79,7 +79,7 @@ final class Interpreter {
 	}
 
 	private Interpretation runCall(SqlText text, int index, List<@Nullable Object> parameters) throws SQLException {
-		Map<String, @Nullable Object> row = this.procedures.call(text.token(index).name(),
+		Map<String, @Nullable Object> row = this.procedures.call(SqlText.name(text.token(index)),
 				arguments(text, index, parameters));
 		if (row == null) {
 			throw new SQLException(
@@ -100,12 +100,12 @@ final class Interpreter {
 			throws SQLException {
 		List<@Nullable Object> arguments = new ArrayList<>();
 		for (int i = name + 2; text.has(name + 1, "(") && !text.has(i, ")"); i++) {
-			Token token = text.token(i);
-			if (token.parameter() > 0) {
-				arguments.add(parameters.get(token.parameter() - 1));
+			SqlToken token = text.token(i);
+			if (text.parameter(i) > 0) {
+				arguments.add(parameters.get(text.parameter(i) - 1));
 			}
 			else if (!token.text().equals(",")) {
-				arguments.add(token.value());
+				arguments.add(token.name());
 			}
 		}
 		return arguments;
@@ -114,7 +114,7 @@ final class Interpreter {
 	private Interpretation rewrite(SqlText text, List<@Nullable Object> parameters) throws SQLException {
 		TextEdit edit = new TextEdit(text);
 		putEarlierTables(edit, text);
-		if (!text.has(0, "drop") && text.tokens().stream().anyMatch((token) -> token.name().startsWith("dolt_"))) {
+		if (!text.has(0, "drop") && text.tokens().stream().anyMatch((token) -> SqlText.name(token).startsWith("dolt_"))) {
 			this.connection.versions().prepare();
 		}
 		for (int i = 0; i < text.tokens().size(); i++) {
@@ -128,19 +128,19 @@ final class Interpreter {
 			else if (text.has(i, ";", "call")) {
 				throw new SQLSyntaxErrorException("A procedure must be called by a statement of its own", "42000");
 			}
-			else if (text.has(i + 1, "as", "of") && (text.token(i + 3).isText() || text.token(i + 3).parameter() > 0)) {
+			else if (text.has(i + 1, "as", "of") && (SqlText.isText(text.token(i + 3)) || text.parameter(i + 3) > 0)) {
 				if (text.has(0, "create") && !text.has(1, "table") && !text.has(2, "table")) {
 					throw new SQLSyntaxErrorException("A view or trigger can't contain AS OF: create a table", "42000");
 				}
-				Token ref = text.token(i + 3);
-				Object value = (ref.parameter() > 0) ? parameters.get(ref.parameter() - 1) : ref.value();
-				edit.putTable(i, i + 3, this.connection.versions().rowsAt(text.token(i).value(), reference(value)));
+				SqlToken ref = text.token(i + 3);
+				Object value = (text.parameter(i + 3) > 0) ? parameters.get(text.parameter(i + 3) - 1) : ref.name();
+				edit.putTable(i, i + 3, this.connection.versions().rowsAt(text.token(i).name(), reference(value)));
 				i += 3;
 			}
-			else if (text.token(i).name().startsWith("dolt_") || text.has(i, "active_branch", "(")) {
+			else if (SqlText.name(text.token(i)).startsWith("dolt_") || text.has(i, "active_branch", "(")) {
 				i = putResult(edit, text, i, arguments(text, i, parameters));
 			}
-			else if (text.token(i).parameter() > 0) {
+			else if (text.parameter(i) > 0) {
 				edit.keepParameter(i);
 			}
 		}
@@ -162,7 +162,7 @@ final class Interpreter {
 	 */
 	private int putResult(TextEdit edit, SqlText text, int index, List<@Nullable Object> arguments)
 			throws SQLException {
-		String name = text.token(index).name();
+		String name = SqlText.name(text.token(index));
 		int last = text.has(index + 1, "(") ? text.indexOf(")", index) : index;
 		String table = this.tables.query(name, arguments);
 		Map<String, @Nullable Object> row = (table == null && last > index) ? this.procedures.call(name, arguments)
@@ -184,9 +184,9 @@ final class Interpreter {
 	 * Replace all tables and views with their earlier state, if the connection reads one.
 	 */
 	private void putEarlierTables(TextEdit edit, SqlText text) {
-		for (Token token : text.tokens()) {
-			String query = this.connection.past().get(token.value());
-			if (query != null && edit.putTable(token.value(), query)) {
+		for (SqlToken token : text.tokens()) {
+			String query = this.connection.past().get(token.name());
+			if (query != null && edit.putTable(token.name(), query)) {
 				putEarlierTables(edit, SqlText.parse(query));
 			}
 		}
@@ -199,12 +199,12 @@ final class Interpreter {
 	private void beforeTableChange(SqlText text, int name) throws SQLException {
 		int table = text.has(name + 1, ".") ? name + 2 : name;
 		if (!text.has(table + 1, "add")) {
-			TableChange.saveRows(this.connection.connection(), text.token(table).value());
+			TableChange.saveRows(this.connection.connection(), text.token(table).name());
 		}
 		int column = text.has(table + 2, "column") ? table + 3 : table + 2;
 		if (text.has(table + 1, "rename") && text.has(column + 1, "to")) {
-			TableChange.recordRename(this.connection.connection(), text.token(table).value(),
-					text.token(column).value(), text.token(column + 2).value());
+			TableChange.recordRename(this.connection.connection(), text.token(table).name(),
+					text.token(column).name(), text.token(column + 2).name());
 		}
 	}
 

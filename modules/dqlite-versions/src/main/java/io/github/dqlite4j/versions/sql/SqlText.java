@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
+import io.github.dqlite4j.jdbc.sql.ParameterNumbers;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
@@ -12,29 +14,25 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
  *
  * @param sql the SQL
  * @param tokens the words, names, literals and symbols
+ * @param numbers for each token, the number of its parameter, or 0 if it is none
  */
-record SqlText(String sql, List<Token> tokens) {
+record SqlText(String sql, List<SqlToken> tokens, List<Integer> numbers) {
 
 	static SqlText parse(String sql) {
-		List<Token> found = new ArrayList<>();
-		SqlTokens tokens = new SqlTokens(sql);
-		while (!tokens.isAtEnd()) {
-			int start = tokens.start();
-			int parameter = tokens.takeParameter();
-			if (parameter == 0) {
-				tokens.next();
-			}
-			int end = tokens.previousEnd();
-			found.add(new Token(sql.substring(start, end), tokens.name(found.size()), parameter, start, end));
+		List<SqlToken> tokens = SqlTokens.all(sql);
+		ParameterNumbers parameters = new ParameterNumbers();
+		List<Integer> numbers = new ArrayList<>();
+		for (SqlToken token : tokens) {
+			numbers.add((token.type() == SqlToken.Type.PARAMETER) ? parameters.next(token.text()) : 0);
 		}
-		return new SqlText(sql, found);
+		return new SqlText(sql, tokens, numbers);
 	}
 
 	/**
 	 * Return the token at an index.
 	 * @throws SQLSyntaxErrorException if the SQL ends before it
 	 */
-	Token token(int index) throws SQLSyntaxErrorException {
+	SqlToken token(int index) throws SQLSyntaxErrorException {
 		if (index >= this.tokens.size()) {
 			throw new SQLSyntaxErrorException("The statement is incomplete: " + this.sql, "42000");
 		}
@@ -57,7 +55,7 @@ record SqlText(String sql, List<Token> tokens) {
 	 * statement needs.
 	 */
 	int parameters() {
-		return this.tokens.stream().mapToInt(Token::parameter).max().orElse(0);
+		return this.numbers.stream().mapToInt(Integer::intValue).max().orElse(0);
 	}
 
 	/**
@@ -73,32 +71,24 @@ record SqlText(String sql, List<Token> tokens) {
 	}
 
 	/**
-	 * A token.
-	 *
-	 * @param text the text, including quotes
-	 * @param value the value of a literal, or the name without quotes
-	 * @param parameter the number of the parameter, or 0 if it is none
-	 * @param start the index of the first character
-	 * @param end the index after the last character
+	 * Return the number of the parameter at an index, or 0 if the token is none.
 	 */
-	record Token(String text, String value, int parameter, int start, int end) {
+	int parameter(int index) {
+		return this.numbers.get(index);
+	}
 
-		boolean isText() {
-			return this.text.startsWith("'") || this.text.startsWith("\"");
-		}
+	/**
+	 * Return whether a token can be a string.
+	 */
+	static boolean isText(SqlToken token) {
+		return token.text().startsWith("'") || token.text().startsWith("\"");
+	}
 
-		String lowerCase() {
-			return this.text.toLowerCase(Locale.ROOT);
-		}
-
-		/**
-		 * Return the name without quotes and in lower case, or an empty string for a
-		 * literal.
-		 */
-		String name() {
-			return this.text.startsWith("'") ? "" : this.value.toLowerCase(Locale.ROOT);
-		}
-
+	/**
+	 * Return a name without quotes and in lower case, or an empty string for a literal.
+	 */
+	static String name(SqlToken token) {
+		return token.text().startsWith("'") ? "" : token.name().toLowerCase(Locale.ROOT);
 	}
 
 }

@@ -2,6 +2,7 @@ package io.github.dqlite4j.versions.sql;
 
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -50,7 +51,7 @@ final class TextEdit {
 	 * Keep the number of a parameter, even if others before it are replaced.
 	 */
 	void keepParameter(int index) throws SQLException {
-		int number = this.text.token(index).parameter();
+		int number = this.text.parameter(index);
 		replace(index, index, "?" + number);
 		this.parameters = Math.max(this.parameters, number);
 	}
@@ -70,11 +71,11 @@ final class TextEdit {
 	 * @param last the index of the last token to replace
 	 */
 	void putTable(int first, int last, String query) throws SQLException {
-		String table = this.text.token(first).value();
+		String table = this.text.token(first).name();
 		String name = Literals.lowerCase(table) + " " + this.tables.size();
 		putTable(name, query);
 		boolean named = last + 1 < this.text.tokens().size()
-				&& !CLAUSES.contains(this.text.token(last + 1).lowerCase());
+				&& !CLAUSES.contains(this.text.token(last + 1).text().toLowerCase(Locale.ROOT));
 		replace(first, last, named ? quote(name) : quote(name) + " AS " + quote(table));
 	}
 

@@ -12,7 +12,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.net.EngineException;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.sql.GeneratedIds;
+import io.github.dqlite4j.jdbc.sql.TableDefinition;
 
 /**
  * A table that a transaction changes. The image of a row is a list of SQL literals, which
@@ -46,8 +47,8 @@ record Table(Name id, Rowid rowid, List<String> columns, List<Integer> key, Set<
 		List<List<String>> indexed = exchanges
 			.rows("SELECT l.name, l.\"unique\", l.origin, i.name, i.coll FROM " + "pragma_index_list" + arguments
 					+ " l, pragma_index_xinfo(l.name, '" + id.schema() + "') i WHERE i.key ORDER BY l.seq, i.seqno");
-		SqlTokens definition = new SqlTokens(String.join("", exchanges.column("SELECT sql FROM " + id.schema()
-				+ ".sqlite_schema WHERE type = 'table' AND name = " + Exchanges.text(id.name()))));
+		String definition = String.join("", exchanges.column("SELECT sql FROM " + id.schema()
+				+ ".sqlite_schema WHERE type = 'table' AND name = " + Exchanges.text(id.name())));
 		List<String> primary = declared.stream()
 			.filter((row) -> !row.get(2).equals("0"))
 			.map((row) -> row.get(0))
@@ -71,15 +72,12 @@ record Table(Name id, Rowid rowid, List<String> columns, List<Integer> key, Set<
 		return new Table(id, rowid, columns, key, varying, indexes(indexed));
 	}
 
-	private static Rowid rowid(SqlTokens definition, boolean alias, boolean seen) {
-		while (!definition.isAtEnd()) {
-			if (definition.skip("WITHOUT", "ROWID")) {
-				return Rowid.NONE;
-			}
-			if (definition.skip("AUTOINCREMENT")) {
-				return Rowid.COUNTED;
-			}
-			definition.next();
+	private static Rowid rowid(String definition, boolean alias, boolean seen) {
+		if (TableDefinition.parse(definition).withoutRowid()) {
+			return Rowid.NONE;
+		}
+		if (GeneratedIds.hasCounter(definition)) {
+			return Rowid.COUNTED;
 		}
 		return (alias || seen) ? Rowid.KEY : Rowid.UNSEEN;
 	}

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.tool.sql;
+package io.github.dqlite4j.jdbc.sql;
 
 import java.util.ArrayList;
 import java.util.List;
