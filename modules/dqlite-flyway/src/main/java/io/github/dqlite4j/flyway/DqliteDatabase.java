@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.sql.Quoting;
 import org.flywaydb.core.api.CoreMigrationType;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.Configuration;
@@ -107,7 +108,7 @@ public class DqliteDatabase extends Database<DqliteConnection> {
 
 	@Override
 	public String doQuote(String identifier) {
-		return '"' + identifier.replace("\"", "\"\"") + '"';
+		return Quoting.name(identifier);
 	}
 
 	/**
@@ -164,16 +165,12 @@ public class DqliteDatabase extends Database<DqliteConnection> {
 	@SuppressWarnings("rawtypes")
 	protected String getBaselineStatement(Table table) {
 		String description = this.configuration.getBaselineDescription();
-		String values = Stream.of("1", literal(this.configuration.getBaselineVersion().getVersion()),
-				literal(AbbreviationUtils.abbreviateDescription(description)),
-				literal(CoreMigrationType.BASELINE.name()), literal(AbbreviationUtils.abbreviateScript(description)),
-				"NULL", literal(getInstalledBy()), "0", getBooleanTrue())
+		String values = Stream.of("1", Quoting.literal(this.configuration.getBaselineVersion().getVersion()),
+				Quoting.literal(AbbreviationUtils.abbreviateDescription(description)),
+				Quoting.literal(CoreMigrationType.BASELINE.name()), Quoting.literal(AbbreviationUtils.abbreviateScript(description)),
+				"NULL", Quoting.literal(getInstalledBy()), "0", getBooleanTrue())
 			.collect(Collectors.joining(", ", "(", ")"));
 		return getInsertStatement(table).replace("(?, ?, ?, ?, ?, ?, ?, ?, ?)", values);
-	}
-
-	private static String literal(String text) {
-		return "'" + text.replace("'", "''") + "'";
 	}
 
 	/**

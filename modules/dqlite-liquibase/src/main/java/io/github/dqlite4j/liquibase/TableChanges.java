@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.sql.Quoting;
 import liquibase.change.ColumnConfig;
 import liquibase.datatype.DataTypeFactory;
 import liquibase.exception.DatabaseException;
@@ -75,7 +76,7 @@ final class TableChanges {
 			}
 			List<String> script = new ArrayList<>();
 			for (String column : names) {
-				table.indexesOf(column).forEach((index) -> script.add("DROP INDEX " + TableRebuild.quote(index)));
+				table.indexesOf(column).forEach((index) -> script.add("DROP INDEX " + Quoting.name(index)));
 			}
 			script.addAll(standard);
 			return script;

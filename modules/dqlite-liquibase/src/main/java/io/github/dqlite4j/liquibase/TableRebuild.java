@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.sql.GeneratedIds;
+import io.github.dqlite4j.jdbc.sql.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
@@ -95,11 +96,11 @@ final class TableRebuild {
 	 * Return the statements that change the definition of the table.
 	 */
 	List<String> script(CreateTable definition) throws SQLException {
-		String name = quote(this.table);
+		String name = Quoting.name(this.table);
 		String columns = names("SELECT name FROM pragma_table_xinfo(?) WHERE hidden = 0 ORDER BY cid", this.table)
 			.stream()
 			.filter(definition::hasColumn)
-			.map(TableRebuild::quote)
+			.map(Quoting::name)
 			.collect(Collectors.joining(", "));
 		List<String[]> references = query("""
 				SELECT s.name, group_concat('"' || replace(k."from", '"', '""') || '"', ', '),
@@ -133,7 +134,7 @@ final class TableRebuild {
 			String[] row = references.get(i);
 			if (condition.test(row)) {
 				int number = i;
-				templates.forEach((template) -> script.add(template.formatted(number, quote(row[0]), row[1])));
+				templates.forEach((template) -> script.add(template.formatted(number, Quoting.name(row[0]), row[1])));
 			}
 		}
 	}
@@ -183,10 +184,6 @@ final class TableRebuild {
 			}
 			return rows;
 		}
-	}
-
-	static String quote(String name) {
-		return '"' + name.replace("\"", "\"\"") + '"';
 	}
 
 }

@@ -11,6 +11,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.sql.Quoting;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +61,7 @@ final class DatabaseConversion {
 			ForeignTable fitting = table;
 			ForeignColumn narrow = create(fitting);
 			while (narrow != null) {
-				execute("DROP TABLE " + SchemaObject.quote(table.name()));
+				execute("DROP TABLE " + Quoting.name(table.name()));
 				fitting = fitting.withTextFor(narrow);
 				narrow = create(fitting);
 			}
@@ -85,7 +86,7 @@ final class DatabaseConversion {
 			}
 		}
 		for (String view : views) {
-			String name = SchemaObject.quote(view);
+			String name = Quoting.name(view);
 			if (!attempt("VIEW " + name, "SELECT * FROM " + name + " LIMIT 0")) {
 				execute("DROP VIEW " + name);
 				// other views can depend on it

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 
+import io.github.dqlite4j.jdbc.sql.Quoting;
 import io.github.dqlite4j.tool.backup.SchemaObject.Kind;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.Progress;
@@ -120,7 +121,7 @@ final class DatabaseRestore {
 
 	private static void drop(RestoreTarget target, String type, String name) throws SQLException {
 		target.inTransaction(
-				(connection) -> RestoreTarget.execute(connection, "DROP " + type + " " + SchemaObject.quote(name)));
+				(connection) -> RestoreTarget.execute(connection, "DROP " + type + " " + Quoting.name(name)));
 	}
 
 	private void create(List<SchemaObject> objects) throws SQLException {
@@ -200,7 +201,7 @@ final class DatabaseRestore {
 
 	private void verify(List<SourceTable> tables) throws SQLException {
 		for (SourceTable table : tables) {
-			long there = this.target.number("SELECT count(*) FROM " + SchemaObject.quote(table.name()));
+			long there = this.target.number("SELECT count(*) FROM " + Quoting.name(table.name()));
 			if (there != table.rows()) {
 				throw new CommandFailure("The table '" + table.name() + "' has " + there
 						+ " rows after the restore, but " + table.rows()
@@ -214,7 +215,7 @@ final class DatabaseRestore {
 		long after = 0;
 		for (SourceTable table : tables) {
 			// SQLite can't check a foreign key to columns that are not unique
-			String count = "SELECT count(*) FROM pragma_foreign_key_check(" + SourceFile.literal(table.name()) + ")";
+			String count = "SELECT count(*) FROM pragma_foreign_key_check(" + Quoting.literal(table.name()) + ")";
 			OptionalLong inFile = this.source.numberIfComputable(count);
 			if (inFile.isPresent()) {
 				before += inFile.getAsLong();

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.sql.Quoting;
+
 /**
  * A table of another database.
  *
@@ -70,7 +72,7 @@ record ForeignTable(String name, List<ForeignColumn> columns, List<String> prima
 	 * converted to lower case. SQLite ignores case but displays the name as declared.
 	 */
 	static String quote(String name) {
-		return SchemaObject.quote(name.equals(name.toUpperCase(Locale.ROOT)) ? name.toLowerCase(Locale.ROOT) : name);
+		return Quoting.name(name.equals(name.toUpperCase(Locale.ROOT)) ? name.toLowerCase(Locale.ROOT) : name);
 	}
 
 }

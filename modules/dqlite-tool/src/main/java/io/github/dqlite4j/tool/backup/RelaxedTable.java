@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.sql.Quoting;
 import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import org.jspecify.annotations.Nullable;
 
@@ -31,16 +32,16 @@ record RelaxedTable(List<String> storedColumns, Set<String> failingColumns) {
 	 * @return {@code null} if its own definition accepts them all as they are
 	 */
 	static @Nullable RelaxedTable ifNeeded(SourceFile source, SchemaObject table) throws SQLException {
-		String from = " FROM main." + SchemaObject.quote(table.name()) + " NOT INDEXED";
+		String from = " FROM main." + Quoting.name(table.name()) + " NOT INDEXED";
 		List<String> stored = new ArrayList<>();
 		Set<String> failing = new HashSet<>();
 		List<String> misfits = new ArrayList<>();
 		try (Statement statement = source.connection().createStatement();
 				ResultSet columns = statement
-					.executeQuery("PRAGMA main.table_xinfo(" + SchemaObject.quote(table.name()) + ")")) {
+					.executeQuery("PRAGMA main.table_xinfo(" + Quoting.name(table.name()) + ")")) {
 			while (columns.next()) {
 				String name = columns.getString("name");
-				String type = "typeof(" + SchemaObject.quote(name) + ")";
+				String type = "typeof(" + Quoting.name(name) + ")";
 				if (columns.getInt("hidden") == STORED) {
 					stored.add(name);
 				}
@@ -56,7 +57,7 @@ record RelaxedTable(List<String> storedColumns, Set<String> failingColumns) {
 		}
 		for (Clause clause : clauses(table.sql())) {
 			if (clause.expression() != null && stored.contains(clause.column())) {
-				misfits.add(SchemaObject.quote(clause.column()) + " IS NOT " + clause.expression() + " COLLATE BINARY");
+				misfits.add(Quoting.name(clause.column()) + " IS NOT " + clause.expression() + " COLLATE BINARY");
 			}
 		}
 		boolean needed = !failing.isEmpty() || !misfits.isEmpty()

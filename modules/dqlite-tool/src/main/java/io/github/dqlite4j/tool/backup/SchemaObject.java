@@ -32,13 +32,4 @@ record SchemaObject(Kind kind, String name, String table, String sql) {
 
 	}
 
-	/**
-	 * Quote a name for SQL.
-	 * @param name the name
-	 * @return the quoted identifier
-	 */
-	static String quote(String name) {
-		return '"' + name.replace("\"", "\"\"") + '"';
-	}
-
 }

@@ -18,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
+import io.github.dqlite4j.jdbc.sql.Quoting;
 import io.github.dqlite4j.tool.backup.SchemaObject.Kind;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteErrorCode;
@@ -100,7 +101,7 @@ final class SourceFile implements Closeable {
 	 * {@code PRAGMA case_sensitive_like}. Its rows may not be unique otherwise.
 	 */
 	boolean needsCaseSensitiveLike(String table) throws SQLException {
-		if (number(HAS_UNIQUE_INDEX_AND_LIKE.formatted(literal(table))) == 0 || fitsItsIndexes(table)) {
+		if (number(HAS_UNIQUE_INDEX_AND_LIKE.formatted(Quoting.literal(table))) == 0 || fitsItsIndexes(table)) {
 			return false;
 		}
 		RestoreTarget.execute(this.connection, "PRAGMA case_sensitive_like = ON");
@@ -116,7 +117,7 @@ final class SourceFile implements Closeable {
 		RestoreTarget.execute(this.connection, "PRAGMA ignore_check_constraints = ON");
 		try {
 			return numberIfComputable(
-					"SELECT count(*) FROM pragma_integrity_check(" + literal(table) + ") WHERE integrity_check <> 'ok'")
+					"SELECT count(*) FROM pragma_integrity_check(" + Quoting.literal(table) + ") WHERE integrity_check <> 'ok'")
 				.orElse(1) == 0;
 		}
 		finally {
@@ -128,11 +129,7 @@ final class SourceFile implements Closeable {
 	 * Return the bytes that a table takes, without its indexes.
 	 */
 	long size(String table) throws SQLException {
-		return number("SELECT pgsize FROM dbstat WHERE aggregate = TRUE AND name = " + literal(table));
-	}
-
-	static String literal(String text) {
-		return "'" + text.replace("'", "''") + "'";
+		return number("SELECT pgsize FROM dbstat WHERE aggregate = TRUE AND name = " + Quoting.literal(table));
 	}
 
 	/**
@@ -179,7 +176,7 @@ final class SourceFile implements Closeable {
 	 * @param object a table, not a virtual one
 	 */
 	SourceTable table(SchemaObject object) throws SQLException {
-		String quoted = SchemaObject.quote(object.name());
+		String quoted = Quoting.name(object.name());
 		Set<String> all = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 		List<String> columns = new ArrayList<>();
 		Map<String, String> conversions = new HashMap<>();
@@ -192,7 +189,7 @@ final class SourceFile implements Closeable {
 					String format = this.convertsDates ? dateFormat(rows.getString("type").toUpperCase(Locale.ROOT))
 							: "";
 					if (!format.isEmpty()) {
-						String column = SchemaObject.quote(rows.getString("name"));
+						String column = Quoting.name(rows.getString("name"));
 						conversions.put(column, "iif(typeof(" + column + ") = 'integer', strftime('" + format + "', "
 								+ column + " / 1000.0, 'unixepoch', 'localtime'), " + column + ")");
 					}
@@ -214,7 +211,7 @@ final class SourceFile implements Closeable {
 
 	private boolean isWithoutRowId(String table) throws SQLException {
 		try (Statement statement = this.connection.createStatement();
-				ResultSet rows = statement.executeQuery("PRAGMA main.table_list(" + SchemaObject.quote(table) + ")")) {
+				ResultSet rows = statement.executeQuery("PRAGMA main.table_list(" + Quoting.name(table) + ")")) {
 			return rows.next() && rows.getBoolean("wr");
 		}
 	}

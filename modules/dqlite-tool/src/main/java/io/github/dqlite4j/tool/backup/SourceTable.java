@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.sql.Quoting;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,7 @@ record SourceTable(String name, List<String> columns, Map<String, String> conver
 		if (this.rowId != null) {
 			values.add(this.rowId);
 		}
-		this.columns.forEach((column) -> values.add(SchemaObject.quote(column)));
+		this.columns.forEach((column) -> values.add(Quoting.name(column)));
 		return values;
 	}
 
@@ -47,7 +48,7 @@ record SourceTable(String name, List<String> columns, Map<String, String> conver
 	String selectSql() {
 		return values().stream()
 			.map((value) -> this.conversions.getOrDefault(value, value))
-			.collect(Collectors.joining(", ", "SELECT ", " FROM " + SchemaObject.quote(this.name)));
+			.collect(Collectors.joining(", ", "SELECT ", " FROM " + Quoting.name(this.name)));
 	}
 
 	/**
@@ -59,7 +60,7 @@ record SourceTable(String name, List<String> columns, Map<String, String> conver
 		for (boolean cast : castToText) {
 			placeholders.add(cast ? "CAST(? AS TEXT)" : "?");
 		}
-		return "INSERT INTO " + SchemaObject.quote(this.name)
+		return "INSERT INTO " + Quoting.name(this.name)
 				+ values().stream().collect(Collectors.joining(", ", " (", ")"))
 				+ placeholders.stream().collect(Collectors.joining(", ", " VALUES (", ")"));
 	}

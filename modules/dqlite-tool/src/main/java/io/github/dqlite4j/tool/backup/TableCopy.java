@@ -8,6 +8,7 @@ import java.sql.Statement;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
+import io.github.dqlite4j.jdbc.sql.Quoting;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,7 +84,7 @@ final class TableCopy {
 	void run(LongConsumer progress) throws SQLException {
 		if (this.table.shadow()) {
 			this.target.inTransaction((connection) -> RestoreTarget.execute(connection,
-					"DELETE FROM " + SchemaObject.quote(this.table.name())));
+					"DELETE FROM " + Quoting.name(this.table.name())));
 		}
 		RowBatchBuffer buffer = new RowBatchBuffer(this.table, this.source.isUtf8());
 		try (Statement statement = this.source.connection().createStatement();

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.sql.Quoting;
+
 /**
  * The commands of the shell. They begin with a dot, as in SQLite's shell, or with a
  * backslash. The most common commands of PostgreSQL's shell work as well.
@@ -79,10 +81,10 @@ final class ShellCommands {
 		switch (name) {
 			case "tables" -> this.runner.run("SELECT name, type FROM sqlite_schema WHERE type IN ('table', 'view')"
 					+ " AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\'"
-					+ (argument.isEmpty() ? "" : " AND name LIKE " + literal(argument)) + " ORDER BY name");
+					+ (argument.isEmpty() ? "" : " AND name LIKE " + Quoting.literal(argument)) + " ORDER BY name");
 			case "indexes" ->
 				this.runner.run("SELECT name, tbl_name AS \"table\" FROM sqlite_schema WHERE type = 'index'"
-						+ (argument.isEmpty() ? "" : " AND tbl_name LIKE " + literal(argument)) + " ORDER BY 2, 1");
+						+ (argument.isEmpty() ? "" : " AND tbl_name LIKE " + Quoting.literal(argument)) + " ORDER BY 2, 1");
 			case "schema" -> schema(argument);
 			case "mode" -> this.runner.settings().mode(mode(argument));
 			case "headers" -> this.runner.settings().headers(isOn(name, argument));
@@ -142,10 +144,6 @@ final class ShellCommands {
 			case "" -> (name.equals("timer")) ? !this.runner.settings().timer() : !this.runner.settings().headers();
 			default -> throw new IllegalArgumentException("'" + argument + "' is not valid: use on or off");
 		};
-	}
-
-	private static String literal(String text) {
-		return "'" + text.replace("'", "''") + "'";
 	}
 
 }

@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.sql.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ final class Database {
 	 * Quote the name of a table or column.
 	 */
 	static String quote(String name) {
-		return '"' + name.replace("\"", "\"\"") + '"';
+		return Quoting.name(name);
 	}
 
 	/**

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.sql.Quoting;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +35,7 @@ public final class Literals {
 			return String.valueOf(value);
 		}
 		return (value instanceof byte[] bytes) ? "X'" + HexFormat.of().formatHex(bytes) + "'"
-				: "'" + value.toString().replace("'", "''") + "'";
+				: Quoting.literal(value.toString());
 	}
 
 	/**

@@ -3,6 +3,8 @@ package io.github.dqlite4j.versions.history;
 import java.util.List;
 import java.util.Map;
 
+import io.github.dqlite4j.jdbc.sql.Quoting;
+
 /**
  * The tables and views that exist once in each database with versions. A point is a state
  * that the database has had {@code since} an instant. It is {@code live} if it belongs to
@@ -94,7 +96,7 @@ final class VersionTables {
 							SELECT r.name, CASE WHEN NOT EXISTS (SELECT 1 FROM vc_schema h WHERE h.gone IS NULL AND h.name = r.name COLLATE NOCASE)
 								THEN 'new table' WHEN EXISTS (SELECT 1 FROM vc_live l WHERE l.name = r.name COLLATE NOCASE)
 								THEN 'modified' ELSE 'deleted' END AS status FROM vc_redefined r"""
-						+ unionAll(histories, "SELECT '%2$s', 'modified' WHERE EXISTS (SELECT 1 FROM vc_w_%1$d)")
+						+ unionAll(histories, "SELECT %2$s, 'modified' WHERE EXISTS (SELECT 1 FROM vc_w_%1$d)")
 						+ ") t ORDER BY name",
 				"""
 						CREATE VIEW dolt_diff AS SELECT c.hash AS commit_hash, t.name AS table_name, c.committer, c.email, c.date,
@@ -102,7 +104,7 @@ final class VersionTables {
 							SELECT born AS gen, tbl_name AS name, 0 AS data, 1 AS definition FROM vc_schema
 							UNION ALL SELECT gone, tbl_name, 0, 1 FROM vc_schema WHERE gone IS NOT NULL"""
 						+ unionAll(histories,
-								"SELECT gen, '%2$s', 1, 0 FROM vc_point p "
+								"SELECT gen, %2$s, 1, 0 FROM vc_point p "
 										+ "WHERE EXISTS (SELECT 1 FROM vc_h_%1$d WHERE vc_gen = p.gen)")
 						+ ") t JOIN vc_point p ON p.gen = t.gen AND p.live JOIN vc_commit c ON c.hash = p.hash "
 						+ "GROUP BY p.gen, t.name ORDER BY p.gen DESC, t.name");
@@ -115,7 +117,7 @@ final class VersionTables {
 	static String unionAll(Map<Integer, String> histories, String template) {
 		List<String> queries = histories.entrySet()
 			.stream()
-			.map((table) -> template.formatted(table.getKey(), table.getValue().replace("'", "''")))
+			.map((table) -> template.formatted(table.getKey(), Quoting.literal(table.getValue())))
 			.toList();
 		StringBuilder union = new StringBuilder();
 		for (int i = 0; i < queries.size(); i += MAX_TERMS) {

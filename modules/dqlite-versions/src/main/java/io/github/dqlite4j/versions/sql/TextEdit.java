@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.sql.Quoting;
 import io.github.dqlite4j.versions.history.Literals;
 
 /**
@@ -61,7 +62,7 @@ final class TextEdit {
 	 * @return whether the table was not defined before
 	 */
 	boolean putTable(String name, String query) {
-		return this.tables.put(quote(Literals.lowerCase(name)), query) == null;
+		return this.tables.put(Quoting.name(Literals.lowerCase(name)), query) == null;
 	}
 
 	/**
@@ -76,11 +77,7 @@ final class TextEdit {
 		putTable(name, query);
 		boolean named = last + 1 < this.text.tokens().size()
 				&& !CLAUSES.contains(this.text.token(last + 1).text().toLowerCase(Locale.ROOT));
-		replace(first, last, named ? quote(name) : quote(name) + " AS " + quote(table));
-	}
-
-	private static String quote(String name) {
-		return '"' + name.replace("\"", "\"\"") + '"';
+		replace(first, last, named ? Quoting.name(name) : Quoting.name(name) + " AS " + Quoting.name(table));
 	}
 
 	Interpretation result() throws SQLException {

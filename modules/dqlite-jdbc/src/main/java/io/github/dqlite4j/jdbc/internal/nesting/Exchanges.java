@@ -30,14 +30,6 @@ public record Exchanges(Session session, Supplier<Deadline> deadlines) {
 	 */
 	static final long MAX_CHARACTERS = 64 * 1024 * 1024;
 
-	static String name(String name) {
-		return '"' + name.replace("\"", "\"\"") + '"';
-	}
-
-	static String text(String text) {
-		return "'" + text.replace("'", "''") + "'";
-	}
-
 	static NotRepeatableException tooLarge() {
 		return new NotRepeatableException("the rows that it has changed exceed " + MAX_CHARACTERS + " bytes as text");
 	}

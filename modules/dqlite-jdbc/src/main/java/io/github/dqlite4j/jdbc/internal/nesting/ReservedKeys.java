@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.jdbc.sql.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
@@ -59,7 +60,7 @@ public final class ReservedKeys {
 				continue;
 			}
 			List<String> columns = exchanges
-				.column("SELECT name FROM pragma_table_info(" + Exchanges.text(table.id().name()) + ", 'main')");
+				.column("SELECT name FROM pragma_table_info(" + Quoting.literal(table.id().name()) + ", 'main')");
 			// the table is missing if the transaction has created it
 			if (!columns.isEmpty() && table.rowid() == Table.Rowid.COUNTED) {
 				raised |= raiseCounter(table, highest.getAsLong(), exchanges);
@@ -74,7 +75,7 @@ public final class ReservedKeys {
 
 	private static boolean raiseCounter(Table table, long key, Exchanges exchanges)
 			throws IOException, EngineException, NotRepeatableException {
-		String name = Exchanges.text(table.id().name());
+		String name = Quoting.literal(table.id().name());
 		List<String> counter = exchanges
 			.column("SELECT seq < " + key + " FROM main.sqlite_sequence WHERE name = " + name);
 		if (counter.contains("0")) {
@@ -134,7 +135,7 @@ public final class ReservedKeys {
 		List<String> names = IntStream.range(0, columns.size()).mapToObj((i) -> "c" + i).toList();
 		List<String> values = new ArrayList<>(names);
 		String key = "iif(row_number() OVER () = 1, " + next + ", NULL)";
-		int position = columns.stream().map(Exchanges::name).map(ReservedKeys::folded).toList().indexOf(folded(column));
+		int position = columns.stream().map(Quoting::name).map(ReservedKeys::folded).toList().indexOf(folded(column));
 		if (position >= 0) {
 			values.set(position, "coalesce(c" + position + ", " + key + ")");
 		}
@@ -148,7 +149,7 @@ public final class ReservedKeys {
 			tokens.skipOne();
 			end = tokens.previousEnd();
 		}
-		return sql.substring(0, list) + " (" + String.join(", ", columns.stream().map(Exchanges::name).toList())
+		return sql.substring(0, list) + " (" + String.join(", ", columns.stream().map(Quoting::name).toList())
 				+ ") WITH dqlite4j_rows (" + String.join(", ", names) + ") AS (" + sql.substring(start, end)
 				+ ") SELECT " + String.join(", ", values) + " FROM dqlite4j_rows WHERE 1 " + sql.substring(end);
 	}

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.sql.Insertion;
+import io.github.dqlite4j.jdbc.sql.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -162,7 +163,7 @@ final class Survey {
 	 */
 	private static List<List<String>> definitions(Collection<Table.Name> names, Exchanges exchanges)
 			throws IOException, EngineException, NotRepeatableException {
-		String list = names.stream().map((name) -> Exchanges.text(name.name())).collect(Collectors.joining(", "));
+		String list = names.stream().map((name) -> Quoting.literal(name.name())).collect(Collectors.joining(", "));
 		return exchanges
 			.rows("SELECT name, sql FROM (SELECT type, name, tbl_name, sql FROM main.sqlite_schema UNION ALL "
 					+ "SELECT type, name, tbl_name, sql FROM temp.sqlite_schema) s WHERE type IN ('table', 'trigger') "

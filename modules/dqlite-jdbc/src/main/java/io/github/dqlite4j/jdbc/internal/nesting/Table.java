@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.sql.GeneratedIds;
+import io.github.dqlite4j.jdbc.sql.Quoting;
 import io.github.dqlite4j.jdbc.sql.TableDefinition;
 
 /**
@@ -41,14 +42,14 @@ record Table(Name id, Rowid rowid, List<String> columns, List<Integer> key, Set<
 	 */
 	static Table read(Name id, boolean rowidSeen, Exchanges exchanges)
 			throws IOException, EngineException, NotRepeatableException {
-		String arguments = "(" + Exchanges.text(id.name()) + ", '" + id.schema() + "')";
+		String arguments = "(" + Quoting.literal(id.name()) + ", '" + id.schema() + "')";
 		List<List<String>> declared = exchanges
 			.rows("SELECT name, dflt_value, pk, hidden FROM pragma_table_xinfo" + arguments);
 		List<List<String>> indexed = exchanges
 			.rows("SELECT l.name, l.\"unique\", l.origin, i.name, i.coll FROM " + "pragma_index_list" + arguments
 					+ " l, pragma_index_xinfo(l.name, '" + id.schema() + "') i WHERE i.key ORDER BY l.seq, i.seqno");
 		String definition = String.join("", exchanges.column("SELECT sql FROM " + id.schema()
-				+ ".sqlite_schema WHERE type = 'table' AND name = " + Exchanges.text(id.name())));
+				+ ".sqlite_schema WHERE type = 'table' AND name = " + Quoting.literal(id.name())));
 		List<String> primary = declared.stream()
 			.filter((row) -> !row.get(2).equals("0"))
 			.map((row) -> row.get(0))
@@ -101,11 +102,11 @@ record Table(Name id, Rowid rowid, List<String> columns, List<Integer> key, Set<
 	}
 
 	String quoted() {
-		return this.id.schema() + "." + Exchanges.name(this.id.name());
+		return this.id.schema() + "." + Quoting.name(this.id.name());
 	}
 
 	String column(int position) {
-		return Exchanges.name(this.columns.get(position));
+		return Quoting.name(this.columns.get(position));
 	}
 
 	/**

@@ -8,6 +8,8 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.github.dqlite4j.jdbc.sql.Quoting;
+
 /**
  * The temporary triggers with which a {@link Watch} sees and steers the changes of one
  * table. They fire before those of the application. To give a row other values, a trigger
@@ -78,7 +80,7 @@ final class TableTriggers {
 
 	private String beforeInsert() {
 		String plan = chosen('i');
-		String target = Exchanges.name(this.table.id().name());
+		String target = Quoting.name(this.table.id().name());
 		List<Integer> all = IntStream.range(0, this.table.columns().size()).boxed().toList();
 		boolean hasRowid = this.table.rowid() != Table.Rowid.NONE;
 		// before the insertion, a rowid that the engine has yet to generate is -1
@@ -98,7 +100,7 @@ final class TableTriggers {
 				+ ") AND " + differs(this.table.visible())));
 		for (int group = 0; group < this.assignments.size(); group++) {
 			Set<Integer> assigned = this.assignments.get(group);
-			body.append("UPDATE " + Exchanges.name(this.table.id().name()) + " SET ("
+			body.append("UPDATE " + Quoting.name(this.table.id().name()) + " SET ("
 					+ list(assigned, this.table::column) + ") = (SELECT " + list(assigned, (i) -> value(i, fresh(i)))
 					+ plan + ") WHERE (" + list(this.table.key(), this.table::column) + ") = ("
 					+ list(this.table.key(), (i) -> "OLD." + this.table.column(i)) + ") AND EXISTS (SELECT 1" + plan
@@ -138,14 +140,14 @@ final class TableTriggers {
 		for (Table.Index index : this.table.indexes()) {
 			if (index.unique()) {
 				conflicts.add(IntStream.range(0, index.columns().size())
-					.mapToObj((i) -> "x.%1$s = NEW.%1$s COLLATE %2$s".formatted(Exchanges.name(index.columns().get(i)),
-							Exchanges.name(index.collations().get(i))))
+					.mapToObj((i) -> "x.%1$s = NEW.%1$s COLLATE %2$s".formatted(Quoting.name(index.columns().get(i)),
+							Quoting.name(index.collations().get(i))))
 					.collect(Collectors.joining(" AND ")));
 			}
 		}
 		return conflicts.stream()
 			.map((conflict) -> "coalesce((SELECT group_concat(" + this.table.image("x", this.table.visible())
-					+ ", ';') FROM " + Exchanges.name(this.table.id().name()) + " x WHERE " + conflict + "), '')")
+					+ ", ';') FROM " + Quoting.name(this.table.id().name()) + " x WHERE " + conflict + "), '')")
 			.collect(Collectors.joining(" || "));
 	}
 

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.jdbc.sql.Quoting;
 
 /**
  * Logs and steers what statements do to rows, with temporary tables and triggers. They
@@ -100,7 +101,7 @@ final class Watch {
 	}
 
 	private String before(Effect.Change change) {
-		return Exchanges.text(String.join(",", triggersOf(change).table().visible(change.before())));
+		return Quoting.literal(String.join(",", triggersOf(change).table().visible(change.before())));
 	}
 
 	private List<String> install() throws IOException, EngineException, NotRepeatableException {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.jdbc.sql.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.protocol.Response;
@@ -68,7 +69,7 @@ final class Witnesses {
 			.stream()
 			.map((index) -> index.columns().get(0))
 			.filter((column) -> !column.isEmpty())
-			.forEach((column) -> indexed.add(Exchanges.name(column)));
+			.forEach((column) -> indexed.add(Quoting.name(column)));
 		for (String values : values(writers)) {
 			for (String column : indexed) {
 				long limit = column.equals(key) ? Recording.MAX_ROWS : most;
@@ -94,7 +95,7 @@ final class Witnesses {
 					literals.add(value.toString());
 				}
 				else if (value instanceof String text && text.length() <= MAX_VALUE_LENGTH) {
-					literals.add(Exchanges.text(text));
+					literals.add(Quoting.literal(text));
 				}
 				else if (value instanceof byte[] bytes && bytes.length <= MAX_VALUE_LENGTH) {
 					literals.add("x'" + HexFormat.of().formatHex(bytes) + "'");
