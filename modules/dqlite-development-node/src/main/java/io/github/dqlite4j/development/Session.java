@@ -29,6 +29,8 @@ final class Session implements AutoCloseable {
 
 	private final SqliteStatement lastInsertId;
 
+	private final SqlFunctions functions;
+
 	private final List<@Nullable SqliteStatement> prepared = new ArrayList<>();
 
 	private final ReentrantLock closing = new ReentrantLock();
@@ -42,6 +44,7 @@ final class Session implements AutoCloseable {
 		this.database = database;
 		this.connection = database.connect();
 		this.lastInsertId = new SqliteStatement(this.connection, "SELECT last_insert_rowid()");
+		this.functions = new SqlFunctions(this.connection);
 		ProgressHandler.setHandler(this.connection, STEPS, new ProgressHandler() {
 
 			@Override
@@ -159,6 +162,7 @@ final class Session implements AutoCloseable {
 		}
 		this.client.requireNotEnded();
 		this.client.is("running");
+		this.functions.statementBegins();
 		this.running = true;
 		return statement.run(values);
 	}

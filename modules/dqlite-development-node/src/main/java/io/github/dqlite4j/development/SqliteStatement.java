@@ -39,7 +39,7 @@ final class SqliteStatement implements AutoCloseable {
 	}
 
 	private static CoreStatement compile(SQLiteConnection connection, String sql) throws SQLException {
-		return (CoreStatement) connection.prepareStatement(sql);
+		return (CoreStatement) connection.prepareStatement(EmptyFrames.avoid(sql));
 	}
 
 	/**

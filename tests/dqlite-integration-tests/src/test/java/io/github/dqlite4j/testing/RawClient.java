@@ -11,6 +11,9 @@ import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
 
 import io.github.dqlite4j.client.net.NodeAddress;
 
@@ -32,6 +35,8 @@ public final class RawClient implements AutoCloseable {
 
 	private final Socket socket = new Socket();
 
+	private int mark;
+
 	public RawClient(String address) throws IOException {
 		NodeAddress node = NodeAddress.parse(address);
 		this.socket.connect(new InetSocketAddress(node.host(), node.port()), TIMEOUT_MILLIS);
@@ -47,6 +52,16 @@ public final class RawClient implements AutoCloseable {
 	 */
 	public RawClient timeout(int millis) throws IOException {
 		this.socket.setSoTimeout(millis);
+		return this;
+	}
+
+	/**
+	 * Set the last two bytes of the header of all further requests.
+	 * @param mark the mark of a schema, or 0
+	 * @return this
+	 */
+	public RawClient mark(int mark) {
+		this.mark = mark;
 		return this;
 	}
 
@@ -76,6 +91,60 @@ public final class RawClient implements AutoCloseable {
 	}
 
 	/**
+	 * Run a query.
+	 * @param parameters numbers, texts, arrays of bytes or nulls
+	 * @return the values of all rows, with a blob as {@code x'00ff'}; or the description
+	 * of a failure alone
+	 */
+	public List<Object> values(String sql, Object... parameters) throws IOException {
+		send(9, words(0), text(sql), tuple(parameters));
+		List<Object> values = new ArrayList<>();
+		Message message;
+		do {
+			message = read();
+			if (message.type == FAILURE) {
+				return List.of(message.failure());
+			}
+			message.addValuesTo(values);
+		}
+		while (message.lastWord() == MORE);
+		return values;
+	}
+
+	/**
+	 * Send a request whose response is one word.
+	 */
+	public long word(int type, byte[]... parts) throws IOException {
+		send(type, parts);
+		return read().lastWord();
+	}
+
+	private static byte[] tuple(Object[] values) {
+		byte[] types = new byte[(values.length + 8) / 8 * 8];
+		types[0] = (byte) values.length;
+		ByteArrayOutputStream encoded = new ByteArrayOutputStream();
+		for (int i = 0; i < values.length; i++) {
+			if (values[i] instanceof Double number) {
+				types[i + 1] = 2;
+				encoded.writeBytes(words(Double.doubleToLongBits(number)));
+			}
+			else if (values[i] instanceof String text) {
+				types[i + 1] = 3;
+				encoded.writeBytes(text(text));
+			}
+			else if (values[i] instanceof byte[] blob) {
+				types[i + 1] = 4;
+				encoded.writeBytes(buffer(8 + (blob.length + 7) / 8 * 8).putLong(blob.length).put(blob).array());
+			}
+			else {
+				types[i + 1] = (byte) ((values[i] != null) ? 1 : 5);
+				encoded.writeBytes(words((values[i] != null) ? ((Number) values[i]).longValue() : 0));
+			}
+		}
+		return buffer(types.length + encoded.size()).put(types).put(encoded.toByteArray()).array();
+	}
+
+	/**
 	 * Send a query without waiting for the response.
 	 */
 	public void sendQuery(String sql) throws IOException {
@@ -102,7 +171,8 @@ public final class RawClient implements AutoCloseable {
 			body.write(part);
 		}
 		ByteBuffer message = buffer(8 + body.size());
-		message.putInt(body.size() / 8).put((byte) type).put((byte) 0).putShort((short) 0).put(body.toByteArray());
+		message.putInt(body.size() / 8).put((byte) type).put((byte) 0).putShort((short) this.mark);
+		message.put(body.toByteArray());
 		this.socket.getOutputStream().write(message.array());
 	}
 
@@ -219,6 +289,43 @@ public final class RawClient implements AutoCloseable {
 
 		long lastWord() {
 			return ByteBuffer.wrap(this.body).order(ByteOrder.LITTLE_ENDIAN).getLong(this.body.length - 8);
+		}
+
+		void addValuesTo(List<Object> values) {
+			ByteBuffer in = ByteBuffer.wrap(this.body).order(ByteOrder.LITTLE_ENDIAN);
+			int columns = (int) in.getLong();
+			for (int i = 0; i < columns; i++) {
+				getText(in);
+			}
+			while (in.remaining() > 8) {
+				byte[] types = getPadded(in, (columns + 1) / 2);
+				for (int i = 0; i < columns; i++) {
+					values.add(switch (types[i / 2] >> 4 * (i % 2) & 0xf) {
+						case 1 -> in.getLong();
+						case 2 -> in.getDouble();
+						case 3 -> getText(in);
+						case 4 -> "x'" + HexFormat.of().formatHex(getPadded(in, (int) in.getLong())) + "'";
+						default -> {
+							in.getLong();
+							yield null;
+						}
+					});
+				}
+			}
+		}
+
+		private static String getText(ByteBuffer in) {
+			int length = 0;
+			while (in.get(in.position() + length) != 0) {
+				length++;
+			}
+			return new String(getPadded(in, length + 1), 0, length, StandardCharsets.UTF_8);
+		}
+
+		private static byte[] getPadded(ByteBuffer in, int length) {
+			byte[] bytes = new byte[length];
+			in.get(bytes).position(in.position() + (-length & 7));
+			return bytes;
 		}
 
 		/**

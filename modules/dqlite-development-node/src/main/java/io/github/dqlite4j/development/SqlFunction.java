@@ -1,0 +1,107 @@
+package io.github.dqlite4j.development;
+
+import java.math.BigDecimal;
+import java.sql.SQLDataException;
+import java.sql.SQLException;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+import org.sqlite.Function;
+import org.sqlite.core.Codes;
+
+/**
+ * One of the {@link SqlFunctions}. Its body gets and returns plain values, and an error
+ * gets its SQLState in front of its message.
+ */
+final class SqlFunction extends Function {
+
+	private final int required;
+
+	private final Body body;
+
+	/**
+	 * Create a function.
+	 * @param required how many of the first arguments make the result NULL if they are
+	 * @param body what it does
+	 */
+	SqlFunction(int required, Body body) {
+		this.required = required;
+		this.body = body;
+	}
+
+	@Override
+	protected void xFunc() throws SQLException {
+		for (int i = 0; i < this.required; i++) {
+			if (value_type(i) == Codes.SQLITE_NULL) {
+				result();
+				return;
+			}
+		}
+		try {
+			answer(this.body.call(this));
+		}
+		catch (SQLDataException ex) {
+			error(message(ex));
+		}
+	}
+
+	static String message(SQLDataException ex) {
+		return "[" + ex.getSQLState() + "] " + ex.getMessage();
+	}
+
+	private void answer(@Nullable Object value) throws SQLException {
+		if (value instanceof Long number) {
+			result(number.longValue());
+		}
+		else if (value instanceof Double number) {
+			result(number.doubleValue());
+		}
+		else if (value instanceof BigDecimal number) {
+			result(number.toPlainString());
+		}
+		else if (value instanceof String text) {
+			result(text);
+		}
+		else if (value instanceof byte[] bytes) {
+			result(bytes);
+		}
+		else {
+			result();
+		}
+	}
+
+	Object value(int index) throws SQLException {
+		return switch (value_type(index)) {
+			case Codes.SQLITE_INTEGER -> value_long(index);
+			case Codes.SQLITE_FLOAT -> value_double(index);
+			case Codes.SQLITE_TEXT -> text(index);
+			default -> Objects.requireNonNullElse(value_blob(index), new byte[0]);
+		};
+	}
+
+	String text(int index) throws SQLException {
+		return Objects.requireNonNullElse(value_text(index), "");
+	}
+
+	@Nullable String name(int index) throws SQLException {
+		return (value_type(index) != Codes.SQLITE_NULL) ? text(index) : null;
+	}
+
+	int integer(int index) throws SQLException {
+		return nearestInt(value_long(index));
+	}
+
+	static int nearestInt(long number) {
+		return (int) Math.max(Integer.MIN_VALUE, Math.min(number, Integer.MAX_VALUE));
+	}
+
+	/**
+	 * What a function does.
+	 */
+	interface Body {
+
+		@Nullable Object call(SqlFunction arguments) throws SQLException;
+
+	}
+
+}

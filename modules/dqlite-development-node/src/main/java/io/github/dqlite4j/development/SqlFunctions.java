@@ -1,0 +1,144 @@
+package io.github.dqlite4j.development;
+
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+
+import io.github.dqlite4j.jdbc.internal.values.Cases;
+import io.github.dqlite4j.jdbc.internal.values.Conversions;
+import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
+import io.github.dqlite4j.jdbc.internal.values.Spellings;
+import io.github.dqlite4j.jdbc.internal.values.Zones;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import io.github.dqlite4j.jdbc.type.TemporalText;
+import org.jspecify.annotations.Nullable;
+import org.sqlite.Collation;
+import org.sqlite.Function;
+import org.sqlite.SQLiteConnection;
+
+/**
+ * The SQL functions of a connection with which the driver gets PostgreSQL's answers. They
+ * are the same as in the engine.
+ */
+final class SqlFunctions {
+
+	/** SQLITE_DIRECTONLY, which keeps a function out of stored schemas. */
+	private static final int DIRECT_ONLY = 0x80000;
+
+	private static final int FLAGS = DIRECT_ONLY | Function.FLAG_DETERMINISTIC;
+
+	private final SQLiteConnection connection;
+
+	private @Nullable String now;
+
+	SqlFunctions(SQLiteConnection connection) throws SQLException {
+		this.connection = connection;
+		addDecimals();
+		addSums();
+		addTexts();
+		Function.create(connection, "dqlite_convert",
+				new SqlFunction(3, (x) -> Conversions.convert(x.value(0), x.text(1), x.integer(2), x.name(3))), 4,
+				FLAGS);
+		add("now", 0, (x) -> now());
+		add("shift", 3, (x) -> Zones.shift(x.value(0), x.value(1), x.text(2)));
+		Function.create(connection, "dqlite_fail", new SqlFunction(0, (x) -> {
+			throw SqlExceptions.data(x.text(1), x.text(0));
+		}), 2, DIRECT_ONLY);
+	}
+
+	private void addDecimals() throws SQLException {
+		add("decimal", 2, (x) -> Decimals.scaled(x.value(0), x.integer(1)));
+		addOperation("add", (a, b) -> Decimals.checked(a.add(b)));
+		addOperation("subtract", (a, b) -> Decimals.checked(a.subtract(b)));
+		addOperation("multiply", (a, b) -> Decimals.checked(a.multiply(b)));
+		addOperation("divide", (a, b) -> (b.signum() != 0) ? Decimals.divide(a, b) : null);
+		addOperation("modulo", (a, b) -> (b.signum() != 0) ? Decimals.modulo(a, b) : null);
+		add("round", 3, (x) -> Decimals.round(Decimals.of(x.value(0)), x.integer(1), Decimals.mode(x.text(2))));
+		add("number", 1, (x) -> Decimals.number(Decimals.of(x.value(0))));
+		add("divisor", 1, (x) -> divisor(x.value(0)));
+		Function.create(this.connection, "dqlite_fit", new SqlFunction(4, (x) -> Decimals
+			.fit(Decimals.of(x.value(0), x.name(4)), x.integer(1), x.integer(2), x.text(3), x.name(4))), 5, FLAGS);
+		Collation.create(this.connection, "dqlite_decimal", new Collation() {
+
+			@Override
+			protected int xCompare(String first, String second) {
+				return compare(first, second);
+			}
+
+		});
+	}
+
+	private void addSums() throws SQLException {
+		for (int arguments = 1; arguments <= 2; arguments++) {
+			Function.create(this.connection, "dqlite_sum", new DecimalSum(false), arguments, FLAGS);
+			Function.create(this.connection, "dqlite_avg", new DecimalSum(true), arguments, FLAGS);
+		}
+		// for EmptyFrames
+		add("summand", 1, (x) -> Decimals.of(x.value(0)));
+		Function.create(this.connection, "dqlite_summand",
+				new SqlFunction(1, (x) -> Decimals.scaled(x.value(0), x.integer(1))), 2, FLAGS);
+		add("sum_of_list", 1, (x) -> DecimalSum.ofList(x.text(0), false));
+		add("avg_of_list", 1, (x) -> DecimalSum.ofList(x.text(0), true));
+	}
+
+	private void addTexts() throws SQLException {
+		add("lower", 1, (x) -> Cases.lower(x.text(0)));
+		add("upper", 1, (x) -> Cases.upper(x.text(0)));
+		add("spellings", 2, (x) -> new Spellings(x.text(0), x.text(1)).json());
+		add("first_spelling", 2, (x) -> new Spellings(x.text(0), x.text(1)).bound(false));
+		add("last_spelling", 2, (x) -> new Spellings(x.text(0), x.text(1)).bound(true));
+		add("glob", 2, (x) -> LikePatterns.glob(x.text(0), x.text(1)));
+	}
+
+	private void addOperation(String name, Operation operation) throws SQLException {
+		add(name, 4, (x) -> operation.apply(Decimals.scaled(x.value(0), x.integer(1)),
+				Decimals.scaled(x.value(2), x.integer(3))));
+	}
+
+	private void add(String name, int arguments, SqlFunction.Body body) throws SQLException {
+		Function.create(this.connection, "dqlite_" + name, new SqlFunction(arguments, body), arguments, FLAGS);
+	}
+
+	/**
+	 * Let {@code dqlite_now} read the clock again.
+	 */
+	void statementBegins() {
+		this.now = null;
+	}
+
+	private String now() {
+		if (this.now == null) {
+			this.now = TemporalText.of(Instant.now().truncatedTo(ChronoUnit.MICROS));
+		}
+		return this.now;
+	}
+
+	private static Object divisor(Object value) throws SQLException {
+		BigDecimal written = (value instanceof String text) ? Decimals.parse(text) : null;
+		if (written != null && written.signum() == 0 || value instanceof Number number && number.doubleValue() == 0) {
+			throw SqlExceptions.data("division by zero", "22012");
+		}
+		return value;
+	}
+
+	private static int compare(String first, String second) {
+		BigDecimal a = Decimals.parse(first);
+		BigDecimal b = Decimals.parse(second);
+		if (a == null && b == null) {
+			return Arrays.compareUnsigned(first.getBytes(StandardCharsets.UTF_8),
+					second.getBytes(StandardCharsets.UTF_8));
+		}
+		return (a != null && b != null) ? a.compareTo(b) : Boolean.compare(a == null, b == null);
+	}
+
+	private interface Operation {
+
+		@Nullable BigDecimal apply(BigDecimal first, BigDecimal second) throws SQLException;
+
+	}
+
+}

@@ -1,0 +1,82 @@
+#include "sql_functions.h"
+
+#include "conversions.h"
+#include "decimal_functions.h"
+#include "decimal_sums.h"
+#include "function_calls.h"
+#include "text_functions.h"
+#include "time_functions.h"
+
+/* No stored schema may use them, because other builds of SQLite could not work with it. */
+enum { FLAGS = SQLITE_UTF8 | SQLITE_DIRECTONLY };
+
+struct function {
+	const char *name;
+	int arguments;
+	int required; /* how many of the first arguments make the result NULL if they are */
+	void (*call)(sqlite3_context *context, sqlite3_value **arguments);
+};
+
+static const struct function functions[] = {
+	{ "dqlite_decimal", 2, 2, sql_decimal },
+	{ "dqlite_add", 4, 4, sql_add },
+	{ "dqlite_subtract", 4, 4, sql_subtract },
+	{ "dqlite_multiply", 4, 4, sql_multiply },
+	{ "dqlite_divide", 4, 4, sql_divide },
+	{ "dqlite_modulo", 4, 4, sql_modulo },
+	{ "dqlite_round", 3, 3, sql_round },
+	{ "dqlite_number", 1, 1, sql_number },
+	{ "dqlite_fit", 5, 4, sql_fit },
+	{ "dqlite_divisor", 1, 1, sql_divisor },
+	{ "dqlite_lower", 1, 1, sql_lower },
+	{ "dqlite_upper", 1, 1, sql_upper },
+	{ "dqlite_spellings", 2, 2, sql_spellings },
+	{ "dqlite_first_spelling", 2, 2, sql_first_spelling },
+	{ "dqlite_last_spelling", 2, 2, sql_last_spelling },
+	{ "dqlite_glob", 2, 2, sql_glob },
+	{ "dqlite_convert", 4, 3, sql_convert },
+	{ "dqlite_now", 0, 0, sql_now },
+	{ "dqlite_shift", 3, 3, sql_shift },
+};
+
+static void call(sqlite3_context *context, int count, sqlite3_value **arguments)
+{
+	(void)count;
+	const struct function *function = sqlite3_user_data(context);
+	for (int i = 0; i < function->required; i++) {
+		if (sqlite3_value_type(arguments[i]) == SQLITE_NULL) {
+			return;
+		}
+	}
+	function->call(context, arguments);
+}
+
+static void fail(sqlite3_context *context, int count, sqlite3_value **arguments)
+{
+	(void)count;
+	sqlite3_str *message = sqlite3_str_new(NULL);
+	sqlite3_str_appendf(message, "[%s] %s", sqlite3_value_text(arguments[0]), sqlite3_value_text(arguments[1]));
+	call_fails(context, message);
+}
+
+static int register_sum(sqlite3 *conn, const char *name, void (*last)(sqlite3_context *), void (*current)(sqlite3_context *))
+{
+	int rv = SQLITE_OK;
+	for (int arguments = 1; arguments <= 2 && rv == SQLITE_OK; arguments++) {
+		rv = sqlite3_create_window_function(conn, name, arguments, FLAGS | SQLITE_DETERMINISTIC, NULL, sum_add, last, current,
+						    sum_remove, NULL);
+	}
+	return rv;
+}
+
+int sql_functions_register(sqlite3 *conn)
+{
+	int rv = sqlite3_create_function(conn, "dqlite_fail", 2, FLAGS, NULL, fail, NULL, NULL);
+	for (size_t i = 0; i < sizeof functions / sizeof *functions && rv == SQLITE_OK; i++) {
+		rv = sqlite3_create_function(conn, functions[i].name, functions[i].arguments, FLAGS | SQLITE_DETERMINISTIC,
+					     (void *)&functions[i], call, NULL, NULL);
+	}
+	rv = rv == SQLITE_OK ? register_sum(conn, "dqlite_sum", sum_last, sum_current) : rv;
+	rv = rv == SQLITE_OK ? register_sum(conn, "dqlite_avg", average_last, average_current) : rv;
+	return rv == SQLITE_OK ? sqlite3_create_collation(conn, "dqlite_decimal", SQLITE_UTF8, NULL, decimal_collation) : rv;
+}

@@ -1,0 +1,234 @@
+#include "time_functions.h"
+
+#include <endian.h>
+#include <stdlib.h>
+#include <time.h>
+
+#include "time_text.h"
+
+/* With a negative key, SQLite keeps a value for all calls in one execution of a statement. */
+enum { NOW_KEY = -0x64716c34 };
+
+enum { ZONE_ARGUMENT = 1, ENTRY_SIZE = 8, OFFSET_BITS = 20, OFFSET_BIAS = 1 << 19 };
+
+/* The 28 years up to this one have every calendar, and stand for all later years. */
+enum { LAST_YEAR_OF_ZONES = 2128 };
+
+struct zone {
+	const char *entries;
+	size_t count;
+};
+
+struct transition {
+	int64_t at;
+	int offset;
+};
+
+static const struct refusal not_a_time = {
+	"22007", "is not a date or time of this type: write it like 2026-11-21, 14:30:00 or 2026-11-21 14:30:00+01:00"
+};
+
+static const struct refusal out_of_range = {
+	"22008", "has a field that is out of range: give a date and time that exist, in the years 0000 to 9999"
+};
+
+static const struct refusal not_a_zone = { "22023", "is not the table of a time zone: leave the calls of this function to the driver" };
+
+/* There is no 24:00, so a time of day at the end of the day is rounded down. */
+static struct moment round_fraction(struct moment moment, int digits, bool stays_in_day)
+{
+	if (digits < 0 || digits >= 9) {
+		return moment;
+	}
+	int unit = NANOS_PER_SECOND;
+	while (digits-- > 0) {
+		unit /= 10;
+	}
+	const int nanos = (moment.nanos + unit / 2) / unit * unit;
+	if (nanos < NANOS_PER_SECOND) {
+		return (struct moment){ moment.seconds, nanos };
+	}
+	const bool ends_day = (moment.seconds + 1) % SECONDS_PER_DAY == 0;
+	return stays_in_day && ends_day ? (struct moment){ moment.seconds, nanos - unit } : (struct moment){ moment.seconds + 1, 0 };
+}
+
+/* Returns a part of the text of an instant, unless its year is out of range. */
+static bool return_part(sqlite3_context *context, struct moment moment, int start, int length)
+{
+	char text[TIMESTAMP_LENGTH + 1];
+	if (!time_format(moment, text)) {
+		return false;
+	}
+	text[TIMESTAMP_LENGTH] = 'Z';
+	sqlite3_result_text(context, text + start, length, SQLITE_TRANSIENT);
+	return true;
+}
+
+const struct refusal *convert_time(sqlite3_context *context, struct reader text, enum stored_type type, int digits)
+{
+	struct time_parts parts;
+	const enum time_syntax syntax = time_parse(text, &parts);
+	if (syntax != TIME_VALID) {
+		return syntax == TIME_MALFORMED ? &not_a_time : &out_of_range;
+	}
+	if (!parts.has_date && type != TYPE_TIME) {
+		return &not_a_time;
+	}
+	if (!parts.has_date && parts.has_offset) {
+		sqlite3_result_text(context, text.at, (int)bytes_left(&text), SQLITE_TRANSIENT);
+		return NULL;
+	}
+	struct moment moment = type == TYPE_DATE ? parts.wall : round_fraction(parts.wall, digits, type == TYPE_TIME);
+	moment.seconds -= type == TYPE_INSTANT || type == TYPE_UTC ? parts.offset : 0;
+	const bool has_z = type == TYPE_INSTANT || (type == TYPE_TIMESTAMP && parts.has_z);
+	const int length = type == TYPE_DATE ? DATE_LENGTH : type == TYPE_TIME ? TIME_LENGTH : TIMESTAMP_LENGTH + has_z;
+	return return_part(context, moment, type == TYPE_TIME ? DATE_LENGTH + 1 : 0, length) ? NULL : &out_of_range;
+}
+
+static bool has_stored_form(struct reader text)
+{
+	static const char form[] = "0000-00-00 00:00:00.000000000";
+	if (bytes_left(&text) != TIME_LENGTH && bytes_left(&text) != TIMESTAMP_LENGTH) {
+		return false;
+	}
+	for (const char *expected = form + TIMESTAMP_LENGTH - bytes_left(&text); *expected != '\0'; expected++, text.at++) {
+		if (*expected == '0' ? !is_digit(*text.at) : *text.at != *expected) {
+			return false;
+		}
+	}
+	return true;
+}
+
+bool bound_of_time(sqlite3_context *context, struct reader text, bool is_last)
+{
+	if (!has_stored_form(text)) {
+		return false;
+	}
+	char bound[TIMESTAMP_LENGTH + 1];
+	int length = (int)bytes_left(&text);
+	memcpy(bound, text.at, bytes_left(&text));
+	/* A time of day keeps its colon, or it would be a number. */
+	const int shortest = length == TIME_LENGTH ? 5 : 0;
+	if (is_last) {
+		bound[length++] = 'Z';
+	}
+	while (length > shortest && strchr("0:. ", bound[length - 1]) != NULL) {
+		length--;
+	}
+	sqlite3_result_text(context, bound, length, SQLITE_TRANSIENT);
+	return true;
+}
+
+void sql_now(sqlite3_context *context, sqlite3_value **arguments)
+{
+	(void)arguments;
+	if (sqlite3_get_auxdata(context, NOW_KEY) == NULL) {
+		struct moment *first = sqlite3_malloc(sizeof *first);
+		if (first != NULL) {
+			struct timespec clock;
+			clock_gettime(CLOCK_REALTIME, &clock);
+			*first = (struct moment){ clock.tv_sec, (int)(clock.tv_nsec / 1000 * 1000) };
+			sqlite3_set_auxdata(context, NOW_KEY, first, sqlite3_free);
+		}
+	}
+	const struct moment *now = sqlite3_get_auxdata(context, NOW_KEY);
+	if (now == NULL) {
+		sqlite3_result_error_nomem(context);
+	} else {
+		return_part(context, *now, 0, TIMESTAMP_LENGTH + 1);
+	}
+}
+
+static struct transition transition(struct zone zone, size_t i)
+{
+	uint64_t entry;
+	memcpy(&entry, zone.entries + i * ENTRY_SIZE, ENTRY_SIZE);
+	entry = be64toh(entry);
+	return (struct transition){ (int64_t)entry >> OFFSET_BITS, (int)(entry & ((1 << OFFSET_BITS) - 1)) - OFFSET_BIAS };
+}
+
+/* SQLite keeps the note that a table is valid as long as the argument is the same. */
+static bool read_zone(sqlite3_context *context, sqlite3_value *value, struct zone *zone)
+{
+	static char is_valid;
+	if (sqlite3_value_type(value) != SQLITE_BLOB) {
+		return false;
+	}
+	zone->entries = sqlite3_value_blob(value);
+	const size_t size = (size_t)sqlite3_value_bytes(value);
+	zone->count = size / ENTRY_SIZE;
+	if (zone->entries == NULL || size == 0 || size % ENTRY_SIZE != 0) {
+		return false;
+	}
+	if (sqlite3_get_auxdata(context, ZONE_ARGUMENT) != NULL) {
+		return true;
+	}
+	for (size_t i = 0; i < zone->count; i++) {
+		const struct transition each = transition(*zone, i);
+		if (abs(each.offset) > LARGEST_OFFSET || (i > 0 && each.at <= transition(*zone, i - 1).at)) {
+			return false;
+		}
+	}
+	sqlite3_set_auxdata(context, ZONE_ARGUMENT, &is_valid, NULL);
+	return true;
+}
+
+static int64_t with_same_calendar(int64_t seconds)
+{
+	const int64_t year = year_of_second(seconds);
+	int64_t other = year < LAST_YEAR_OF_ZONES ? year : LAST_YEAR_OF_ZONES;
+	while ((first_day_of_year(year) - first_day_of_year(other)) % 7 != 0 || is_leap_year(other) != is_leap_year(year)) {
+		other--;
+	}
+	return seconds - (first_day_of_year(year) - first_day_of_year(other)) * SECONDS_PER_DAY;
+}
+
+/* A wall time in a gap gets the offset before it, and one in an overlap the offset after it. */
+static int offset_at(struct zone zone, int64_t seconds, bool is_wall)
+{
+	const int64_t wanted = with_same_calendar(seconds);
+	size_t low = 0;
+	for (size_t high = zone.count; high - low > 1;) {
+		const size_t middle = (low + high) / 2;
+		const struct transition each = transition(zone, middle);
+		if (each.at + (is_wall ? each.offset : 0) <= wanted) {
+			low = middle;
+		} else {
+			high = middle;
+		}
+	}
+	return transition(zone, low).offset;
+}
+
+static bool shift(sqlite3_context *context, struct reader text, struct zone zone, bool to_utc)
+{
+	struct time_parts parts;
+	if (time_parse(text, &parts) != TIME_VALID || !parts.has_date) {
+		return false;
+	}
+	struct moment moment = { parts.wall.seconds - parts.offset, parts.wall.nanos };
+	if (!to_utc) {
+		moment.seconds += offset_at(zone, moment.seconds, false);
+	} else if (!parts.has_offset) {
+		moment.seconds -= offset_at(zone, moment.seconds, true);
+	}
+	return return_part(context, moment, 0, TIMESTAMP_LENGTH + to_utc);
+}
+
+void sql_shift(sqlite3_context *context, sqlite3_value **arguments)
+{
+	enum { TO_LOCAL, TO_UTC };
+	static const char *const directions[] = { [TO_LOCAL] = "local", [TO_UTC] = "utc", NULL };
+	const int direction = argument_option(context, arguments[2], directions);
+	struct zone zone;
+	struct reader text;
+	if (direction < 0) {
+		return;
+	}
+	if (!read_zone(context, arguments[ZONE_ARGUMENT], &zone)) {
+		refuse_value(context, not_a_zone, arguments[ZONE_ARGUMENT], NULL);
+	} else if (sqlite3_value_type(arguments[0]) != SQLITE_TEXT ||
+		   (argument_text(context, arguments[0], &text) && !shift(context, text, zone, direction == TO_UTC))) {
+		sqlite3_result_value(context, arguments[0]);
+	}
+}

@@ -1,0 +1,20 @@
+#ifndef DQLITE4J_TIME_FUNCTIONS_H
+#define DQLITE4J_TIME_FUNCTIONS_H
+
+/* The SQL functions for dates and times. The function sql_x is dqlite_x. */
+
+#include "conversions.h"
+#include "function_calls.h"
+
+/* Makes the stored form of a text the result of dqlite_convert. Returns NULL, or why there is none. */
+const struct refusal *convert_time(sqlite3_context *context, struct reader text, enum stored_type type, int digits);
+
+/* Makes a bound of all spellings of a stored time or timestamp the result. Returns false if the text is none. */
+bool bound_of_time(sqlite3_context *context, struct reader text, bool is_last);
+
+void sql_now(sqlite3_context *context, sqlite3_value **arguments);
+
+/* The class Zones of the driver describes the table of a zone. */
+void sql_shift(sqlite3_context *context, sqlite3_value **arguments);
+
+#endif

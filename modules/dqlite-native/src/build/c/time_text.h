@@ -1,0 +1,38 @@
+#ifndef DQLITE4J_TIME_TEXT_H
+#define DQLITE4J_TIME_TEXT_H
+
+/* Dates and times as texts. The grammar is that of TemporalScanner in the driver, and the years are 0 to 9999. */
+
+#include "characters.h"
+
+enum { SECONDS_PER_DAY = 86400, NANOS_PER_SECOND = 1000000000, LARGEST_OFFSET = 18 * 3600 };
+
+/* Of the stored forms. A timestamp is a date, a blank and a time. */
+enum { DATE_LENGTH = 10, TIME_LENGTH = 18, TIMESTAMP_LENGTH = 29 };
+
+struct moment {
+	int64_t seconds; /* since 1970, as if the time were in UTC */
+	int nanos;
+};
+
+struct time_parts {
+	struct moment wall; /* on the first day of 1970 if there is no date */
+	bool has_date;
+	bool has_offset;
+	bool has_z;
+	int offset; /* in seconds */
+};
+
+enum time_syntax { TIME_VALID, TIME_MALFORMED, TIME_OUT_OF_RANGE };
+
+enum time_syntax time_parse(struct reader text, struct time_parts *parts);
+
+/* Writes a timestamp without a final 0. Returns false if its year is out of range. */
+bool time_format(struct moment moment, char text[TIMESTAMP_LENGTH]);
+
+/* Days count from 1970. The year is at least -1. */
+int64_t first_day_of_year(int64_t year);
+int64_t year_of_second(int64_t seconds);
+bool is_leap_year(int64_t year);
+
+#endif

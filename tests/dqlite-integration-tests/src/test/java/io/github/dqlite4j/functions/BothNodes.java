@@ -1,0 +1,83 @@
+package io.github.dqlite4j.functions;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+import io.github.dqlite4j.development.DevelopmentNode;
+import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.node.RunningNode;
+import io.github.dqlite4j.testing.RawClient;
+import io.github.dqlite4j.testing.TemporaryDirectory;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * An engine and a development node for all tests of a class. The field must be static.
+ */
+final class BothNodes implements BeforeAllCallback, AfterAllCallback {
+
+	private final List<AutoCloseable> resources = new ArrayList<>();
+
+	private RunningNode engine;
+
+	private RunningNode development;
+
+	private RawClient ofEngine;
+
+	private RawClient ofDevelopment;
+
+	@Override
+	public void beforeAll(ExtensionContext context) throws Exception {
+		this.engine = keep(DqliteNode.builder(keep(TemporaryDirectory.create("engine")).path()).start());
+		this.development = keep(DevelopmentNode.start(keep(TemporaryDirectory.create("development")).path()));
+		this.ofEngine = connect(true, "functions");
+		this.ofDevelopment = connect(false, "functions");
+	}
+
+	RawClient connect(boolean toEngine, String database) throws IOException {
+		return keep(new RawClient((toEngine ? this.engine : this.development).address())).open(database);
+	}
+
+	private <T extends AutoCloseable> T keep(T resource) {
+		this.resources.add(0, resource);
+		return resource;
+	}
+
+	RawClient engine() {
+		return this.ofEngine;
+	}
+
+	/**
+	 * Return the values or the failure of a query, on which both nodes must agree.
+	 */
+	List<Object> values(String sql, Object... parameters) throws IOException {
+		List<Object> values = this.ofEngine.values(sql, parameters);
+		assertThat(values).as(() -> sql + " on the engine with " + Arrays.deepToString(parameters))
+			.isEqualTo(this.ofDevelopment.values(sql, parameters));
+		return values;
+	}
+
+	Object value(String expression, Object... parameters) throws IOException {
+		return values("SELECT " + expression, parameters).get(0);
+	}
+
+	String exec(String sql) throws IOException {
+		String response = this.ofEngine.exec(sql);
+		assertThat(response).as(sql).isEqualTo(this.ofDevelopment.exec(sql));
+		return response;
+	}
+
+	@Override
+	public void afterAll(ExtensionContext context) throws Exception {
+		for (AutoCloseable resource : this.resources) {
+			resource.close();
+		}
+		this.resources.clear();
+	}
+
+}
