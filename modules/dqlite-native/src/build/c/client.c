@@ -133,6 +133,7 @@ void client_statement_ended(struct leader *leader)
 {
 	struct gateway *g = leader->data;
 	struct client *client = &g->client;
+	schema_mark_statement_ended(&client->mark);
 	statement_run_reset(&client->run);
 	if (sqlite3_get_autocommit(leader->conn)) {
 		replace_lost_transaction(client, leader->conn);
@@ -224,9 +225,15 @@ static bool was_aborted(const struct gateway *g, int status)
 	return g->client.aborted_by != 0 && status == RAFT_CANCELED;
 }
 
+static bool had_other_schema(const struct gateway *g, int status)
+{
+	return g->client.mark.differs && status == RAFT_ERROR;
+}
+
 bool client_knows_failure(const struct gateway *g, int status)
 {
-	return was_ended(g, status) || was_aborted(g, status) || took_too_much_memory(g, status) || status == RAFT_BUSY;
+	return was_ended(g, status) || was_aborted(g, status) || took_too_much_memory(g, status) || had_other_schema(g, status) ||
+	       status == RAFT_BUSY;
 }
 
 static void report_memory(struct gateway *g, struct handle *req)
@@ -255,6 +262,8 @@ bool client_reports_failure(struct gateway *g, struct handle *req, int status)
 		failure(req, g->client.aborted_by, "an earlier failure has rolled the transaction back. End it with ROLLBACK");
 	} else if (took_too_much_memory(g, status)) {
 		report_memory(g, req);
+	} else if (had_other_schema(g, status)) {
+		failure(req, SQLITE_SCHEMA, "the schema has changed");
 	} else if (status == RAFT_BUSY) {
 		char text[CLIENT_TEXT_SIZE];
 		write_lock_describe(g->leader->db, text, sizeof text);

@@ -7,6 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "schema_mark.h"
 #include "statement_run.h"
 
 struct conn;
@@ -32,6 +33,7 @@ struct client {
 
 	char statement[CLIENT_STATEMENT_SIZE]; /* the beginning of the current or last one */
 	struct statement_run run;
+	struct schema_mark mark;
 	int64_t temporary_megabytes; /* the limit that its temporary tables have been given, or 0 */
 	uint64_t active_at; /* when a statement began, or a response was sent or taken */
 	uint64_t waiting_since_ns; /* for the write lock, or 0 */
@@ -98,7 +100,7 @@ bool client_refuses(struct gateway *g, struct handle *req);
 /* Whether a failed statement is to be reported by client_reports_failure. */
 bool client_knows_failure(const struct gateway *g, int status);
 
-/* Answers a statement that has failed because of a limit, a lock or the end of its connection. Otherwise returns false. */
+/* Answers a statement that has failed because of a limit, a lock, its mark or the end of its connection, or returns false. */
 bool client_reports_failure(struct gateway *g, struct handle *req, int status);
 
 #endif

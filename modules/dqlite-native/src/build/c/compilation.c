@@ -20,12 +20,24 @@ static void compile(struct exec *exec)
 	exec->compilation.result = sqlite3_prepare_v2(exec->leader->conn, exec->sql, -1, &exec->stmt, &exec->tail);
 }
 
-static int compile_on_thread(struct raft_io_async_work *work)
+static void compile_supervised(struct exec *exec)
 {
-	struct exec *exec = work->data;
 	statement_run_enter(exec->data, ON_THREAD);
 	compile(exec);
 	statement_run_leave(exec->data);
+}
+
+static int compile_on_thread(struct raft_io_async_work *work)
+{
+	struct exec *exec = work->data;
+	struct gateway *g = exec->data;
+	compile_supervised(exec);
+	/* A text for another schema may not even compile. If that is not the reason, asking has cleared the message. */
+	const uint16_t mark = g->client.mark.unchecked;
+	if (exec->compilation.result == SQLITE_ERROR && mark != 0 && schema_mark_check(g, false) == SQLITE_OK) {
+		g->client.mark.unchecked = mark;
+		compile_supervised(exec);
+	}
 	return RAFT_OK;
 }
 

@@ -12,7 +12,7 @@
 #include "statement_text.h"
 
 /* The bits of the answer to an introduction */
-enum { FEATURE_SHARED_COMMIT = 1 };
+enum { FEATURE_SHARED_COMMIT = 1, FEATURE_FUNCTIONS_AND_MARKS = 2 };
 
 /* Returns NULL unless the connection has a database. */
 static struct gateway *open_gateway(queue *item)
@@ -166,6 +166,6 @@ int handle_introduce(struct gateway *g, struct handle *req)
 	if (uint64__decode(&req->cursor, &g->client.lock_wait) != 0) {
 		g->client.lock_wait = UINT64_MAX;
 	}
-	respond_word(req, g->config->limits.shared_commit != 0 ? FEATURE_SHARED_COMMIT : 0);
+	respond_word(req, FEATURE_FUNCTIONS_AND_MARKS | (g->config->limits.shared_commit != 0 ? FEATURE_SHARED_COMMIT : 0));
 	return 0;
 }

@@ -51,8 +51,24 @@ static void record(struct stmt *prepared, bool was_quick)
 	}
 }
 
+/* The work for a query returns a code of SQLite. That for a write leaves its failure in the statement. */
+static int refuse(struct gateway *g, raft_io_async_work_fn work, int code)
+{
+	g->client.run.broken_off = false;
+	if (work != exec_work) {
+		return code;
+	}
+	leader_exec_result(g->work.data, RAFT_ERROR);
+	return RAFT_OK;
+}
+
 static int run(struct gateway *g, raft_io_async_work_fn work, enum run_place place)
 {
+	sqlite3_stmt *stmt = ((struct exec *)g->work.data)->stmt;
+	const int refusal = schema_mark_check(g, work != exec_work && sqlite3_stmt_readonly(stmt) && sqlite3_column_count(stmt) > 0);
+	if (refusal != SQLITE_OK) {
+		return refuse(g, work, refusal);
+	}
 	if (!is_writing(g)) {
 		g->transaction_nanoseconds = 0;
 	}

@@ -49,6 +49,9 @@ final class ClientConnection {
 
 	private static final int MALFORMED = 1005;
 
+	/** A bit of the answer to an introduction. */
+	private static final int FUNCTIONS_AND_MARKS = 2;
+
 	private static final int PATIENCE_SECONDS = 10;
 
 	private final Socket socket;
@@ -144,28 +147,20 @@ final class ClientConnection {
 			case 4 -> prepare(session(request.getLong()), request.getText());
 			case 5 -> {
 				Session opened = session(request.getInt());
+				opened.mark().expect(request.mark());
 				opened.run(opened.prepared(request.getInt()), request.getParameters());
 				sendResult(opened);
 			}
 			case 6 -> {
 				Session opened = session(request.getInt());
+				opened.mark().expect(request.mark());
 				query(opened, opened.prepared(request.getInt()), request.getParameters());
 			}
 			case 7 -> {
 				session(request.getInt()).forget(request.getInt());
 				sendEmpty();
 			}
-			case 8 -> {
-				Session opened = session(request.getLong());
-				opened.run(request.getText(), request.getParameters());
-				sendResult(opened);
-			}
-			case 9 -> {
-				Session opened = session(request.getLong());
-				try (SqliteStatement statement = opened.compile(request.getText())) {
-					query(opened, statement, request.getParameters());
-				}
-			}
+			case 8, 9 -> runText(session(request.getLong()), request, type == 9);
 			case 10, 19 -> sendEmpty();
 			case 12, 13, 14, 17 ->
 				throw new RequestFailure(Codes.SQLITE_ERROR, "a development node is the only member of its cluster");
@@ -184,9 +179,30 @@ final class ClientConnection {
 				// there is no limit on idle time to be exempt from
 				request.getLong();
 				this.client.introduce(name, request.hasMore() ? request.getLong() : Long.MAX_VALUE);
-				sendEmpty();
+				this.response.putLong(FUNCTIONS_AND_MARKS).send(8);
 			}
 			default -> throw new RequestFailure(MALFORMED, "unrecognized request type");
+		}
+	}
+
+	private void runText(Session opened, RequestBody request, boolean query)
+			throws IOException, SQLException, RequestFailure {
+		opened.mark().expect(request.mark());
+		try {
+			if (query) {
+				try (SqliteStatement statement = opened.compile(request.getText())) {
+					query(opened, statement, request.getParameters());
+				}
+			}
+			else {
+				opened.run(request.getText(), request.getParameters());
+				sendResult(opened);
+			}
+		}
+		catch (SQLException ex) {
+			// a text for another schema may not even compile
+			opened.mark().check();
+			throw ex;
 		}
 	}
 

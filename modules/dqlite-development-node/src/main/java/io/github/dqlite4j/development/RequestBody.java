@@ -19,11 +19,19 @@ final class RequestBody {
 
 	private final int schema;
 
+	private final int mark;
+
 	RequestBody(Frame frame) {
 		this.bytes = ByteBuffer.wrap(frame.buffer(), frame.offset(), frame.length())
 			.slice()
 			.order(ByteOrder.LITTLE_ENDIAN);
 		this.schema = frame.schema();
+		// the end of the header, which precedes the body in the buffer
+		this.mark = (frame.buffer()[frame.offset() - 1] & 0xff) << 8 | frame.buffer()[frame.offset() - 2] & 0xff;
+	}
+
+	int mark() {
+		return this.mark;
 	}
 
 	boolean hasMore() {

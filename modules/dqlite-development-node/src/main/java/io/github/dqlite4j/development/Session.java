@@ -31,6 +31,8 @@ final class Session implements AutoCloseable {
 
 	private final SqlFunctions functions;
 
+	private final SchemaMark mark;
+
 	private final List<@Nullable SqliteStatement> prepared = new ArrayList<>();
 
 	private final ReentrantLock closing = new ReentrantLock();
@@ -45,6 +47,7 @@ final class Session implements AutoCloseable {
 		this.connection = database.connect();
 		this.lastInsertId = new SqliteStatement(this.connection, "SELECT last_insert_rowid()");
 		this.functions = new SqlFunctions(this.connection);
+		this.mark = new SchemaMark(this.connection);
 		ProgressHandler.setHandler(this.connection, STEPS, new ProgressHandler() {
 
 			@Override
@@ -162,6 +165,7 @@ final class Session implements AutoCloseable {
 		}
 		this.client.requireNotEnded();
 		this.client.is("running");
+		this.mark.check();
 		this.functions.statementBegins();
 		this.running = true;
 		return statement.run(values);
@@ -208,6 +212,10 @@ final class Session implements AutoCloseable {
 		}
 		this.connection.getDatabase()._exec("COMMIT");
 		return false;
+	}
+
+	SchemaMark mark() {
+		return this.mark;
 	}
 
 	long lastInsertId() throws SQLException {
