@@ -62,7 +62,6 @@ public final class ForeignSql {
 					the options after the closing parenthesis
 					ON DUPLICATE KEY UPDATE|^MERGE  => use INSERT … ON CONFLICT (key) DO UPDATE SET column = excluded.column
 					^INSERT IGNORE => use INSERT … ON CONFLICT DO NOTHING
-					 ILIKE  => use LIKE, which ignores the case of ASCII letters
 					(?<![A-Z_0-9.])(NEXTVAL|CURRVAL|LASTVAL|SETVAL) ?\\(|(NEXT|CURRENT) VALUE FOR  => a sequence value needs a \
 					separate statement: run select nextval('name') and bind the result as a parameter. To set the value, use \
 					ALTER SEQUENCE name RESTART WITH value

@@ -54,7 +54,6 @@ class ForeignSqlTests {
 			select array_agg(a) from t                                | json_group_array
 			select distinct on (a) b from t                           | row_number()
 			select timestamp '2026-11-21 14:30:00'                    | write the text alone
-			select * from t where a ilike 'x%'                        | LIKE
 			""")
 	void foreignSqlGetsAdvice(String sql, String advice) {
 		assertThat(ForeignSql.advice(sql)).contains(advice);

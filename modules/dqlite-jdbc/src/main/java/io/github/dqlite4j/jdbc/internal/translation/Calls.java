@@ -169,6 +169,10 @@ final class Calls {
 		Value value = first();
 		int count = this.arguments.size();
 		boolean tens = count == 2 && value.is(Kind.INTEGER);
+		if (value.is(Kind.DOUBLE) && count == 1 && name.equals("ROUND") && this.context.hasFunctions()) {
+			// half to even
+			return Value.of(write(List.of("dqlite_convert(" + value.sql() + ", 'integer', 64, NULL)")), Kind.DOUBLE);
+		}
 		if (!value.is(Kind.DECIMAL) && !tens || count > 2 || count == 2 && !name.equals("ROUND") && !name.equals("TRUNC")) {
 			return value.is(Kind.DOUBLE) ? Value.of(other(name).sql(), Kind.DOUBLE) : null;
 		}

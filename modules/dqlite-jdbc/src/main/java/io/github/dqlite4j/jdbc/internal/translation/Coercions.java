@@ -148,7 +148,8 @@ final class Coercions {
 
 	private static Value castToDecimal(Context context, Value value, SqlType type, Cast plain) throws SQLException {
 		if (type.scale() < 0 && value.is(Kind.DECIMAL)) {
-			return value.at("(" + value.sql() + ")").softIf(false);
+			return (value.column() != null && value.is(Form.DIGITS)) ? value
+					: value.like(value.is(Form.DIGITS) ? value.sql() : plain.of(value.sql())).softIf(false);
 		}
 		if (type.scale() < 0 && value.is(Kind.INTEGER)) {
 			return Value.of(plain.of(value.sql()), SqlType.decimal(0), Form.STORED);
@@ -166,6 +167,9 @@ final class Coercions {
 	private static String whole(Context context, Value value, SqlType type) throws SQLException {
 		String sql = value.is(Kind.DECIMAL) ? DecimalSql.round(context, value, "0", 0, "nearest").sql() : value.sql();
 		boolean given = value.column() != null || value.known() != null || value.is(Kind.DECIMAL);
+		if (given && value.is(Kind.DOUBLE)) {
+			return converted(context, sql, type, Long.SIZE, CAST);
+		}
 		return (given && !value.is(Kind.INTEGER)) ? checked(context, sql, "integer", Long.SIZE, CAST) : sql;
 	}
 

@@ -29,7 +29,7 @@ final class Comparisons {
 	/**
 	 * Operations after which a double may be far from the decimal.
 	 */
-	private static final Pattern JUMPS = Pattern.compile("[/%,]|\\b(ROUND|FLOOR|CEIL|CEILING|TRUNC|CASE|\\w*INT\\w*)\\b",
+	private static final Pattern JUMPS = Pattern.compile("[/%]|\\b(ROUND|FLOOR|CEIL|CEILING|TRUNC|MOD|CASE|IIF|NULLIF)\\b|\\bAS\\s+\\w*(INT|\\s*\\()",
 			Pattern.CASE_INSENSITIVE);
 
 	private Comparisons() {
@@ -89,7 +89,7 @@ final class Comparisons {
 				forms.add(forms.isEmpty() ? digits + DecimalSql.COLLATION : digits);
 			}
 			else {
-				boolean text = value.is(Kind.TEXT) && value.known() != null;
+				boolean text = value.is(Kind.TEXT) && (value.known() != null || value.column() != null);
 				forms.add(text ? "CAST(" + value.sql() + " AS NUMERIC)" : DecimalSql.number(context, value));
 			}
 		}

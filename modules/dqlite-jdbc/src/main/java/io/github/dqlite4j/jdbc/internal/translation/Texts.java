@@ -56,8 +56,9 @@ final class Texts {
 		if (like.operator().equals("ILIKE")) {
 			String fold = context.hasFunctions() ? "dqlite_lower(" : "lower(";
 			String character = (escape != null) ? fold + escape.sql() + ")" : Quoting.literal(BACKSLASH);
+			boolean none = escape != null && escape.known() != null && "".equals(escape.known().literal());
 			return "(" + fold + text(context, value) + ")" + (like.negated() ? " NOT" : "") + " LIKE " + fold
-					+ pattern.sql() + ") ESCAPE " + character + ")";
+					+ pattern.sql() + ")" + (none ? "" : " ESCAPE " + character) + ")";
 		}
 		if (!like.operator().equals("LIKE") || !context.isStrict()) {
 			return null;

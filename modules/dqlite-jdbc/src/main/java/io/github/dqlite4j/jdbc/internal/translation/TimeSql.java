@@ -93,9 +93,10 @@ final class TimeSql {
 		if (context.hasFunctions()) {
 			return "dqlite_convert(" + sql + ", '" + form + "', -1, NULL)";
 		}
-		String zeros = form.equals("time") ? "00:00:00.000000000" : "0000-01-01 00:00:00.000000000";
-		return "CASE typeof(" + sql + ") WHEN 'text' THEN substr(replace(" + sql + ", 'T', ' ') || substr('" + zeros
-				+ "', length(" + sql + ") + 1), 1, " + zeros.length() + ") ELSE " + sql + " END";
+		String text = form.equals("time") ? sql + " || substr('00:00:00.000000000', length(" + sql + ") + 1)"
+				: "substr(replace(" + sql + ", 'T', ' ') || substr('0000-01-01 00:00:00.000000000', length(" + sql
+						+ ") + 1), 1, " + TimeValue.TIMESTAMP_LENGTH + ")";
+		return "CASE typeof(" + sql + ") WHEN 'text' THEN " + text + " ELSE " + sql + " END";
 	}
 
 	/**
@@ -119,7 +120,7 @@ final class TimeSql {
 	 * stored as a local time.
 	 */
 	static String isLocalInstant(String column) {
-		return "length(" + column + ") = " + TimeValue.TIMESTAMP_LENGTH;
+		return column + " GLOB '????-??-?? ??:??:??.???[0-9]????[0-9]'";
 	}
 
 }

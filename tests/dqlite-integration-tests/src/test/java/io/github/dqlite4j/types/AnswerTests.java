@@ -1,0 +1,177 @@
+package io.github.dqlite4j.types;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TimeZone;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.testing.Nodes;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Runs the cases in {@code answers}, with and without indexes. All but the differences
+ * have the answers of PostgreSQL.
+ * <p>
+ * A case is a title with its options, and a statement on each line. After {@code =>} come
+ * the rows, the update count, or {@code !} with an SQLState and a part of the message.
+ * {@code ?[class value]} is a parameter. {@code old:} runs a statement as earlier
+ * releases did, and {@code text:} reads with {@code getString}.
+ */
+class AnswerTests {
+
+	private static final String ITEM = """
+			create table item (id bigint not null primary key, name varchar(20), price numeric(12,2),
+			total decimal_text(38,2), qty integer, active boolean, due date, opens time,
+			created timestamp default current_timestamp, seen timestamp with time zone default current_timestamp,
+			ref uuid, doc jsonb)""";
+
+	private static final List<String> INDEXED = List.of("lower(name)", "upper(name)", "price", "total", "price * qty",
+			"due", "opens", "created", "seen", "doc ->> 'n'");
+
+	private static final Pattern PARAMETER = Pattern.compile("\\?\\[(\\w+) ?([^]]*)]");
+
+	private static final Pattern ZONE = Pattern.compile("@(\\w+/\\w+)");
+
+	@RegisterExtension
+	static final Nodes nodes = new Nodes();
+
+	private static String url;
+
+	private final TimeZone zone = TimeZone.getDefault();
+
+	@BeforeAll
+	static void createTables() throws SQLException {
+		url = "jdbc:dqlite://" + nodes.single().address() + "/answers";
+		Sql.execute(url + false, ITEM);
+		Sql.execute(url + true, ITEM);
+		for (int i = 0; i < INDEXED.size(); i++) {
+			Sql.execute(url + true, "create index item" + i + " on item (" + INDEXED.get(i) + ")");
+		}
+	}
+
+	@AfterEach
+	void restoreZone() {
+		TimeZone.setDefault(this.zone);
+	}
+
+	static List<Arguments> cases() throws IOException {
+		List<Arguments> cases = new ArrayList<>();
+		for (String file : List.of("decimals", "times", "texts", "differences")) {
+			try (InputStream in = AnswerTests.class.getResourceAsStream("/answers/" + file + ".txt")) {
+				for (String text : new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\\R\\R")) {
+					List<String> lines = text.lines().toList();
+					cases.add(Arguments.of(lines.get(0), false, lines.subList(1, lines.size())));
+					cases.add(Arguments.of(lines.get(0), true, lines.subList(1, lines.size())));
+				}
+			}
+		}
+		return cases;
+	}
+
+	@ParameterizedTest(name = "{0}, indexed: {1}")
+	@MethodSource("cases")
+	void answer(String title, boolean indexed, List<String> steps) throws SQLException {
+		Matcher named = ZONE.matcher(title);
+		TimeZone.setDefault(TimeZone.getTimeZone(named.find() ? named.group(1) : "UTC"));
+		try (Connection connection = DriverManager.getConnection(url + indexed + "?strict=" + title.contains("@strict"))) {
+			connection.setAutoCommit(false);
+			for (String step : steps) {
+				check(connection, step);
+			}
+			connection.rollback();
+		}
+	}
+
+	private static void check(Connection connection, String step) throws SQLException {
+		String[] parts = step.split(" =>", -1);
+		String expected = (parts.length > 1) ? parts[1].strip() : null;
+		if (expected != null && expected.startsWith("!")) {
+			assertThatExceptionOfType(SQLException.class).as(step)
+				.isThrownBy(() -> run(connection, parts[0]))
+				.withMessageContaining(expected.substring(6).strip())
+				.satisfies((ex) -> assertThat(ex.getSQLState()).as(ex + " for " + step).isEqualTo(expected.substring(1, 6)));
+			return;
+		}
+		String answer = run(connection, parts[0]);
+		if (expected != null) {
+			assertThat(answer).as(step).isEqualTo(expected);
+		}
+	}
+
+	private static String run(Connection connection, String step) throws SQLException {
+		String sql = step.replaceFirst("^text:", "").replaceFirst("^old:", SqlParser.VERBATIM);
+		try (PreparedStatement statement = connection.prepareStatement(PARAMETER.matcher(sql).replaceAll("?"))) {
+			Matcher parameter = PARAMETER.matcher(sql);
+			for (int i = 1; parameter.find(); i++) {
+				statement.setObject(i, value(parameter.group(1), parameter.group(2)));
+			}
+			if (!statement.execute()) {
+				return Integer.toString(statement.getUpdateCount());
+			}
+			ResultSet result = statement.getResultSet();
+			List<String> rows = new ArrayList<>();
+			while (result.next()) {
+				List<String> row = new ArrayList<>();
+				for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
+					row.add(text(step.startsWith("text:") ? result.getString(i) : result.getObject(i)));
+				}
+				rows.add(String.join(",", row));
+			}
+			return String.join("; ", rows);
+		}
+	}
+
+	private static Object value(String type, String text) {
+		return switch (type) {
+			case "decimal" -> new BigDecimal(text);
+			case "long" -> Long.valueOf(text);
+			case "boolean" -> Boolean.valueOf(text);
+			case "uuid" -> UUID.fromString(text);
+			case "date" -> LocalDate.parse(text);
+			case "time" -> LocalTime.parse(text);
+			case "local" -> text.startsWith("now") ? LocalDateTime.now().plusSeconds(Long.parseLong(text.substring(3)))
+					: LocalDateTime.parse(text);
+			case "instant" -> Instant.parse(text);
+			case "now" -> Instant.now().truncatedTo(ChronoUnit.MICROS);
+			case "timestamp" -> Timestamp.from(Instant.parse(text));
+			case "null" -> null;
+			default -> text;
+		};
+	}
+
+	private static String text(Object value) {
+		if (value instanceof BigDecimal decimal) {
+			return decimal.toPlainString();
+		}
+		return (value instanceof Timestamp timestamp) ? timestamp.toInstant().toString()
+				: ((value instanceof Double) ? "double " : "") + value;
+	}
+
+}
