@@ -193,7 +193,7 @@
 									<executable>java</executable>
 									<!-- the only scope with both Spring and the drivers -->
 									<classpathScope>test</classpathScope>
-									<commandlineArgs>-Dfile.encoding=UTF-8 -cp %classpath io.github.dqlite4j.benchmarks.ReplicatedComparison ${project.basedir}/src/build/run-postgresql.sh ${comparison.args}</commandlineArgs>
+									<commandlineArgs>-Dfile.encoding=UTF-8 -cp %classpath io.github.dqlite4j.benchmarks.ReplicatedComparison ${maven.multiModuleProjectDirectory}/build/run-postgresql.sh ${comparison.args}</commandlineArgs>
 								</configuration>
 							</execution>
 						</executions>

@@ -1,10 +1,12 @@
 #!/bin/sh
-# Runs PostgreSQL with two standbys, one of which must have written a commit before it is acknowledged. Prints "ready" and
-# runs until it is stopped. PostgreSQL refuses to run as root: then everything is done as the user postgres.
-# Arguments: the port of the primary, and the port at which the standbys reach it.
+# Runs PostgreSQL for the benchmarks and the oracle. Prints "ready" and runs until it is stopped. PostgreSQL refuses to run
+# as root: then everything is done as the user postgres.
+# Arguments: the port of the primary, and optionally the port at which two standbys reach it. One of them must then have
+# written a commit before it is acknowledged.
 set -eu
 port=$1
-port_for_standbys=$2
+port_for_standbys=${2:-}
+standbys=${2:+standby1 standby2}
 bin=$(find /usr/lib/postgresql -name initdb 2>/dev/null | sort -V | tail -n 1)
 [ -n "$bin" ] || { echo "PostgreSQL is not installed: apt-get install postgresql"; exit 1; }
 bin=$(dirname "$bin")
@@ -34,7 +36,7 @@ END
 }
 
 stop() {
-	for name in standby1 standby2 primary; do
+	for name in $standbys primary; do
 		as_postgres "$bin/pg_ctl" -s -D "$directory/$name" -m immediate stop || true
 	done
 	rm -rf "$directory"
@@ -50,15 +52,17 @@ trap stop EXIT
 trap 'exit 0' TERM INT
 as_postgres "$bin/initdb" -D "$directory/primary" -N -A trust -U benchmark >/dev/null
 start primary "$port"
-for name in standby1 standby2; do
+for name in $standbys; do
 	as_postgres "$bin/pg_basebackup" -D "$directory/$name" -h 127.0.0.1 -p "$port_for_standbys" -U benchmark -R -c fast -N
 	start "$name" "$(free_port)"
 done
-sql "ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 (standby1, standby2)'"
-sql "SELECT pg_reload_conf()" >/dev/null
-sql "CREATE DATABASE benchmark"
-# or writing the new files would disturb the measurements
-sync -f "$directory"
+if [ -n "$standbys" ]; then
+	sql "ALTER SYSTEM SET synchronous_standby_names = 'ANY 1 (standby1, standby2)'"
+	sql "SELECT pg_reload_conf()" >/dev/null
+	sql "CREATE DATABASE benchmark"
+	# or writing the new files would disturb the measurements
+	sync -f "$directory"
+fi
 echo ready
 while true; do
 	sleep 1
