@@ -51,6 +51,7 @@
 		<module>tests/library-tests</module>
 		<module>modules/dqlite-tool</module>
 		<module>tests/compatibility-tests</module>
+		<module>tests/oracle</module>
 		<module>tests/chaos</module>
 		<module>tests/benchmarks</module>
 	</modules>

@@ -1,0 +1,69 @@
+package io.github.dqlite4j.oracle;
+
+/**
+ * The differences from PostgreSQL that are meant, each a row of
+ * {@code docs/differences.md}. {@link Verdict} excuses the first ones where they occur.
+ * The generators keep away from the others.
+ */
+enum Difference {
+
+	/**
+	 * Without strict, a result that only literals and integers make a decimal is a
+	 * {@code Double}.
+	 */
+	LITERAL_DECIMALS,
+
+	/**
+	 * Of equal decimals with different scales, {@code DISTINCT}, {@code GROUP BY},
+	 * {@code UNION}, {@code min} and {@code max} may return another one.
+	 */
+	EQUAL_DECIMALS,
+
+	/**
+	 * An error in a part of a statement that the answer does not need may not be raised.
+	 */
+	ORDER_OF_EVALUATION,
+
+	/**
+	 * JSON keeps its spaces and the order of its keys. Documents are compared without.
+	 */
+	JSON_TEXT,
+
+	/**
+	 * NULL sorts first. Every generated order says where it wants NULL.
+	 */
+	NULL_ORDER,
+
+	/**
+	 * Texts sort by code point, as they do in the oracle's database.
+	 */
+	TEXT_ORDER,
+
+	/**
+	 * Times keep nanoseconds. Generated ones have microseconds.
+	 */
+	NANOSECONDS,
+
+	/**
+	 * Without strict, {@code LIKE} ignores the case of ASCII letters.
+	 */
+	LIKE_CASE,
+
+	/**
+	 * Without strict, {@code ->>} is text only in comparisons and concatenations.
+	 */
+	JSON_MEMBERS,
+
+	/**
+	 * An {@code Instant} or {@code OffsetDateTime} in a column without a zone is kept in
+	 * UTC.
+	 */
+	INSTANT_WITHOUT_ZONE,
+
+	/**
+	 * Not generated: {@code char(n)}, {@code numeric} without a scale, doubles, the clock,
+	 * {@code ::}, intervals and typed literals.
+	 */
+	OTHER_TYPES_AND_SYNTAX
+
+}

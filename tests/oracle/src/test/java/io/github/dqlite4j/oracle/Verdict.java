@@ -1,0 +1,125 @@
+package io.github.dqlite4j.oracle;
+
+import java.math.BigDecimal;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+import io.github.dqlite4j.oracle.Node.Trait;
+
+/**
+ * How our answer relates to PostgreSQL's.
+ *
+ * @param detail tells the kinds of one outcome apart
+ */
+record Verdict(Outcome outcome, String detail) {
+
+	/**
+	 * The refusals that must have PostgreSQL's SQLState.
+	 */
+	private static final Set<String> STATES = Set.of("22001", "22003", "22007", "22008", "22012", "22P02", "23502");
+
+	private static final Pattern CONDITIONAL = Pattern
+		.compile("\\b(case|coalesce|and|or|in|exists|limit|join|where|having|nullif|is|lag|lead|first_value|count)\\b");
+
+	static Verdict of(Case question, boolean strict, Answer expected, Answer actual) {
+		if (expected.isRefusal()) {
+			return ofRefusal(question, strict, expected, actual);
+		}
+		if (actual.isRefusal()) {
+			return new Verdict(Outcome.REFUSED, actual.state() + " " + general(actual.message()));
+		}
+		if (expected.rows().equals(actual.rows())) {
+			return new Verdict(Outcome.SAME, "");
+		}
+		if (expected.rows().size() != actual.rows().size()) {
+			return new Verdict(Outcome.DIFFERENT, "rows");
+		}
+		Verdict worst = new Verdict(Outcome.SAME, "");
+		for (int row = 0; row < expected.rows().size(); row++) {
+			for (int column = 0; column < expected.rows().get(row).size(); column++) {
+				Verdict verdict = ofCell(question, strict, column, expected.rows().get(row).get(column),
+						actual.rows().get(row).get(column));
+				worst = (verdict.outcome().compareTo(worst.outcome()) > 0) ? verdict : worst;
+			}
+		}
+		return worst;
+	}
+
+	private static Verdict ofRefusal(Case question, boolean strict, Answer expected, Answer actual) {
+		String state = expected.state();
+		if (!state.matches("2[123]...|42703")) {
+			return new Verdict(Outcome.INVALID, state + " " + general(expected.message()));
+		}
+		if (!strict) {
+			return new Verdict(Outcome.NOT_COMPARED, "");
+		}
+		if (actual.isRefusal()) {
+			boolean same = state.equals(actual.state());
+			return (same || !STATES.contains(state) || !actual.state().startsWith("2")) ? new Verdict(Outcome.BOTH_REFUSE, same ? state : state + " as " + actual.state())
+					: new Verdict(Outcome.DIFFERENT, "state " + actual.state() + " for " + state);
+		}
+		boolean calculates = state.equals("22012") || state.equals("22003");
+		if (calculates && CONDITIONAL.matcher(question.subject().sql().replace("where a.id = 1", "")).find()) {
+			return meant(Difference.ORDER_OF_EVALUATION);
+		}
+		return new Verdict(Outcome.DIFFERENT, "not refused: " + state + " " + general(expected.message()));
+	}
+
+	private static Verdict ofCell(Case question, boolean strict, int column, String expected, String actual) {
+		if (expected.equals(actual)) {
+			return new Verdict(Outcome.SAME, "");
+		}
+		if (!Answer.isNumber(expected) || !Answer.isNumber(actual)) {
+			return new Verdict(Outcome.DIFFERENT, "value");
+		}
+		BigDecimal right = Answer.number(expected);
+		BigDecimal error = right.subtract(Answer.number(actual)).abs();
+		Node result = question.results().get(column);
+		if (!strict && question.write() == null && result.type() == Type.DECIMAL && !result.isDeclaredDecimal()
+				&& error.compareTo(right.abs().movePointLeft(15)) <= 0) {
+			return meant(Difference.LITERAL_DECIMALS);
+		}
+		if (actual.startsWith(Answer.APPROXIMATE) != expected.startsWith(Answer.APPROXIMATE)) {
+			return new Verdict(Outcome.DIFFERENT, "Double");
+		}
+		if (error.signum() != 0) {
+			return new Verdict(Outcome.DIFFERENT, "number");
+		}
+		return question.query().all().anyMatch((node) -> node.is(Trait.PICKS)) && !result.is(Trait.COLUMN)
+				|| question.query().sql().matches(".* (union|intersect) select .*") ? meant(Difference.EQUAL_DECIMALS)
+				: new Verdict(Outcome.DIFFERENT, "scale");
+	}
+
+	private static Verdict meant(Difference difference) {
+		return new Verdict(Outcome.MEANT, difference.name());
+	}
+
+	/**
+	 * Remove the values and the statement from a message.
+	 */
+	private static String general(String message) {
+		String text = message.replaceAll("(?i)[(\\[]?\\b(select|insert|update|delete|with) .*", "")
+			.replaceAll("'[^']*'|\"[^\"]*\"|-?\\d[\\d.:E+-]*|\\b[tuab]\\.\\w+", "_");
+		return text.substring(0, Math.min(text.length(), 90));
+	}
+
+	enum Outcome {
+
+		SAME("PostgreSQL's answer"), BOTH_REFUSE("refused by both"), MEANT("a documented difference"),
+		REFUSED("refused only here"), DIFFERENT("SILENT DIFFERENCE"),
+		NOT_COMPARED("not counted: PostgreSQL refuses it, and strict is off"),
+		INVALID("not counted: not a valid statement for PostgreSQL");
+
+		final String description;
+
+		Outcome(String description) {
+			this.description = description;
+		}
+
+		boolean counts() {
+			return this != NOT_COMPARED && this != INVALID;
+		}
+
+	}
+
+}
