@@ -55,6 +55,17 @@ public final class ClusterOptions {
 	}
 
 	/**
+	 * Return the connection options, for a command that has a URL as its argument.
+	 * @param argument takes the place of {@code --url}
+	 * @return the options
+	 * @throws CommandFailure if the URL is invalid
+	 */
+	public ConnectionOptions connectionOptions(String argument) {
+		this.url = argument;
+		return connectionOptions();
+	}
+
+	/**
 	 * Return the cluster, for commands that use no database.
 	 * @return the cluster
 	 * @throws CommandFailure if the cluster is missing or invalid

@@ -1,49 +1,149 @@
 package io.github.dqlite4j.tool.migration;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.OptionKey;
 import io.github.dqlite4j.development.DevelopmentNode;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
+import io.github.dqlite4j.tool.cli.ClusterOptions;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.Output;
 import io.github.dqlite4j.tool.cli.TemporaryDirectory;
+import org.sqlite.SQLiteConfig;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
 
 /**
- * {@code check}: lists necessary changes in SQL scripts for another database.
+ * {@code check}: lists necessary changes in SQL scripts for another database, or in the
+ * data of an existing one.
  */
-@Command(name = "check",
-		description = { "Check SQL scripts that were written for another database.",
-				"Runs them in a new, empty database, and lists what fails with the reason and the replacement."
-						+ " SQL in the code of the application is not checked." })
+@Command(name = "check", description = {
+		"Check SQL scripts that were written for another database, or the data of an existing one.",
+		"Runs scripts in a new, empty database, and lists what fails with the reason and the replacement."
+				+ " SQL in the code of the application is not checked.",
+		"Of a database, lists the rows that strict=true would refuse, and values that queries may miss."
+				+ " Nothing is changed." })
 public final class CheckCommand implements Callable<Integer> {
 
 	private static final Pattern NUMBER = Pattern.compile("\\d+");
 
+	private static final byte[] SQLITE_HEADER = "SQLite format 3\0".getBytes(StandardCharsets.US_ASCII);
+
+	@Mixin
+	private final ClusterOptions cluster = new ClusterOptions();
+
 	@Mixin
 	private final Output output = new Output();
 
-	@Parameters(arity = "1..*", paramLabel = "PATH",
-			description = "Scripts, or directories whose *.sql files run in the order of Flyway.")
-	private List<Path> paths = new ArrayList<>();
+	@Parameters(arity = "0..*", paramLabel = "SOURCE",
+			description = "Scripts, or directories whose *.sql files run in the order of Flyway. Or one database: a"
+					+ " JDBC URL, or a SQLite file such as a backup. Default: the database of --url or --nodes.")
+	private List<String> sources = new ArrayList<>();
+
+	@Option(names = "--rows", paramLabel = "NUMBER",
+			description = "Rows to show for each problem of a column (default ${DEFAULT-VALUE}).")
+	private int rows = 5;
+
+	@Spec
+	private CommandSpec spec = CommandSpec.create();
 
 	@Override
 	public Integer call() throws IOException, SQLException {
+		if (this.rows < 0) {
+			throw usage("--rows is " + this.rows + ": use 0 or more");
+		}
+		ParseResult given = this.spec.commandLine().getParseResult();
+		boolean named = given.hasMatchedOption("--url") || given.hasMatchedOption("--nodes");
+		if (named && !this.sources.isEmpty()) {
+			throw usage("SOURCE can't be combined with --url or --nodes: check one at a time");
+		}
+		if (this.sources.isEmpty()) {
+			return checkDatabase(this.cluster.connectionOptions());
+		}
+		for (String source : this.sources) {
+			boolean url = source.startsWith("jdbc:");
+			if (url || isSqliteFile(Path.of(source))) {
+				if (this.sources.size() > 1) {
+					throw usage("A database can't be checked together with other sources: check one at a time");
+				}
+				return url ? checkDatabase(this.cluster.connectionOptions(source)) : checkFile(Path.of(source));
+			}
+		}
+		return checkScripts();
+	}
+
+	private static CommandFailure usage(String message) {
+		return new CommandFailure(ExitStatus.USAGE, message, null);
+	}
+
+	private static boolean isSqliteFile(Path path) throws IOException {
+		if (!Files.isRegularFile(path)) {
+			return false;
+		}
+		try (InputStream in = Files.newInputStream(path)) {
+			return Arrays.equals(in.readNBytes(SQLITE_HEADER.length), SQLITE_HEADER);
+		}
+	}
+
+	private int checkDatabase(ConnectionOptions options) throws SQLException {
+		// a row may be larger than the default limit
+		ConnectionOptions large = options.toBuilder().set(OptionKey.MAX_MESSAGE_SIZE, "1073741824").build();
+		try (Connection connection = new DqliteDataSource(large).getConnection()) {
+			return checkData(connection);
+		}
+	}
+
+	private int checkFile(Path file) throws SQLException {
+		SQLiteConfig config = new SQLiteConfig();
+		config.setReadOnly(true);
+		try (Connection connection = config.createConnection("jdbc:sqlite:" + file.toAbsolutePath().toUri())) {
+			return checkData(connection);
+		}
+	}
+
+	private int checkData(Connection connection) throws SQLException {
+		DataCheck check = new DataCheck(connection, this.rows);
+		List<Finding> findings = check.run();
+		if (check.isEmpty()) {
+			// a node opens a database of any name
+			throw new CommandFailure("The database has no tables, so nothing was checked. Is its name right?");
+		}
+		if (this.output.isJson()) {
+			this.output.rows(findings.stream().map(Finding::json).toList());
+		}
+		findings.forEach((finding) -> finding.lines().forEach((line) -> this.output.say(Output.printable(line))));
+		if (!findings.isEmpty()) {
+			throw new CommandFailure("Problems found: " + findings.stream().mapToLong(Finding::count).sum() + ". "
+					+ check.extent() + ". Nothing was changed.");
+		}
+		this.output.say("No problems found. " + check.extent());
+		return ExitStatus.OK;
+	}
+
+	private int checkScripts() throws IOException, SQLException {
 		List<Path> scripts = new ArrayList<>();
-		for (Path path : this.paths) {
+		for (String source : this.sources) {
+			Path path = Path.of(source);
 			scripts.addAll(Files.isDirectory(path) ? scriptsIn(path) : List.of(path));
 		}
 		ScriptCheck check;

@@ -1,5 +1,5 @@
 /**
- * Checks SQL scripts for other databases.
+ * Checks SQL scripts for other databases, and the data of existing ones.
  */
 @NullMarked
 package io.github.dqlite4j.tool.migration;

@@ -168,6 +168,16 @@ public final class Table {
 			return this.table + "." + this.name;
 		}
 
+		/**
+		 * Treat a value as a strict connection treats a parameter for this column.
+		 * @param value a {@code Long}, {@code Double}, {@code String} or {@code byte[]}
+		 * @throws SQLException if it would be refused
+		 */
+		public void check(@Nullable Object value) throws SQLException {
+			new Slot(1, new StoredValues(this.type, fullName(), true), this.nullableKey ? fullName() : null)
+				.value(new @Nullable Object[] { value });
+		}
+
 	}
 
 	/**

@@ -1,0 +1,135 @@
+package io.github.dqlite4j.tool.migration;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import io.github.dqlite4j.jdbc.sql.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.sqlite.SQLiteErrorCode;
+
+/**
+ * Checks the tables and views of a database, on a cluster or in a SQLite file.
+ */
+final class DataCheck {
+
+	/**
+	 * Leaves out what belongs to SQLite, and the history of a database with versions.
+	 */
+	private static final String OBJECTS = SqlParser.verbatim("""
+			SELECT name, sql FROM sqlite_schema WHERE type = '%s' AND name NOT GLOB 'sqlite_*'
+			AND sql NOT LIKE 'CREATE VIRTUAL %%' AND NOT ((name GLOB 'vc_*' OR name GLOB 'dolt_*')
+				AND EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'vc_staged')) ORDER BY name""");
+
+	private final Connection connection;
+
+	private final int examples;
+
+	private int tables;
+
+	private long rows;
+
+	/**
+	 * Create a check.
+	 * @param examples the most examples to keep of each problem
+	 */
+	DataCheck(Connection connection, int examples) {
+		this.connection = connection;
+		this.examples = examples;
+	}
+
+	List<Finding> run() throws SQLException {
+		List<Finding> findings = new ArrayList<>();
+		for (Map.Entry<String, String> table : definitions("table").entrySet()) {
+			TableCheck check = new TableCheck(table.getKey(), table.getValue(), this.examples);
+			this.rows += check.run(this.connection);
+			this.tables++;
+			findings.addAll(check.findings());
+		}
+		for (Map.Entry<String, String> view : definitions("view").entrySet()) {
+			Finding finding = Finding.view(view.getKey());
+			for (SqlToken string : doubleQuotedStrings(view.getValue())) {
+				if (finding.occurs(this.examples)) {
+					finding.add(Map.of(), string.name(), "No column has the name " + Finding.show(string.name())
+							+ ", so it is taken as a text. Correct the name, or write it in single quotes");
+				}
+			}
+			if (finding.count() > 0) {
+				findings.add(finding);
+			}
+		}
+		return findings;
+	}
+
+	boolean isEmpty() {
+		return this.tables == 0;
+	}
+
+	/**
+	 * Return how much was checked.
+	 */
+	String extent() {
+		return "Tables: " + this.tables + ", rows: " + this.rows;
+	}
+
+	private Map<String, String> definitions(String type) throws SQLException {
+		Map<String, String> definitions = new LinkedHashMap<>();
+		try (Statement statement = this.connection.createStatement();
+				ResultSet objects = statement.executeQuery(OBJECTS.formatted(type))) {
+			while (objects.next()) {
+				definitions.put(objects.getString(1), objects.getString(2));
+			}
+		}
+		return definitions;
+	}
+
+	/**
+	 * Only the engine knows all names. A token is a string if the query no longer
+	 * compiles with that token in backticks.
+	 */
+	private List<SqlToken> doubleQuotedStrings(String view) throws SQLException {
+		SqlTokens head = new SqlTokens(view);
+		head.skipTo(Set.of("AS"));
+		head.next();
+		String query = view.substring(head.start());
+		List<SqlToken> quoted = SqlTokens.all(query).stream().filter((token) -> token.text().startsWith("\"")).toList();
+		List<SqlToken> strings = new ArrayList<>();
+		if (!quoted.isEmpty() && !compiles(query, quoted) && compiles(query, List.of())) {
+			for (SqlToken token : quoted) {
+				if (!compiles(query, List.of(token))) {
+					strings.add(token);
+				}
+			}
+		}
+		return strings;
+	}
+
+	private boolean compiles(String query, List<SqlToken> asNames) throws SQLException {
+		StringBuilder sql = new StringBuilder("EXPLAIN QUERY PLAN ");
+		int copied = 0;
+		for (SqlToken token : asNames) {
+			sql.append(query, copied, token.start()).append(' ').append(Quoting.identifier(token.name())).append(' ');
+			copied = token.end();
+		}
+		sql.append(query, copied, query.length());
+		try (Statement statement = this.connection.createStatement()) {
+			statement.executeQuery(SqlParser.verbatim(sql.toString())).close();
+			return true;
+		}
+		catch (SQLException ex) {
+			if (ex.getErrorCode() != SQLiteErrorCode.SQLITE_ERROR.code) {
+				throw ex;
+			}
+			return false;
+		}
+	}
+
+}
