@@ -59,6 +59,9 @@ public final class ReplicatedComparison {
 		if (!this.options.statements().isEmpty()) {
 			statements();
 		}
+		if (this.options.decimalSum()) {
+			decimalSum();
+		}
 	}
 
 	private Each<Servers> start(Duration betweenNodes) throws IOException, SQLException {
@@ -153,6 +156,16 @@ public final class ReplicatedComparison {
 			}
 		}
 		this.out.printf("%nStatements.%n%n%s", Report.ofReplicated(results));
+	}
+
+	private void decimalSum() throws IOException, SQLException, InterruptedException {
+		int rows = (int) Math.max(1, DecimalSum.ROWS * this.options.scale());
+		this.out.printf("%nDecimals.%n%n%s", Report.loadHeader());
+		try (Each<Servers> servers = start(Duration.ZERO);
+				Each<Load> loads = new Each<>(this.options.peers(),
+						(peer) -> new DecimalSum(peer, servers.of(peer).url(Route.DIRECT, 0), rows))) {
+			measure(new DecimalSum.Size(rows), loads, this.options.duration());
+		}
 	}
 
 	/**

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param statements the workloads of single statements to run
  * @param transactions the workloads of transactions to run
  * @param stack the workloads of the whole stack to run
+ * @param decimalSum whether to run the sum of decimals
  * @param peers the databases to measure
  * @param rounds the number of rounds
  * @param scale the fraction of the default number of single statements
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  * @param nodeSettings the settings of the dqlite nodes
  */
 record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> transactions, List<StackWorkload> stack,
-		List<Peer> peers, int rounds, double scale, Duration duration, Duration warmUp, List<Duration> betweenNodes,
+		boolean decimalSum, List<Peer> peers, int rounds, double scale, Duration duration, Duration warmUp, List<Duration> betweenNodes,
 		int processes, Map<String, String> nodeSettings) {
 
 	static final String USAGE = """
@@ -34,11 +35,12 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 			                         stack: http_mixed, http_save
 			                         statements: point_select, read_only_transaction, range_select, autocommit_insert,
 			                           row_insert, batch_insert, scan, concurrent_writers, concurrent_readers
+			                         in no group: decimal_sum
 			  --databases A,B        dqlite, postgresql (default: both)
 			  --rounds NUMBER        number of rounds (default: 3)
 			  --seconds NUMBER       duration of a round of transactions or requests (default: 2)
 			  --warm-up SECONDS      warm-up of the applications of the stack (default: 25)
-			  --scale FRACTION       fraction of the default number of statements, at most 1 (default: 1)
+			  --scale FRACTION       fraction of the default number of statements and decimals, at most 1 (default: 1)
 			  --between-nodes MS,MS  round trips between the servers, for transactions (default: 0,2)
 			  --processes NUMBER     number of processes that the clients of transactions stand for (default: 3)
 			  --node KEY=VALUE       setting of the dqlite nodes, such as library=FILE; can be repeated
@@ -49,11 +51,11 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 	 * @throws IllegalArgumentException if an argument is invalid
 	 */
 	static ReplicatedOptions of(Arguments arguments) {
-		List<String> known = new ArrayList<>(List.of("statements", "transactions", "stack"));
+		List<String> known = new ArrayList<>(List.of("statements", "transactions", "stack", DecimalSum.NAME));
 		Stream.<Enum<?>[]>of(Workload.values(), TransactionWorkload.values(), StackWorkload.values())
 			.flatMap(Stream::of)
 			.forEach((workload) -> known.add(name(workload)));
-		List<String> names = arguments.choices("--workloads", "statements,transactions,stack", known);
+		List<String> names = arguments.choices("--workloads", "statements,transactions,stack," + DecimalSum.NAME, known);
 		List<Peer> peers = arguments.choices("--databases", "dqlite,postgresql", List.of("dqlite", "postgresql"))
 			.stream()
 			.distinct()
@@ -65,7 +67,7 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 		}
 		return new ReplicatedOptions(chosen(Workload.values(), "statements", names),
 				chosen(TransactionWorkload.values(), "transactions", names),
-				chosen(StackWorkload.values(), "stack", names), peers, arguments.count("--rounds", 3), scale,
+				chosen(StackWorkload.values(), "stack", names), names.contains(DecimalSum.NAME), peers, arguments.count("--rounds", 3), scale,
 				millis(1000 * arguments.positive("--seconds", 2)), millis(1000 * arguments.positive("--warm-up", 25)),
 				arguments.numbers("--between-nodes", "0,2").stream().map(ReplicatedOptions::millis).toList(),
 				arguments.count("--processes", 3), arguments.settings("--node"));

@@ -78,6 +78,13 @@ class ReplicatedComparisonTests {
 
 	@Test
 	@Tag("slow")
+	void sumsDecimalsAlone() throws Exception {
+		assertThat(run("--workloads decimal_sum --scale 0.01")).contains("| sum of 10,000 decimals | 1 | ")
+			.doesNotContain("Statements", "Transactions");
+	}
+
+	@Test
+	@Tag("slow")
 	void runsRequestsOnThreeInstances() throws Exception {
 		assertThat(run("--workloads stack --warm-up 0.1")).contains("| HTTP, nine reads to one save | 16 | ",
 				"| HTTP, save | 16 | ");

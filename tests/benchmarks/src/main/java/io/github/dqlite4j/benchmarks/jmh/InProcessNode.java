@@ -43,12 +43,17 @@ public class InProcessNode {
 	public void start() throws IOException, NodeStartException, SQLException {
 		this.directory = Files.createTempDirectory("dqlite-jmh");
 		this.node = DqliteNode.builder(this.directory.resolve("node")).start();
-		this.connection = DriverManager.getConnection("jdbc:dqlite://" + this.node.address() + "/jmh");
+		this.connection = connect("");
 		try (Statement statement = connection().createStatement()) {
 			statement.execute("CREATE TABLE item (id INTEGER PRIMARY KEY, stock INTEGER, name TEXT)");
 			statement.execute("INSERT INTO item WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT "
 					+ ROWS + ") SELECT i, i % 1000, 'item ' || i FROM n");
 		}
+	}
+
+	Connection connect(String parameters) throws SQLException {
+		return DriverManager
+			.getConnection("jdbc:dqlite://" + Objects.requireNonNull(this.node).address() + "/jmh" + parameters);
 	}
 
 	Connection connection() {
