@@ -40,7 +40,8 @@ enum Difference {
 	TEXT_ORDER,
 
 	/**
-	 * Times keep nanoseconds. Generated ones have microseconds.
+	 * Times keep nanoseconds, whatever the precision of their column. Generated values
+	 * and columns have microseconds.
 	 */
 	NANOSECONDS,
 

@@ -190,12 +190,20 @@ class Expressions {
 		}
 		return switch (type) {
 			case DATE -> this.dice.oneIn(2)
-					? Node.of(DATE, this.dice.of("(§ + §)", "(§ - §)"), typed(DATE, depth), this.values.spell(INTEGER, (long) this.dice.below(400)))
+					? Node.of(DATE, this.dice.of("(§ + §)", "(§ - §)"), typed(DATE, depth), days())
 					: Node.of(DATE, this.dice.of("cast(§ as date)", "date(§)"), typed(this.dice.oneIn(2) ? TIMESTAMP : INSTANT, depth));
 			case TIME -> cast(typed(TIMESTAMP, depth), TIME);
 			case TIMESTAMP -> cast(typed(this.dice.oneIn(2) ? DATE : INSTANT, depth), TIMESTAMP);
 			default -> cast(typed(this.dice.oneIn(2) ? DATE : TIMESTAMP, depth), INSTANT);
 		};
+	}
+
+	/**
+	 * PostgreSQL adds no {@code bigint} to a date.
+	 */
+	private Node days() {
+		int days = this.dice.below(400);
+		return this.dice.oneIn(2) ? Node.parameter(INTEGER, days) : this.values.literal(INTEGER, days);
 	}
 
 	Node constant(Type type) {

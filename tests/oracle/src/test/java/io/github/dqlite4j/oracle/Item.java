@@ -46,6 +46,7 @@ abstract class Item {
 
 	LocalDate due;
 
+	@jakarta.persistence.Column(secondPrecision = 6)
 	LocalTime opens;
 
 	LocalDateTime created;

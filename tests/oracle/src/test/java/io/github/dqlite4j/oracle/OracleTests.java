@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TimeZone;
+import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -86,16 +87,16 @@ class OracleTests {
 				this.report.addExample(verdict, "", "  -- " + scenario.name() + "\n  " + prepared.message());
 				return;
 			}
-			boolean sameRows = true;
-			for (int i = 0; i < scenario.cases().size() && (sameRows || i < scenario.readings()); i++) {
-				Outcome outcome = compare(scenario, scenario.cases().get(i), oracle, ours);
-				sameRows &= i >= scenario.readings() || outcome != Outcome.DIFFERENT;
+			CompletableFuture<List<Answer>> expected = CompletableFuture.supplyAsync(() -> oracle.answers(scenario));
+			List<Answer> actual = ours.answers(scenario);
+			for (int i = 0; i < actual.size(); i++) {
+				Case question = scenario.cases().get(i);
+				report(scenario, question, Verdict.of(question, scenario.strict(), expected.join().get(i), actual.get(i)), oracle, ours);
 			}
 		}
 	}
 
-	private Outcome compare(Scenario scenario, Case question, Session oracle, Session ours) throws SQLException {
-		Verdict verdict = Verdict.of(question, scenario.strict(), oracle.answer(question, List.of()), ours.answer(question, List.of()));
+	private void report(Scenario scenario, Case question, Verdict verdict, Session oracle, Session ours) {
 		int count = this.report.add(verdict);
 		Outcome outcome = verdict.outcome();
 		if (outcome == Outcome.DIFFERENT && count <= EXAMPLES || (outcome == Outcome.REFUSED || outcome == Outcome.INVALID) && count == 1) {
@@ -104,7 +105,6 @@ class OracleTests {
 				this.report.addExample(verdict, reproduction.shape(), reproduction.describe());
 			}
 		}
-		return outcome;
 	}
 
 }

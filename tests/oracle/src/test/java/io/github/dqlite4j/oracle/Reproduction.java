@@ -1,6 +1,5 @@
 package io.github.dqlite4j.oracle;
 
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -29,7 +28,7 @@ final class Reproduction {
 
 	private int attempts;
 
-	Reproduction(Scenario scenario, Session oracle, Session ours, Case question, Verdict verdict) throws SQLException {
+	Reproduction(Scenario scenario, Session oracle, Session ours, Case question, Verdict verdict) {
 		this.scenario = scenario;
 		this.oracle = oracle;
 		this.ours = ours;
@@ -41,7 +40,7 @@ final class Reproduction {
 		}
 	}
 
-	private boolean simplify() throws SQLException {
+	private boolean simplify() {
 		for (Node subject : simpler(this.question.subject())) {
 			Case candidate = this.question.withSubject(subject);
 			if (this.attempts++ < MAX_ATTEMPTS && fails(candidate)) {
@@ -82,7 +81,7 @@ final class Reproduction {
 		return (node.is(Trait.LITERAL) || node.is(Trait.PARAMETER)) && node.type().compareTo(Type.TEXT) > 0;
 	}
 
-	private boolean fails(Case candidate) throws SQLException {
+	private boolean fails(Case candidate) {
 		return this.verdict.equals(Verdict.of(candidate, this.scenario.strict(),
 				this.oracle.answer(candidate, this.deletions), this.ours.answer(candidate, this.deletions)));
 	}
@@ -105,7 +104,7 @@ final class Reproduction {
 				+ last.children().stream().map(Node::type).distinct().toList();
 	}
 
-	String describe() throws SQLException {
+	String describe() {
 		String text = this.question.describe();
 		text += text.contains(" v a") ? "\n  " + this.scenario.view() : "";
 		String all = text;

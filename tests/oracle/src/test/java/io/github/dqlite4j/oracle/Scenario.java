@@ -61,11 +61,4 @@ record Scenario(String name, boolean hql, boolean strict, List<Table> tables, St
 		return this.hql ? new HqlSession(database, this) : new Session(database, this);
 	}
 
-	/**
-	 * Return the number of cases that only read what the tables were given.
-	 */
-	int readings() {
-		return this.tables.stream().mapToInt((table) -> table.columns().size()).sum();
-	}
-
 }

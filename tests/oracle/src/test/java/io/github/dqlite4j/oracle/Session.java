@@ -75,11 +75,15 @@ class Session implements AutoCloseable {
 		}
 	}
 
+	List<Answer> answers(Scenario scenario) {
+		return scenario.cases().stream().map((question) -> answer(question, List.of())).toList();
+	}
+
 	/**
 	 * Answer a case.
 	 * @param before statements that remove rows first
 	 */
-	Answer answer(Case question, List<String> before) throws SQLException {
+	Answer answer(Case question, List<String> before) {
 		boolean undo = question.write() != null || !before.isEmpty();
 		try {
 			for (String sql : before) {
@@ -98,8 +102,17 @@ class Session implements AutoCloseable {
 		}
 		finally {
 			if (undo) {
-				this.connection.rollback();
+				undo();
 			}
+		}
+	}
+
+	private void undo() {
+		try {
+			this.connection.rollback();
+		}
+		catch (SQLException ex) {
+			throw new IllegalStateException("A case could not be undone", ex);
 		}
 	}
 
