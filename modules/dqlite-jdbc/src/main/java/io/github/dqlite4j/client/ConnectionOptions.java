@@ -53,8 +53,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
 		int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
 		boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
-		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName,
-		boolean strict) {
+		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName, boolean strict) {
 
 	private static final Duration MAX_DURATION = Duration.ofDays(1);
 

@@ -233,7 +233,8 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 	@Override
 	public @Nullable Date getDate(int column, @Nullable Calendar calendar) throws SQLException {
 		Instant instant = instant(column);
-		return (instant != null) ? TypedValues.date(instant, calendar) : TemporalReader.getDate(value(column), column - 1, calendar);
+		return (instant != null) ? TypedValues.date(instant, calendar)
+				: TemporalReader.getDate(value(column), column - 1, calendar);
 	}
 
 	@Override
@@ -244,7 +245,8 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 	@Override
 	public @Nullable Time getTime(int column, @Nullable Calendar calendar) throws SQLException {
 		Instant instant = instant(column);
-		return (instant != null) ? TypedValues.time(instant, calendar) : TemporalReader.getTime(value(column), column - 1, calendar);
+		return (instant != null) ? TypedValues.time(instant, calendar)
+				: TemporalReader.getTime(value(column), column - 1, calendar);
 	}
 
 	@Override
@@ -255,7 +257,8 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 	@Override
 	public @Nullable Timestamp getTimestamp(int column, @Nullable Calendar calendar) throws SQLException {
 		Instant instant = instant(column);
-		return (instant != null) ? Timestamp.from(instant) : TemporalReader.getTimestamp(value(column), column - 1, calendar);
+		return (instant != null) ? Timestamp.from(instant)
+				: TemporalReader.getTimestamp(value(column), column - 1, calendar);
 	}
 
 	@Override
@@ -306,7 +309,8 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 	@Override
 	public <T> @Nullable T getObject(int column, Class<T> type) throws SQLException {
 		Instant instant = TypedValues.isLocal(type) ? instant(column) : null;
-		return (instant != null) ? TypedValues.local(instant, type) : ObjectReader.read(this, value(column), column, type);
+		return (instant != null) ? TypedValues.local(instant, type)
+				: ObjectReader.read(this, value(column), column, type);
 	}
 
 	@Override

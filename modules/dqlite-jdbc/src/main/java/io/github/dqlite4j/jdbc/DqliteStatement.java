@@ -105,7 +105,8 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	 * @param parameters the parameter values for each statement
 	 * @param keys receives the generated keys
 	 */
-	final void run(List<SqlStatement> statements, @Nullable Object[] arguments, GeneratedKeys keys) throws SQLException {
+	final void run(List<SqlStatement> statements, @Nullable Object[] arguments, GeneratedKeys keys)
+			throws SQLException {
 		requireOpen();
 		closeResults();
 		this.generatedKeys = keys;
@@ -132,7 +133,8 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 			}
 		}
 		catch (SQLSyntaxErrorException ex) {
-			throw ForeignSql.explain(this.connection.options().strict() ? SqlExceptions.precise(ex) : ex, statements.get(this.results.size()).sql());
+			throw ForeignSql.explain(this.connection.options().strict() ? SqlExceptions.precise(ex) : ex,
+					statements.get(this.results.size()).sql());
 		}
 		finally {
 			try {
@@ -234,7 +236,8 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 						getLargeMaxRows()));
 			}
 			default -> {
-				if (statement.kind().returnsRows() && !(this.generatedKeys.areReturned() && statement.kind().writes())) {
+				if (statement.kind().returnsRows()
+						&& !(this.generatedKeys.areReturned() && statement.kind().writes())) {
 					Translation query = statement.kind().readsTables() ? translated.translation() : null;
 					return StatementResult
 						.of(open(query, executor.query(statement, parameters, deadline), getLargeMaxRows()));

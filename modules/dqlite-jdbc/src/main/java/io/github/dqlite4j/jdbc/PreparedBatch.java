@@ -64,7 +64,8 @@ final class PreparedBatch {
 			try {
 				translated = translations.of(original, typical, deadline);
 				List<Parameters> values = new ArrayList<>(executions.size());
-				for (@Nullable Object[] arguments : executions) {
+				for (@Nullable
+				Object[] arguments : executions) {
 					values.add(translated.bind(arguments));
 				}
 				this.statement = translated.statement();

@@ -22,8 +22,8 @@ import io.github.dqlite4j.protocol.ValueType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads values whose type only the translation of their query knows: calculated
- * decimals, and instants without an offset.
+ * Reads values whose type only the translation of their query knows: calculated decimals,
+ * and instants without an offset.
  */
 final class TypedValues {
 
@@ -51,8 +51,8 @@ final class TypedValues {
 	}
 
 	/**
-	 * Return an instant, or {@code null} if the value is none. A text without an offset is
-	 * in UTC, unless it is a local time that an earlier release has written.
+	 * Return an instant, or {@code null} if the value is none. A text without an offset
+	 * is in UTC, unless it is a local time that an earlier release has written.
 	 */
 	static @Nullable Instant instant(@Nullable SqlType type, RowBatch row, int column) {
 		if (type == null || type.kind() != SqlType.Kind.INSTANT || row.type(column) != ValueType.TEXT) {
@@ -118,8 +118,9 @@ final class TypedValues {
 		return (origin != null)
 				? new CatalogColumn(origin.table(), origin.name(), declared, origin.typeName(), size, type.leastScale(),
 						origin.nullable(), false, origin.generated())
-				: new CatalogColumn("", name, declared, declared.name().replace("_TIMEZONE", " TIME ZONE").replace('_', ' '),
-						size, type.leastScale(), false, false, false);
+				: new CatalogColumn("", name, declared,
+						declared.name().replace("_TIMEZONE", " TIME ZONE").replace('_', ' '), size, type.leastScale(),
+						false, false, false);
 	}
 
 }

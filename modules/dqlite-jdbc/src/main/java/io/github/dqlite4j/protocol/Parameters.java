@@ -36,8 +36,8 @@ public final class Parameters {
 	}
 
 	/**
-	 * Like {@link #of}, for an execution that the bundled engine refuses unless the schema
-	 * has a certain version.
+	 * Like {@link #of}, for an execution that the bundled engine refuses unless the
+	 * schema has a certain version.
 	 * @param schemaVersion the version, or -1 for any
 	 * @param values the values
 	 * @return the parameters

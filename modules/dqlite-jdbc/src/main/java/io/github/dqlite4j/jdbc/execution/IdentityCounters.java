@@ -54,9 +54,10 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	public @Nullable Counter find(String sequence) throws SQLException {
 		List<Counter> counters = new ArrayList<>();
 		for (String schema : List.of("temp", "main")) {
-			RowStream rows = this.executor.query(SqlStatement.ofCatalog("SELECT sql FROM " + schema
-					+ ".sqlite_schema WHERE type = 'table' AND instr(upper(sql), 'AUTOINCREMENT')", 0), Parameters.NONE,
-					this.deadline);
+			RowStream rows = this.executor.query(
+					SqlStatement.ofCatalog("SELECT sql FROM " + schema
+							+ ".sqlite_schema WHERE type = 'table' AND instr(upper(sql), 'AUTOINCREMENT')", 0),
+					Parameters.NONE, this.deadline);
 			this.executor.reading(() -> {
 				while (rows.next()) {
 					addCounter(schema, rows.row().getText(0), counters);

@@ -304,9 +304,10 @@ public final class StatementExecutor {
 	 * @throws SQLException if one of them fails
 	 */
 	public boolean defineTogether(List<SqlStatement> statements, Deadline deadline) throws SQLException {
-		if (statements.size() < 2 || !this.transaction.isBegun() || !statements.stream()
-			.allMatch((statement) -> statement.kind() == StatementKind.DEFINITION && !statement.changesSession()
-					&& !GeneratedIds.startsLater(statement))) {
+		if (statements.size() < 2 || !this.transaction.isBegun()
+				|| !statements.stream()
+					.allMatch((statement) -> statement.kind() == StatementKind.DEFINITION && !statement.changesSession()
+							&& !GeneratedIds.startsLater(statement))) {
 			return false;
 		}
 		List<String> texts = new ArrayList<>();

@@ -49,6 +49,11 @@ public final class Translations {
 
 	private boolean usesTables;
 
+	/**
+	 * Create the translations of a connection.
+	 * @param executor reads the schema
+	 * @param sessions tells what the node offers
+	 */
 	public Translations(StatementExecutor executor, SessionHolder sessions) {
 		this.sessions = sessions;
 		this.tables = new KnownTables(executor, sessions);
@@ -75,7 +80,8 @@ public final class Translations {
 		List<Translated> variants = this.cache.getOrDefault(statement.sql(), List.of());
 		for (int i = 0; i < variants.size(); i++) {
 			Translated known = variants.get(i);
-			if ((known.original == statement || known.original.equals(statement)) && known.translation.fits(arguments)) {
+			if ((known.original == statement || known.original.equals(statement))
+					&& known.translation.fits(arguments)) {
 				return known;
 			}
 		}
@@ -91,8 +97,8 @@ public final class Translations {
 		Translation translation = new Translator((schema, name) -> {
 			this.usesTables = true;
 			return this.tables.find(schema, name, deadline);
-		}, this.functions, this.sessions.cluster().options().strict())
-			.translate(statement, arguments, earlier.isEmpty() ? null : earlier.get(0).translation);
+		}, this.functions, this.sessions.cluster().options().strict()).translate(statement, arguments,
+				earlier.isEmpty() ? null : earlier.get(0).translation);
 		Translated translated = new Translated(translation, statement,
 				(this.usesTables && this.functions) ? (int) this.tables.version() : -1);
 		if (statement.sql().length() <= MAX_CACHED_LENGTH && statement.kind() != StatementKind.DEFINITION
@@ -125,7 +131,8 @@ public final class Translations {
 		boolean lacksFunction = used != null && this.functions && !this.sessions.hasFunctions()
 				&& failure.getErrorCode() == 1 && String.valueOf(failure.getMessage()).contains(": dqlite_");
 		// the driver itself may have refused a value for a column that has changed
-		boolean refusedHere = attempts == 1 && failure.getErrorCode() == 0 && isRefusal(failure) && this.tables.hasChanged(Deadline.NEVER);
+		boolean refusedHere = attempts == 1 && failure.getErrorCode() == 0 && isRefusal(failure)
+				&& this.tables.hasChanged(Deadline.NEVER);
 		if (!lacksFunction && !refusedHere) {
 			throw failure;
 		}
@@ -145,10 +152,8 @@ public final class Translations {
 		if (attempts <= ATTEMPTS_WITHOUT_PAUSE) {
 			return;
 		}
-		if ((attempts - ATTEMPTS_WITHOUT_PAUSE) * PAUSE_MILLIS > this.sessions.cluster()
-			.options()
-			.leaderTimeout()
-			.toMillis()) {
+		if ((attempts - ATTEMPTS_WITHOUT_PAUSE)
+				* PAUSE_MILLIS > this.sessions.cluster().options().leaderTimeout().toMillis()) {
 			throw new SQLTransactionRollbackException("The schema was changed again and again while the "
 					+ "statement was prepared; nothing was executed. Repeat it", "40001", failure);
 		}
@@ -170,6 +175,10 @@ public final class Translations {
 	 */
 	public record Translated(Translation translation, SqlStatement original, int schemaVersion) {
 
+		/**
+		 * Return the statement to send.
+		 * @return the statement
+		 */
 		public SqlStatement statement() {
 			return this.translation.statement();
 		}

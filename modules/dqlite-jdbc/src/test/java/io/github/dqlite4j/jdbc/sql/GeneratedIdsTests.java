@@ -77,14 +77,15 @@ class GeneratedIdsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-			int generated always as identity (increment by 50)         | t.id can't follow 'increment by 50'
-			int generated always as identity (start with 0)            | 'start with 0'
-			int generated always as identity (minvalue -5)             | 'MINVALUE -5'
-			int generated always as identity (maxvalue 99 cycle)       | 'maxvalue 99, cycle'
-			int identity(99999999999999999999, -1)                     | 'START WITH 99999999999999999999, INCREMENT BY -1'
-			serial, b serial                                           | The column b can't be SERIAL
-			""")
+	@CsvSource(delimiter = '|', quoteCharacter = '~',
+			textBlock = """
+					int generated always as identity (increment by 50)         | t.id can't follow 'increment by 50'
+					int generated always as identity (start with 0)            | 'start with 0'
+					int generated always as identity (minvalue -5)             | 'MINVALUE -5'
+					int generated always as identity (maxvalue 99 cycle)       | 'maxvalue 99, cycle'
+					int identity(99999999999999999999, -1)                     | 'START WITH 99999999999999999999, INCREMENT BY -1'
+					serial, b serial                                           | The column b can't be SERIAL
+					""")
 	void whatHasNoEffectIsOnlyRefusedOnRequest(String type, String message) throws SQLException {
 		String sql = "create table t (id " + type + ", primary key (id))";
 		assertThat(rewrite(sql)).startsWith("create table t (id INTEGER PRIMARY KEY AUTOINCREMENT");

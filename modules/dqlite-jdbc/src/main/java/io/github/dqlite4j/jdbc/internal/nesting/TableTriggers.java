@@ -100,9 +100,9 @@ final class TableTriggers {
 				+ ") AND " + differs(this.table.visible())));
 		for (int group = 0; group < this.assignments.size(); group++) {
 			Set<Integer> assigned = this.assignments.get(group);
-			body.append("UPDATE " + Quoting.name(this.table.id().name()) + " SET ("
-					+ list(assigned, this.table::column) + ") = (SELECT " + list(assigned, (i) -> value(i, fresh(i)))
-					+ plan + ") WHERE (" + list(this.table.key(), this.table::column) + ") = ("
+			body.append("UPDATE " + Quoting.name(this.table.id().name()) + " SET (" + list(assigned, this.table::column)
+					+ ") = (SELECT " + list(assigned, (i) -> value(i, fresh(i))) + plan + ") WHERE ("
+					+ list(this.table.key(), this.table::column) + ") = ("
 					+ list(this.table.key(), (i) -> "OLD." + this.table.column(i)) + ") AND EXISTS (SELECT 1" + plan
 					+ " AND p.assignment = " + group + "); ");
 		}

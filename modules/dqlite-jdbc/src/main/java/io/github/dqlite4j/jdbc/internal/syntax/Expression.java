@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Expression {
 
+	/**
+	 * Return where the expression stands.
+	 * @return the place
+	 */
 	Place place();
 
 	/**
@@ -16,6 +20,9 @@ public sealed interface Expression {
 	 */
 	record Literal(Place place, Kind kind, String value) implements Expression {
 
+		/**
+		 * The kinds of literals.
+		 */
 		public enum Kind {
 
 			NUMBER, TEXT, BYTES, NULL
@@ -24,6 +31,9 @@ public sealed interface Expression {
 
 	}
 
+	/**
+	 * A parameter with its number, from 1.
+	 */
 	record Parameter(Place place, int number) implements Expression {
 	}
 
@@ -32,12 +42,13 @@ public sealed interface Expression {
 	 */
 	record Name(Place place, @Nullable String qualifier, String name) implements Expression {
 
+		/**
+		 * Return whether this is a word without quotes.
+		 * @param word the word, in any case
+		 * @return whether it is
+		 */
 		public boolean isWord(String word) {
 			return this.place.end() - this.place.start() == word.length() && this.name.equalsIgnoreCase(word);
-		}
-
-		public boolean isDoubleQuoted() {
-			return this.qualifier == null && this.place.sql().charAt(this.place.start()) == '"';
 		}
 
 	}
@@ -55,10 +66,16 @@ public sealed interface Expression {
 	record Binary(Place place, Expression left, String operator, Expression right) implements Expression {
 	}
 
+	/**
+	 * LIKE, ILIKE, GLOB, MATCH or REGEXP.
+	 */
 	record Like(Place place, Expression value, boolean negated, String operator, Expression pattern,
 			@Nullable Expression escape) implements Expression {
 	}
 
+	/**
+	 * BETWEEN.
+	 */
 	record Between(Place place, Expression value, boolean negated, Expression low,
 			Expression high) implements Expression {
 	}
@@ -77,6 +94,9 @@ public sealed interface Expression {
 			int argumentsEnd, @Nullable Expression filter, @Nullable Window window) implements Expression {
 	}
 
+	/**
+	 * A cast, with its type as it is written.
+	 */
 	record Cast(Place place, Expression operand, Place type) implements Expression {
 	}
 
@@ -93,6 +113,9 @@ public sealed interface Expression {
 	record Group(Place place, List<Expression> items) implements Expression {
 	}
 
+	/**
+	 * A query as a value, or after EXISTS.
+	 */
 	record Subquery(Place place, boolean exists, Query query) implements Expression {
 	}
 

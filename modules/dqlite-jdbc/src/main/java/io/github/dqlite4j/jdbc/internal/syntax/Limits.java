@@ -23,6 +23,11 @@ public final class Limits {
 	private Limits() {
 	}
 
+	/**
+	 * Return the refusal of a statement.
+	 * @param how what the statement does
+	 * @return the exception
+	 */
 	public static SQLException exceeded(String how) {
 		return SqlExceptions.state("The statement is too complex: it " + how + ". Divide it, or begin it with "
 				+ SqlParser.VERBATIM + " to run it by the rules of SQLite", "54001");

@@ -9,6 +9,10 @@ package io.github.dqlite4j.jdbc.internal.syntax;
  */
 public record Place(String sql, int start, int end) {
 
+	/**
+	 * Return the part.
+	 * @return its text
+	 */
 	public String text() {
 		return this.sql.substring(this.start, this.end);
 	}

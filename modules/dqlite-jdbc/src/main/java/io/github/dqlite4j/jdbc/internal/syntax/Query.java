@@ -17,17 +17,29 @@ import org.jspecify.annotations.Nullable;
 public record Query(Place place, List<CommonTable> with, List<Part> parts, boolean comparesRows, List<Expression> order,
 		List<Expression> limit) implements Statement {
 
+	/**
+	 * A SELECT or VALUES.
+	 */
 	public sealed interface Part {
 
 	}
 
+	/**
+	 * A SELECT without ORDER BY and LIMIT.
+	 */
 	public record Select(boolean distinct, List<Item> items, From from, @Nullable Expression where,
 			List<Expression> groups, @Nullable Expression having, List<Expression.Window> windows) implements Part {
 	}
 
+	/**
+	 * The rows of VALUES.
+	 */
 	public record Values(List<Expression.Group> rows) implements Part {
 	}
 
+	/**
+	 * A table of WITH, with the names that it gives its columns.
+	 */
 	public record CommonTable(String name, List<String> columns, Query query) {
 	}
 

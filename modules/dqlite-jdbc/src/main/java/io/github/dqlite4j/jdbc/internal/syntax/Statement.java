@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A statement that has expressions.
  */
-public sealed interface Statement permits Query, Statement.Insert, Statement.Change, Statement.Derived, Statement.Index {
+public sealed interface Statement
+		permits Query, Statement.Insert, Statement.Change, Statement.Derived, Statement.Index {
 
 	/**
 	 * An INSERT. The names are the text in its list of columns. Without a query it has
@@ -17,6 +18,9 @@ public sealed interface Statement permits Query, Statement.Insert, Statement.Cha
 			@Nullable Query query, List<Upsert> upserts, List<Query.Item> returning) implements Statement {
 	}
 
+	/**
+	 * ON CONFLICT. DO NOTHING has no assignments.
+	 */
 	record Upsert(List<Assignment> assignments, @Nullable Expression where) {
 	}
 
@@ -27,6 +31,9 @@ public sealed interface Statement permits Query, Statement.Insert, Statement.Cha
 			@Nullable Expression where, List<Query.Item> returning, List<Expression> order) implements Statement {
 	}
 
+	/**
+	 * An item of SET, for one column or a row.
+	 */
 	record Assignment(List<String> columns, Expression value) {
 	}
 
@@ -36,6 +43,9 @@ public sealed interface Statement permits Query, Statement.Insert, Statement.Cha
 	record Derived(boolean view, List<String> columns, Query query) implements Statement {
 	}
 
+	/**
+	 * The definition of an index.
+	 */
 	record Index(String name, boolean unique, String table, List<Expression> terms,
 			@Nullable Expression where) implements Statement {
 	}

@@ -35,7 +35,8 @@ final class Arithmetic {
 		String second = DecimalSql.number(context, right);
 		boolean divides = "/%".contains(operator) && context.checksOnNode() && !isOtherThanZero(right);
 		String sql = plain.with(DecimalSql.number(context, left), divides ? "dqlite_divisor(" + second + ")" : second);
-		return Value.of(sql, approximate ? Kind.DOUBLE : (isWhole(left) && isWhole(right)) ? Kind.INTEGER : Kind.UNKNOWN);
+		return Value.of(sql,
+				approximate ? Kind.DOUBLE : (isWhole(left) && isWhole(right)) ? Kind.INTEGER : Kind.UNKNOWN);
 	}
 
 	private static boolean isOtherThanZero(Value value) {
@@ -64,8 +65,9 @@ final class Arithmetic {
 			return Value.of(plain.with(left.sql(), right.sql()), Kind.UNKNOWN);
 		}
 		if (subtracts && (left.is(Kind.DATE) || right.is(Kind.DATE)) && isDate(left) && isDate(right)) {
-			return Value.of(unlessNumber(left, "CAST(julianday(" + day(left) + ") - julianday(" + day(right)
-					+ ") AS INTEGER)", plain.with(left.sql(), right.sql())), Kind.INTEGER);
+			return Value
+				.of(unlessNumber(left, "CAST(julianday(" + day(left) + ") - julianday(" + day(right) + ") AS INTEGER)",
+						plain.with(left.sql(), right.sql())), Kind.INTEGER);
 		}
 		boolean addsToLeft = (subtracts || operator.equals("+")) && left.is(Kind.DATE) && isDays(right);
 		if (addsToLeft || operator.equals("+") && right.is(Kind.DATE) && isDays(left)) {
@@ -105,8 +107,10 @@ final class Arithmetic {
 			return DecimalSql.number(context, value);
 		}
 		if (value.known() != null || value.is(Form.NOW)) {
-			throw SqlExceptions.syntax("A time can't be calculated with as a number. Only whole days can be added to "
-					+ "a date or subtracted from it. Calculate in the application, and bind the result", "42883");
+			throw SqlExceptions.syntax(
+					"A time can't be calculated with as a number. Only whole days can be added to "
+							+ "a date or subtracted from it. Calculate in the application, and bind the result",
+					"42883");
 		}
 		String name = (value.column() != null) ? value.column().fullName() : "a time";
 		return context.hasFunctions()

@@ -65,8 +65,8 @@ final class Assignments {
 		if (value.is(Kind.NULL) && value.known() != null && value.known().parameter() == 0) {
 			throw nullInKey(column.fullName());
 		}
-		return !this.context.hasFunctions() ? sql
-				: "coalesce(" + sql + ", dqlite_fail('23502', " + Quoting.literal(nullMessage(column.fullName())) + "))";
+		return !this.context.hasFunctions() ? sql : "coalesce(" + sql + ", dqlite_fail('23502', "
+				+ Quoting.literal(nullMessage(column.fullName())) + "))";
 	}
 
 	boolean needsValue(Table.Column column) {
@@ -96,7 +96,8 @@ final class Assignments {
 			}
 			else if (assignment.value() instanceof Expression.Subquery subquery) {
 				text.put(subquery.query().place(), Rows.of(this.context, subquery.query(), scope)
-					.write((index, value) -> sql((index >= 0 && index < names.size()) ? column(names.get(index)) : null, value)));
+					.write((index, value) -> sql((index >= 0 && index < names.size()) ? column(names.get(index)) : null,
+							value)));
 			}
 			else {
 				expressions.put(text, assignment.value());

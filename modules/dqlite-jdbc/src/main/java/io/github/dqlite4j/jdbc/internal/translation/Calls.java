@@ -61,8 +61,8 @@ final class Calls {
 			case "ABS" -> absolute();
 			case "ROUND", "FLOOR", "CEIL", "CEILING", "TRUNC" -> round(name);
 			case "MOD" -> (this.arguments.size() == 2) ? modulo() : null;
-			case "LOWER", "UPPER" -> (this.arguments.size() == 1) ? CaseFolding.of(this.context, name.equals("LOWER"),
-					first(), write(List.of(first().sql()))) : null;
+			case "LOWER", "UPPER" -> (this.arguments.size() == 1)
+					? CaseFolding.of(this.context, name.equals("LOWER"), first(), write(List.of(first().sql()))) : null;
 			case "DATE", "TIME", "DATETIME", "STRFTIME", "JULIANDAY", "UNIXEPOCH" -> clock(name);
 			default -> null;
 		};
@@ -173,7 +173,8 @@ final class Calls {
 			// half to even
 			return Value.of(write(List.of("dqlite_convert(" + value.sql() + ", 'integer', 64, NULL)")), Kind.DOUBLE);
 		}
-		if (!value.is(Kind.DECIMAL) && !tens || count > 2 || count == 2 && !name.equals("ROUND") && !name.equals("TRUNC")) {
+		if (!value.is(Kind.DECIMAL) && !tens || count > 2
+				|| count == 2 && !name.equals("ROUND") && !name.equals("TRUNC")) {
 			return value.is(Kind.DOUBLE) ? Value.of(other(name).sql(), Kind.DOUBLE) : null;
 		}
 		Value digits = (count == 2) ? this.arguments.get(1) : Literals.number("0", "0");
@@ -184,10 +185,11 @@ final class Calls {
 	}
 
 	private Value modulo() throws SQLException {
-		Value result = Arithmetic.of(this.context, first(), "%", this.arguments.get(1),
-				(left, right) -> "mod(" + left + ", " + right + ")");
-		// SQLite's function returns a double
-		return result.is(Kind.INTEGER) ? Value.of(result.sql(), Kind.UNKNOWN) : result;
+		Value divisor = this.arguments.get(1);
+		// SQLite's function calculates with doubles
+		boolean whole = first().is(Kind.INTEGER) && divisor.is(Kind.INTEGER);
+		return Arithmetic.of(this.context, first(), "%", divisor,
+				(left, right) -> whole ? "((" + left + ") % (" + right + "))" : "mod(" + left + ", " + right + ")");
 	}
 
 	/**

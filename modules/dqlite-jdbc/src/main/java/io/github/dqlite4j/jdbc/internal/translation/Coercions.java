@@ -54,9 +54,10 @@ final class Coercions {
 		}
 		return switch (type.kind()) {
 			case DECIMAL -> decimal(context, value, type, name);
-			case INTEGER -> checked(context, value.is(Kind.DECIMAL)
-					? DecimalSql.fit(context, value, SqlType.decimal(0), "exact", name).sql() : value.sql(), "integer",
-					type.size(), name);
+			case INTEGER -> checked(
+					context, value.is(Kind.DECIMAL)
+							? DecimalSql.fit(context, value, SqlType.decimal(0), "exact", name).sql() : value.sql(),
+					"integer", type.size(), name);
 			case TEXT -> (type.size() > 0) ? checked(context, Texts.text(context, value), "text", type.size(), name)
 					: Texts.text(context, value);
 			case DATE, TIME, TIMESTAMP, INSTANT -> time(context, value, type, name, false);
@@ -134,16 +135,17 @@ final class Coercions {
 				yield Value.of("(" + sql + ")", SqlType.of(type.kind()), spelled ? Form.SPELLED : Form.STORED);
 			}
 			case BOOLEAN -> Value.of(value.is(Kind.INTEGER) ? "((" + value.sql() + ") <> 0)"
-					: plain.of(stored(context, textOf(value), type, CAST)), Kind.BOOLEAN);
-			case UUID, JSON -> Value.of("(" + stored(context, textOf(value), new SqlType(type.kind(), -1, -1, true), CAST)
-					+ ")", type.kind());
+					: plain.of(stored(context, textOf(context, value), type, CAST)), Kind.BOOLEAN);
+			case UUID, JSON -> Value.of(
+					"(" + stored(context, textOf(context, value), new SqlType(type.kind(), -1, -1, true), CAST) + ")",
+					type.kind());
 			case BYTEA -> Value.of("CAST(" + stored(context, value, type, CAST) + " AS BLOB)", Kind.BYTEA);
 			default -> Value.of(plain.of(value.sql()), type.kind());
 		};
 	}
 
-	private static Value textOf(Value value) {
-		return (value.is(Form.JSON_PART) && value.inner() != null) ? value.inner() : value;
+	private static Value textOf(Context context, Value value) throws SQLException {
+		return value.is(Form.JSON_PART) ? Value.of(Texts.text(context, value), Kind.TEXT) : value;
 	}
 
 	private static Value castToDecimal(Context context, Value value, SqlType type, Cast plain) throws SQLException {
@@ -158,7 +160,7 @@ final class Coercions {
 			Value number = Value.of(plain.of(value.sql()), SqlType.decimal(DecimalSql.scale(value)), Form.STORED);
 			return DecimalSql.fit(context, number, type, "text", CAST);
 		}
-		return DecimalSql.fit(context, textOf(value), type, "text", CAST);
+		return DecimalSql.fit(context, textOf(context, value), type, "text", CAST);
 	}
 
 	/**
@@ -168,9 +170,9 @@ final class Coercions {
 		String sql = value.is(Kind.DECIMAL) ? DecimalSql.round(context, value, "0", 0, "nearest").sql() : value.sql();
 		boolean given = value.column() != null || value.known() != null || value.is(Kind.DECIMAL);
 		if (given && value.is(Kind.DOUBLE)) {
-			return converted(context, sql, type, Long.SIZE, CAST);
+			return converted(context, sql, type, context.isStrict() ? type.size() : Long.SIZE, CAST);
 		}
-		return (given && !value.is(Kind.INTEGER)) ? checked(context, sql, "integer", Long.SIZE, CAST) : sql;
+		return (given && !value.is(Kind.INTEGER)) ? checked(context, sql, "integer", type.size(), CAST) : sql;
 	}
 
 	/**

@@ -29,7 +29,8 @@ final class Comparisons {
 	/**
 	 * Operations after which a double may be far from the decimal.
 	 */
-	private static final Pattern JUMPS = Pattern.compile("[/%]|\\b(ROUND|FLOOR|CEIL|CEILING|TRUNC|MOD|CASE|IIF|NULLIF)\\b|\\bAS\\s+\\w*(INT|\\s*\\()",
+	private static final Pattern JUMPS = Pattern.compile(
+			"[/%]|\\b(ROUND|FLOOR|CEIL|CEILING|TRUNC|MOD|CASE|IIF|NULLIF)\\b|\\bAS\\s+\\w*(INT|\\s*\\()",
 			Pattern.CASE_INSENSITIVE);
 
 	private Comparisons() {
@@ -53,14 +54,17 @@ final class Comparisons {
 		}
 		boolean withText = operands.stream().anyMatch((value) -> value.is(Kind.TEXT) && !value.is(Form.JSON_PART));
 		boolean keepsIndex = orders && operands.stream().anyMatch(CaseFolding::isIndexed);
-		Value typed = operands.stream().filter((value) -> StoredValues.hasSpellings(value.kind())).findFirst().orElse(null);
+		Value typed = operands.stream()
+			.filter((value) -> StoredValues.hasSpellings(value.kind()))
+			.findFirst()
+			.orElse(null);
 		List<String> forms = new ArrayList<>();
 		for (Value value : operands) {
 			if (typed != null && value.is(Kind.TEXT) && value.known() != null) {
 				forms.add(Coercions.known(context, value, typed.type(), "the value in the comparison"));
 			}
-			else if (value.is(Form.JSON_PART) && withText) {
-				forms.add(Texts.text(context, value));
+			else if (value.is(Form.JSON_PART)) {
+				forms.add(withText ? Texts.text(context, value) : Texts.jsonValue(context, value));
 			}
 			else {
 				forms.add(keepsIndex ? CaseFolding.builtIn(value) : value.sql());
@@ -107,8 +111,8 @@ final class Comparisons {
 	static String indexed(Context context, Value left, String operator, Value right, String comparison)
 			throws SQLException {
 		String mirrored = MIRRORED.get(operator);
-		return (mirrored == null) ? comparison : and(narrow(context, left, operator, right),
-				narrow(context, right, mirrored, left), comparison);
+		return (mirrored == null) ? comparison
+				: and(narrow(context, left, operator, right), narrow(context, right, mirrored, left), comparison);
 	}
 
 	static String indexedBetween(Context context, Value value, Value low, Value high, String comparison)
@@ -132,9 +136,10 @@ final class Comparisons {
 	}
 
 	private static String and(@Nullable String first, @Nullable String second, String comparison) {
-		return (first == null && second == null) ? comparison : Stream.of(first, second, comparison)
-			.filter(Objects::nonNull)
-			.collect(Collectors.joining(" AND ", "(", ")"));
+		return (first == null && second == null) ? comparison
+				: Stream.of(first, second, comparison)
+					.filter(Objects::nonNull)
+					.collect(Collectors.joining(" AND ", "(", ")"));
 	}
 
 	private static @Nullable String narrow(Context context, Value rows, String operator, Value value)
@@ -177,14 +182,11 @@ final class Comparisons {
 		if (value.is(Form.DIGITS)) {
 			return context.hasFunctions() ? value.sql() + DecimalSql.COLLATION : DecimalSql.number(context, value);
 		}
-		if (value.is(Form.JSON_PART) && context.isStrict()) {
-			return Texts.text(context, value);
-		}
+
 		boolean spellings = value.kind().isTemporal() && !value.is(Kind.DATE) && value.known() == null
 				&& !value.is(Form.NOW) && context.hasFunctions();
-		return spellings
-				? TimeSql.spelled(context, value.sql(), value.is(Kind.TIME) ? "time" : value.is(Kind.INSTANT) ? "utc" : "wall")
-				: value.sql();
+		return spellings ? TimeSql.spelled(context, value.sql(),
+				value.is(Kind.TIME) ? "time" : value.is(Kind.INSTANT) ? "utc" : "wall") : value.sql();
 	}
 
 	/**
@@ -193,7 +195,8 @@ final class Comparisons {
 	 */
 	static String order(Context context, Value value) throws SQLException {
 		String indexed = value.indexed();
-		if (indexed != null && !(value.is(Kind.DECIMAL) && JUMPS.matcher(indexed).find())) {
+		if (indexed != null && !(value.is(Form.JSON_PART) && context.isStrict())
+				&& !(value.is(Kind.DECIMAL) && JUMPS.matcher(indexed).find())) {
 			return indexed;
 		}
 		return (value.isIndexedColumn() && !value.is(Form.DIGITS)) ? value.sql() : group(context, value);

@@ -9,9 +9,9 @@ import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.sql.Quoting;
 
 /**
- * Calculates with decimals. The node's functions return all digits as text, which
- * becomes a number only where the engine needs one. Without them, doubles are rounded to
- * the scale that the result must have.
+ * Calculates with decimals. The node's functions return all digits as text, which becomes
+ * a number only where the engine needs one. Without them, doubles are rounded to the
+ * scale that the result must have.
  */
 final class DecimalSql {
 
@@ -87,8 +87,10 @@ final class DecimalSql {
 		if (context.hasFunctions()) {
 			String second = argument(context, right);
 			second = (context.isStrict() && "/%".contains(operator)) ? "dqlite_divisor(" + second + ")" : second;
-			return result("dqlite_" + FUNCTIONS.get(operator) + "(" + argument(context, left) + ", "
-					+ left.type().leastScale() + ", " + second + ", " + right.type().leastScale() + ")", scale, soft);
+			return result(
+					"dqlite_" + FUNCTIONS.get(operator) + "(" + argument(context, left) + ", "
+							+ left.type().leastScale() + ", " + second + ", " + right.type().leastScale() + ")",
+					scale, soft);
 		}
 		String first = "(" + number(context, left) + ")";
 		String second = "(" + number(context, right) + ")";

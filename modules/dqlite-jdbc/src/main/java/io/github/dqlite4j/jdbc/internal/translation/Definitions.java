@@ -83,8 +83,8 @@ final class Definitions {
 			Value value = new Expressions(context, scope).of(expression);
 			String translated = (column != null && column.type().kind() == Kind.DECIMAL && value.is(Kind.DECIMAL))
 					? Coercions.stored(context, value, column.type(), column.fullName()) : value.sql();
-			sql = context.slots().isEmpty() ? new Splice(new Place(sql, 0, sql.length())).put(expression, translated).text()
-					: sql;
+			sql = context.slots().isEmpty()
+					? new Splice(new Place(sql, 0, sql.length())).put(expression, translated).text() : sql;
 		}
 		text.put(place, sql);
 	}
@@ -93,11 +93,9 @@ final class Definitions {
 	 * Without the node's functions, the comparison of two times would be a long text.
 	 */
 	private static Relation decimalsAndSpellings(Table table) {
-		return new Relation(Relation.of(table)
-			.columns()
-			.stream()
-			.filter((column) -> !column.value().kind().isTemporal())
-			.toList(), false);
+		return new Relation(
+				Relation.of(table).columns().stream().filter((column) -> !column.value().kind().isTemporal()).toList(),
+				false);
 	}
 
 }

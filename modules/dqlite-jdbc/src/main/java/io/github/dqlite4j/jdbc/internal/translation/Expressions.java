@@ -75,7 +75,8 @@ final class Expressions {
 		}
 		if (expression instanceof Expression.Parameter parameter) {
 			Kind kind = this.context.kindOf(parameter.number());
-			return Value.of(parameter.place().text(), SqlType.of(kind), (kind == Kind.DECIMAL) ? Form.DIGITS : Form.STORED)
+			return Value
+				.of(parameter.place().text(), SqlType.of(kind), (kind == Kind.DECIMAL) ? Form.DIGITS : Form.STORED)
 				.knownAs(new Value.Known(parameter.number(), null));
 		}
 		if (expression instanceof Expression.Call call) {
@@ -131,7 +132,8 @@ final class Expressions {
 		return switch (unary.operator()) {
 			case "-" -> Arithmetic.negated(this.context, value, sql);
 			case "+" -> value.like(sql);
-			case "COLLATE" -> value.is(Form.DIGITS) ? value : value.is(Kind.TEXT) ? value.like(sql) : Value.of(sql, Kind.UNKNOWN);
+			case "COLLATE" ->
+				value.is(Form.DIGITS) ? value : value.is(Kind.TEXT) ? value.like(sql) : Value.of(sql, Kind.UNKNOWN);
 			default -> Value.of(sql, unary.operator().equals("~") ? Kind.INTEGER : Kind.BOOLEAN);
 		};
 	}
@@ -143,9 +145,8 @@ final class Expressions {
 		}
 		Value left = of(binary.left());
 		Value right = of(binary.right());
-		Arithmetic.Operation plain = (first, second) -> new Splice(binary.place()).put(binary.left(), first)
-			.put(binary.right(), second)
-			.text();
+		Arithmetic.Operation plain = (first,
+				second) -> new Splice(binary.place()).put(binary.left(), first).put(binary.right(), second).text();
 		if (Arithmetic.isOperator(operator)) {
 			return Arithmetic.of(this.context, left, operator, right, plain);
 		}
@@ -154,7 +155,7 @@ final class Expressions {
 		}
 		String sql = plain.with(left.sql(), right.sql());
 		return switch (operator) {
-			case "->>" -> Texts.jsonPart(left, right, sql);
+			case "->>" -> Texts.jsonPart(this.context, left, right, sql);
 			case "->" -> Value.of(sql, Kind.UNKNOWN);
 			default -> Value.of(sql, (operator.equals("AND") || operator.equals("OR")) ? Kind.BOOLEAN : Kind.INTEGER);
 		};
@@ -200,7 +201,8 @@ final class Expressions {
 		boolean single = rows.relation().complete() && rows.relation().columns().size() == 1;
 		String sql = rows.write((index, value) -> single ? value.sql() : DecimalSql.number(this.context, value));
 		if (single && !subquery.exists() && this.context.checksOnNode() && rows.mayBeSeveral()) {
-			sql = "WITH dqlite_rows(dqlite_value) AS (" + sql + ") SELECT CASE WHEN count(*) > 1 THEN dqlite_fail('21000', "
+			sql = "WITH dqlite_rows(dqlite_value) AS (" + sql
+					+ ") SELECT CASE WHEN count(*) > 1 THEN dqlite_fail('21000', "
 					+ "'A subquery that is used as a value has more than one row. Narrow it, or add LIMIT 1') "
 					+ "ELSE dqlite_value END FROM (SELECT dqlite_value FROM dqlite_rows LIMIT 2)";
 		}

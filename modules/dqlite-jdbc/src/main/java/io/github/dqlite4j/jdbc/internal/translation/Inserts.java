@@ -134,8 +134,9 @@ final class Inserts {
 	private void select(Query query) throws SQLException {
 		Rows rows = Rows.of(this.context, query, this.scope);
 		Relation relation = rows.relation();
-		if (this.names.isEmpty() || relation.complete() && (relation.columns().size() != this.names.size()
-				|| this.defaults.isEmpty() && !rows.removesDuplicates() && !this.unique.applies() && query.order().isEmpty()
+		if (this.names.isEmpty()
+				|| relation.complete() && (relation.columns().size() != this.names.size() || this.defaults.isEmpty()
+						&& !rows.removesDuplicates() && !this.unique.applies() && query.order().isEmpty()
 						&& query.parts().get(0) instanceof Query.Select select && select.groups().isEmpty())) {
 			this.text.put(query.place(), rows.write((index, value) -> this.assignments.sql(column(index), value)));
 			return;

@@ -45,8 +45,8 @@ final class Literals {
 				.softIf(true)
 				.knownAs(new Value.Known(0, TypedText.decimal(number.toPlainString())));
 		}
-		return Value.of(sql, (digits.contains("x") || digits.contains("X") || digits.contains("_")) ? Kind.UNKNOWN
-				: Kind.DOUBLE);
+		return Value.of(sql,
+				(digits.contains("x") || digits.contains("X") || digits.contains("_")) ? Kind.UNKNOWN : Kind.DOUBLE);
 	}
 
 	static String of(@Nullable Object value) {

@@ -10,8 +10,8 @@ import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
- * Numbers the parameters of a statement before it is translated, so that rules can
- * repeat and drop them, and again afterwards.
+ * Numbers the parameters of a statement before it is translated, so that rules can repeat
+ * and drop them, and again afterwards.
  */
 final class Placeholders {
 

@@ -28,8 +28,8 @@ final class Predicates {
 		if (predicate instanceof Expression.Between between) {
 			Splice text = new Splice(between.place());
 			List<Value> values = operands(text, List.of(between.value(), between.low(), between.high()), true);
-			return (between.negated() || values.isEmpty()) ? text.text()
-					: Comparisons.indexedBetween(this.context, values.get(0), values.get(1), values.get(2), text.text());
+			return (between.negated() || values.isEmpty()) ? text.text() : Comparisons.indexedBetween(this.context,
+					values.get(0), values.get(1), values.get(2), text.text());
 		}
 		if (predicate instanceof Expression.In in) {
 			return (in.query() != null) ? inQuery(in, in.query()) : inList(in);
@@ -56,7 +56,8 @@ final class Predicates {
 	}
 
 	private static List<Expression> items(Expression expression) {
-		return (expression instanceof Expression.Group row && row.items().size() > 1) ? row.items() : List.of(expression);
+		return (expression instanceof Expression.Group row && row.items().size() > 1) ? row.items()
+				: List.of(expression);
 	}
 
 	/**
@@ -102,9 +103,12 @@ final class Predicates {
 		for (int i = 0; i < items.size(); i++) {
 			text.put(items.get(i), pair(values.get(i), rows.relation().at(i)).get(0));
 		}
-		return text.put(query.place(), rows.write((index, value) -> (index < 0 || index >= values.size())
-				? DecimalSql.number(this.context, value)
-				: pair(values.get(index), rows.relation().at(index).at(value.sql())).get(1))).text();
+		return text
+			.put(query.place(),
+					rows.write((index, value) -> (index < 0 || index >= values.size())
+							? DecimalSql.number(this.context, value)
+							: pair(values.get(index), rows.relation().at(index).at(value.sql())).get(1)))
+			.text();
 	}
 
 	private static Value typeOnly(Value value) {

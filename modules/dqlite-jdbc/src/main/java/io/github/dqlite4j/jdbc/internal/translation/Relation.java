@@ -42,9 +42,8 @@ record Relation(List<Output> columns, boolean complete) {
 	 * Give the columns the names of a view or a table of WITH, if it has any.
 	 */
 	Relation named(List<String> names) {
-		return names.isEmpty() ? this
-				: new Relation(IntStream.range(0, names.size()).mapToObj((i) -> new Output(names.get(i), at(i))).toList(),
-						true);
+		return names.isEmpty() ? this : new Relation(
+				IntStream.range(0, names.size()).mapToObj((i) -> new Output(names.get(i), at(i))).toList(), true);
 	}
 
 	record Output(String name, Value value) {

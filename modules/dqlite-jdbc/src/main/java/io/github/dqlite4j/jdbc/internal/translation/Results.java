@@ -32,8 +32,8 @@ final class Results {
 		this.named = named;
 		for (Query.Item item : items) {
 			Expression expression = item.expression();
-			Relation columns = (expression == null) ? scope.star(item.name())
-					: new Relation(List.of(new Relation.Output(name(item, expression), expressions.of(expression))), true);
+			Relation columns = (expression == null) ? scope.star(item.name()) : new Relation(
+					List.of(new Relation.Output(name(item, expression), expressions.of(expression))), true);
 			this.written.add(columns);
 			for (Relation.Output column : columns.columns()) {
 				this.values.add(column.value());

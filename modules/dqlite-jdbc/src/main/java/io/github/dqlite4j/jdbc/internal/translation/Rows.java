@@ -47,8 +47,7 @@ final class Rows {
 	 * Translate a query.
 	 * @param afterFirst gets the columns of the first part before the others are read
 	 */
-	static Rows of(Context context, Query query, Scope outer, Consumer<Relation> afterFirst)
-			throws SQLException {
+	static Rows of(Context context, Query query, Scope outer, Consumer<Relation> afterFirst) throws SQLException {
 		context.descend(LEVELS_OF_A_QUERY);
 		Rows rows = new Rows(context, query);
 		Scope scope = new Sources(context, rows.text).with(query.with(), outer);
@@ -91,7 +90,8 @@ final class Rows {
 		expressions.put(this.text, select.where());
 		for (Expression term : select.groups()) {
 			Value item = item(term, results, scope, false);
-			this.text.put(term, key(term, item, Comparisons.group(this.context, (item != null) ? item : expressions.of(term))));
+			this.text.put(term,
+					key(term, item, Comparisons.group(this.context, (item != null) ? item : expressions.of(term))));
 		}
 		expressions.put(this.text, select.having());
 		for (Expression.Window window : select.windows()) {
@@ -99,7 +99,8 @@ final class Rows {
 		}
 		for (Expression term : (this.query.parts().size() == 1) ? this.query.order() : List.<Expression>of()) {
 			Value item = item(term, results, scope, true);
-			this.text.put(term, key(term, item, Comparisons.order(this.context, (item != null) ? item : expressions.of(term))));
+			this.text.put(term,
+					key(term, item, Comparisons.order(this.context, (item != null) ? item : expressions.of(term))));
 		}
 		if (select.distinct()) {
 			distinct(results);
@@ -184,7 +185,10 @@ final class Rows {
 			boolean isName = term instanceof Expression.Name name && name.qualifier() == null
 					&& this.relation.find(name.name()) != null;
 			for (int i = 0; !isName && position(term) < 0 && i < items.size(); i++) {
-				if (Objects.requireNonNull(items.get(i).expression()).place().text().equalsIgnoreCase(term.place().text())) {
+				if (Objects.requireNonNull(items.get(i).expression())
+					.place()
+					.text()
+					.equalsIgnoreCase(term.place().text())) {
 					this.text.put(term, Integer.toString(i + 1));
 					break;
 				}
@@ -204,8 +208,9 @@ final class Rows {
 	}
 
 	boolean removesDuplicates() {
-		return this.query.comparesRows()
-				|| this.query.parts().stream().anyMatch((part) -> part instanceof Query.Select select && select.distinct());
+		return this.query.comparesRows() || this.query.parts()
+			.stream()
+			.anyMatch((part) -> part instanceof Query.Select select && select.distinct());
 	}
 
 	boolean mayBeSeveral() {

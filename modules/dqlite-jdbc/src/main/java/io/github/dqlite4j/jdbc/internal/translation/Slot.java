@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 record Slot(int source, @Nullable Conversion conversion, @Nullable String key) {
 
 	@Nullable Object value(@Nullable Object[] arguments) throws SQLException {
-		Object argument = (this.source == 0) ? "" : (this.source <= arguments.length) ? arguments[this.source - 1] : null;
+		Object argument = (this.source == 0) ? ""
+				: (this.source <= arguments.length) ? arguments[this.source - 1] : null;
 		if (argument == null) {
 			if (this.key != null) {
 				throw Assignments.nullInKey(this.key);

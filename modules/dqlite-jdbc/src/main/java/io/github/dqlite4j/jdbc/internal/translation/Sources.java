@@ -130,8 +130,9 @@ final class Sources {
 		this.context.ascend(LEVELS_OF_A_VIEW);
 		if (!sql.equals(view.query().place().text())) {
 			if (!view.columns().isEmpty()) {
-				sql = "WITH dqlite_view(" + view.columns().stream().map(Quoting::identifier).collect(Collectors.joining(", "))
-						+ ") AS (" + sql + ") SELECT * FROM dqlite_view";
+				sql = "WITH dqlite_view("
+						+ view.columns().stream().map(Quoting::identifier).collect(Collectors.joining(", ")) + ") AS ("
+						+ sql + ") SELECT * FROM dqlite_view";
 			}
 			this.text.put(source.place(),
 					"(" + sql + ")" + ((source.alias() == null) ? " AS " + Quoting.identifier(source.name()) : ""));

@@ -46,17 +46,17 @@ final class Statements {
 			upserts(insert, table, outer);
 			return returning(insert.returning(), insert.target(), table, outer);
 		}
-		return (statement instanceof Statement.Change change) ? change(change) : List.of();
+		if (statement instanceof Statement.Change change) {
+			return change(change);
+		}
+		return new ArrayList<>();
 	}
 
 	private String deliver(int index, Value value) throws SQLException {
 		if (value.is(Form.DIGITS) && (index < 0 || !isDecimal(value))) {
 			return value.soft() ? "CAST(" + value.sql() + " AS REAL)" : DecimalSql.loose(this.context, value);
 		}
-		if (this.context.isStrict() && (value.is(Form.NOW) || value.is(Form.JSON_PART))) {
-			return value.is(Form.NOW) ? TimeSql.now(this.context) : Texts.text(this.context, value);
-		}
-		return value.sql();
+		return (this.context.isStrict() && value.is(Form.NOW)) ? TimeSql.now(this.context) : value.sql();
 	}
 
 	/**

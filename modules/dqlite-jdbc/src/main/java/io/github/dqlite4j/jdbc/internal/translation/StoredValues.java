@@ -84,8 +84,8 @@ record StoredValues(SqlType type, String name, boolean strict) implements Slot.C
 	private Object decimal(Object value) throws SQLException {
 		Object plain = TypedText.plain(value);
 		boolean asText = this.type.keepsText();
-		if (!this.strict && !(value instanceof TypedText typed && typed.kind() == Kind.DECIMAL)
-				&& (!isNumber(plain) || !asText && (plain instanceof Long || plain instanceof Double && this.type.scale() < 0))) {
+		if (!this.strict && !(value instanceof TypedText typed && typed.kind() == Kind.DECIMAL) && (!isNumber(plain)
+				|| !asText && (plain instanceof Long || plain instanceof Double && this.type.scale() < 0))) {
 			return plain;
 		}
 		if (!isNumber(plain)) {
@@ -114,8 +114,9 @@ record StoredValues(SqlType type, String name, boolean strict) implements Slot.C
 		if (!this.type.keepsText() && plain instanceof String text && isNumber(text)) {
 			Number number = Decimals.number(Decimals.of(text));
 			if (!number.toString().equals(text.strip())) {
-				throw SqlExceptions.data("The JSON number " + ColumnReader.shorten(text) + " would be stored as " + number
-						+ " in " + this.name + ". Declare the column as JSON_TEXT, or put the number into an object",
+				throw SqlExceptions.data(
+						"The JSON number " + ColumnReader.shorten(text) + " would be stored as " + number + " in "
+								+ this.name + ". Declare the column as JSON_TEXT, or put the number into an object",
 						"22023");
 			}
 		}

@@ -106,8 +106,8 @@ public final class Table {
 				words.remove(words.size() - 1);
 			}
 			else if (!token.is('(') && !token.is(')')) {
-				words.add((token.type() == SqlToken.Type.LITERAL) ? token.text()
-						: token.name().toUpperCase(Locale.ROOT));
+				words.add(
+						(token.type() == SqlToken.Type.LITERAL) ? token.text() : token.name().toUpperCase(Locale.ROOT));
 			}
 		}
 		return String.join(" ", words);
@@ -126,7 +126,10 @@ public final class Table {
 	}
 
 	@Nullable Column column(String columnName) {
-		return this.columns.stream().filter((column) -> column.name.equalsIgnoreCase(columnName)).findAny().orElse(null);
+		return this.columns.stream()
+			.filter((column) -> column.name.equalsIgnoreCase(columnName))
+			.findAny()
+			.orElse(null);
 	}
 
 	List<Statement.Index> indexes() {
@@ -164,6 +167,10 @@ public final class Table {
 	public record Column(String table, String name, SqlType type, @Nullable String defaultValue, boolean generated,
 			boolean nullableKey, Use use, boolean leads) {
 
+		/**
+		 * Return the name with that of the table, for messages.
+		 * @return the name
+		 */
 		public String fullName() {
 			return this.table + "." + this.name;
 		}

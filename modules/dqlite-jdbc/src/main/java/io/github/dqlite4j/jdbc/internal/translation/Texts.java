@@ -23,8 +23,11 @@ final class Texts {
 	 * Return a value as PostgreSQL writes it.
 	 */
 	static String text(Context context, Value value) throws SQLException {
-		if (value.is(Form.JSON_PART) && value.inner() != null) {
+		if (value.is(Form.JSON_PART) && !context.isStrict() && value.inner() != null) {
 			return value.inner().sql();
+		}
+		if (value.is(Kind.BYTEA) && value.column() != null) {
+			return "iif(" + value.sql() + " IS NULL, NULL, '\\x' || lower(hex(" + value.sql() + ")))";
 		}
 		if (value.is(Kind.BOOLEAN) && value.column() != null) {
 			String sql = value.sql();
@@ -38,13 +41,22 @@ final class Texts {
 	 * Translate {@code ->>}. With a key instead of a path of SQLite, it returns a text in
 	 * PostgreSQL.
 	 */
-	static Value jsonPart(Value document, Value key, String plain) {
+	static Value jsonPart(Context context, Value document, Value key, String plain) {
 		if (key.known() != null && key.known().literal() instanceof String path && path.startsWith("$")) {
 			return Value.of(plain, Kind.UNKNOWN);
 		}
 		String json = document.sql() + " -> " + key.sql();
 		String text = "CASE WHEN typeof(" + plain + ") IN ('integer', 'real') THEN " + json + " ELSE " + plain + " END";
-		return Value.of(plain, SqlType.UNKNOWN, Form.JSON_PART).around(Value.of(text, Kind.TEXT));
+		return context.isStrict()
+				? Value.of(text, SqlType.of(Kind.TEXT), Form.JSON_PART).around(Value.of(plain, Kind.UNKNOWN))
+				: Value.of(plain, SqlType.UNKNOWN, Form.JSON_PART).around(Value.of(text, Kind.TEXT));
+	}
+
+	/**
+	 * Return a part of JSON as a number if it is one.
+	 */
+	static String jsonValue(Context context, Value part) {
+		return (context.isStrict() && part.inner() != null) ? part.inner().sql() : part.sql();
 	}
 
 	/**
@@ -65,8 +77,9 @@ final class Texts {
 		}
 		Object character = (escape == null) ? BACKSLASH : (escape.known() != null) ? escape.known().literal() : null;
 		if (pattern.known() != null && character instanceof String given) {
-			return start + " GLOB " + context.derive(pattern,
-					(text) -> LikePatterns.glob(TypedText.plain(text).toString(), given)) + ")";
+			return start + " GLOB "
+					+ context.derive(pattern, (text) -> LikePatterns.glob(TypedText.plain(text).toString(), given))
+					+ ")";
 		}
 		return !context.hasFunctions() ? null : start + " GLOB dqlite_glob(" + pattern.sql() + ", "
 				+ ((escape != null) ? escape.sql() : Quoting.literal(BACKSLASH)) + "))";

@@ -53,8 +53,8 @@ final class TimeComparisons {
 			.findFirst()
 			.orElse(stored.isEmpty() ? null : stored.get(0));
 		if (times.stream().anyMatch((value) -> value.is(Kind.TIME))) {
-			return times.stream().allMatch((value) -> value.is(Kind.TIME)) ? new TimeComparisons(context, subject, "time")
-					: null;
+			return times.stream().allMatch((value) -> value.is(Kind.TIME))
+					? new TimeComparisons(context, subject, "time") : null;
 		}
 		if (times.stream().allMatch((value) -> value.is(Kind.DATE))) {
 			return stored.stream().allMatch((value) -> value.is(Kind.DATE))
@@ -87,7 +87,8 @@ final class TimeComparisons {
 		for (Value value : operands) {
 			String main = (joins && this.form.equals("date")) ? value.sql() : main(value, UnaryOperator.identity());
 			String other = other(value, UnaryOperator.identity());
-			forms.add((other != null) ? "CASE WHEN " + isOtherRow() + " THEN " + other + " ELSE " + main + " END" : main);
+			forms.add(
+					(other != null) ? "CASE WHEN " + isOtherRow() + " THEN " + other + " ELSE " + main + " END" : main);
 		}
 		return forms;
 	}
@@ -151,10 +152,12 @@ final class TimeComparisons {
 			return null;
 		}
 		if (rows.is(Kind.INSTANT) && this.form.equals("utc")) {
-			boolean local = !value.is(Kind.INSTANT) && !(value.known() != null
-					&& value.known().literal() instanceof String text && hasOffset(text));
-			return (local && !this.context.isInUtc()) ? this.context.derive(value, (given) -> edge
-				.apply(spelled(given, given instanceof String text && hasOffset(text)))) : null;
+			boolean local = !value.is(Kind.INSTANT)
+					&& !(value.known() != null && value.known().literal() instanceof String text && hasOffset(text));
+			return (local && !this.context.isInUtc())
+					? this.context.derive(value,
+							(given) -> edge.apply(spelled(given, given instanceof String text && hasOffset(text))))
+					: null;
 		}
 		if (!rows.is(Kind.TIMESTAMP) || !this.form.equals("wall")
 				|| !(value.is(Kind.MOMENT) || value.is(Form.NOW) && isNowLocal()) || this.context.isInUtc()) {
@@ -180,8 +183,8 @@ final class TimeComparisons {
 	@Nullable String range(Value rows, String operator, Value value) throws SQLException {
 		boolean dates = this.form.equals("date");
 		boolean shifted = this.form.equals("utc") && !rows.is(Kind.INSTANT) && !this.context.isInUtc();
-		if (!rows.isIndexedColumn() || shifted
-				|| (dates ? !mayHaveTime(rows) || value.column() != null : !isInHand(value) && !this.context.hasFunctions())) {
+		if (!rows.isIndexedColumn() || shifted || (dates ? !mayHaveTime(rows) || value.column() != null
+				: !isInHand(value) && !this.context.hasFunctions())) {
 			return null;
 		}
 		List<String> firsts = edges(value, true);
@@ -218,8 +221,8 @@ final class TimeComparisons {
 		}
 		String name = Quoting.identifier(column.name());
 		String day = "substr(" + last + ", 1, " + TimeValue.DATE_LENGTH + ")";
-		return "coalesce((SELECT " + day + " || 'U' FROM " + Quoting.identifier(column.table()) + " WHERE " + name + " > "
-				+ day + " || 'T' AND " + name + " < " + day + " || 'U'), " + last + ")";
+		return "coalesce((SELECT " + day + " || 'U' FROM " + Quoting.identifier(column.table()) + " WHERE " + name
+				+ " > " + day + " || 'T' AND " + name + " < " + day + " || 'U'), " + last + ")";
 	}
 
 	private static String extreme(String function, List<String> edges) {
@@ -244,11 +247,13 @@ final class TimeComparisons {
 		if (this.form.equals("date")) {
 			return first ? text : text + "~";
 		}
+		// a Z sorts behind the digits that a shorter spelling lacks
 		int end = text.length();
-		while (end > "00:00".length() && "0:. ".indexOf(text.charAt(end - 1)) >= 0) {
+		int least = first ? "00:00".length() : text.indexOf('.');
+		while (least >= 0 && end > least && "0:. ".indexOf(text.charAt(end - 1)) >= 0) {
 			end--;
 		}
-		return first ? text.substring(0, end) : text + "Z";
+		return text.substring(0, end) + (first ? "" : "Z");
 	}
 
 	private String edgeOnNode(String time, boolean first) {

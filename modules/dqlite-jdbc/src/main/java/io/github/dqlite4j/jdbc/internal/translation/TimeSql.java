@@ -80,7 +80,8 @@ final class TimeSql {
 		if (value.is(Form.NOW)) {
 			return now(context);
 		}
-		boolean local = value.is(Kind.TIMESTAMP) || value.is(Kind.DATE) || value.is(Kind.TEXT) && value.column() != null;
+		boolean local = value.is(Kind.TIMESTAMP) || value.is(Kind.DATE)
+				|| value.is(Kind.TEXT) && value.column() != null;
 		return (local && !value.is(Form.SPELLED) && context.hasFunctions() && !context.isInUtc())
 				? "dqlite_shift(" + value.sql() + ", " + context.zoneRules() + ", 'utc')" : value.sql();
 	}

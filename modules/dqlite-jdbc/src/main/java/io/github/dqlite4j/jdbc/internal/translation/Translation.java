@@ -44,6 +44,10 @@ public final class Translation {
 		return new Translation(statement, slots, List.of(), new Kind[0], null);
 	}
 
+	/**
+	 * Return the statement to send.
+	 * @return the statement
+	 */
 	public SqlStatement statement() {
 		return this.statement;
 	}

@@ -80,8 +80,10 @@ public record Translator(Catalog catalog, boolean functions, boolean strict) {
 		List<@Nullable SqlType> types = new Statements(context, text).translate(tree);
 		List<Slot> slots = new ArrayList<>();
 		String translated = Placeholders.renumbered(text.text(), context.slots(), slots);
-		return new Translation(new SqlStatement(translated, statement.kind(), statement.words(), null, slots.size(),
-				statement.traits(), statement.lockTimeout()), slots, types, context.usedKinds(), context.usedZone());
+		return new Translation(
+				new SqlStatement(translated, statement.kind(), statement.words(), null, slots.size(),
+						statement.traits(), statement.lockTimeout()),
+				slots, types, context.usedKinds(), context.usedZone());
 	}
 
 	/**

@@ -39,8 +39,8 @@ public record TypedText(Kind kind, String text, @Nullable Instant instant) {
 			case TimeValue.DATE_LENGTH -> Kind.DATE;
 			case TimeValue.TIME_LENGTH -> Kind.TIME;
 			case TimeValue.TIMESTAMP_LENGTH -> (instant != null) ? Kind.MOMENT : Kind.TIMESTAMP;
-			default -> (text.length() == TimeValue.TIMESTAMP_LENGTH + 1 && text.endsWith("Z")) ? Kind.INSTANT
-					: Kind.TEXT;
+			default ->
+				(text.length() == TimeValue.TIMESTAMP_LENGTH + 1 && text.endsWith("Z")) ? Kind.INSTANT : Kind.TEXT;
 		};
 		return (kind != Kind.TEXT) ? new TypedText(kind, text, instant) : text;
 	}
@@ -76,7 +76,8 @@ public record TypedText(Kind kind, String text, @Nullable Instant instant) {
 	 */
 	public static @Nullable Object[] typical(List<@Nullable Object[]> executions) {
 		@Nullable Object[] typical = executions.get(0).clone();
-		for (@Nullable Object[] values : executions) {
+		for (@Nullable
+		Object[] values : executions) {
 			for (int i = 0; i < values.length; i++) {
 				typical[i] = (rank(values[i]) > rank(typical[i])) ? values[i] : typical[i];
 			}

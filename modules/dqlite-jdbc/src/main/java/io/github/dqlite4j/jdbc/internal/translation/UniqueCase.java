@@ -41,7 +41,9 @@ final class UniqueCase {
 		if (table != null && context.hasFunctions()) {
 			for (Statement.Index index : table.indexes()) {
 				if (index.unique() && index.terms().stream().anyMatch((term) -> folded(term) != null)
-						&& index.terms().stream().allMatch((term) -> term instanceof Expression.Name || folded(term) != null)) {
+						&& index.terms()
+							.stream()
+							.allMatch((term) -> term instanceof Expression.Name || folded(term) != null)) {
 					this.indexes.add(index);
 				}
 			}
@@ -50,7 +52,8 @@ final class UniqueCase {
 
 	private static Expression.@Nullable Name folded(Expression term) {
 		return (term instanceof Expression.Call call && (call.name().equals("LOWER") || call.name().equals("UPPER"))
-				&& call.arguments().size() == 1 && call.arguments().get(0) instanceof Expression.Name name) ? name : null;
+				&& call.arguments().size() == 1 && call.arguments().get(0) instanceof Expression.Name name) ? name
+						: null;
 	}
 
 	private static String column(Expression term) {
@@ -104,8 +107,8 @@ final class UniqueCase {
 				&& literal.kind() == Expression.Literal.Kind.TEXT) {
 			String text = literal.value();
 			boolean lower = index.terms().get(0) instanceof Expression.Call call && call.name().equals("LOWER");
-			String earlier = this.literals.putIfAbsent(index.name() + " " + (lower ? Cases.lower(text) : Cases.upper(text)),
-					text);
+			String earlier = this.literals
+				.putIfAbsent(index.name() + " " + (lower ? Cases.lower(text) : Cases.upper(text)), text);
 			if (earlier != null && !earlier.replaceAll("\\p{ASCII}", "").equals(text.replaceAll("\\p{ASCII}", ""))) {
 				throw new SQLIntegrityConstraintViolationException(message, "23505");
 			}

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param soft whether no column, parameter or cast has declared it a decimal
  * @param column the column, if it is just that
  * @param known the parameter or literal, if it is just that
- * @param inner the argument of {@code lower} and {@code upper}, or the text of a part of
- * JSON
+ * @param inner the argument of {@code lower} and {@code upper}, or a part of JSON in its
+ * other form
  * @param indexed the expression as it was written, if an index has it
  */
 record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable Column column, @Nullable Known known,

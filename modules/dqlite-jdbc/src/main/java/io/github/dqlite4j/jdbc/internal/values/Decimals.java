@@ -69,8 +69,8 @@ public final class Decimals {
 	}
 
 	static BigDecimal ofFinite(double number) {
-		return plain(new BigDecimal(number, new MathContext(DOUBLE_DIGITS, RoundingMode.HALF_EVEN))
-			.stripTrailingZeros());
+		return plain(
+				new BigDecimal(number, new MathContext(DOUBLE_DIGITS, RoundingMode.HALF_EVEN)).stripTrailingZeros());
 	}
 
 	/**

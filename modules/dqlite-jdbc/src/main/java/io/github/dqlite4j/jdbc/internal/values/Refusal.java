@@ -20,8 +20,8 @@ record Refusal(String state, String reason) {
 	private static final int SHOWN = 40;
 
 	SQLException of(Object value, @Nullable String name) {
-		return SqlExceptions.data(
-				"The value " + show(value) + ((name != null) ? " of " + name : "") + " " + this.reason, this.state);
+		return SqlExceptions
+			.data("The value " + show(value) + ((name != null) ? " of " + name : "") + " " + this.reason, this.state);
 	}
 
 	private static String show(Object value) {

@@ -59,7 +59,8 @@ final class Times {
 		return switch (type) {
 			case "date" -> TemporalText.of(wall.toLocalDate());
 			case "time" -> time(wall.toLocalTime(), digits);
-			case "timestamp" -> timestamp(wall, digits) + ((text.indexOf('Z') >= 0 || text.indexOf('z') >= 0) ? "Z" : "");
+			case "timestamp" ->
+				timestamp(wall, digits) + ((text.indexOf('Z') >= 0 || text.indexOf('z') >= 0) ? "Z" : "");
 			case "wall" -> timestamp(wall, digits);
 			case "instant" -> timestamp(utc, digits) + "Z";
 			default -> timestamp(utc, digits);

@@ -57,9 +57,12 @@ class TranslatorTests {
 	@Test
 	void nestingUpToTheLimitIsTranslated() throws SQLException {
 		int depth = Limits.NESTING - 5;
-		assertThat(translate("select " + "abs(".repeat(depth) + "price * 2" + ")".repeat(depth) + " from item").statement()
-			.sql()).contains("dqlite_multiply");
-		assertThat(translate("select price" + " + 1".repeat(990) + " from item").statement().sql()).contains("dqlite_add");
+		assertThat(
+				translate("select " + "abs(".repeat(depth) + "price * 2" + ")".repeat(depth) + " from item").statement()
+					.sql())
+			.contains("dqlite_multiply");
+		assertThat(translate("select price" + " + 1".repeat(990) + " from item").statement().sql())
+			.contains("dqlite_add");
 	}
 
 	@Test
