@@ -60,7 +60,8 @@ final class ColumnTypes {
 			case SqlTypes.NUMERIC, SqlTypes.DECIMAL -> NUMERIC;
 			case SqlTypes.DATE -> DATE;
 			case SqlTypes.TIME, SqlTypes.TIME_WITH_TIMEZONE, SqlTypes.TIME_UTC -> TIME;
-			case SqlTypes.TIMESTAMP, SqlTypes.TIMESTAMP_WITH_TIMEZONE, SqlTypes.TIMESTAMP_UTC -> TIMESTAMP;
+			case SqlTypes.TIMESTAMP -> TIMESTAMP;
+			case SqlTypes.TIMESTAMP_WITH_TIMEZONE, SqlTypes.TIMESTAMP_UTC -> "timestamp with time zone";
 			case SqlTypes.CHAR, SqlTypes.NCHAR -> "char($l)";
 			case SqlTypes.VARCHAR, SqlTypes.NVARCHAR -> "varchar($l)";
 			case SqlTypes.CLOB, SqlTypes.NCLOB, SqlTypes.LONG32VARCHAR, SqlTypes.LONG32NVARCHAR -> TEXT;

@@ -17,8 +17,10 @@ import org.jspecify.annotations.Nullable;
  * Finds decimal expressions that SQLite would compare as text.
  * <p>
  * These are columns with {@linkplain DecimalStorage#TEXT text storage} and parameters,
- * which are always bound as text. They must be converted to numbers to be compared,
- * sorted, grouped or calculated with. Otherwise they are left as text to keep all digits.
+ * which are always bound as text. They are cast to {@code numeric} to be compared,
+ * sorted, grouped or calculated with. The driver does without the cast for a column that
+ * is declared as a decimal, but the column may be declared as {@code text}, and an index
+ * may be on the cast.
  */
 final class DecimalExpressions {
 

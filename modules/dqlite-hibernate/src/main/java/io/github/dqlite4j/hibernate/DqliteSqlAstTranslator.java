@@ -175,6 +175,22 @@ final class DqliteSqlAstTranslator<T extends JdbcOperation> extends TextValueSql
 		}
 	}
 
+	/**
+	 * {@inheritDoc}
+	 * <p>
+	 * In {@code ilike} a backslash is the default escape character, but HQL has none.
+	 */
+	@Override
+	protected void renderLikePredicate(LikePredicate likePredicate) {
+		if (likePredicate.getEscapeCharacter() != null) {
+			super.renderLikePredicate(likePredicate);
+			return;
+		}
+		appendSql("replace(");
+		likePredicate.getPattern().accept(this);
+		appendSql(",'\\','\\\\')");
+	}
+
 	private void renderGlob(Expression pattern) {
 		if (pattern instanceof Literal literal && literal.getLiteralValue() instanceof String text) {
 			appendSingleQuoteEscapedString(GlobPattern.of(text, null));

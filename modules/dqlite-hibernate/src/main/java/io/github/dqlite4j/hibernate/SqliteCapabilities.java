@@ -107,7 +107,7 @@ abstract class SqliteCapabilities extends Dialect {
 
 	@Override
 	public String getCaseInsensitiveLike() {
-		return "like";
+		return "ilike";
 	}
 
 	@Override

@@ -8,6 +8,7 @@ import java.util.TimeZone;
 
 import io.github.dqlite4j.hibernate.function.TemporalArithmetic;
 import io.github.dqlite4j.hibernate.function.TemporalExtraction;
+import io.github.dqlite4j.hibernate.function.TemporalSql;
 import jakarta.persistence.TemporalType;
 import org.hibernate.dialect.DatabaseVersion;
 import org.hibernate.engine.jdbc.dialect.spi.DialectResolutionInfo;
@@ -23,9 +24,11 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings({ "deprecation", "removal" })
 abstract class TextTemporalDialect extends SqliteCapabilities {
 
-	private static final String UTC_NOW = "(strftime('%Y-%m-%d %H:%M:%f','now')||'000000Z')";
+	/** The current instant, to which the driver applies no time zone. */
+	static final String UTC_NOW = "cast(current_timestamp as timestamp with time zone)";
 
-	private static final String LOCAL_NOW = "(strftime('%Y-%m-%d %H:%M:%f','now','localtime')||'000000')";
+	/** The current time in the JVM's time zone. */
+	static final String LOCAL_NOW = "localtimestamp";
 
 	TextTemporalDialect(DatabaseVersion version) {
 		super(version);
@@ -69,7 +72,8 @@ abstract class TextTemporalDialect extends SqliteCapabilities {
 
 	@Override
 	public String currentTime() {
-		return "(strftime('%H:%M:%f','now','localtime')||'000000')";
+		// the word "localtime" may be the name of a column
+		return "cast(" + LOCAL_NOW + " as time)";
 	}
 
 	/**
@@ -108,7 +112,7 @@ abstract class TextTemporalDialect extends SqliteCapabilities {
 
 	@Override
 	public String extractPattern(TemporalUnit unit) {
-		return TemporalExtraction.pattern(unit);
+		return TemporalExtraction.pattern(unit, "?2");
 	}
 
 	@Override
@@ -119,7 +123,8 @@ abstract class TextTemporalDialect extends SqliteCapabilities {
 
 	@Override
 	public String timestampdiffPattern(TemporalUnit unit, TemporalType fromTemporalType, TemporalType toTemporalType) {
-		return TemporalArithmetic.difference(unit, fromTemporalType, toTemporalType);
+		return TemporalArithmetic.difference(unit, TemporalSql.asTimestamp("?2", fromTemporalType),
+				TemporalSql.asTimestamp("?3", toTemporalType));
 	}
 
 	/**

@@ -1,27 +1,35 @@
 package io.github.dqlite4j.hibernate;
 
+import java.util.List;
+import java.util.stream.IntStream;
+
 import io.github.dqlite4j.hibernate.function.MomentComparison;
-import io.github.dqlite4j.hibernate.type.TextInstantJdbcType;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
-import org.hibernate.metamodel.mapping.JdbcMappingContainer;
 import org.hibernate.query.sqm.ComparisonOperator;
+import org.hibernate.query.sqm.tree.expression.NumericTypeCategory;
 import org.hibernate.sql.ast.Clause;
 import org.hibernate.sql.ast.spi.AbstractSqlAstTranslator;
+import org.hibernate.sql.ast.spi.SqlSelection;
 import org.hibernate.sql.ast.tree.Statement;
 import org.hibernate.sql.ast.tree.expression.ColumnReference;
 import org.hibernate.sql.ast.tree.expression.Expression;
 import org.hibernate.sql.ast.tree.expression.JdbcParameter;
 import org.hibernate.sql.ast.tree.expression.QueryLiteral;
+import org.hibernate.sql.ast.tree.expression.SelfRenderingExpression;
+import org.hibernate.sql.ast.tree.expression.UnparsedNumericLiteral;
+import org.hibernate.sql.ast.tree.insert.InsertSelectStatement;
+import org.hibernate.sql.ast.tree.insert.Values;
 import org.hibernate.sql.ast.tree.predicate.BetweenPredicate;
 import org.hibernate.sql.ast.tree.predicate.InListPredicate;
 import org.hibernate.sql.ast.tree.select.QuerySpec;
 import org.hibernate.sql.ast.tree.update.Assignment;
 import org.hibernate.sql.exec.spi.JdbcOperation;
+import org.hibernate.sql.model.ast.ColumnWriteFragment;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares values that are stored as text but must not be compared as text: decimals, see
- * {@link DecimalExpressions}, and the current time in comparisons with an instant, see
- * {@link MomentComparison}.
+ * {@link DecimalExpressions}, and local times beside instants, see {@link Moments}.
  *
  * @param <T> the kind of operation rendered
  */
@@ -44,7 +52,11 @@ abstract class TextValueSqlAstTranslator<T extends JdbcOperation> extends Abstra
 
 	@Override
 	protected void renderSelectExpression(Expression expression) {
-		if (DecimalExpressions.isPlainValue(expression)) {
+		Expression target = insertedColumn(expression);
+		if (target != null && Moments.isTimestamp(target)) {
+			Moments.stored(expression, target).accept(this);
+		}
+		else if (DecimalExpressions.isPlainValue(expression)) {
 			renderAsIs(expression);
 		}
 		else {
@@ -52,14 +64,67 @@ abstract class TextValueSqlAstTranslator<T extends JdbcOperation> extends Abstra
 		}
 	}
 
+	/**
+	 * Return the column into which a selected value is inserted, if there is one.
+	 */
+	private @Nullable Expression insertedColumn(Expression selected) {
+		if (getStatementStack().getCurrent() instanceof InsertSelectStatement insert
+				&& insert.getSourceSelectStatement() instanceof QuerySpec source && source == getCurrentQueryPart()) {
+			List<SqlSelection> selections = source.getSelectClause().getSqlSelections();
+			for (int i = 0; i < Math.min(selections.size(), insert.getTargetColumns().size()); i++) {
+				if (selections.get(i).getExpression() == selected) {
+					return insert.getTargetColumns().get(i);
+				}
+			}
+		}
+		return null;
+	}
+
+	@Override
+	protected void visitValuesList(List<Values> valuesList) {
+		if (getStatementStack().getCurrent() instanceof InsertSelectStatement insert
+				&& insert.getValuesList() == valuesList) {
+			super.visitValuesList(valuesList.stream().map((row) -> stored(row, insert.getTargetColumns())).toList());
+		}
+		else {
+			super.visitValuesList(valuesList);
+		}
+	}
+
+	private Values stored(Values row, List<ColumnReference> columns) {
+		List<Expression> values = row.getExpressions();
+		return (values.size() != columns.size()) ? row : new Values(IntStream.range(0, values.size())
+			.mapToObj((i) -> Moments.stored(values.get(i), columns.get(i)))
+			.toList());
+	}
+
 	@Override
 	protected void visitSetAssignment(Assignment assignment) {
-		this.asIs = DecimalExpressions.isPlainValue(assignment.getAssignedValue());
+		Expression value = assignment.getAssignedValue();
+		List<ColumnReference> columns = assignment.getAssignable().getColumnReferences();
+		this.asIs = DecimalExpressions.isPlainValue(value);
 		try {
-			super.visitSetAssignment(assignment);
+			super.visitSetAssignment((columns.size() != 1) ? assignment
+					: new Assignment(assignment.getAssignable(), Moments.stored(value, columns.get(0))));
 		}
 		finally {
 			this.asIs = false;
+		}
+	}
+
+	/**
+	 * {@inheritDoc}
+	 * <p>
+	 * Hibernate generates all timestamps with the same SQL, which is an instant.
+	 */
+	@Override
+	public void visitColumnWriteFragment(ColumnWriteFragment fragment) {
+		if (TextTemporalDialect.UTC_NOW.equals(fragment.getFragment()) && Moments.isLocal(fragment)
+				&& getSessionFactory().getSessionFactoryOptions().getJdbcTimeZone() == null) {
+			appendSql(TextTemporalDialect.LOCAL_NOW);
+		}
+		else {
+			super.visitColumnWriteFragment(fragment);
 		}
 	}
 
@@ -123,6 +188,22 @@ abstract class TextValueSqlAstTranslator<T extends JdbcOperation> extends Abstra
 		}
 	}
 
+	/**
+	 * {@inheritDoc}
+	 * <p>
+	 * The driver returns a double for what only literals make a decimal.
+	 */
+	@Override
+	public <N extends Number> void visitUnparsedNumericLiteral(UnparsedNumericLiteral<N> literal) {
+		String digits = literal.getUnparsedLiteralValue();
+		if (literal.getTypeCategory() == NumericTypeCategory.BIG_DECIMAL && digits.contains(".")) {
+			appendSql(NUMBER_PREFIX + "'" + digits + "'" + NUMBER_SUFFIX);
+		}
+		else {
+			super.visitUnparsedNumericLiteral(literal);
+		}
+	}
+
 	private boolean isHandedOn() {
 		return this.asIs || getClauseStack().getCurrent() == Clause.VALUES;
 	}
@@ -142,29 +223,44 @@ abstract class TextValueSqlAstTranslator<T extends JdbcOperation> extends Abstra
 
 	@Override
 	protected void renderComparison(Expression lhs, ComparisonOperator operator, Expression rhs) {
-		boolean outer = this.moments;
-		this.moments = isMoment(lhs) || isMoment(rhs);
-		try {
+		boolean byRight = rhs.getColumnReference() != null && lhs.getColumnReference() == null;
+		Expression left = byRight ? Moments.beside(lhs, rhs) : lhs;
+		Expression right = byRight ? rhs : Moments.beside(rhs, lhs);
+		withMoments(false, () -> {
 			// SQLite supports "is not distinct from" since
 			// 3.39, and "is" for values in all versions
 			switch (operator) {
-				case DISTINCT_FROM -> renderEquality(lhs, " is not ", rhs);
-				case NOT_DISTINCT_FROM -> renderEquality(lhs, " is ", rhs);
-				case EQUAL, NOT_EQUAL -> renderEquality(lhs, operator.sqlText(), rhs);
-				default -> super.renderComparison(lhs, operator, rhs);
+				case DISTINCT_FROM -> renderEquality(left, " is not ", right);
+				case NOT_DISTINCT_FROM -> renderEquality(left, " is ", right);
+				case EQUAL, NOT_EQUAL -> renderEquality(left, operator.sqlText(), right);
+				default -> super.renderComparison(left, operator, right);
 			}
-		}
-		finally {
-			this.moments = outer;
-		}
+		});
 	}
 
 	@Override
-	public void visitBetweenPredicate(BetweenPredicate betweenPredicate) {
+	public void visitBetweenPredicate(BetweenPredicate between) {
+		Expression value = between.getExpression();
+		Expression low = between.getLowerBound();
+		boolean byBounds = low.getColumnReference() != null && value.getColumnReference() == null;
+		Expression model = byBounds ? low : value;
+		withMoments(false,
+				() -> super.visitBetweenPredicate(new BetweenPredicate(Moments.beside(value, model),
+						Moments.beside(low, model), Moments.beside(between.getUpperBound(), model),
+						between.isNegated(), between.getExpressionType())));
+	}
+
+	@Override
+	public void visitSelfRenderingExpression(SelfRenderingExpression expression) {
+		withMoments(Moments.wantsInstants(expression, this.moments),
+				() -> super.visitSelfRenderingExpression(expression));
+	}
+
+	private void withMoments(boolean wanted, Runnable rendering) {
 		boolean outer = this.moments;
-		this.moments = isMoment(betweenPredicate.getExpression());
+		this.moments = wanted;
 		try {
-			super.visitBetweenPredicate(betweenPredicate);
+			rendering.run();
 		}
 		finally {
 			this.moments = outer;
@@ -174,12 +270,6 @@ abstract class TextValueSqlAstTranslator<T extends JdbcOperation> extends Abstra
 	@Override
 	public boolean isComparingMoments() {
 		return this.moments;
-	}
-
-	private static boolean isMoment(Expression expression) {
-		JdbcMappingContainer type = expression.getExpressionType();
-		return type != null && type.getJdbcTypeCount() == 1
-				&& type.getSingleJdbcMapping().getJdbcType() instanceof TextInstantJdbcType;
 	}
 
 	private void renderEquality(Expression lhs, String operator, Expression rhs) {

@@ -91,7 +91,7 @@ class FunctionTests {
 			cast(true as String)                 ; true
 			cast('true' as Boolean)              ; true
 			cast('42' as Integer)                ; 42
-			cast(3.9 as Integer)                 ; 3
+			cast(3.9 as Integer)                 ; 4
 			ascii('a')                           ; 97
 			chr(97)                              ; a
 			""")

@@ -104,12 +104,12 @@ class LikeTests {
 	}
 
 	@Test
-	void ilikeIgnoresTheCaseOfAsciiLetters(TestDatabase database) {
+	void ilikeIgnoresCase(TestDatabase database) {
 		assertThat(like(database, "text ilike 'AB%'")).containsExactly("ABC", "abc");
 		assertThat(like(database, "text ilike :p", "ab_")).containsExactly("ABC", "abc");
 		assertThat(like(database, "text not ilike '%C'")).containsExactly("");
 		assertThat(like(database, "text ilike 'A\\%C' escape '\\'")).containsExactly("a%c");
-		assertThat(like(database, "text ilike 'Äbc'")).as("letters beyond ASCII keep their case").isEmpty();
+		assertThat(like(database, "text ilike 'Äbc'")).containsExactly("äbc");
 	}
 
 	@Test

@@ -163,8 +163,8 @@ class MappingTests {
 			session.find(Product.class, 2L).text = "added";
 			session.remove(session.find(Product.class, 1L));
 		});
-		assertThat(database.query("select id || ' ' || deleted from Product order by id")).containsExactly("1 1",
-				"2 0");
+		assertThat(database.query("select id || ' ' || deleted from Product order by id")).containsExactly("1 true",
+				"2 false");
 		assertThat(database.query("select text from ProductText")).contains("added");
 		factory.inSession(
 				(session) -> assertThat(session.createSelectionQuery("select id from Product", Long.class).list())

@@ -9,11 +9,15 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.temporal.ChronoField;
+import java.time.temporal.Temporal;
 import java.util.List;
 import java.util.TimeZone;
+import java.util.stream.Stream;
 
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
+import jakarta.persistence.Version;
 import org.hibernate.SessionFactory;
 import org.hibernate.annotations.CreationTimestamp;
 import org.hibernate.annotations.CurrentTimestamp;
@@ -21,8 +25,11 @@ import org.hibernate.annotations.SourceType;
 import org.hibernate.annotations.TimeZoneStorage;
 import org.hibernate.annotations.TimeZoneStorageType;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,6 +37,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 class TemporalTests {
 
 	private static final Instant NOON = Instant.parse("2026-11-20T12:00:00.000000001Z");
+
+	private final TimeZone original = TimeZone.getDefault();
+
+	@AfterEach
+	void restoreZone() {
+		TimeZone.setDefault(this.original);
+	}
 
 	@Test
 	void storesIsoTextOfFixedWidth(TestDatabase database) {
@@ -154,7 +168,42 @@ class TemporalTests {
 	}
 
 	@Test
+	void currentTimeHasMicroseconds(TestDatabase database) {
+		database.create(Event.class).inSession((session) -> {
+			for (String now : List.of("instant", "local datetime", "local time")) {
+				assertThat(Stream.generate(() -> session.createSelectionQuery("select " + now, Temporal.class))
+					.map((query) -> query.getSingleResult().get(ChronoField.MICRO_OF_SECOND) % 1000)
+					.limit(20)).as(now).anyMatch((micros) -> micros != 0);
+			}
+		});
+	}
+
+	@Test
+	void generatesLocalTimesThatQueriesFind(TestDatabase database) {
+		TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
+		SessionFactory factory = database.create(Event.class);
+		factory.inTransaction((session) -> session.persist(new Event(1, NOON)));
+		factory.inSession((session) -> assertThat(
+				session.createSelectionQuery("select id from Event where localInDatabase between ?1 and ?2", Long.class)
+					.setParameter(1, LocalDateTime.now().minusMinutes(5))
+					.setParameter(2, LocalDateTime.now().plusMinutes(5))
+					.list())
+			.containsExactly(1L));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "UTC", "Europe/Berlin" })
+	void savesAVersionThatSqlHasInserted(String zone, TestDatabase database) {
+		TimeZone.setDefault(TimeZone.getTimeZone(zone));
+		SessionFactory factory = database.create(Draft.class);
+		database.execute("insert into Draft (id, text, changed) values (1, 'old', current_timestamp)");
+		factory.inTransaction((session) -> session.find(Draft.class, 1L).text = "new");
+		assertThat(database.query("select text from Draft")).containsExactly("new");
+	}
+
+	@Test
 	void storesTheOffsetInItsOwnColumn(TestDatabase database) {
+		TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
 		SessionFactory factory = database.create(Event.class);
 		Event event = new Event(1, NOON);
 		event.withOffset = OffsetDateTime.of(2026, 11, 20, 12, 0, 0, 0, ZoneOffset.ofHours(5));
@@ -167,6 +216,19 @@ class TemporalTests {
 			assertThat(session.createSelectionQuery("select format(withOffset as 'HH:mm xxx') from Event", String.class)
 				.getSingleResult()).isEqualTo("12:00 +05:00");
 		});
+	}
+
+	@Entity(name = "Draft")
+	static class Draft {
+
+		@Id
+		long id;
+
+		@Nullable String text;
+
+		@Version
+		@Nullable LocalDateTime changed;
+
 	}
 
 	@Entity(name = "Event")
@@ -192,6 +254,9 @@ class TemporalTests {
 
 		@CurrentTimestamp(source = SourceType.DB)
 		@Nullable Instant createdInDatabase;
+
+		@CurrentTimestamp(source = SourceType.DB)
+		@Nullable LocalDateTime localInDatabase;
 
 		@CreationTimestamp
 		@Nullable LocalDateTime createdHere;

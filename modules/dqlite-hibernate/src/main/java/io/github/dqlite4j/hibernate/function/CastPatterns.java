@@ -4,13 +4,17 @@ import org.hibernate.query.sqm.CastType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Patterns for the casts that SQLite's {@code cast} does not support, because it only
- * knows storage classes.
+ * Patterns for the casts of booleans, dates and times. They also work on a node whose
+ * engine has only SQLite's functions.
  */
 public final class CastPatterns {
 
-	private static final String STRING_TO_BOOLEAN = "case lower(?1) when 'true' then 1 when 't' then 1 when 'y' then 1 "
-			+ "when '1' then 1 when 'false' then 0 when 'f' then 0 when 'n' then 0 when '0' then 0 end";
+	// the driver knows more words for true, and a strict one refuses all others
+	private static final String STRING_TO_BOOLEAN = "case when lower(trim(?1)) in ('true','t','y','1') then 1 "
+			+ "when lower(trim(?1)) in ('false','fals','fal','fa','f','no','n','off','of','0') then 0 "
+			+ "else nullif(cast(?1 as boolean),0) end";
+
+	private static final String WHOLE_SECONDS = "yyyy-MM-dd HH:mm:ss";
 
 	private CastPatterns() {
 	}
@@ -24,14 +28,23 @@ public final class CastPatterns {
 	 */
 	public static @Nullable String pattern(CastType from, CastType to) {
 		return switch (to) {
-			case DATE -> (from == CastType.DATE) ? "?1" : TemporalSql.date("?1");
+			case DATE -> toDate(from);
 			case TIME -> toTime(from);
 			case TIMESTAMP -> toTimestamp(from);
-			case OFFSET_TIMESTAMP, ZONE_TIMESTAMP -> (from == to) ? "?1" : "(" + toTimestamp(from) + "||'Z')";
-			case STRING -> (from == CastType.BOOLEAN) ? "case ?1 when 1 then 'true' when 0 then 'false' end" : null;
+			case OFFSET_TIMESTAMP, ZONE_TIMESTAMP -> toInstant(from);
+			case STRING -> toText(from);
 			case BOOLEAN -> toBoolean(from);
 			case INTEGER, LONG -> (from == CastType.BOOLEAN) ? "?1" : null;
 			default -> null;
+		};
+	}
+
+	private static String toDate(CastType from) {
+		return switch (from) {
+			case DATE -> "?1";
+			case TIMESTAMP -> TemporalSql.date("?1");
+			case OFFSET_TIMESTAMP, ZONE_TIMESTAMP -> "date(" + TemporalSql.date(toTimestamp(from)) + ")";
+			default -> "cast(?1 as date)";
 		};
 	}
 
@@ -39,19 +52,47 @@ public final class CastPatterns {
 		return switch (from) {
 			case TIME -> "?1";
 			case DATE -> "'00:00:00" + TemporalSql.NO_FRACTION + "'";
-			case TIMESTAMP, OFFSET_TIMESTAMP, ZONE_TIMESTAMP -> "substr(?1,12,18)";
-			default -> TemporalSql.completedTime("?1");
+			case TIMESTAMP -> "substr(" + TemporalSql.timestamp("?1") + ",12,18)";
+			case OFFSET_TIMESTAMP, ZONE_TIMESTAMP -> "substr(" + toTimestamp(from) + ",12,18)";
+			default -> "cast(?1 as time)";
 		};
 	}
 
 	private static String toTimestamp(CastType from) {
 		return switch (from) {
 			case TIMESTAMP -> "?1";
-			case OFFSET_TIMESTAMP, ZONE_TIMESTAMP -> "substr(?1,1,29)";
-			case DATE -> "(?1||'" + TemporalSql.MIDNIGHT + "')";
-			case TIME -> "(date('now','localtime')||' '||?1)";
-			default -> TemporalSql.completedTimestamp("?1");
+			case OFFSET_TIMESTAMP, ZONE_TIMESTAMP -> TemporalSql.toLocal("?1");
+			case DATE -> TemporalSql.timestamp(TemporalSql.date("?1") + "||'" + TemporalSql.MIDNIGHT + "'");
+			case TIME -> TemporalSql.timestamp("date('now','localtime')||' '||?1");
+			default -> TemporalSql.timestamp("rtrim(" + TemporalSql.timestamp("?1") + ",'Z')");
 		};
+	}
+
+	private static String toInstant(CastType from) {
+		return switch (from) {
+			case OFFSET_TIMESTAMP, ZONE_TIMESTAMP -> "?1";
+			case TIMESTAMP, DATE, TIME -> TemporalSql.toInstant(toTimestamp(from));
+			default -> TemporalSql.withZ("cast(?1 as timestamp with time zone)");
+		};
+	}
+
+	private static @Nullable String toText(CastType from) {
+		return switch (from) {
+			case BOOLEAN -> "case ?1 when 1 then 'true' when 0 then 'false' end";
+			case TIME -> shortest("cast(?1 as time)", "HH:mm:ss");
+			case TIMESTAMP -> shortest(TemporalSql.timestamp("?1"), WHOLE_SECONDS);
+			case OFFSET_TIMESTAMP, ZONE_TIMESTAMP -> "(" + shortest(toTimestamp(from), WHOLE_SECONDS) + "||"
+					+ TemporalSql.offsetText(TemporalSql.offset("?1"), ":", false) + ")";
+			default -> null;
+		};
+	}
+
+	/**
+	 * Return a time without the zeros at the end of its fraction.
+	 */
+	private static String shortest(String sql, String wholeSeconds) {
+		int length = wholeSeconds.length();
+		return "(substr(" + sql + ",1," + length + ")||rtrim(substr(" + sql + "," + (length + 1) + "),'.0'))";
 	}
 
 	private static @Nullable String toBoolean(CastType from) {

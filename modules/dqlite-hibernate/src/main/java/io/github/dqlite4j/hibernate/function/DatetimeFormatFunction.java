@@ -30,8 +30,10 @@ final class DatetimeFormatFunction extends FormatFunction {
 		Expression datetime = (Expression) sqlAstArguments.get(0);
 		String pattern = pattern(sqlAstArguments.get(1));
 		String timestamp = TemporalKind.isTime(datetime) ? TemporalSql.onSomeDay("?1") : "?1";
-		new PatternRenderer(new DatetimePattern(timestamp).toSql(pattern)).render(sqlAppender, List.of(datetime),
-				walker);
+		DatetimePattern converter = TemporalKind.needsZone(datetime)
+				? new DatetimePattern(TemporalSql.toLocal("?1"), TemporalSql.offset("?1"))
+				: new DatetimePattern(timestamp, "0");
+		new PatternRenderer(converter.toSql(pattern)).render(sqlAppender, List.of(datetime), walker);
 	}
 
 	private static String pattern(SqlAstNode argument) {

@@ -24,12 +24,16 @@ final class DatetimePattern {
 
 	private final String timestamp;
 
+	private final String offset;
+
 	/**
 	 * Create a converter for a temporal value.
 	 * @param timestamp the SQL for the value as a timestamp
+	 * @param offset the SQL for its offset in seconds
 	 */
-	DatetimePattern(String timestamp) {
+	DatetimePattern(String timestamp, String offset) {
 		this.timestamp = timestamp;
+		this.offset = offset;
 	}
 
 	/**
@@ -77,13 +81,17 @@ final class DatetimePattern {
 			case 'a' -> "case when " + value("%H") + "<12 then 'AM' else 'PM' end";
 			case 'E' -> name("%w", DAYS, 0, count);
 			case 'e' -> "(" + value("%w") + "+1)";
-			case 'w' -> padded(TemporalExtraction.pattern(TemporalUnit.WEEK).replace("?2", this.timestamp), count);
+			case 'w' -> padded(TemporalExtraction.pattern(TemporalUnit.WEEK, this.timestamp), count);
 			case 'Q', 'q' -> "((" + value("%m") + "+2)/3)";
-			case 'x' -> quoted((count < ABBREVIATION) ? "+0000".substring(0, 2 * count + 1) : "+00:00");
-			case 'X' -> "'Z'";
+			case 'x' -> offset(count);
+			case 'X' -> "case " + this.offset + " when 0 then 'Z' else " + offset(count) + " end";
 			default -> throw new IllegalArgumentException(
 					"The format '" + pattern + "' contains the letter " + letter + ", which dqlite does not support");
 		};
+	}
+
+	private String offset(int count) {
+		return TemporalSql.offsetText(this.offset, (count < ABBREVIATION) ? "" : ":", count > 1);
 	}
 
 	private String value(String format) {

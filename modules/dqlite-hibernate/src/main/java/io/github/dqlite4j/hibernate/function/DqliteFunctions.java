@@ -72,6 +72,11 @@ public final class DqliteFunctions {
 			.setArgumentListSignature("()")
 			.register();
 		this.registry.registerAlternateKey("random", "rand");
+		// the driver rounds decimals exactly, and to tens
+		this.registry
+			.registerUnaryBinaryPattern("round", "round(?1)", "round(cast(?1 as numeric),?2)",
+					FunctionParameterType.NUMERIC, FunctionParameterType.INTEGER, this.types)
+			.setArgumentListSignature("(NUMERIC number[, INTEGER places])");
 		this.registry.register("trunc", new TruncateFunction(this.types));
 		this.registry.registerAlternateKey("truncate", "trunc");
 	}
@@ -130,6 +135,8 @@ public final class DqliteFunctions {
 	private void registerTemporal() {
 		this.registry.register("current_timestamp", new CurrentTimestampFunction(this.types));
 		this.registry.register("timestampadd", new DurationAwareTimestampadd(this.dialect, this.types));
+		this.registry.register("timestampdiff", new ZoneAwareTimestampdiff(this.dialect, this.types));
+		this.registry.register("extract", new ZoneAwareExtract(this.dialect, this.types));
 		this.registry.register("format", new DatetimeFormatFunction(this.types));
 		this.registry.registerAlternateKey("date_trunc", "trunc");
 	}

@@ -11,21 +11,21 @@ import org.hibernate.query.sqm.produce.function.internal.PatternRenderer;
 import org.hibernate.sql.ast.SqlAstTranslator;
 import org.hibernate.sql.ast.spi.SqlAppender;
 import org.hibernate.sql.ast.tree.SqlAstNode;
+import org.hibernate.sql.ast.tree.expression.DurationUnit;
 import org.hibernate.sql.ast.tree.expression.Expression;
+import org.hibernate.sql.ast.tree.expression.FunctionExpression;
 import org.hibernate.type.descriptor.jdbc.JdbcType;
 import org.hibernate.type.spi.TypeConfiguration;
 
 /**
- * {@code timestampadd} for durations that are stored in nanoseconds. Hibernate assumes
- * seconds for stored durations, which is only correct for SQL intervals.
+ * {@code timestampadd} for instants, and for durations that are stored in nanoseconds.
+ * Hibernate assumes seconds for stored durations, which is only correct for SQL
+ * intervals.
  */
 final class DurationAwareTimestampadd extends TimestampaddFunction {
 
-	private final Dialect dialect;
-
 	DurationAwareTimestampadd(Dialect dialect, TypeConfiguration typeConfiguration) {
 		super(dialect, typeConfiguration);
-		this.dialect = dialect;
 	}
 
 	@Override
@@ -33,15 +33,22 @@ final class DurationAwareTimestampadd extends TimestampaddFunction {
 			SqlAstTranslator<?> walker) {
 		Expression magnitude = (Expression) arguments.get(1);
 		JdbcType type = magnitude.getExpressionType().getSingleJdbcMapping().getJdbcType();
-		if (type instanceof DurationJdbcType) {
-			Expression to = (Expression) arguments.get(2);
-			new PatternRenderer(this.dialect.timestampaddPattern(TemporalUnit.NANOSECOND,
-					TypeConfiguration.getSqlTemporalType(to.getExpressionType()), null))
-				.render(sqlAppender, arguments, walker);
+		TemporalUnit unit = (type instanceof DurationJdbcType) ? TemporalUnit.NANOSECOND
+				: ((DurationUnit) arguments.get(0)).getUnit();
+		Expression to = (Expression) arguments.get(2);
+		new PatternRenderer(pattern(unit, to, walker)).render(sqlAppender, arguments, walker);
+	}
+
+	private static String pattern(TemporalUnit unit, Expression to, SqlAstTranslator<?> walker) {
+		if (TemporalKind.isInstant(to)) {
+			return TemporalArithmetic.addToInstant(unit, "?3");
 		}
-		else {
-			super.render(sqlAppender, arguments, returnType, walker);
+		if (to instanceof FunctionExpression && !TemporalKind.isDate(to) && !TemporalKind.isTime(to)
+				&& walker instanceof MomentComparison comparison && comparison.isComparingMoments()) {
+			// it may be the current time, which is an instant here
+			return TemporalArithmetic.addToInstant(unit, TemporalSql.toInstant("?3"));
 		}
+		return TemporalArithmetic.add(unit, TypeConfiguration.getSqlTemporalType(to.getExpressionType()));
 	}
 
 }

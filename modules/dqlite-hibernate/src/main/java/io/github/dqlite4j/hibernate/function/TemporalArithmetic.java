@@ -25,10 +25,23 @@ public final class TemporalArithmetic {
 	 * {@code ?3}
 	 */
 	public static String add(TemporalUnit unit, TemporalType type) {
+		String sum = addToTimestamp(unit, TemporalSql.asTimestamp("?3", type));
 		return switch (type) {
-			case DATE -> TemporalSql.date(addToTimestamp(unit, "?3"));
-			case TIME -> "substr(" + addToTimestamp(unit, TemporalSql.onSomeDay("?3")) + ",12)";
-			case TIMESTAMP -> addToTimestamp(unit, "?3");
+			case DATE -> "date(" + TemporalSql.date(sum) + ")";
+			case TIME -> "substr(" + sum + ",12)";
+			case TIMESTAMP -> TemporalSql.timestamp(sum);
+		};
+	}
+
+	/**
+	 * Return the pattern that adds an amount to an instant. Days and months are those of
+	 * the JVM's time zone, so a day may have 23 hours.
+	 */
+	static String addToInstant(TemporalUnit unit, String instant) {
+		return switch (unit) {
+			case YEAR, QUARTER, MONTH, WEEK, DAY ->
+				TemporalSql.toInstant(addToTimestamp(unit, TemporalSql.toLocal(instant)));
+			default -> TemporalSql.withZ(addToTimestamp(unit, TemporalSql.utc(instant)));
 		};
 	}
 
@@ -78,13 +91,11 @@ public final class TemporalArithmetic {
 	 * Return the pattern for the difference between two temporal values, in complete
 	 * units, except for seconds, which have a fraction.
 	 * @param unit the unit of the result
-	 * @param fromType the type of the first value
-	 * @param toType the type of the second value
-	 * @return a pattern with the first value as {@code ?2} and the second as {@code ?3}
+	 * @param from the SQL for the first timestamp
+	 * @param to the SQL for the second timestamp
+	 * @return the pattern
 	 */
-	public static String difference(TemporalUnit unit, TemporalType fromType, TemporalType toType) {
-		String from = (fromType == TemporalType.TIME) ? TemporalSql.onSomeDay("?2") : "?2";
-		String to = (toType == TemporalType.TIME) ? TemporalSql.onSomeDay("?3") : "?3";
+	public static String difference(TemporalUnit unit, String from, String to) {
 		return switch (unit) {
 			case YEAR -> "(" + months(from, to) + "/12)";
 			case QUARTER -> "(" + months(from, to) + "/3)";

@@ -14,31 +14,32 @@ public final class TemporalExtraction {
 	/**
 	 * Return the pattern for a field.
 	 * @param unit the field
-	 * @return a pattern with the temporal value as {@code ?2}
+	 * @param sql the SQL for the temporal value
+	 * @return the pattern
 	 */
-	public static String pattern(TemporalUnit unit) {
+	public static String pattern(TemporalUnit unit, String sql) {
 		return switch (unit) {
-			case YEAR -> integer("%Y");
-			case MONTH -> integer("%m");
-			case DAY, DAY_OF_MONTH -> integer("%d");
-			case HOUR -> integer("%H");
-			case MINUTE -> integer("%M");
+			case YEAR -> integer("%Y", sql);
+			case MONTH -> integer("%m", sql);
+			case DAY, DAY_OF_MONTH -> integer("%d", sql);
+			case HOUR -> integer("%H", sql);
+			case MINUTE -> integer("%M", sql);
 			// strftime('%f') rounds to milliseconds,
 			// so use the text after the second colon
-			case SECOND -> "cast(substr(?2,instr(?2,':')+4) as real)";
-			case QUARTER -> "((" + integer("%m") + "+2)/3)";
-			case WEEK -> "((strftime('%j',date(" + TemporalSql.date("?2") + ",'-3 days','weekday 4'))-1)/7+1)";
-			case DAY_OF_WEEK -> "(" + integer("%w") + "+1)";
-			case DAY_OF_YEAR -> integer("%j");
-			case EPOCH -> TemporalSql.epochSecond("?2");
+			case SECOND -> "cast(substr(" + sql + ",instr(" + sql + ",':')+4) as real)";
+			case QUARTER -> "((" + integer("%m", sql) + "+2)/3)";
+			case WEEK -> "((strftime('%j',date(" + TemporalSql.date(sql) + ",'-3 days','weekday 4'))-1)/7+1)";
+			case DAY_OF_WEEK -> "(" + integer("%w", sql) + "+1)";
+			case DAY_OF_YEAR -> integer("%j", sql);
+			case EPOCH -> TemporalSql.epochSecond(sql);
 			// values with a time zone are stored in UTC
 			case TIMEZONE_HOUR, TIMEZONE_MINUTE -> "0";
 			default -> throw new UnsupportedOperationException("dqlite can't extract " + unit + " from a date or time");
 		};
 	}
 
-	private static String integer(String format) {
-		return "cast(strftime('" + format + "'," + TemporalSql.wholeSeconds("?2") + ") as integer)";
+	private static String integer(String format, String sql) {
+		return "cast(strftime('" + format + "'," + TemporalSql.wholeSeconds(sql) + ") as integer)";
 	}
 
 }

@@ -1,11 +1,15 @@
 package io.github.dqlite4j.hibernate.function;
 
+import java.time.ZoneOffset;
+
 import org.hibernate.metamodel.mapping.JdbcMappingContainer;
+import org.hibernate.sql.ast.tree.expression.ColumnReference;
 import org.hibernate.sql.ast.tree.expression.Expression;
+import org.hibernate.sql.ast.tree.expression.FunctionExpression;
 import org.hibernate.type.SqlTypes;
 
 /**
- * Distinguishes dates and times of day from timestamps.
+ * Distinguishes dates, times of day and instants from local timestamps.
  */
 final class TemporalKind {
 
@@ -26,6 +30,31 @@ final class TemporalKind {
 			case SqlTypes.DATE, SqlTypes.LOCAL_DATE -> true;
 			default -> false;
 		};
+	}
+
+	static boolean isInstant(Expression expression) {
+		return switch (typeCode(expression)) {
+			case SqlTypes.TIMESTAMP_UTC, SqlTypes.TIMESTAMP_WITH_TIMEZONE, SqlTypes.INSTANT, SqlTypes.OFFSET_DATE_TIME,
+					SqlTypes.ZONED_DATE_TIME ->
+				true;
+			default -> false;
+		};
+	}
+
+	/**
+	 * Return whether the fields of a value are those in the JVM's time zone. They are not
+	 * if Hibernate has added the offset from a column of its own.
+	 */
+	static boolean needsZone(Expression expression) {
+		boolean shifted = expression instanceof FunctionExpression function
+				&& function.getFunctionName().equals("timestampadd")
+				&& function.getArguments().get(1) instanceof Expression amount && isOffset(amount);
+		return isInstant(expression) && !shifted;
+	}
+
+	private static boolean isOffset(Expression expression) {
+		ColumnReference column = expression.getColumnReference();
+		return column != null && column.getJdbcMapping().getJavaTypeDescriptor().getJavaTypeClass() == ZoneOffset.class;
 	}
 
 	private static int typeCode(Expression expression) {

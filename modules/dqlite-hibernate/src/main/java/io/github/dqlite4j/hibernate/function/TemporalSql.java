@@ -1,10 +1,12 @@
 package io.github.dqlite4j.hibernate.function;
 
+import jakarta.persistence.TemporalType;
+
 /**
  * SQL on the ISO text in which dates and times are stored: {@code yyyy-MM-dd},
- * {@code HH:mm:ss.fffffffff} and {@code yyyy-MM-dd HH:mm:ss.fffffffff}. There are always
- * nine fractional digits, so that text and time have the same order. Instants are in UTC
- * and end with {@code Z}, which functions preserve.
+ * {@code HH:mm:ss.fffffffff} and {@code yyyy-MM-dd HH:mm:ss.fffffffff}. Instants are in
+ * UTC and end with {@code Z}. The driver translates casts to these types: they complete a
+ * shorter spelling, such as that of a default, and apply the JVM's time zone.
  * <p>
  * SQLite's own functions calculate in milliseconds and round. The fraction is therefore
  * removed before a calculation and appended afterwards.
@@ -18,6 +20,83 @@ public final class TemporalSql {
 	public static final String MIDNIGHT = " 00:00:00.000000000";
 
 	private TemporalSql() {
+	}
+
+	/**
+	 * Return a value as a timestamp with all its digits.
+	 * @param sql a date, time or timestamp
+	 * @param type which of them it is
+	 * @return SQL for a timestamp
+	 */
+	// Hibernate's SPI still uses jakarta.persistence.TemporalType
+	@SuppressWarnings("deprecation")
+	public static String asTimestamp(String sql, TemporalType type) {
+		return switch (type) {
+			case DATE -> "(" + date(sql) + "||'" + MIDNIGHT + "')";
+			case TIME -> onSomeDay("cast(" + sql + " as time)");
+			case TIMESTAMP -> timestamp(sql);
+		};
+	}
+
+	static String timestamp(String sql) {
+		return "cast(" + sql + " as timestamp)";
+	}
+
+	/**
+	 * Return an instant as a plain text. The driver would otherwise apply a time zone if
+	 * it is read from or written to a column that is declared as {@code timestamp}.
+	 * @param sql an instant
+	 * @return SQL for the same text
+	 */
+	public static String withoutZone(String sql) {
+		return "(" + sql + "||'')";
+	}
+
+	/**
+	 * Return an instant with all its digits.
+	 */
+	static String utc(String instant) {
+		return "cast(" + withoutZone(instant) + " as timestamp with time zone)";
+	}
+
+	/**
+	 * Return the local time of an instant.
+	 * @param instant an instant
+	 * @return SQL for a timestamp in the JVM's time zone
+	 */
+	public static String toLocal(String instant) {
+		return timestamp("rtrim(" + timestamp(utc(instant)) + ",'Z')");
+	}
+
+	/**
+	 * Return the instant of a local time.
+	 * @param local a timestamp in the JVM's time zone, or one that ends with {@code Z}
+	 * @return SQL for an instant, as a {@linkplain #withoutZone plain text}
+	 */
+	public static String toInstant(String local) {
+		return withZ("cast(" + timestamp(local) + " as timestamp with time zone)");
+	}
+
+	static String withZ(String utc) {
+		return "(rtrim(" + utc + ",'Z')||'Z')";
+	}
+
+	/**
+	 * Return the seconds by which the JVM's time zone is ahead of UTC at an instant.
+	 */
+	static String offset(String instant) {
+		return "(" + epochSecond(toLocal(instant)) + "-" + epochSecond(utc(instant)) + ")";
+	}
+
+	/**
+	 * Return the sign and the hours of an offset, such as {@code +01}, and its minutes.
+	 * @param separator what stands before the minutes
+	 * @param always whether to write the minutes if they are zero
+	 */
+	static String offsetText(String seconds, String separator, boolean always) {
+		String minutes = "printf('" + separator + "%02d',abs(" + seconds + ")/60%60)";
+		return "(case when " + seconds + "<0 then '-' else '+' end||printf('%02d',abs(" + seconds + ")/3600)||"
+				+ (always ? minutes : "replace(" + minutes + ",'" + separator + "00','')") + ")";
 	}
 
 	/**

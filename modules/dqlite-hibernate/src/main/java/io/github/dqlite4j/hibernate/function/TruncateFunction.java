@@ -22,15 +22,14 @@ import org.hibernate.type.spi.TypeConfiguration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code trunc} for numbers, dates and times. Weeks start on Monday.
+ * {@code trunc} for numbers, dates and times. Weeks start on Monday, and the days of
+ * instants at midnight in the JVM's time zone.
  */
 final class TruncateFunction extends TruncFunction {
 
 	private static final String NUMBER = "trunc(?1)";
 
-	// a product of doubles may be just below the exact integer: 1.15*100 is
-	// 114.99999999999999
-	private static final String NUMBER_WITH_PLACES = "(trunc(round(?1*pow(10,?2),6))/pow(10,?2))";
+	private static final String NUMBER_WITH_PLACES = "trunc(cast(?1 as numeric),?2)";
 
 	private static final ArgumentTypesValidator DATETIME_ARGUMENTS = new ArgumentTypesValidator(
 			StandardArgumentsValidators.exactly(2), FunctionParameterType.TEMPORAL,
@@ -62,10 +61,26 @@ final class TruncateFunction extends TruncFunction {
 
 		private String pattern(Expression datetime) {
 			if (TemporalKind.isTime(datetime)) {
-				return "substr(" + timestamp(TemporalSql.onSomeDay("?1")) + ",12)";
+				return "substr(" + timestamp(TemporalSql.onSomeDay("cast(?1 as time)")) + ",12)";
 			}
-			return TemporalKind.isDate(datetime) ? TemporalSql.date(timestamp("?1"))
-					: "(" + timestamp("?1") + "||" + TemporalSql.zone("?1") + ")";
+			if (TemporalKind.isInstant(datetime)) {
+				return instant(TemporalSql.utc("?1"), TemporalSql.toLocal("?1"));
+			}
+			String complete = TemporalSql.timestamp("?1");
+			return TemporalKind.isDate(datetime) ? "date(" + TemporalSql.date(timestamp("?1")) + ")"
+					: TemporalSql.timestamp(timestamp(complete) + "||" + TemporalSql.zone(complete));
+		}
+
+		/**
+		 * An hour that the clocks repeat keeps its offset, which need not be whole hours.
+		 */
+		private String instant(String utc, String local) {
+			return switch (this.unit) {
+				case SECOND, MINUTE -> TemporalSql.withZ(timestamp(utc));
+				case HOUR -> "(datetime(substr(" + utc + ",1,16),'-'||substr(" + local + ",15,2)||' minutes')||'"
+						+ TemporalSql.NO_FRACTION + "Z')";
+				default -> TemporalSql.toInstant(timestamp(local));
+			};
 		}
 
 		private String timestamp(String sql) {

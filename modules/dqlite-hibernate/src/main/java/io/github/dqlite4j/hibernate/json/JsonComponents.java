@@ -63,6 +63,7 @@ final class JsonComponents {
 			case SqlTypes.TIMESTAMP, SqlTypes.TIMESTAMP_UTC, SqlTypes.TIMESTAMP_WITH_TIMEZONE ->
 				"replace(" + value + ",' ','T')";
 			case SqlTypes.BINARY, SqlTypes.VARBINARY, SqlTypes.LONG32VARBINARY, SqlTypes.BLOB -> "hex(" + value + ")";
+			case SqlTypes.NUMERIC, SqlTypes.DECIMAL -> "json(cast(" + value + " as text))";
 			case SqlTypes.JSON, SqlTypes.JSON_ARRAY -> "json(" + value + ")";
 			default -> value;
 		};

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The column type of decimals: {@code decimal(p,s)} or {@code decimal_text(p,s)}, see
- * {@link DecimalStorage}.
+ * {@link DecimalStorage}. A cast rounds to its scale, which is 2 by default.
  */
 public final class DecimalDdlType extends DdlTypeImpl {
 
@@ -22,7 +22,7 @@ public final class DecimalDdlType extends DdlTypeImpl {
 	 * @param dialect the dialect
 	 */
 	public DecimalDdlType(int typeCode, Dialect dialect) {
-		super(typeCode, TEXT_PATTERN, "numeric", dialect);
+		super(typeCode, TEXT_PATTERN, "numeric($p,$s)", dialect);
 	}
 
 	@Override

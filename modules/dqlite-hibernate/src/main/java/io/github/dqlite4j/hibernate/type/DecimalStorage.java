@@ -8,8 +8,6 @@ import org.jspecify.annotations.Nullable;
  * SQLite converts values of a {@code decimal(p,s)} column to a 64-bit integer or a
  * double. A double is exact up to 15 decimal digits, and such a column is compared,
  * sorted and indexed as a number. Columns with more digits are stored as text.
- * Hibernate's dialect converts them where they are compared; in native SQL use
- * {@code cast(x as numeric)}.
  */
 public enum DecimalStorage {
 

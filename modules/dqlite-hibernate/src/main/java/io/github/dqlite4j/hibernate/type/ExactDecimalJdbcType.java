@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain DecimalStorage storages}.
  * <p>
  * They are bound as text, which a numeric column converts to a number. Numbers have no
- * trailing zeros, so these are restored from the scale of the column: 12.30 in a column
- * of scale 2 is read as 12.30.
+ * trailing zeros, so these are restored from the scale of the attribute, even if the
+ * column declares none. What the driver calculates is text, and has its own scale.
  */
 public final class ExactDecimalJdbcType extends DqliteJdbcType<BigDecimal> implements AdjustableJdbcType {
 
@@ -100,8 +100,7 @@ public final class ExactDecimalJdbcType extends DqliteJdbcType<BigDecimal> imple
 
 	@Override
 	protected <X> X fromJdbc(JavaType<X> javaType, BigDecimal value, WrapperOptions options) {
-		BigDecimal scaled = (value.scale() < this.scale) ? value.setScale(this.scale, RoundingMode.UNNECESSARY) : value;
-		return javaType.wrap(scaled, options);
+		return javaType.wrap(value, options);
 	}
 
 	@Override
@@ -112,23 +111,19 @@ public final class ExactDecimalJdbcType extends DqliteJdbcType<BigDecimal> imple
 	/**
 	 * {@inheritDoc}
 	 * <p>
-	 * Only the exact digits of a double are used, so the sum of 0.1 and 0.2 is 0.3.
+	 * Only the exact digits of a double are used, because a node with only SQLite's
+	 * functions calculates with doubles.
 	 */
 	@Override
 	protected @Nullable BigDecimal get(ResultSet resultSet, int index, WrapperOptions options) throws SQLException {
 		Number value = resultSet.getObject(index, Number.class);
-		if (value instanceof Long number) {
-			return BigDecimal.valueOf(number);
+		BigDecimal decimal = resultSet.getBigDecimal(index);
+		if (value instanceof Double number && Double.isFinite(number)
+				&& BigDecimal.valueOf(number).precision() > EXACT_DIGITS_OF_A_DOUBLE) {
+			decimal = decimal.round(new MathContext(EXACT_DIGITS_OF_A_DOUBLE)).stripTrailingZeros();
 		}
-		if (!(value instanceof Double number) || number.isInfinite()) {
-			return resultSet.getBigDecimal(index);
-		}
-		BigDecimal decimal = BigDecimal.valueOf(number);
-		if (decimal.precision() <= EXACT_DIGITS_OF_A_DOUBLE) {
-			return decimal;
-		}
-		BigDecimal rounded = decimal.round(new MathContext(EXACT_DIGITS_OF_A_DOUBLE)).stripTrailingZeros();
-		return (rounded.scale() < 0) ? rounded.setScale(0) : rounded;
+		boolean lostZeros = (value instanceof Long || value instanceof Double) && decimal.scale() < this.scale;
+		return lostZeros ? decimal.setScale(this.scale, RoundingMode.UNNECESSARY) : decimal;
 	}
 
 	@Override

@@ -23,7 +23,13 @@ public final class TextInstantJdbcType extends DqliteTemporalJdbcType<OffsetDate
 	private static final long serialVersionUID = 1L;
 
 	private TextInstantJdbcType() {
-		super(SqlTypes.TIMESTAMP_UTC, OffsetDateTime.class, TemporalType.TIMESTAMP);
+		// HQL assigns current_timestamp only to attributes with its JDBC type
+		super(SqlTypes.TIMESTAMP, OffsetDateTime.class, TemporalType.TIMESTAMP);
+	}
+
+	@Override
+	public int getDefaultSqlTypeCode() {
+		return SqlTypes.TIMESTAMP_UTC;
 	}
 
 	@Override

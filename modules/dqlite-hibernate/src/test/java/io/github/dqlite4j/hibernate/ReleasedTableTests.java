@@ -1,0 +1,143 @@
+package io.github.dqlite4j.hibernate;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TimeZone;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import org.hibernate.SessionFactory;
+import org.hibernate.query.SelectionQuery;
+import org.hibernate.resource.jdbc.spi.StatementInspector;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tables that follow the dialect or the manual of an earlier release keep their values
+ * and their indexes.
+ */
+@ExtendWith(DqliteExtension.class)
+class ReleasedTableTests {
+
+	private final List<String> statements = new ArrayList<>();
+
+	@Test
+	void decimalsInATextColumnAreNumbers(TestDatabase database) {
+		database.execute("create table account (id integer primary key, price text, amount text, copy, serial text)");
+		database.execute("insert into account (id, price, amount) values (1, '100.00', '100.00'), (2, '9.10', '9.10')");
+		SessionFactory factory = build(database, DecimalTests.Account.class);
+		assertThat(select(factory, "select id from account where amount > ?1", new BigDecimal("50"))).containsExactly(1L);
+		assertThat(select(factory, "select amount + ?1 from account order by amount", new BigDecimal("0.20")))
+			.containsExactly(new BigDecimal("9.30"), new BigDecimal("100.20"));
+	}
+
+	@Tag("slow")
+	@ParameterizedTest
+	@ValueSource(strings = { "text", "decimal_text(38,2)" })
+	void usesAnIndexOnTheCastOfADecimal(String type, TestDatabase database) {
+		database.execute("create table account (id integer primary key, price, amount " + type + ", copy, serial)");
+		database.execute("create index by_amount on account (cast(amount as numeric))");
+		database.execute("insert into account (id, amount) values (1, '100.00'), (2, '9.10')");
+		SessionFactory factory = build(database, DecimalTests.Account.class);
+		assertThat(select(factory, "select id from account where amount = ?1", new BigDecimal("9.1"))).containsExactly(2L);
+		assertThat(plan(factory, new BigDecimal("9.1"))).contains("SEARCH", "by_amount");
+	}
+
+	@Tag("slow")
+	@ParameterizedTest
+	@ValueSource(strings = { "text", "decimal_text(38,0)" })
+	void usesTheIndexOfALongInteger(String type, TestDatabase database) {
+		database.execute("create table account (id integer primary key, price, amount, copy, serial " + type + ")");
+		database.execute("create unique index by_serial on account (serial)");
+		database.execute("insert into account (id, serial) values (1, '123456789012345678901234567890')");
+		SessionFactory factory = build(database, DecimalTests.Account.class);
+		BigInteger serial = new BigInteger("123456789012345678901234567890");
+		assertThat(select(factory, "select id from account where serial = ?1", serial)).containsExactly(1L);
+		assertThat(plan(factory, new BigDecimal(serial))).contains("SEARCH", "by_serial");
+	}
+
+	@Test
+	void instantsStayInUtcBesideAColumnOfANewerRelease(TestDatabase database) {
+		TimeZone zone = TimeZone.getDefault();
+		TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
+		try {
+			database.execute("create table Stay (id integer primary key, arrived timestamp)");
+			database.execute("create index by_arrival on Stay (arrived)");
+			SessionFactory factory = build(database, Stay.class);
+			assertThat(database.query("select lower(type) from pragma_table_info('Stay') where name = 'departed'"))
+				.containsExactly("timestamp with time zone");
+			factory.inTransaction((session) -> {
+				session.persist(new Stay());
+				session.createMutationQuery("update Stay set arrived = departed").executeUpdate();
+			});
+			assertThat(database.query("select arrived from Stay")).containsExactly("2024-03-01 12:00:00.000000000Z");
+			assertThat(select(factory, "select id from Stay where arrived = departed")).containsExactly(1L);
+			assertThat(select(factory, "select id from Stay where arrived < current_timestamp - 1 day"))
+				.containsExactly(1L);
+			assertThat(plan(factory)).contains("SEARCH", "by_arrival");
+		}
+		finally {
+			TimeZone.setDefault(zone);
+		}
+	}
+
+	private SessionFactory build(TestDatabase database, Class<?> entity) {
+		StatementInspector inspector = (sql) -> {
+			this.statements.add(sql);
+			return sql;
+		};
+		return database.build("update", Map.of("hibernate.session_factory.statement_inspector", inspector), entity);
+	}
+
+	private static List<Object> select(SessionFactory factory, String hql, Object... values) {
+		return factory.fromSession((session) -> {
+			SelectionQuery<Object> query = session.createSelectionQuery(hql, Object.class);
+			for (int i = 0; i < values.length; i++) {
+				query.setParameter(i + 1, values[i]);
+			}
+			return query.list();
+		});
+	}
+
+	private String plan(SessionFactory factory, Object... values) {
+		String sql = "explain query plan " + this.statements.get(this.statements.size() - 1);
+		return factory.fromSession((session) -> session.doReturningWork((connection) -> {
+			try (PreparedStatement statement = connection.prepareStatement(sql)) {
+				for (int i = 0; i < values.length; i++) {
+					statement.setObject(i + 1, values[i]);
+				}
+				StringBuilder plan = new StringBuilder();
+				try (ResultSet steps = statement.executeQuery()) {
+					while (steps.next()) {
+						plan.append(steps.getString("detail")).append('\n');
+					}
+				}
+				return plan.toString();
+			}
+		}));
+	}
+
+	@Entity(name = "Stay")
+	static class Stay {
+
+		@Id
+		long id = 1;
+
+		Instant arrived;
+
+		Instant departed = Instant.parse("2024-03-01T12:00:00Z");
+
+	}
+
+}
