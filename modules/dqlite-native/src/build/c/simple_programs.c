@@ -11,7 +11,10 @@ static const char loops[] = " Next Prev SorterNext RowSetRead OpenPseudo ";
 
 static const char calls[] = " Function PureFunc AggStep ";
 
-/* Their time and their result grow no faster than their arguments. */
+/*
+ * Their time and their result grow no faster than their arguments, or have a limit, as for decimals. A trim also takes longer
+ * the more characters it looks for, which are a few in practice.
+ */
 static const char cheap_functions[] = " abs avg coalesce count current_date current_time current_timestamp date datetime ifnull"
 				      " json_array json_object julianday last_insert_rowid length lower max min nullif octet_length"
 				      " quote random round sign strftime substr substring sum time total typeof unixepoch upper"

@@ -3,8 +3,13 @@ package io.github.dqlite4j.functions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 import io.github.dqlite4j.testing.RawClient;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -149,6 +154,49 @@ class SchemaMarkTests {
 			counts.addAll(this.client.values("SELECT count(*) FROM t"));
 		}
 		assertThat(counts).containsExactly(3L, 4L, 5L);
+	}
+
+	/**
+	 * Commits are pending most of the time, because the writers share them.
+	 */
+	@Test
+	@Tag("slow")
+	void statementsSeeTheSchemaOfTheirMarkWhileOthersChangeIt() throws Exception {
+		connect(true);
+		List<Callable<Integer>> tasks = new ArrayList<>();
+		for (int i = 0; i < 4; i++) {
+			RawClient each = nodes.connect(true, "db" + databases);
+			String change = "CREATE TABLE t%1$d (a); DROP TABLE t%1$d".formatted(i);
+			tasks.add(() -> readWriteAndChange(each, change));
+		}
+		ExecutorService threads = Executors.newFixedThreadPool(tasks.size());
+		try {
+			int ran = 0;
+			for (Future<Integer> result : threads.invokeAll(tasks)) {
+				ran += result.get();
+			}
+			assertThat(ran).isPositive();
+		}
+		finally {
+			threads.shutdown();
+		}
+	}
+
+	private static int readWriteAndChange(RawClient client, String change) throws IOException {
+		String read = "SELECT schema_version | 0x8000 FROM pragma_schema_version";
+		int ran = 0;
+		for (int i = 0; i < 60; i++) {
+			int mark = markOf(client);
+			Object seen = client.mark(mark)
+				.values((i % 2 == 0) ? read : "INSERT INTO t " + read + " RETURNING a")
+				.get(0);
+			assertThat(seen).isIn(CHANGED, (long) mark);
+			ran += seen.equals(CHANGED) ? 0 : 1;
+			if (i % 3 == 0) {
+				assertThat(client.mark(0).exec(change)).isEqualTo(DONE);
+			}
+		}
+		return ran;
 	}
 
 	@Test
