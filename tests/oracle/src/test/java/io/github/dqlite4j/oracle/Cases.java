@@ -25,6 +25,8 @@ final class Cases {
 
 	private final Table other;
 
+	private final boolean strict;
+
 	private final boolean hql;
 
 	private final Function<List<Node>, Expressions> over;
@@ -38,6 +40,7 @@ final class Cases {
 		this.values = values;
 		this.table = table;
 		this.other = other;
+		this.strict = strict;
 		this.hql = hql;
 		this.over = (scope) -> hql ? new HqlExpressions(dice, values, strict, scope, other) : new Expressions(dice, values, strict, scope, other);
 		this.expressions = this.over.apply(table.scope("a."));
@@ -253,8 +256,8 @@ final class Cases {
 			case 2 -> write(changed, "insert into " + name + " (id, " + column.name() + ") values (" + this.dice.of("null", "1") + ", §)", fitting(column));
 			case 3 -> query(true, "select §" + from() + " where " + this.dice.of("a.qty = (select o.qty from " + this.other.name() + " o)",
 					this.hql ? "a.qty / 0 = 1" : "\"nmae\" <> 'a'") + " order by a.id", ID);
-			case 4, 5, 6 -> write(changed, "update " + target() + " set " + column.name() + " = § where a.id = 1", this.values.doubtful(column));
-			default -> write(changed, "insert into " + name + " (id, " + column.name() + ") values (100, §)", this.values.doubtful(column));
+			case 4, 5, 6 -> write(changed, "update " + target() + " set " + column.name() + " = § where a.id = 1", this.values.doubtful(column, this.strict));
+			default -> write(changed, "insert into " + name + " (id, " + column.name() + ") values (100, §)", this.values.doubtful(column, this.strict));
 		};
 	}
 

@@ -15,7 +15,8 @@ enum Difference {
 
 	/**
 	 * Of equal decimals with different scales, {@code DISTINCT}, {@code GROUP BY},
-	 * {@code UNION}, {@code min} and {@code max} may return another one.
+	 * {@code UNION}, {@code min} and {@code max} may return another one, and
+	 * {@code ORDER BY} may put another one first.
 	 */
 	EQUAL_DECIMALS,
 
@@ -25,7 +26,13 @@ enum Difference {
 	ORDER_OF_EVALUATION,
 
 	/**
-	 * JSON keeps its spaces and the order of its keys. Documents are compared without.
+	 * Integers are calculated with 64 bits, and checked when they are cast or stored.
+	 */
+	INTEGER_WIDTH,
+
+	/**
+	 * JSON is kept and compared as it is written. Answers are compared without spaces and
+	 * the order of keys, and {@code =} gets only documents that have one spelling.
 	 */
 	JSON_TEXT,
 
@@ -40,15 +47,32 @@ enum Difference {
 	TEXT_ORDER,
 
 	/**
-	 * Times keep nanoseconds, whatever the precision of their column. Generated values
-	 * and columns have microseconds.
+	 * Times keep nanoseconds, and are only rounded to the precision of their column with
+	 * strict. Generated ones have microseconds.
 	 */
 	NANOSECONDS,
 
 	/**
-	 * Without strict, {@code LIKE} ignores the case of ASCII letters.
+	 * Without strict, {@code LIKE} ignores the case of ASCII letters and has no default
+	 * escape.
 	 */
-	LIKE_CASE,
+	LIKE,
+
+	/**
+	 * Without strict, a text keeps the blanks that exceed the length of its column.
+	 */
+	LONG_TEXTS,
+
+	/**
+	 * A time that is cast to text or concatenated has its stored form.
+	 */
+	TIMES_AS_TEXT,
+
+	/**
+	 * A {@code Timestamp} that is compared with a date keeps its time of day, which
+	 * PostgreSQL's driver drops.
+	 */
+	TIMESTAMP_BESIDE_DATE,
 
 	/**
 	 * Without strict, {@code ->>} is text only in comparisons and concatenations.

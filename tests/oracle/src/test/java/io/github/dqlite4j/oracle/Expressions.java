@@ -1,5 +1,6 @@
 package io.github.dqlite4j.oracle;
 
+import java.sql.Timestamp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -96,7 +97,8 @@ class Expressions {
 	}
 
 	private Node choice(Type type, int depth) {
-		return switch (this.dice.below(7)) {
+		return switch (this.dice.below(8)) {
+			case 7 -> widened(type, depth);
 			case 0, 1 -> Node.of(type, "coalesce(§, §)", typed(type, depth), operand(type, depth));
 			case 2 -> Node.of(type, "nullif(§, §)", typed(type, depth), operand(type, depth));
 			case 3 -> Node.of(type, "case when § then § else § end", condition(depth), typed(type, depth), operand(type, depth));
@@ -108,6 +110,20 @@ class Expressions {
 			default -> type.hasExtremes() ? Node.of(type, "(select " + this.dice.of("min", "max") + "(§) from "
 					+ this.other.name() + " o)", otherColumn(type)) : column(type);
 		};
+	}
+
+	/**
+	 * Return a choice between a value of a type and one that is converted to it.
+	 */
+	private Node widened(Type type, int depth) {
+		Node narrow = switch (type) {
+			case DECIMAL -> this.dice.oneIn(2) ? this.values.literal(INTEGER) : typed(INTEGER, depth);
+			case TIMESTAMP -> typed(DATE, depth);
+			case INSTANT -> typed(TIMESTAMP, depth);
+			default -> typed(type, depth);
+		};
+		return this.dice.oneIn(2) ? Node.of(type, "coalesce(§, §)", typed(type, depth), narrow)
+				: Node.of(type, "case when § then § else § end", condition(0), narrow, typed(type, depth));
 	}
 
 	Node number(int depth) {
@@ -173,11 +189,27 @@ class Expressions {
 	Node toText(int depth) {
 		return switch (this.dice.below(6)) {
 			case 0 -> Node.of(TEXT, "('No. ' || § + §)", typed(INTEGER, 0), number(0));
-			case 1 -> Node.of(TEXT, "(§ || §)", typed(TEXT, 0), typed(type(), depth));
+			case 1 -> Node.of(TEXT, "(§ || §)", typed(TEXT, 0), printable(depth));
 			case 2 -> this.strict ? member() : Node.of(TEXT, "('' || (§))", member());
 			case 3 -> Node.of(TEXT, "cast(§ as varchar)", typed(DECIMAL, depth));
-			default -> Node.of(TEXT, this.dice.of("cast(§ as text)", "cast(§ as varchar(50))"), typed(type(), depth));
+			default -> Node.of(TEXT, this.dice.of("cast(§ as text)", "cast(§ as varchar(50))"), printable(depth));
 		};
+	}
+
+	/**
+	 * See {@link Difference#TIMES_AS_TEXT}.
+	 */
+	Node printable(int depth) {
+		Type type = type();
+		return typed((type == TIME || type == TIMESTAMP || type == INSTANT) ? DECIMAL : type, depth);
+	}
+
+	/**
+	 * See {@link Difference#TIMESTAMP_BESIDE_DATE}.
+	 */
+	private Node besideDate(int depth) {
+		Node time = operand(TIMESTAMP, depth);
+		return (time.value() instanceof Timestamp timestamp) ? Node.parameter(TIMESTAMP, timestamp.toLocalDateTime()) : time;
 	}
 
 	private Node member() {
@@ -246,13 +278,17 @@ class Expressions {
 	}
 
 	private Node like(String not) {
-		Node pattern = this.values.spell(TEXT, this.dice.of("mü%", "%LL%", "%иван%", "É%", "_zil", "an%", "%a", "a_b", "a\\_b", "%\\%", "%ß%", "%"));
+		String pattern = this.dice.of("mü%", "%LL%", "%иван%", "É%", "_zil", "an%", "%a", "a_b", "a\\_b", "%\\%", "%ß%", "%");
 		List<String> forms = new ArrayList<>(List.of("(lower(§) like lower(§))", "(upper(§) like upper(§))",
 				"(upper(§) like upper(§) escape '\\')", "(§ ilike §)"));
 		if (this.strict) {
 			forms.addAll(List.of("(§ like §)", "(lower(§) like §)"));
 		}
-		return Node.of(BOOLEAN, this.dice.among(forms).replaceFirst("i?like", not + "$0"), column(TEXT), pattern);
+		else if (pattern.contains("\\")) {
+			// Difference.LIKE
+			forms.removeIf((form) -> !form.contains("escape"));
+		}
+		return Node.of(BOOLEAN, this.dice.among(forms).replaceFirst("i?like", not + "$0"), column(TEXT), this.values.spell(TEXT, pattern));
 	}
 
 	/**
@@ -263,7 +299,7 @@ class Expressions {
 		return switch (this.dice.below(7)) {
 			case 0, 1 -> Node.of(BOOLEAN, template, typed(DECIMAL, depth), operand(INTEGER, depth));
 			case 2 -> Node.of(BOOLEAN, template, typed(INTEGER, depth), operand(DECIMAL, depth));
-			case 3 -> Node.of(BOOLEAN, template, typed(DATE, depth), operand(TIMESTAMP, depth));
+			case 3 -> Node.of(BOOLEAN, template, typed(DATE, depth), besideDate(depth));
 			case 4 -> Node.of(BOOLEAN, template, typed(this.dice.oneIn(2) ? TIMESTAMP : INSTANT, depth), operand(DATE, depth));
 			case 5 -> Node.of(BOOLEAN, template, typed(INSTANT, depth), operand(TIMESTAMP, depth));
 			default -> Node.of(BOOLEAN, template, typed(TIMESTAMP, depth), typed(INSTANT, depth));
@@ -275,7 +311,7 @@ class Expressions {
 			case 0 -> Node.of(BOOLEAN, this.dice.of("§", "(not §)", "(§ is true)", "(§ is not false)"), column(BOOLEAN));
 			case 1 -> Node.of(BOOLEAN, "(§ = §)", member(), this.values.spell(TEXT, this.dice.of("5", "true", "1.10", "10", "Müller", "9")));
 			case 2 -> Node.of(BOOLEAN, "(cast(§ ->> 'n' as numeric(10,2)) " + comparison() + " §)", column(JSON), number(0));
-			case 3 -> Node.of(BOOLEAN, "(§ = §)", column(JSON), this.values.any(JSON));
+			case 3 -> Node.of(BOOLEAN, "(§ = §)", column(JSON), this.values.spell(JSON, this.values.documentWithOneSpelling()));
 			case 4 -> Node.of(BOOLEAN, "(§ " + comparison() + " '" + this.dice.of("10", "0.10", "19.99") + "')", typed(DECIMAL, 1));
 			default -> Node.of(BOOLEAN, "((§, a.id) " + comparison() + " (§, 3))", column(type), this.values.any(type));
 		};

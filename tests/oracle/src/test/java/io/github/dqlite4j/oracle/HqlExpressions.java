@@ -1,5 +1,6 @@
 package io.github.dqlite4j.oracle;
 
+import java.time.ZoneId;
 import java.util.List;
 
 import static io.github.dqlite4j.oracle.Type.BOOLEAN;
@@ -46,13 +47,18 @@ final class HqlExpressions extends Expressions {
 
 	@Override
 	Node toText(int depth) {
-		return Node.of(TEXT, "cast(§ as String)", typed(this.dice.oneIn(2) ? DECIMAL : type(), depth));
+		return Node.of(TEXT, "cast(§ as String)", printable(depth));
 	}
 
 	@Override
 	Node time(Type type, int depth) {
 		if (type == TIME) {
-			return Node.of(TIME, "cast(§ as LocalTime)", typed(TIMESTAMP, depth));
+			// on PostgreSQL, Hibernate rounds this cast to seconds
+			return Node.of(TIME, "cast(trunc(§, second) as LocalTime)", typed(TIMESTAMP, depth));
+		}
+		if (type == INSTANT && !ZoneId.systemDefault().getId().equals("UTC")) {
+			// on PostgreSQL, Hibernate's result is off by the zone's offset
+			return column(type);
 		}
 		if (type != INSTANT && this.dice.oneIn(3)) {
 			return (type == DATE) ? Node.of(DATE, "cast(§ as LocalDate)", typed(this.dice.oneIn(2) ? TIMESTAMP : INSTANT, depth))

@@ -73,8 +73,9 @@ record Node(Type type, String template, List<Node> children, Object value, Set<T
 	 * Return whether a column, a parameter or a cast makes this a decimal.
 	 */
 	boolean isDeclaredDecimal() {
+		List<Node> sources = this.template.startsWith("nullif") ? this.children.subList(0, 1) : this.children;
 		return this.type == Type.DECIMAL
-				&& (is(Trait.DECLARED) || this.children.stream().anyMatch(Node::isDeclaredDecimal));
+				&& (is(Trait.DECLARED) || sources.stream().anyMatch(Node::isDeclaredDecimal));
 	}
 
 	String sql() {

@@ -19,10 +19,12 @@ import java.util.stream.Stream;
 record Table(String name, List<Column> columns, Map<Column, Node> defaults, List<String> indexes,
 		List<Map<Column, Node>> rows) {
 
-	static Table generate(String name, int rowCount, Dice dice, Values values) {
+	static Table generate(String name, int rowCount, boolean strict, Dice dice, Values values) {
+		// only strict rounds times
+		String precision = strict ? dice.of("(6)", "(3)", "(0)") : "(6)";
 		int length = 6 + dice.below(20);
 		List<Column> columns = List.of(decimal("price", 8 + dice.below(8), 2, dice),
-				decimal("rate", 7 + dice.below(9), dice.below(7), dice),
+				dice.oneIn(4) ? new Column("rate", Type.DECIMAL, "numeric(19,4)", 15, 4) : decimal("rate", 7 + dice.below(9), dice.below(7), dice),
 				decimal("total", dice.oneIn(2) ? 38 : 19 + dice.below(10), dice.oneIn(2) ? 2 : dice.below(9), dice),
 				new Column("qty", Type.INTEGER, dice.of("integer", "int"), 32, 0),
 				new Column("big", Type.INTEGER, "bigint", 64, 0),
@@ -30,8 +32,8 @@ record Table(String name, List<Column> columns, Map<Column, Node> defaults, List
 				new Column("note", Type.TEXT, "varchar(255)", 255, 0),
 				new Column("active", Type.BOOLEAN, dice.of("boolean", "bool")), new Column("due", Type.DATE, "date"),
 				new Column("opens", Type.TIME, dice.of("time", "time(6)")),
-				new Column("created", Type.TIMESTAMP, dice.of("timestamp", "timestamp(6)", "timestamp without time zone")),
-				new Column("seen", Type.INSTANT, dice.of("timestamp with time zone", "timestamptz")),
+				new Column("created", Type.TIMESTAMP, dice.of("timestamp", "timestamp" + precision, "timestamp without time zone")),
+				new Column("seen", Type.INSTANT, dice.of("timestamp with time zone", "timestamptz", "timestamptz" + precision)),
 				new Column("ref", Type.UUID, "uuid"), new Column("doc", Type.JSON, "jsonb"),
 				new Column("data", Type.BINARY, "bytea"));
 		Map<Column, Node> defaults = new LinkedHashMap<>();

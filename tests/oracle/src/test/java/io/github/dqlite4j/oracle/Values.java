@@ -12,6 +12,7 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HexFormat;
@@ -48,12 +49,15 @@ final class Values {
 
 	private final Map<Type, List<Object>> earlier;
 
-	Values(Dice dice) {
-		this(dice, false, new EnumMap<>(Type.class));
+	private final ChronoUnit timePrecision;
+
+	Values(Dice dice, ChronoUnit timePrecision) {
+		this(dice, timePrecision, false, new EnumMap<>(Type.class));
 	}
 
-	private Values(Dice dice, boolean hql, Map<Type, List<Object>> earlier) {
+	private Values(Dice dice, ChronoUnit timePrecision, boolean hql, Map<Type, List<Object>> earlier) {
 		this.dice = dice;
+		this.timePrecision = timePrecision;
 		this.hql = hql;
 		this.earlier = earlier;
 	}
@@ -62,7 +66,7 @@ final class Values {
 	 * Return a generator that spells the same values for HQL.
 	 */
 	Values inHql() {
-		return new Values(this.dice, true, this.earlier);
+		return new Values(this.dice, this.timePrecision, true, this.earlier);
 	}
 
 	Node any(Type type) {
@@ -75,6 +79,13 @@ final class Values {
 
 	Node parameter(Type type) {
 		return parameter(type, next(type));
+	}
+
+	/**
+	 * See {@link Difference#JSON_TEXT}.
+	 */
+	String documentWithOneSpelling() {
+		return this.dice.among(DOCUMENTS.subList(2, DOCUMENTS.size()));
 	}
 
 	Node spell(Type type, Object value) {
@@ -109,7 +120,7 @@ final class Values {
 	/**
 	 * Return a value at or past the limits of a column.
 	 */
-	Node doubtful(Column column) {
+	Node doubtful(Column column, boolean strict) {
 		Type type = column.type();
 		return switch (type) {
 			case DECIMAL -> (!this.hql && this.dice.oneIn(3)) ? quoted(type, "12,50", "abc", "", "12.50", " 1.5 ", "1e1")
@@ -119,7 +130,7 @@ final class Values {
 			case INTEGER -> this.dice.oneIn(3) ? quoted(type, "1.5", "x", "", "12", "2147483648")
 					: spell(Type.DECIMAL, new BigDecimal(this.dice.of("2147483647", "2147483648", "-2147483648",
 							"-2147483649", "9223372036854775807", "9223372036854775808", "1.5", "2.5", "-0.5")));
-			case TEXT -> spell(type, this.dice.of("x", "ü", "😀").repeat(column.size()) + this.dice.of("", "y", "  "));
+			case TEXT -> spell(type, this.dice.of("x", "ü", "😀").repeat(column.size()) + this.dice.of("", "y", strict ? "  " : "yy"));
 			case BOOLEAN -> quoted(type, "maybe", "2", "", " true ", "tr");
 			case DATE -> quoted(type, "2024-02-30", "2023-02-29", "2024-13-01", "soon", "", "2024-3-1", "20240301",
 					"2024-03-01 10:00:00");
@@ -157,9 +168,8 @@ final class Values {
 			case TEXT -> this.dice.among(TEXTS);
 			case BOOLEAN -> this.dice.oneIn(2);
 			case DATE -> LocalDate.parse(this.dice.among(DAYS));
-			case TIME -> LocalTime.parse(this.dice.of("00:00", "00:00", "00:30", "01:30", "02:00", "02:30", "03:00", "04:30",
-					"10:00", "10:00:10", "10:00:00.5", "10:00:00.12", "10:00:00.123456", "23:30", "23:59:59.999999"));
-			case TIMESTAMP -> ((LocalDate) next(Type.DATE)).atTime((LocalTime) next(Type.TIME));
+			case TIME -> timeOfDay().truncatedTo(this.timePrecision);
+			case TIMESTAMP -> ((LocalDate) next(Type.DATE)).atTime(timeOfDay());
 			case INSTANT -> ((LocalDateTime) next(Type.TIMESTAMP))
 				.atZone(this.dice.oneIn(2) ? ZoneOffset.UTC : ZoneId.systemDefault())
 				.toInstant();
@@ -167,6 +177,11 @@ final class Values {
 			case JSON -> this.dice.among(DOCUMENTS);
 			case BINARY -> HexFormat.of().parseHex(this.dice.of("", "00", "0102", "deadbeef", "616263", "ff00"));
 		};
+	}
+
+	private LocalTime timeOfDay() {
+		return LocalTime.parse(this.dice.of("00:00", "00:00", "00:30", "01:30", "02:00", "02:30", "03:00", "04:30",
+					"10:00", "10:00:10", "10:00:00.5", "10:00:00.12", "10:00:00.123456", "23:30", "23:59:59.999999"));
 	}
 
 	private BigDecimal decimal(int before, int after) {

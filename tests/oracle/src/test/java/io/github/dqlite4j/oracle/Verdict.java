@@ -62,6 +62,10 @@ record Verdict(Outcome outcome, String detail) {
 		if (calculates && CONDITIONAL.matcher(question.subject().sql().replace("where a.id = 1", "")).find()) {
 			return meant(Difference.ORDER_OF_EVALUATION);
 		}
+		if (question.write() == null && expected.message().endsWith("integer out of range") && question.query().all()
+			.anyMatch((node) -> node.template().matches(".*§ [-+*] §.*") && node.children().stream().allMatch((child) -> child.type() == Type.INTEGER))) {
+			return meant(Difference.INTEGER_WIDTH);
+		}
 		return new Verdict(Outcome.DIFFERENT, "not refused: " + state + " " + general(expected.message()));
 	}
 
@@ -86,7 +90,7 @@ record Verdict(Outcome outcome, String detail) {
 			return new Verdict(Outcome.DIFFERENT, "number");
 		}
 		return question.query().all().anyMatch((node) -> node.is(Trait.PICKS)) && !result.is(Trait.COLUMN)
-				|| question.query().sql().matches(".* (union|intersect) select .*") ? meant(Difference.EQUAL_DECIMALS)
+				|| question.query().sql().matches(".* ((union|intersect) select .*|union all .* order by 1 .*)") ? meant(Difference.EQUAL_DECIMALS)
 				: new Verdict(Outcome.DIFFERENT, "scale");
 	}
 
