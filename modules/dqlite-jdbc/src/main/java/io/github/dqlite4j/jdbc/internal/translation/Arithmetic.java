@@ -33,14 +33,21 @@ final class Arithmetic {
 			return DecimalSql.calculate(context, left, operator, right);
 		}
 		String second = DecimalSql.number(context, right);
-		boolean divides = "/%".contains(operator) && context.checksOnNode() && !isOtherThanZero(right);
-		String sql = plain.with(DecimalSql.number(context, left), divides ? "dqlite_divisor(" + second + ")" : second);
+		String sql = plain.with(DecimalSql.number(context, left), checked(context, left, operator, right, second));
 		return Value.of(sql,
 				approximate ? Kind.DOUBLE : (isWhole(left) && isWhole(right)) ? Kind.INTEGER : Kind.UNKNOWN);
 	}
 
-	private static boolean isOtherThanZero(Value value) {
-		return value.known() != null && value.known().literal() instanceof Long number && number != 0;
+	/**
+	 * Return the SQL of the second operand, which refuses to divide a value by zero.
+	 */
+	static String checked(Context context, Value left, String operator, Value right, String sql) throws SQLException {
+		Object literal = (right.known() != null && !right.is(Kind.TEXT)) ? right.known().literal() : null;
+		if (!"/%".contains(operator) || !context.checksOnNode()
+				|| literal != null && Decimals.of(TypedText.plain(literal)).signum() != 0) {
+			return sql;
+		}
+		return "dqlite_divisor(iif((" + left.sql() + ") IS NULL, NULL, " + sql + "))";
 	}
 
 	private static boolean isWhole(Value value) {

@@ -20,6 +20,8 @@ final class Coercions {
 
 	private static final String CAST = "the cast";
 
+	private static final long EXACT_IN_A_DOUBLE = 1L << 53;
+
 	private Coercions() {
 	}
 
@@ -36,8 +38,9 @@ final class Coercions {
 			// as it is written, unless the column changes it
 			boolean free = type.kind() == Kind.DECIMAL && type.scale() < 0 && !context.isStrict();
 			Object converted = free ? number.text() : stored.apply(number);
-			return (converted != null && Decimals.of(converted).compareTo(Decimals.of(number.text())) != 0)
-					? Literals.of(converted) : value.sql();
+			// the engine reads a literal with a point as a double
+			boolean changes = converted instanceof Long whole && Math.abs(whole) > EXACT_IN_A_DOUBLE;
+			return (changes || converted != null && Decimals.of(converted).compareTo(Decimals.of(number.text())) != 0) ? Literals.of(converted) : value.sql();
 		}
 		return context.derive(value, stored);
 	}
@@ -106,6 +109,9 @@ final class Coercions {
 				|| value.is(Kind.DATE) && type.kind() == Kind.DATE && value.column() == null) {
 			return local;
 		}
+		if (type.kind() == Kind.TIMESTAMP && value.is(Kind.INSTANT) && value.is(Form.STORED) && context.hasFunctions()) {
+			return call(local, "wall", digits, null);
+		}
 		if (!context.hasFunctions() && (casts || value.kind().isTemporal())) {
 			return switch (type.kind()) {
 				case DATE -> value.is(Kind.DATE) && !casts ? local : "date(" + local + ")";
@@ -125,7 +131,7 @@ final class Coercions {
 			case DECIMAL -> castToDecimal(context, value, type, plain);
 			case INTEGER -> Value.of(plain.of(whole(context, value, type)), Kind.INTEGER);
 			case TEXT -> {
-				String text = plain.of(Texts.text(context, value));
+				String text = plain.of(value.kind().isTemporal() ? TimeSql.text(context, value) : Texts.text(context, value));
 				yield Value.of((type.size() > 0) ? "substr(" + text + ", 1, " + type.size() + ")" : text, Kind.TEXT);
 			}
 			case DATE, TIME, TIMESTAMP, INSTANT -> {
@@ -180,10 +186,10 @@ final class Coercions {
 	 * form.
 	 */
 	static List<Value> unify(Context context, List<Value> values) throws SQLException {
-		List<Value> typed = values.stream().filter((value) -> !value.is(Kind.NULL)).toList();
-		if (typed.stream().anyMatch((value) -> value.is(Kind.DECIMAL))) {
-			return unifyNumbers(context, values, typed);
+		if (values.stream().anyMatch((value) -> value.is(Kind.DECIMAL))) {
+			return unifyNumbers(context, values.stream().map(Literals::unquoted).toList());
 		}
+		List<Value> typed = typed(values);
 		List<Value> fixed = typed.stream().filter((value) -> value.known() == null && !value.is(Form.NOW)).toList();
 		List<Value> leading = fixed.isEmpty() ? typed : fixed;
 		Value widest = leading.stream()
@@ -194,7 +200,7 @@ final class Coercions {
 		boolean converts = times || StoredValues.hasSpellings(widest.kind());
 		boolean alike = typed.stream()
 			.allMatch((value) -> value.kind() == widest.kind() || times && value.kind().isTemporal()
-					|| converts && value.known() != null && value.is(Kind.TEXT));
+					|| converts && value.known() != null && (value.is(Kind.TEXT) || widest.is(Kind.BOOLEAN) && value.is(Kind.INTEGER)));
 		Value common = alike ? Value.of("", SqlType.of(widest.kind()), widest.form()) : Value.of("", Kind.UNKNOWN);
 		List<Value> unified = new ArrayList<>();
 		for (Value value : values) {
@@ -205,8 +211,12 @@ final class Coercions {
 		return unified;
 	}
 
-	private static List<Value> unifyNumbers(Context context, List<Value> values, List<Value> typed)
-			throws SQLException {
+	private static List<Value> typed(List<Value> values) {
+		return values.stream().filter((value) -> !value.is(Kind.NULL)).toList();
+	}
+
+	private static List<Value> unifyNumbers(Context context, List<Value> values) throws SQLException {
+		List<Value> typed = typed(values);
 		boolean exact = typed.stream().allMatch((value) -> value.is(Kind.DECIMAL) || value.is(Kind.INTEGER));
 		boolean soft = typed.stream().allMatch(DecimalSql::isSoft);
 		int least = typed.stream().mapToInt(DecimalSql::scale).min().orElse(-1);

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,9 +59,15 @@ final class Comparisons {
 			.filter((value) -> StoredValues.hasSpellings(value.kind()))
 			.findFirst()
 			.orElse(null);
+		// only a column makes a number of a text by itself
+		boolean withNumber = operands.stream().anyMatch(Comparisons::isCalculatedNumber)
+				&& operands.stream().noneMatch((value) -> value.is(Kind.TEXT) && value.known() == null);
 		List<String> forms = new ArrayList<>();
 		for (Value value : operands) {
-			if (typed != null && value.is(Kind.TEXT) && value.known() != null) {
+			if (withNumber && value.is(Kind.TEXT)) {
+				forms.add(context.derive(value, StoredValues::numberIfAny));
+			}
+			else if (typed != null && value.is(Kind.TEXT) && value.known() != null) {
 				forms.add(Coercions.known(context, value, typed.type(), "the value in the comparison"));
 			}
 			else if (value.is(Form.JSON_PART)) {
@@ -71,6 +78,11 @@ final class Comparisons {
 			}
 		}
 		return forms;
+	}
+
+	private static boolean isCalculatedNumber(Value value) {
+		return value.column() == null && value.known() == null
+				&& (value.is(Kind.DECIMAL) || value.is(Kind.INTEGER) || value.is(Kind.DOUBLE));
 	}
 
 	private static List<String> decimals(Context context, List<Value> operands, boolean orders) throws SQLException {
@@ -98,6 +110,19 @@ final class Comparisons {
 			}
 		}
 		return forms;
+	}
+
+	/**
+	 * USING and NATURAL compare columns as they are stored.
+	 */
+	static void requireOneForm(String name, Value column, @Nullable Value other) throws SQLException {
+		boolean differ = other != null && (column.is(Form.DIGITS) && other.is(Form.DIGITS)
+				? column.type().scale() != other.type().scale() || column.type().scale() < 0
+				: column.kind().isTemporal() && other.kind().isTemporal() && column.kind() != other.kind());
+		if (differ) {
+			throw SqlExceptions.syntax("The columns named " + name + " have different types, whose equal values USING and "
+					+ "NATURAL would not find. Join them with ON", "42804");
+		}
 	}
 
 	private static Object shortest(Object value) throws SQLException {

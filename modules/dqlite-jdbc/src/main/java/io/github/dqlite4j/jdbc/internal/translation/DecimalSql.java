@@ -85,8 +85,7 @@ final class DecimalSql {
 				: operator.equals("*") ? scale(left) + scale(right) : Math.max(scale(left), scale(right));
 		boolean soft = isSoft(left) && isSoft(right);
 		if (context.hasFunctions()) {
-			String second = argument(context, right);
-			second = (context.isStrict() && "/%".contains(operator)) ? "dqlite_divisor(" + second + ")" : second;
+			String second = Arithmetic.checked(context, left, operator, right, argument(context, right));
 			return result(
 					"dqlite_" + FUNCTIONS.get(operator) + "(" + argument(context, left) + ", "
 							+ left.type().leastScale() + ", " + second + ", " + right.type().leastScale() + ")",

@@ -19,6 +19,8 @@ final class Literals {
 
 	private static final Pattern INTEGER = Pattern.compile("-?\\d{1,19}+");
 
+	private static final Pattern QUOTED = Pattern.compile("-?\\d{1,1000}+(\\.\\d{1,1000}+)?");
+
 	private Literals() {
 	}
 
@@ -47,6 +49,14 @@ final class Literals {
 		}
 		return Value.of(sql,
 				(digits.contains("x") || digits.contains("X") || digits.contains("_")) ? Kind.UNKNOWN : Kind.DOUBLE);
+	}
+
+	/**
+	 * Return the number in a literal such as {@code '0.10'}, and any other value as it is.
+	 */
+	static Value unquoted(Value value) {
+		return (value.known() != null && value.known().literal() instanceof String text && QUOTED.matcher(text).matches())
+				? number("(" + text + ")", text) : value;
 	}
 
 	static String of(@Nullable Object value) {

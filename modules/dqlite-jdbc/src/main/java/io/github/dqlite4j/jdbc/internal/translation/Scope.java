@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -79,11 +80,14 @@ final class Scope {
 	 * Add a table of FROM.
 	 * @param joined the columns that it shares with earlier tables
 	 */
-	void add(String name, Relation relation, Predicate<String> joined) {
+	void add(String name, Relation relation, Predicate<String> joined) throws SQLException {
 		Set<String> shared = new HashSet<>();
 		for (Relation.Output column : relation.columns()) {
 			if (joined.test(column.name())) {
 				shared.add(column.name());
+				for (Source earlier : this.sources) {
+					Comparisons.requireOneForm(column.name(), column.value(), earlier.relation.find(column.name()));
+				}
 			}
 		}
 		this.sources.add(new Source(name, relation, shared));

@@ -76,7 +76,7 @@ final class Statements {
 		return types;
 	}
 
-	private Scope scope(String name, @Nullable Table table, Scope outer) {
+	private Scope scope(String name, @Nullable Table table, Scope outer) throws SQLException {
 		Scope scope = outer.inner();
 		scope.add(name, Relation.of(table), (column) -> false);
 		return scope;
@@ -85,7 +85,7 @@ final class Statements {
 	private void upserts(Statement.Insert insert, @Nullable Table table, Scope outer) throws SQLException {
 		String name = Sources.name(insert.target());
 		Scope scope = scope(name, table, outer);
-		scope.add("excluded", Relation.of(table), (column) -> true);
+		scope.add("excluded", Relation.of(table), (column) -> false);
 		for (Statement.Upsert upsert : insert.upserts()) {
 			new Assignments(this.context, table).put(this.text, upsert.assignments(), name, scope);
 			new Expressions(this.context, scope).put(this.text, upsert.where());

@@ -81,6 +81,14 @@ record StoredValues(SqlType type, String name, boolean strict) implements Slot.C
 				: plain instanceof Long || plain instanceof Double number && Double.isFinite(number);
 	}
 
+	/**
+	 * Return the number that a text stands for, or else the text.
+	 */
+	static Object numberIfAny(Object value) throws SQLException {
+		Object plain = TypedText.plain(value);
+		return (plain instanceof String && isNumber(plain)) ? Decimals.number(Decimals.of(plain)) : plain;
+	}
+
 	private Object decimal(Object value) throws SQLException {
 		Object plain = TypedText.plain(value);
 		boolean asText = this.type.keepsText();

@@ -29,9 +29,9 @@ final class Texts {
 		if (value.is(Kind.BYTEA) && value.column() != null) {
 			return "iif(" + value.sql() + " IS NULL, NULL, '\\x' || lower(hex(" + value.sql() + ")))";
 		}
-		if (value.is(Kind.BOOLEAN) && value.column() != null) {
-			String sql = value.sql();
-			return "CASE " + sql + " WHEN 1 THEN 'true' WHEN 0 THEN 'false' ELSE " + sql + " END";
+		if (value.is(Kind.BOOLEAN)) {
+			String other = (value.column() != null) ? " ELSE " + value.sql() : "";
+			return "CASE " + value.sql() + " WHEN 1 THEN 'true' WHEN 0 THEN 'false'" + other + " END";
 		}
 		return (value.is(Kind.DECIMAL) && context.hasFunctions()) ? DecimalSql.digits(context, value).sql()
 				: value.sql();

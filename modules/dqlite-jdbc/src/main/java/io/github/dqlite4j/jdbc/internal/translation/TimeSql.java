@@ -117,6 +117,25 @@ final class TimeSql {
 	}
 
 	/**
+	 * Return a time as PostgreSQL writes it: without zeros at the end, and an instant in
+	 * the zone of the JVM.
+	 */
+	static String text(Context context, Value value) {
+		if (!context.hasFunctions() || value.is(Kind.DATE) || value.is(Form.NOW) || value.is(Form.SPELLED)) {
+			return value.sql();
+		}
+		String local = spelled(context, local(context, value), value.is(Kind.TIME) ? "time" : "wall");
+		String text = "rtrim(rtrim(" + local + ", '0'), '.')";
+		if (value.is(Kind.INSTANT)) {
+			String minutes = "((unixepoch(substr(" + local + ", 1, 19)) - unixepoch(substr("
+					+ spelled(context, value.sql(), "utc") + ", 1, 19))) / 60)";
+			text += " || replace(printf('%s%02d:%02d', iif(" + minutes + " < 0, '-', '+'), abs(" + minutes + ") / 60, abs("
+					+ minutes + ") % 60), ':00', '')";
+		}
+		return "CASE typeof(" + value.sql() + ") WHEN 'text' THEN " + text + " ELSE " + value.sql() + " END";
+	}
+
+	/**
 	 * Return the test for a value in a column of instants that an earlier release has
 	 * stored as a local time.
 	 */
