@@ -60,8 +60,10 @@ final class SqlFunctions {
 		add("round", 3, (x) -> Decimals.round(Decimals.of(x.value(0)), x.integer(1), Decimals.mode(x.text(2))));
 		add("number", 1, (x) -> Decimals.number(Decimals.of(x.value(0))));
 		add("divisor", 1, (x) -> divisor(x.value(0)));
-		Function.create(this.connection, "dqlite_fit", new SqlFunction(4, (x) -> Decimals
-			.fit(Decimals.of(x.value(0), x.name(4)), x.integer(1), x.integer(2), x.text(3), x.name(4))), 5, FLAGS);
+		Function.create(
+				this.connection, "dqlite_fit", new SqlFunction(4, (x) -> Decimals
+					.fit(Decimals.of(x.value(0), x.name(4)), x.integer(1), x.integer(2), x.text(3), x.name(4))),
+				5, FLAGS);
 		Collation.create(this.connection, "dqlite_decimal", new Collation() {
 
 			@Override

@@ -109,7 +109,8 @@ class FunctionPropertyTests {
 		nodes.values(ROWS + "SELECT i, ?6 IS NULL FROM t ORDER BY x COLLATE dqlite_decimal, i", values);
 		// the development node also refuses an invalid value that is in no frame
 		for (int i = 0; i < 5; i++) {
-			values[i] = String.valueOf(nodes.value("dqlite_number(?)", values[i])).startsWith("failure") ? null : values[i];
+			values[i] = String.valueOf(nodes.value("dqlite_number(?)", values[i])).startsWith("failure") ? null
+					: values[i];
 		}
 		nodes.values(ROWS + "SELECT dqlite_sum(x, min(?6, 1000)) OVER w, dqlite_avg(x) OVER w FROM t"
 				+ " WINDOW w AS (ORDER BY i ROWS BETWEEN " + frame + ")", values);
@@ -179,7 +180,8 @@ class FunctionPropertyTests {
 		Instant near = LocalDateTime.of(1850 + r.below((r.below(2) == 0) ? 300 : 8000), 1 + r.below(12), 1, 0, 0)
 			.toInstant(ZoneOffset.UTC);
 		ZoneOffsetTransition next = zone.getRules().nextTransition(near);
-		Instant instant = ((next != null) ? next.getInstant() : near).plusSeconds((r.below(9) - 4) * 1800L - r.below(2));
+		Instant instant = ((next != null) ? next.getInstant() : near)
+			.plusSeconds((r.below(9) - 4) * 1800L - r.below(2));
 		LocalDateTime wall = LocalDateTime.ofInstant(instant, zone).plusMinutes(r.below(3) * 60L - 60);
 		assertThat(nodes.values("SELECT dqlite_shift(?1, ?3, 'local'), dqlite_shift(?2, ?3, 'utc')",
 				TemporalText.of(instant), TemporalText.of(wall), table))

@@ -85,7 +85,8 @@ final class RandomValues {
 
 	String json(int depth) {
 		return switch (below((depth > 0) ? 4 : 2)) {
-			case 2 -> Stream.generate(() -> json(depth - 1)).limit(below(3)).collect(Collectors.joining(", ", "[", "]"));
+			case 2 ->
+				Stream.generate(() -> json(depth - 1)).limit(below(3)).collect(Collectors.joining(", ", "[", "]"));
 			case 3 -> Stream.generate(() -> "\"k\" :" + json(depth - 1))
 				.limit(below(3))
 				.collect(Collectors.joining(",", " {", "}\n"));

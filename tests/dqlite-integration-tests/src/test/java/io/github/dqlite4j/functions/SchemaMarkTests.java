@@ -79,8 +79,7 @@ class SchemaMarkTests {
 
 	private List<String> allKinds() throws IOException {
 		return List.of(this.client.request(5, words(0)), this.client.request(6, words(1L << 32)),
-				this.client.exec("INSERT INTO t (a) VALUES (1)"),
-				this.client.query("SELECT a FROM t; -- with a tail"));
+				this.client.exec("INSERT INTO t (a) VALUES (1)"), this.client.query("SELECT a FROM t; -- with a tail"));
 	}
 
 	@ParameterizedTest
@@ -111,7 +110,8 @@ class SchemaMarkTests {
 	@ValueSource(booleans = { true, false })
 	void ownChangesCountUntilTheyAreUndoneAndTheTransactionStays(boolean engine) throws IOException {
 		connect(engine);
-		assertThat(this.client.exec("BEGIN IMMEDIATE; INSERT INTO t VALUES (1); SAVEPOINT s; CREATE TABLE u (a); DROP TABLE u"))
+		assertThat(this.client
+			.exec("BEGIN IMMEDIATE; INSERT INTO t VALUES (1); SAVEPOINT s; CREATE TABLE u (a); DROP TABLE u"))
 			.isEqualTo(DONE);
 		assertThat(this.client.exec("INSERT INTO t VALUES (2)")).isEqualTo(CHANGED);
 		assertThat(this.other.mark(this.mark).values("SELECT a FROM t")).isEmpty();
