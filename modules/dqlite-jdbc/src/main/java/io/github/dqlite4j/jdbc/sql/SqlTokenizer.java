@@ -16,6 +16,12 @@ final class SqlTokenizer {
 
 	private String unclosed = "";
 
+	/**
+	 * The end of the last run of colons. Without a name after it, each is a token, and
+	 * would search for the end again.
+	 */
+	private int endOfColons;
+
 	SqlTokenizer(String sql) {
 		this.sql = sql;
 	}
@@ -97,7 +103,7 @@ final class SqlTokenizer {
 				this.position++;
 			}
 			else if (c == ':' && at(this.position + 1) == ':') {
-				this.position += 2;
+				skipPairsOfColons();
 			}
 			else {
 				break;
@@ -111,6 +117,16 @@ final class SqlTokenizer {
 			skipIndex();
 		}
 		return SqlToken.Type.PARAMETER;
+	}
+
+	private void skipPairsOfColons() {
+		if (this.endOfColons <= this.position) {
+			this.endOfColons = this.position;
+			while (at(this.endOfColons) == ':') {
+				this.endOfColons++;
+			}
+		}
+		this.position += (this.endOfColons - this.position) / 2 * 2;
 	}
 
 	private void skipIndex() {
