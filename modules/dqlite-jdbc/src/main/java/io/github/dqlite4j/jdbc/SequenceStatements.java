@@ -167,7 +167,8 @@ final class SequenceStatements {
 
 	/**
 	 * Alter the counter of a serial or identity column. With IF EXISTS, options that it
-	 * can't follow only cause a warning, because scripts rely on that never failing.
+	 * can't follow only cause a warning unless the connection is strict, because scripts
+	 * rely on that never failing.
 	 * @return whether the command names such a counter
 	 */
 	private boolean alterIdentity(SequenceCommand command, Parameters parameters, Deadline deadline)
@@ -181,7 +182,7 @@ final class SequenceStatements {
 		List<String> ignored = change.ignoredByIdentity(counter.firstId());
 		if (!ignored.isEmpty()) {
 			String message = GeneratedIds.ignoredOptions(counter.table(), counter.column(), String.join(", ", ignored));
-			if (!command.conditional()) {
+			if (!command.conditional() || this.connection.options().strict()) {
 				throw new SQLFeatureNotSupportedException(message, "0A000");
 			}
 			logger.warn(message);
