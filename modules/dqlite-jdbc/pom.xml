@@ -106,5 +106,61 @@
 				<argLine>-Ddqlite.test.leak-rounds=1000</argLine>
 			</properties>
 		</profile>
+		<profile>
+			<!-- mvn test -pl :dqlite-jdbc -am -Pfuzz: CONTRIBUTING.md -->
+			<id>fuzz</id>
+			<properties>
+				<fuzz.duration>2m</fuzz.duration>
+			</properties>
+			<dependencies>
+				<dependency>
+					<groupId>com.code-intelligence</groupId>
+					<artifactId>jazzer-junit</artifactId>
+					<version>0.30.0</version>
+					<scope>test</scope>
+				</dependency>
+			</dependencies>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-compiler-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>default-testCompile</id>
+								<configuration>
+									<compileSourceRoots>
+										<root>${project.basedir}/src/test/java</root>
+										<root>${project.basedir}/src/fuzz/java</root>
+									</compileSourceRoots>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-surefire-plugin</artifactId>
+						<configuration>
+							<test>SqlFuzzer</test>
+							<forkCount>1</forkCount>
+							<argLine>-Xmx1g</argLine>
+							<!-- Jazzer writes its corpus and its findings there -->
+							<workingDirectory>${project.build.directory}/fuzz</workingDirectory>
+							<environmentVariables>
+								<JAZZER_FUZZ>1</JAZZER_FUZZ>
+							</environmentVariables>
+							<systemPropertyVariables>
+								<jazzer.max_duration>${fuzz.duration}</jazzer.max_duration>
+								<jazzer.instrument>io.github.dqlite4j.jdbc.**</jazzer.instrument>
+								<junit.jupiter.execution.parallel.enabled>false</junit.jupiter.execution.parallel.enabled>
+								<!-- the limit is for Jazzer and one text; JUnit would apply it to the whole run -->
+								<junit.jupiter.execution.timeout.mode>disabled</junit.jupiter.execution.timeout.mode>
+								<junit.jupiter.execution.timeout.default>30s</junit.jupiter.execution.timeout.default>
+							</systemPropertyVariables>
+						</configuration>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
 	</profiles>
 </project>
