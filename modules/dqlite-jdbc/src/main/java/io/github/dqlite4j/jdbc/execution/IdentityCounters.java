@@ -103,7 +103,7 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	}
 
 	private @Nullable Long number(String query) throws SQLException {
-		return this.executor.first(SqlStatement.ofCatalog(query, 0), Parameters.NONE, this.deadline,
+		return this.executor.<Long>first(SqlStatement.ofCatalog(query, 0), Parameters.NONE, this.deadline,
 				(row) -> row.getLong(0));
 	}
 
