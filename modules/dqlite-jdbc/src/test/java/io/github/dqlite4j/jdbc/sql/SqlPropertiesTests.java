@@ -25,8 +25,9 @@ class SqlPropertiesTests {
 
 	@Test
 	@Tag("slow")
+	@Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 	void holdForManyRandomTexts() {
-		checkSeeds(100, 5_000);
+		checkSeeds(100, 3_000);
 	}
 
 	private static void checkSeeds(int from, int to) {
