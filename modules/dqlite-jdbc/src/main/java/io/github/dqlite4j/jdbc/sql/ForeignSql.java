@@ -32,7 +32,7 @@ public final class ForeignSql {
 					^CREATE (EXTENSION|SCHEMA) => there are no extensions or schemas: remove the statement
 					^CREATE (OR REPLACE )?(FUNCTION|PROCEDURE)|^DO$ => there are no stored functions: move the code into the \
 					application or a trigger
-					^CREATE .*TRIGGER .* EXECUTE => write the statements of the trigger between BEGIN and END
+					^CREATE (?>.*?TRIGGER ).* EXECUTE => write the statements of the trigger between BEGIN and END
 					^CREATE OR REPLACE => use DROP VIEW IF EXISTS name before CREATE VIEW
 					^CREATE MATERIALIZED => use CREATE VIEW, or a table that the application fills
 					^CREATE (UNIQUE )?INDEX (CONCURRENTLY|.* USING) => remove CONCURRENTLY and USING: an index is a B-tree and \
@@ -86,7 +86,7 @@ public final class ForeignSql {
 	 */
 	private static final Map<Pattern, String> MISREAD = remedies("""
 			 COMMENT '' => use -- comments in the script
-			(?:[(,]|ADD|COLUMN) ?[A-Z_"`\\[][^\\s(,]* [A-Z]+ ?(\\([0-9, ]*\\) ?)?\\[[0-9]*\\] => there are no arrays: \
+			(?:[(,]|ADD|COLUMN) ?[A-Z_"`\\[][^\\s(,]{0,200}+ [A-Z]++ ?(\\([0-9, ]*\\) ?)?\\[[0-9]*\\] => there are no arrays: \
 			store a list as JSON in a TEXT column""");
 
 	private static final Pattern SUSPICIOUS = Pattern.compile("comment|\\[[0-9]*]", Pattern.CASE_INSENSITIVE);

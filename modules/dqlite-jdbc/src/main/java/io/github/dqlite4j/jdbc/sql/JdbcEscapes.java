@@ -29,6 +29,14 @@ public final class JdbcEscapes {
 	 */
 	private static final Pattern SINGLE_DIGIT = Pattern.compile("(?<![0-9.])[0-9](?![0-9])");
 
+	private static final int MAX_DEPTH = 100;
+
+	/**
+	 * Some functions repeat an argument, so a text can multiply with each level. This
+	 * many characters are always allowed.
+	 */
+	private static final int SHORT_TEXT = 1_000_000;
+
 	private final String sql;
 
 	private final DatabaseName database;
@@ -40,6 +48,10 @@ public final class JdbcEscapes {
 	private int parameters;
 
 	private boolean parametersMoved;
+
+	private int nesting;
+
+	private long written;
 
 	private JdbcEscapes(String sql, DatabaseName database, boolean numbersParameters) {
 		this.sql = sql;
@@ -138,6 +150,9 @@ public final class JdbcEscapes {
 
 	private String escape() throws SQLException {
 		int brace = this.tokens.start();
+		if (++this.nesting > MAX_DEPTH) {
+			throw tooComplex(brace, "is nested more than " + MAX_DEPTH + " deep");
+		}
 		this.tokens.next();
 		int keyword = this.tokens.start();
 		String name = this.tokens.text().toUpperCase(Locale.ROOT);
@@ -151,6 +166,11 @@ public final class JdbcEscapes {
 		};
 		if (!this.tokens.skip('}')) {
 			throw malformed(brace, "has no closing '}'");
+		}
+		this.nesting--;
+		this.written += text.length();
+		if (this.written > SHORT_TEXT + (long) MAX_DEPTH * this.sql.length()) {
+			throw tooComplex(brace, "makes the statement more than " + MAX_DEPTH + " times as long");
 		}
 		return text;
 	}
@@ -243,6 +263,11 @@ public final class JdbcEscapes {
 			throw malformed(brace, "has an empty argument");
 		}
 		return argument;
+	}
+
+	private static SQLException tooComplex(int brace, String fault) {
+		return SqlExceptions.state("The JDBC escape at index " + brace + " " + fault + ": use SQL functions instead",
+				"54001");
 	}
 
 	private static SQLException malformed(int brace, String fault) {

@@ -20,6 +20,16 @@ public final class Limits {
 	 */
 	public static final int TOKENS = 2_000_000;
 
+	/**
+	 * The columns of a table or result. This is the engine's limit.
+	 */
+	public static final int COLUMNS = 2000;
+
+	/**
+	 * The tables after one FROM. This is the engine's limit.
+	 */
+	public static final int TABLES = 200;
+
 	private Limits() {
 	}
 

@@ -150,6 +150,7 @@ final class QueryParser {
 			}
 			else {
 				from.sources().add(source());
+				Cursor.require(from.sources().size() <= Limits.TABLES);
 			}
 			if (!this.cursor.is(1, "CONFLICT") && this.cursor.skip("ON")) {
 				from.conditions().add(this.expressions.expression());

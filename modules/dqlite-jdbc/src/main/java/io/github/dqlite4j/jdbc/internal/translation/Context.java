@@ -169,7 +169,7 @@ final class Context {
 	void descend(int levels) throws SQLException {
 		this.depth += levels;
 		if (this.depth > MAX_DEPTH) {
-			throw Limits.exceeded("has expressions, queries and views that are more than 1000 levels deep");
+			throw Limits.exceeded("has expressions, queries and views that are nested too deeply");
 		}
 	}
 

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
@@ -37,6 +38,10 @@ final class Definitions {
 			return sql;
 		}
 		TableDefinition definition = TableDefinition.parse(sql);
+		if (definition.columns().size() > Limits.COLUMNS) {
+			// the engine refuses it
+			return sql;
+		}
 		Table columns = new Table(sql, List.of());
 		Splice text = new Splice(new Place(sql, 0, sql.length()));
 		for (TableDefinition.Column declared : definition.columns()) {

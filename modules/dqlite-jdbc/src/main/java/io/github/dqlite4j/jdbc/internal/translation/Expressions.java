@@ -1,7 +1,9 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -23,11 +25,37 @@ final class Expressions {
 		this.scope = scope;
 	}
 
+	/**
+	 * Translate an expression. A chain such as {@code a OR b OR c} is as deep as it is
+	 * long, so it is done in a loop. Other levels count more, because they need stack.
+	 */
 	Value of(Expression expression) throws SQLException {
-		int levels = (expression instanceof Expression.Group) ? 0 : 1;
+		Deque<Expression.Binary> chain = new ArrayDeque<>();
+		Expression first = expression;
+		while (first instanceof Expression.Binary binary && !Comparisons.isOperator(binary.operator())) {
+			this.context.descend(1);
+			chain.push(binary);
+			first = binary.left();
+		}
+		int levels = levels(first);
 		this.context.descend(levels);
-		Value value = (expression instanceof Expression.Binary binary) ? binary(binary) : other(expression);
+		Value value = checked(first, (first instanceof Expression.Binary comparison)
+				? Value.of(new Predicates(this.context, this.scope, this).compare(comparison), Kind.BOOLEAN) : other(first));
 		this.context.ascend(levels);
+		for (Expression.Binary binary : chain) {
+			value = checked(binary, binary(binary, value));
+			this.context.ascend(1);
+		}
+		return value;
+	}
+
+	private static int levels(Expression expression) {
+		boolean predicate = expression instanceof Expression.Binary || expression instanceof Expression.In
+				|| expression instanceof Expression.Between || expression instanceof Expression.Like;
+		return predicate ? 5 : (expression instanceof Expression.Group) ? 0 : 2;
+	}
+
+	private Value checked(Expression expression, Value value) throws SQLException {
 		Context.requireProportion(value.sql().length(), expression.place().sql());
 		return this.context.isIndexed(expression) ? value.indexedAs(expression.place().text()) : value;
 	}
@@ -138,12 +166,8 @@ final class Expressions {
 		};
 	}
 
-	private Value binary(Expression.Binary binary) throws SQLException {
+	private Value binary(Expression.Binary binary, Value left) throws SQLException {
 		String operator = binary.operator();
-		if (Comparisons.isOperator(operator)) {
-			return Value.of(new Predicates(this.context, this.scope, this).compare(binary), Kind.BOOLEAN);
-		}
-		Value left = of(binary.left());
 		Value right = of(binary.right());
 		Arithmetic.Operation plain = (first,
 				second) -> new Splice(binary.place()).put(binary.left(), first).put(binary.right(), second).text();

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.sql.Quoting;
 
@@ -38,6 +39,9 @@ final class Results {
 			for (Relation.Output column : columns.columns()) {
 				this.values.add(column.value());
 				this.names.add(column.name());
+			}
+			if (this.values.size() > Limits.COLUMNS) {
+				throw Limits.exceeded("has a result with more than " + Limits.COLUMNS + " columns");
 			}
 		}
 	}
