@@ -11,14 +11,11 @@ static const char loops[] = " Next Prev SorterNext RowSetRead OpenPseudo ";
 
 static const char calls[] = " Function PureFunc AggStep ";
 
-/*
- * Their time and their result grow no faster than their arguments, or have a limit, as for decimals. A trim also takes longer
- * the more characters it looks for, which are a few in practice.
- */
+/* Their time and their result grow no faster than their arguments, or have a limit, as for decimals. */
 static const char cheap_functions[] = " abs avg coalesce count current_date current_time current_timestamp date datetime ifnull"
 				      " json_array json_object julianday last_insert_rowid length lower max min nullif octet_length"
 				      " quote random round sign strftime substr substring sum time total typeof unixepoch upper"
-				      " iif ltrim rtrim dqlite_add dqlite_avg dqlite_convert dqlite_decimal dqlite_divide dqlite_divisor"
+				      " iif dqlite_add dqlite_avg dqlite_convert dqlite_decimal dqlite_divide dqlite_divisor"
 				      " dqlite_fail dqlite_fit dqlite_glob dqlite_lower dqlite_modulo dqlite_multiply dqlite_now"
 				      " dqlite_number dqlite_round dqlite_shift dqlite_subtract dqlite_sum dqlite_upper ";
 
