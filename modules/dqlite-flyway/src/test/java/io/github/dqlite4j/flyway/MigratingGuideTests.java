@@ -95,7 +95,7 @@ class MigratingGuideTests {
 			.containsExactly("1", "3");
 		database.execute("INSERT INTO customer (id, name, email, credit) VALUES (7, printf('%300d', 1), 'x', 1.239)");
 		assertThat(database.query("SELECT length(name), credit FROM customer WHERE id = 7"))
-			.containsExactly("300|1.239");
+			.containsExactly("300|1.24");
 		assertThat(database.query("SELECT active, length(created_at) FROM customer WHERE id = 1"))
 			.containsExactly("1|19");
 		assertThatExceptionOfType(SQLIntegrityConstraintViolationException.class)

@@ -8,6 +8,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import io.github.dqlite4j.jdbc.sql.TextCasts;
@@ -36,6 +37,9 @@ final class Definitions {
 		}
 		if (words.contains("VIRTUAL") || statement.parameterCount() > 0) {
 			return sql;
+		}
+		if (this.strict) {
+			GeneratedIds.requireSupported(statement);
 		}
 		TableDefinition definition = TableDefinition.parse(sql);
 		if (definition.columns().size() > Limits.COLUMNS) {
