@@ -153,7 +153,7 @@ class UpgradeCheck {
 		writeAtOldLeader(cluster, "INSERT INTO t VALUES (1.0 / 3)");
 		instance.resume();
 		Awaiting.until("the index has both rows",
-				() -> Sql.number(url, "SELECT count(*) FROM t WHERE cast(v AS text) = cast(1.0 / 3 AS text)") == 2);
+				() -> Sql.number(url, "SELECT count(*) FROM t WHERE cast(v AS text) = cast(1e0 / 3 AS text)") == 2);
 		assertThat(Sql.rows(url, "PRAGMA integrity_check")).containsExactly("ok");
 	}
 

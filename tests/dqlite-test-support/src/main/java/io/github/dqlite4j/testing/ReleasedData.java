@@ -79,7 +79,7 @@ public final class ReleasedData {
 	public static void verifyIndexesOfReadings(String url) throws SQLException {
 		try (Connection connection = DriverManager.getConnection(url)) {
 			expect(connection,
-					"SELECT id FROM reading INDEXED BY reading_text WHERE cast(v AS text) = cast(1.0 / 3 AS text)",
+					"SELECT id FROM reading INDEXED BY reading_text WHERE cast(v AS text) = cast(1e0 / 3 AS text)",
 					"2");
 			expect(connection, "SELECT id FROM long_reading INDEXED BY \"long \"\"ones\"\"\" WHERE length(v) > 17", "2",
 					"3");

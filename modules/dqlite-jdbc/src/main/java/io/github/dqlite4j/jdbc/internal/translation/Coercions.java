@@ -156,7 +156,7 @@ final class Coercions {
 
 	private static Value castToDecimal(Context context, Value value, SqlType type, Cast plain) throws SQLException {
 		if (type.scale() < 0 && value.is(Kind.DECIMAL)) {
-			return (value.column() != null && value.is(Form.DIGITS)) ? value
+			return (value.column() != null) ? value
 					: value.like(value.is(Form.DIGITS) ? value.sql() : plain.of(value.sql())).softIf(false);
 		}
 		if (type.scale() < 0 && value.is(Kind.INTEGER)) {

@@ -92,6 +92,7 @@ final class Comparisons {
 		boolean asStored = !orders && onlyDigits && !inHand && operands.stream()
 			.allMatch((value) -> value.known() != null || value.column() != null && value.type().scale() == 0);
 		boolean withText = operands.stream().anyMatch((value) -> value.is(Kind.TEXT) && value.column() != null);
+		boolean withKnown = operands.stream().anyMatch((value) -> value.known() != null);
 		List<String> forms = new ArrayList<>();
 		for (Value value : operands) {
 			if (withText && value.known() != null) {
@@ -105,7 +106,7 @@ final class Comparisons {
 				forms.add(forms.isEmpty() ? digits + DecimalSql.COLLATION : digits);
 			}
 			else {
-				boolean text = value.is(Kind.TEXT) && (value.known() != null || value.column() != null);
+				boolean text = value.is(Kind.TEXT) && (value.known() != null || value.column() != null && !withKnown);
 				forms.add(text ? "CAST(" + value.sql() + " AS NUMERIC)" : DecimalSql.number(context, value));
 			}
 		}
