@@ -31,6 +31,11 @@ enum Difference {
 	INTEGER_WIDTH,
 
 	/**
+	 * A {@code Double} of more than 15 digits can differ in the last one.
+	 */
+	DOUBLES,
+
+	/**
 	 * JSON is kept and compared as it is written. Answers are compared without spaces and
 	 * the order of keys, and {@code =} gets only documents that have one spelling.
 	 */

@@ -1,6 +1,8 @@
 package io.github.dqlite4j.oracle;
 
 import java.sql.SQLException;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,12 +63,19 @@ final class HqlSession extends Session {
 			for (Object result : bind(session.createSelectionQuery(hql, Object.class), statement).getResultList()) {
 				List<String> row = new ArrayList<>();
 				for (Object value : (result instanceof Object[] values) ? values : new Object[] { result }) {
-					row.add(Answer.cell(value, columns.get(row.size()).type()));
+					row.add(Answer.cell(inZone(value), columns.get(row.size()).type()));
 				}
 				rows.add(row);
 			}
 			return rows;
 		}
+	}
+
+	/**
+	 * On PostgreSQL, Hibernate moves a calculated time that the JVM's zone skips.
+	 */
+	private static Object inZone(Object value) {
+		return (value instanceof LocalDateTime time) ? time.atZone(ZoneId.systemDefault()).toLocalDateTime() : value;
 	}
 
 	private static <Q extends CommonQueryContract> Q bind(Q query, Node statement) {

@@ -1,8 +1,6 @@
 package io.github.dqlite4j.oracle;
 
 import java.sql.SQLException;
-import java.time.LocalTime;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +26,7 @@ record Scenario(String name, boolean hql, boolean strict, List<Table> tables, St
 		boolean strict = number % 2 == 0;
 		Dice dice = new Dice(new Random(seed).nextLong() + number * 0x9E3779B97F4A7C15L);
 		boolean hql = isHql(number);
-		// on PostgreSQL, Hibernate passes a LocalTime through java.sql.Time
-		Values values = new Values(dice, hql ? ChronoUnit.MILLIS : ChronoUnit.MICROS);
+		Values values = new Values(dice, hql);
 		List<Table> tables = hql ? entityTables(dice, values)
 				: List.of(Table.generate("t", 7, strict, dice, values), Table.generate("u", 4, strict, dice, values));
 		int main = hql ? number / 14 % 2 : 0;

@@ -49,15 +49,19 @@ final class Values {
 
 	private final Map<Type, List<Object>> earlier;
 
-	private final ChronoUnit timePrecision;
+	/**
+	 * Whether the values pass through Hibernate. On PostgreSQL, it cuts a
+	 * {@code LocalTime} to milliseconds, and moves a time that the JVM's zone skips.
+	 */
+	private final boolean mapped;
 
-	Values(Dice dice, ChronoUnit timePrecision) {
-		this(dice, timePrecision, false, new EnumMap<>(Type.class));
+	Values(Dice dice, boolean mapped) {
+		this(dice, mapped, false, new EnumMap<>(Type.class));
 	}
 
-	private Values(Dice dice, ChronoUnit timePrecision, boolean hql, Map<Type, List<Object>> earlier) {
+	private Values(Dice dice, boolean mapped, boolean hql, Map<Type, List<Object>> earlier) {
 		this.dice = dice;
-		this.timePrecision = timePrecision;
+		this.mapped = mapped;
 		this.hql = hql;
 		this.earlier = earlier;
 	}
@@ -66,19 +70,17 @@ final class Values {
 	 * Return a generator that spells the same values for HQL.
 	 */
 	Values inHql() {
-		return new Values(this.dice, this.timePrecision, true, this.earlier);
+		return new Values(this.dice, this.mapped, true, this.earlier);
 	}
 
 	Node any(Type type) {
-		return spell(type, next(type));
+		Object value = next(type);
+		// on PostgreSQL, Hibernate may cast a parameter to the type of the column beside it
+		return (this.hql && value instanceof BigDecimal decimal && decimal.scale() > 2) ? literal(type, value) : spell(type, value);
 	}
 
 	Node literal(Type type) {
 		return literal(type, next(type));
-	}
-
-	Node parameter(Type type) {
-		return parameter(type, next(type));
 	}
 
 	/**
@@ -168,8 +170,11 @@ final class Values {
 			case TEXT -> this.dice.among(TEXTS);
 			case BOOLEAN -> this.dice.oneIn(2);
 			case DATE -> LocalDate.parse(this.dice.among(DAYS));
-			case TIME -> timeOfDay().truncatedTo(this.timePrecision);
-			case TIMESTAMP -> ((LocalDate) next(Type.DATE)).atTime(timeOfDay());
+			case TIME -> timeOfDay().truncatedTo(this.mapped ? ChronoUnit.MILLIS : ChronoUnit.MICROS);
+			case TIMESTAMP -> {
+				LocalDateTime time = ((LocalDate) next(Type.DATE)).atTime(timeOfDay());
+				yield this.mapped ? time.atZone(ZoneId.systemDefault()).toLocalDateTime() : time;
+			}
 			case INSTANT -> ((LocalDateTime) next(Type.TIMESTAMP))
 				.atZone(this.dice.oneIn(2) ? ZoneOffset.UTC : ZoneId.systemDefault())
 				.toInstant();

@@ -78,13 +78,17 @@ record Verdict(Outcome outcome, String detail) {
 		}
 		BigDecimal right = Answer.number(expected);
 		BigDecimal error = right.subtract(Answer.number(actual)).abs();
+		boolean close = error.compareTo(right.abs().movePointLeft(15)) <= 0;
 		Node result = question.results().get(column);
 		if (!strict && question.write() == null && result.type() == Type.DECIMAL && !result.isDeclaredDecimal()
-				&& error.compareTo(right.abs().movePointLeft(15)) <= 0) {
+				&& close) {
 			return meant(Difference.LITERAL_DECIMALS);
 		}
 		if (actual.startsWith(Answer.APPROXIMATE) != expected.startsWith(Answer.APPROXIMATE)) {
 			return new Verdict(Outcome.DIFFERENT, "Double");
+		}
+		if (expected.startsWith(Answer.APPROXIMATE) && right.precision() > 15 && close) {
+			return meant(Difference.DOUBLES);
 		}
 		if (error.signum() != 0) {
 			return new Verdict(Outcome.DIFFERENT, "number");
