@@ -36,6 +36,11 @@ enum Difference {
 	DOUBLES,
 
 	/**
+	 * If an index has {@code lower(column)}, its order only folds ASCII letters.
+	 */
+	ORDER_OF_INDEXED_CASE,
+
+	/**
 	 * JSON is kept and compared as it is written. Answers are compared without spaces and
 	 * the order of keys, and {@code =} gets only documents that have one spelling.
 	 */
@@ -69,7 +74,7 @@ enum Difference {
 	LONG_TEXTS,
 
 	/**
-	 * A time that is cast to text or concatenated has its stored form.
+	 * A time that is concatenated has its stored form.
 	 */
 	TIMES_AS_TEXT,
 

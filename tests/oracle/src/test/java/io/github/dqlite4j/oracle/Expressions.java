@@ -90,7 +90,7 @@ class Expressions {
 			case DECIMAL -> decimal(below);
 			case INTEGER -> integer(below);
 			case TEXT -> text(below);
-			case BOOLEAN -> condition(below);
+			case BOOLEAN -> truth(below);
 			case DATE, TIME, TIMESTAMP, INSTANT -> this.dice.oneIn(2) ? column(type) : time(type, below);
 			default -> this.dice.oneIn(6) ? constant(type) : column(type);
 		};
@@ -124,6 +124,13 @@ class Expressions {
 		};
 		return this.dice.oneIn(2) ? Node.of(type, "coalesce(§, §)", typed(type, depth), narrow)
 				: Node.of(type, "case when § then § else § end", condition(0), narrow, typed(type, depth));
+	}
+
+	/**
+	 * Return a condition as a value.
+	 */
+	Node truth(int depth) {
+		return condition(depth);
 	}
 
 	Node number(int depth) {
@@ -192,14 +199,14 @@ class Expressions {
 			case 1 -> Node.of(TEXT, "(§ || §)", typed(TEXT, 0), printable(depth));
 			case 2 -> this.strict ? member() : Node.of(TEXT, "('' || (§))", member());
 			case 3 -> Node.of(TEXT, "cast(§ as varchar)", typed(DECIMAL, depth));
-			default -> Node.of(TEXT, this.dice.of("cast(§ as text)", "cast(§ as varchar(50))"), printable(depth));
+			default -> Node.of(TEXT, this.dice.of("cast(§ as text)", "cast(§ as varchar(50))"), typed(type(), depth));
 		};
 	}
 
 	/**
 	 * See {@link Difference#TIMES_AS_TEXT}.
 	 */
-	Node printable(int depth) {
+	private Node printable(int depth) {
 		Type type = type();
 		return typed((type == TIME || type == TIMESTAMP || type == INSTANT) ? DECIMAL : type, depth);
 	}

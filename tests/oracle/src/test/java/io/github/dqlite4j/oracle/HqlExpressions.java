@@ -22,6 +22,11 @@ final class HqlExpressions extends Expressions {
 	}
 
 	@Override
+	Node truth(int depth) {
+		return Node.of(BOOLEAN, "case when § then true else false end", condition(depth));
+	}
+
+	@Override
 	Node remainder(Node first, int depth) {
 		return Node.of(DECIMAL, "(§ * " + this.dice.of("19 / 100", "1.19", "0.5") + ")", first);
 	}
@@ -47,7 +52,7 @@ final class HqlExpressions extends Expressions {
 
 	@Override
 	Node toText(int depth) {
-		return Node.of(TEXT, "cast(§ as String)", printable(depth));
+		return Node.of(TEXT, "cast(§ as String)", typed(this.dice.oneIn(2) ? DECIMAL : type(), depth));
 	}
 
 	@Override

@@ -25,8 +25,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 @EnabledIfSystemProperty(named = "oracle.cases", matches = "\\d+")
 class OracleTests {
 
-	private static final int CASES_PER_SCENARIO = 250;
-
 	/**
 	 * How many cases with one silent difference are made smaller, to find its kinds.
 	 */
@@ -45,12 +43,14 @@ class OracleTests {
 	void noCaseDiffersInSilence() throws Exception {
 		try (PostgreSql server = new PostgreSql(); Database ours = new Database(SharedNode.createDatabase()); Database oracle = server.createDatabase()) {
 			if (Boolean.getBoolean("oracle.record")) {
-				record(oracle, ours);
+				for (Recording recording : Recording.values()) {
+					record(recording, oracle, ours);
+				}
 			}
 			int cases = Integer.getInteger("oracle.cases");
 			int step = Integer.getInteger("oracle.step", 1);
 			for (int number = Integer.getInteger("oracle.scenario", 0); this.report.cases() < cases; number += step) {
-				compare(Scenario.enter(Long.getLong("oracle.seed", 1), number, CASES_PER_SCENARIO), oracle, ours);
+				compare(Scenario.enter(Long.getLong("oracle.seed", 1), number, Scenario.isHql(number) ? 160 : 300), oracle, ours);
 			}
 		}
 		finally {
@@ -60,21 +60,21 @@ class OracleTests {
 		assertThat(this.report.count(Outcome.DIFFERENT)).as("silent differences, see target/oracle.txt").isZero();
 	}
 
-	private static void record(Database postgreSql, Database dqlite) throws IOException, SQLException {
+	private static void record(Recording recording, Database postgreSql, Database dqlite) throws IOException, SQLException {
 		List<String> lines = new ArrayList<>();
-		for (int number : Recording.SCENARIOS) {
-			Scenario scenario = Recording.enter(number);
+		for (int number : recording.scenarios) {
+			Scenario scenario = recording.enter(number);
 			try (Session oracle = scenario.open(postgreSql); Session ours = scenario.open(dqlite)) {
 				assertThat(oracle.prepare(scenario).message()).as(scenario.name()).isNull();
 				assertThat(ours.prepare(scenario).message()).as(scenario.name()).isNull();
 				for (Case question : scenario.cases()) {
 					Answer answer = oracle.answer(question, List.of());
-					Verdict verdict = Verdict.of(question, scenario.strict(), answer, ours.answer(question, List.of()));
+					Verdict verdict = Verdict.of(scenario, question, answer, ours.answer(question, List.of()));
 					lines.add(Recording.line(verdict.outcome(), question, answer));
 				}
 			}
 		}
-		Files.write(Recording.FILE, lines);
+		Files.write(recording.file(), lines);
 	}
 
 	private void compare(Scenario scenario, Database postgreSql, Database dqlite) throws SQLException {
@@ -91,7 +91,7 @@ class OracleTests {
 			List<Answer> actual = ours.answers(scenario);
 			for (int i = 0; i < actual.size(); i++) {
 				Case question = scenario.cases().get(i);
-				report(scenario, question, Verdict.of(question, scenario.strict(), expected.join().get(i), actual.get(i)), oracle, ours);
+				report(scenario, question, Verdict.of(scenario, question, expected.join().get(i), actual.get(i)), oracle, ours);
 			}
 		}
 	}

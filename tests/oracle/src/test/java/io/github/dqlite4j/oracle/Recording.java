@@ -2,6 +2,7 @@ package io.github.dqlite4j.oracle;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 
 import io.github.dqlite4j.oracle.Verdict.Outcome;
 
@@ -9,20 +10,30 @@ import io.github.dqlite4j.oracle.Verdict.Outcome;
  * PostgreSQL's answers to the cases of a few scenarios. A line has the outcome of a case
  * when it was recorded, the case, and the answer.
  */
-final class Recording {
-
-	static final Path FILE = Path.of("src", "test", "resources", "answers.tsv");
+enum Recording {
 
 	/**
-	 * SQL in each zone, with and without strict, and HQL on each kind of table.
+	 * Each zone, with and without strict.
 	 */
-	static final List<Integer> SCENARIOS = List.of(0, 1, 2, 13, 20);
+	SQL(0, 1, 2),
 
-	private Recording() {
+	/**
+	 * Each zone, with and without strict, on each kind of table.
+	 */
+	HQL(6, 13, 20);
+
+	final List<Integer> scenarios;
+
+	Recording(Integer... scenarios) {
+		this.scenarios = List.of(scenarios);
 	}
 
-	static Scenario enter(int number) {
-		return Scenario.enter(0, number, Scenario.isHql(number) ? 60 : 130);
+	Path file() {
+		return Path.of("src", "test", "resources", name().toLowerCase(Locale.ROOT) + ".tsv");
+	}
+
+	Scenario enter(int number) {
+		return Scenario.enter(0, number, 140);
 	}
 
 	static String line(Outcome outcome, Case question, Answer answer) {

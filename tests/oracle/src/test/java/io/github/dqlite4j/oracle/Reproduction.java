@@ -82,7 +82,7 @@ final class Reproduction {
 	}
 
 	private boolean fails(Case candidate) {
-		return this.verdict.equals(Verdict.of(candidate, this.scenario.strict(),
+		return this.verdict.equals(Verdict.of(this.scenario, candidate,
 				this.oracle.answer(candidate, this.deletions), this.ours.answer(candidate, this.deletions)));
 	}
 

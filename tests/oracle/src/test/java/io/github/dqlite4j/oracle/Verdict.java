@@ -21,7 +21,23 @@ record Verdict(Outcome outcome, String detail) {
 	private static final Pattern CONDITIONAL = Pattern
 		.compile("\\b(case|coalesce|and|or|in|exists|limit|join|where|having|nullif|is|lag|lead|first_value|count)\\b");
 
-	static Verdict of(Case question, boolean strict, Answer expected, Answer actual) {
+	private static final Pattern ORDERING = Pattern.compile(" [<>]=? |between|order by §|(min|max)\\(§");
+
+	static Verdict of(Scenario scenario, Case question, Answer expected, Answer actual) {
+		Verdict verdict = of(question, scenario.strict(), expected, actual);
+		return (verdict.outcome() == Outcome.DIFFERENT && ordersByIndexedCase(scenario, question.subject()))
+				? meant(Difference.ORDER_OF_INDEXED_CASE) : verdict;
+	}
+
+	private static boolean ordersByIndexedCase(Scenario scenario, Node statement) {
+		return statement.all()
+			.filter((node) -> ORDERING.matcher(node.template()).find() || node.is(Trait.RESULT) && statement.sql().contains("order by 1"))
+			.flatMap((node) -> node.children().stream())
+			.map((operand) -> operand.sql().replaceFirst("\\(\\w\\.", "("))
+			.anyMatch((key) -> key.contains("(") && scenario.tables().stream().anyMatch((table) -> table.indexes().contains(key)));
+	}
+
+	private static Verdict of(Case question, boolean strict, Answer expected, Answer actual) {
 		if (expected.isRefusal()) {
 			return ofRefusal(question, strict, expected, actual);
 		}
