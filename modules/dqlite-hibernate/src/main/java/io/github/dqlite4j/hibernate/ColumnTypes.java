@@ -78,9 +78,8 @@ final class ColumnTypes {
 	 */
 	static String castType(int typeCode) {
 		return switch (typeCode) {
-			case SqlTypes.BOOLEAN, SqlTypes.BIT, SqlTypes.TINYINT, SqlTypes.SMALLINT, SqlTypes.INTEGER,
-					SqlTypes.BIGINT ->
-				INTEGER;
+			case SqlTypes.BOOLEAN, SqlTypes.BIT -> INTEGER;
+			case SqlTypes.TINYINT, SqlTypes.SMALLINT, SqlTypes.INTEGER, SqlTypes.BIGINT -> columnType(typeCode);
 			case SqlTypes.REAL, SqlTypes.FLOAT, SqlTypes.DOUBLE -> REAL;
 			case SqlTypes.NUMERIC, SqlTypes.DECIMAL -> NUMERIC;
 			case SqlTypes.BINARY, SqlTypes.VARBINARY, SqlTypes.BLOB, SqlTypes.LONG32VARBINARY -> BLOB;

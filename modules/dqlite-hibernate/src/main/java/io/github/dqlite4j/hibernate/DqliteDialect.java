@@ -1,5 +1,6 @@
 package io.github.dqlite4j.hibernate;
 
+import java.util.Locale;
 import java.util.UUID;
 
 import io.github.dqlite4j.hibernate.function.CastPatterns;
@@ -35,6 +36,8 @@ import org.hibernate.tool.schema.extract.spi.SequenceInformationExtractor;
 import org.hibernate.tool.schema.spi.Exporter;
 import org.hibernate.tool.schema.spi.TableMigrator;
 import org.hibernate.type.SqlTypes;
+import org.hibernate.type.descriptor.jdbc.JdbcType;
+import org.hibernate.type.descriptor.jdbc.spi.JdbcTypeRegistry;
 
 /**
  * Hibernate dialect for dqlite with the dqlite JDBC driver.
@@ -103,6 +106,21 @@ public class DqliteDialect extends TextTemporalDialect {
 	@Override
 	public boolean equivalentTypes(int typeCode1, int typeCode2) {
 		return super.equivalentTypes(typeCode1, typeCode2) || TypeAffinity.compatible(typeCode1, typeCode2);
+	}
+
+	/**
+	 * {@inheritDoc}
+	 * <p>
+	 * JDBC has no codes for the types of UUIDs and JSON that scripts for PostgreSQL use.
+	 */
+	@Override
+	public JdbcType resolveSqlTypeDescriptor(String columnTypeName, int jdbcTypeCode, int precision, int scale,
+			JdbcTypeRegistry jdbcTypeRegistry) {
+		return switch (columnTypeName.toLowerCase(Locale.ROOT)) {
+			case "uuid" -> jdbcTypeRegistry.getDescriptor(SqlTypes.UUID);
+			case "json", "jsonb" -> jdbcTypeRegistry.getDescriptor(SqlTypes.JSON);
+			default -> super.resolveSqlTypeDescriptor(columnTypeName, jdbcTypeCode, precision, scale, jdbcTypeRegistry);
+		};
 	}
 
 	@Override

@@ -182,13 +182,10 @@ final class DqliteSqlAstTranslator<T extends JdbcOperation> extends TextValueSql
 	 */
 	@Override
 	protected void renderLikePredicate(LikePredicate likePredicate) {
-		if (likePredicate.getEscapeCharacter() != null) {
-			super.renderLikePredicate(likePredicate);
-			return;
+		super.renderLikePredicate(likePredicate);
+		if (likePredicate.getEscapeCharacter() == null) {
+			appendSql(" escape ''");
 		}
-		appendSql("replace(");
-		likePredicate.getPattern().accept(this);
-		appendSql(",'\\','\\\\')");
 	}
 
 	private void renderGlob(Expression pattern) {

@@ -216,6 +216,13 @@ class ItemTests {
 	}
 
 	@Test
+	void aKeyHasAllItsBitsIfStrict(TestDatabase database) {
+		SessionFactory factory = this.table.create(database, true);
+		save(factory, (item) -> item.id = Long.MAX_VALUE);
+		assertThat(database.query("select id from item")).containsExactly(Long.toString(Long.MAX_VALUE));
+	}
+
+	@Test
 	void refusesResultsThatDoNotExistIfStrict(TestDatabase database) {
 		SessionFactory factory = this.table.create(database, true);
 		database.execute("insert into item (id, price, qty) values (1, 5.00, 0), (2, 5.00, 1)");

@@ -38,6 +38,7 @@ class ReleasedTableTests {
 		database.execute("insert into account (id, price, amount) values (1, '100.00', '100.00'), (2, '9.10', '9.10')");
 		SessionFactory factory = build(database, DecimalTests.Account.class);
 		assertThat(select(factory, "select id from account where amount > ?1", new BigDecimal("50"))).containsExactly(1L);
+		assertThat(select(factory, "select id from account where price > ?1", new BigDecimal("50"))).containsExactly(1L);
 		assertThat(select(factory, "select amount + ?1 from account order by amount", new BigDecimal("0.20")))
 			.containsExactly(new BigDecimal("9.30"), new BigDecimal("100.20"));
 	}

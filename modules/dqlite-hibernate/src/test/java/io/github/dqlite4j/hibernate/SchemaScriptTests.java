@@ -36,8 +36,9 @@ class SchemaScriptTests {
 		assertThat(SchemaScript.create(Everything.class)).containsExactly("create table everything ("
 				+ "id uuid_text not null, approximate double precision not null, blob blob, bytes blob, clob text, "
 				+ "date date, dateTime timestamp, duration bigint, flag boolean not null, "
-				+ "huge decimal_text(38,0), instant timestamp, large bigint not null, medium smallint not null, "
-				+ "normal integer not null, offsetDateTime timestamp, offsetTime time, "
+				+ "huge decimal_text(38,0), instant timestamp with time zone, large bigint not null, "
+				+ "medium smallint not null, normal integer not null, "
+				+ "offsetDateTime timestamp with time zone, offsetTime time, "
 				+ "precise double precision not null, price decimal(10,2), small tinyint not null, tags json_text, "
 				+ "time time, unlimited decimal_text(38,2), primary key (id))");
 	}

@@ -14,8 +14,6 @@ public final class CastPatterns {
 			+ "when lower(trim(?1)) in ('false','fals','fal','fa','f','no','n','off','of','0') then 0 "
 			+ "else nullif(cast(?1 as boolean),0) end";
 
-	private static final String WHOLE_SECONDS = "yyyy-MM-dd HH:mm:ss";
-
 	private CastPatterns() {
 	}
 
@@ -79,20 +77,11 @@ public final class CastPatterns {
 	private static @Nullable String toText(CastType from) {
 		return switch (from) {
 			case BOOLEAN -> "case ?1 when 1 then 'true' when 0 then 'false' end";
-			case TIME -> shortest("cast(?1 as time)", "HH:mm:ss");
-			case TIMESTAMP -> shortest(TemporalSql.timestamp("?1"), WHOLE_SECONDS);
-			case OFFSET_TIMESTAMP, ZONE_TIMESTAMP -> "(" + shortest(toTimestamp(from), WHOLE_SECONDS) + "||"
-					+ TemporalSql.offsetText(TemporalSql.offset("?1"), ":", false) + ")";
+			case TIME -> "cast(cast(?1 as time) as ?2)";
+			case TIMESTAMP -> "cast(" + TemporalSql.timestamp("?1") + " as ?2)";
+			case OFFSET_TIMESTAMP, ZONE_TIMESTAMP -> "cast(" + TemporalSql.utc("?1") + " as ?2)";
 			default -> null;
 		};
-	}
-
-	/**
-	 * Return a time without the zeros at the end of its fraction.
-	 */
-	private static String shortest(String sql, String wholeSeconds) {
-		int length = wholeSeconds.length();
-		return "(substr(" + sql + ",1," + length + ")||rtrim(substr(" + sql + "," + (length + 1) + "),'.0'))";
 	}
 
 	private static @Nullable String toBoolean(CastType from) {

@@ -54,9 +54,9 @@ public final class TemporalArithmetic {
 			case DAY -> addDays("(?2)", to);
 			case HOUR -> addSeconds("(?2)*3600", to);
 			case MINUTE -> addSeconds("(?2)*60", to);
-			case SECOND -> addNanos("(cast(?2 as integer)*" + NANOS_PER_SECOND + "+cast(round((?2-cast(?2 as integer))*"
-					+ NANOS_PER_SECOND + ") as integer))", to);
-			case NANOSECOND, NATIVE -> addNanos("cast(?2 as integer)", to);
+			case SECOND -> addNanos("(cast(?2 as bigint)*" + NANOS_PER_SECOND + "+cast(round((?2-cast(?2 as bigint))*"
+					+ NANOS_PER_SECOND + ") as bigint))", to);
+			case NANOSECOND, NATIVE -> addNanos("cast(?2 as bigint)", to);
 			default -> throw new UnsupportedOperationException("dqlite can't add " + unit + " to a date or time");
 		};
 	}
@@ -76,7 +76,7 @@ public final class TemporalArithmetic {
 	}
 
 	private static String addSeconds(String seconds, String to) {
-		return "(datetime(" + TemporalSql.wholeSeconds(to) + ",cast(" + seconds + " as integer)||' seconds')||"
+		return "(datetime(" + TemporalSql.wholeSeconds(to) + ",cast(" + seconds + " as bigint)||' seconds')||"
 				+ TemporalSql.pointAndFraction(to) + ")";
 	}
 
