@@ -40,7 +40,10 @@ final class TypedValues {
 			return null;
 		}
 		try {
-			BigDecimal value = ColumnReader.getBigDecimal(row, column);
+			BigDecimal read = ColumnReader.getBigDecimal(row, column);
+			// the zero in 1.0E-4 is no digit of the value
+			BigDecimal value = (read != null && read.scale() > 0 && row.type(column) == ValueType.FLOAT)
+					? read.stripTrailingZeros() : read;
 			return (value != null && value.scale() < type.leastScale() && value.scale() > -Short.MAX_VALUE)
 					? value.setScale(type.leastScale()) : value;
 		}

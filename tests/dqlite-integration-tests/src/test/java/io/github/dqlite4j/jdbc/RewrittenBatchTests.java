@@ -256,7 +256,7 @@ class RewrittenBatchTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "INSERT INTO t (id) VALUES (?1)", "INSERT INTO t (id) VALUES (:id)",
+	@ValueSource(strings = { "INSERT INTO t (id, a) VALUES (?1, ?1)", "INSERT INTO t (id, a) VALUES (:id, :id)",
 			"INSERT INTO t (id, a) VALUES (?, random())", "INSERT INTO t (id, a) VALUES (?, CURRENT_TIMESTAMP)",
 			"INSERT INTO t (id) VALUES (? + 1000)", "INSERT INTO t (id) SELECT ?",
 			"INSERT INTO t (id) VALUES (?) ON CONFLICT DO NOTHING", "INSERT OR ROLLBACK INTO t (id) VALUES (?)",

@@ -41,7 +41,7 @@ class DeclaredClassTests {
 				arguments("TIMESTAMP", "'2026-11-21 14:30:00.000000000'", Timestamp.valueOf("2026-11-21 14:30:00")),
 				arguments("TIMESTAMP WITH TIME ZONE", "'2026-11-21 14:30:00Z'",
 						Timestamp.from(Instant.parse("2026-11-21T14:30:00Z"))),
-				arguments("TIME", "'14:30'", "14:30"));
+				arguments("TIME", "'14:30'", "14:30:00.000000000"));
 	}
 
 	@ParameterizedTest
@@ -68,7 +68,7 @@ class DeclaredClassTests {
 		try (Connection connection = node.connect(); Statement statement = connection.createStatement()) {
 			statement.execute("create table t (a int, b boolean, c date, d decimal(5,1), e timestamp, f timestamp)");
 			statement
-				.execute("insert into t values (3000000000, 2, 'soon', 'much', 1700000000000, '2026-11-21 14:30:00')");
+				.execute("/* verbatim */ insert into t values (3000000000, 2, 'soon', 'much', 1700000000000, '2026-11-21 14:30:00')");
 			try (ResultSet rows = statement.executeQuery("select a, b, c, d, e, f, a + 0 from t")) {
 				assertThat(rows.next()).isTrue();
 				Object[] stored = { 3_000_000_000L, 2L, "soon", "much", 1_700_000_000_000L, "2026-11-21 14:30:00",

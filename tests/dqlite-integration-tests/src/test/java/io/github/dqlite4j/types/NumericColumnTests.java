@@ -116,7 +116,7 @@ class NumericColumnTests {
 				statement.setObject(1, LONG, asText ? Types.VARCHAR : Types.DECIMAL);
 				assertThatExceptionOfType(SQLDataException.class).isThrownBy(statement::execute)
 					.withMessageContaining("12345678901234567890.12")
-					.withMessageContaining("the table t")
+					.withMessageContaining(" of t.")
 					.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("22003"));
 			}
 		}

@@ -2,12 +2,16 @@ package io.github.dqlite4j.jdbc.execution;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
+import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.internal.translation.Table;
@@ -21,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * The tables that one connection has read from one version of the schema. The bundled
  * engine refuses a statement that was translated for another version. Other engines are
  * asked for theirs every second, and after each definition in this JVM.
+ * <p>
+ * The connections to a cluster pass on what they have read, unless they see tables of
+ * their own.
  */
 final class KnownTables {
 
@@ -34,6 +41,8 @@ final class KnownTables {
 	private static final int MAX_TABLES = 5_000;
 
 	private static final int NONE = -1;
+
+	private static final Map<Cluster, Shared> shared = Collections.synchronizedMap(new WeakHashMap<>());
 
 	private final StatementExecutor executor;
 
@@ -70,7 +79,7 @@ final class KnownTables {
 		return this.version;
 	}
 
-	void forget() {
+	private void forget() {
 		this.tables.clear();
 		this.version = NONE;
 		this.generation++;
@@ -107,11 +116,50 @@ final class KnownTables {
 		String key = name.toLowerCase(Locale.ROOT);
 		Map<String, Table> found = this.tables.get(key);
 		if (found == null) {
-			found = read(name, deadline);
+			found = adopt(key);
+			if (found == null) {
+				found = read(name, deadline);
+				share(key, found);
+			}
 			this.tables.put(key, found);
 		}
 		return (schema != null) ? found.get(schema.toLowerCase(Locale.ROOT))
 				: found.getOrDefault("temp", found.get("main"));
+	}
+
+	private @Nullable Map<String, Table> adopt(String key) {
+		Shared others = shared.get(this.sessions.cluster());
+		boolean usable = others != null && mayShare() && others.changesInJvm == SessionState.schemaChangesInJvm()
+				&& (this.version == NONE || this.version == others.version);
+		Map<String, Table> found = (others != null && usable) ? others.tables.get(key) : null;
+		if (others != null && found != null) {
+			this.version = others.version;
+		}
+		return found;
+	}
+
+	private void share(String key, Map<String, Table> found) {
+		if (mayShare()) {
+			Shared others = shared.get(this.sessions.cluster());
+			if (others == null || others.version != this.version || others.changesInJvm != this.changesInJvm
+					|| others.tables.size() > MAX_TABLES) {
+				others = new Shared(this.version, this.changesInJvm, new ConcurrentHashMap<>());
+				shared.put(this.sessions.cluster(), others);
+			}
+			others.tables.put(key, found);
+		}
+	}
+
+	private boolean mayShare() {
+		return this.sessions.hasFunctions() && !this.sessions.state().hasOwnTables();
+	}
+
+	/**
+	 * Forget tables that the node has called outdated.
+	 */
+	void outdated() {
+		shared.remove(this.sessions.cluster());
+		forget();
 	}
 
 	private Map<String, Table> read(String name, Deadline deadline) throws SQLException {
@@ -134,7 +182,7 @@ final class KnownTables {
 			return number;
 		});
 		if (seen != this.version && this.version != NONE) {
-			forget();
+			outdated();
 		}
 		this.version = seen;
 		this.changesInJvm = changes;
@@ -145,6 +193,9 @@ final class KnownTables {
 					new Table(definition.getValue(), indexes.getOrDefault(definition.getKey(), List.of())));
 		}
 		return found;
+	}
+
+	private record Shared(long version, long changesInJvm, Map<String, Map<String, Table>> tables) {
 	}
 
 }

@@ -46,6 +46,11 @@ final class SessionState {
 	private boolean definedInTransaction;
 
 	/**
+	 * Whether the session may have temporary tables, also scratch tables.
+	 */
+	private boolean definedTemporary;
+
+	/**
 	 * Record a statement that has succeeded.
 	 * @param statement any statement
 	 * @param inTransaction whether a transaction is open, in which the engine ignores the
@@ -55,6 +60,7 @@ final class SessionState {
 		if (statement.kind() == StatementKind.DEFINITION
 				|| statement.kind() == StatementKind.SAVEPOINT && this.definedInTransaction) {
 			defined(inTransaction);
+			this.definedTemporary |= statement.changesSession();
 		}
 		Pragma pragma = statement.pragma();
 		if (pragma == null) {
@@ -88,11 +94,18 @@ final class SessionState {
 		}
 	}
 
-	/**
-	 * A new session has no temporary tables, and may find a restored database.
-	 */
 	void sessionOpened() {
-		this.schemaChanges++;
+		if (this.definedTemporary) {
+			this.definedTemporary = false;
+			this.schemaChanges++;
+		}
+	}
+
+	/**
+	 * Return whether the connection may see tables that others do not.
+	 */
+	boolean hasOwnTables() {
+		return this.definedTemporary || this.definedInTransaction;
 	}
 
 	/**

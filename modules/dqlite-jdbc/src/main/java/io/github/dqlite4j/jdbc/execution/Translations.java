@@ -124,7 +124,7 @@ public final class Translations {
 		boolean outdated = used != null && used.schemaVersion >= 0
 				&& failure.getErrorCode() == FailureKind.SCHEMA_CHANGED_CODE;
 		if (outdated) {
-			this.tables.forget();
+			this.tables.outdated();
 			pause(failure, attempts);
 			return;
 		}

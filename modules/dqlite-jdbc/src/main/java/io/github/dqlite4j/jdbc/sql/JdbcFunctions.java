@@ -43,7 +43,7 @@ final class JdbcFunctions {
 		.form("ROUND", "round(#1)")
 		// round() treats a negative number of places as 0
 		.form("ROUND",
-				"(CASE WHEN (#2) < 0 THEN round((#1) / pow(10, -(#2))) * pow(10, -(#2)) ELSE round(#1, #2) END)");
+				"(CASE WHEN (#2) < 0 THEN round((#1) / pow(10, -(#2)), 0) * pow(10, -(#2)) ELSE round(#1, #2) END)");
 
 	static final JdbcFunctions STRING = new JdbcFunctions().same("CHAR", "LTRIM", "OCTET_LENGTH", "RTRIM", "SOUNDEX")
 		.form("ASCII", "unicode(#1)")

@@ -50,7 +50,7 @@ final class Assignments {
 		}
 		return (column == null) ? parameter.place().text()
 				: this.context.add(new Slot(parameter.number(),
-						new StoredValues(column.type(), column.fullName(), this.context.isStrict()),
+						new StoredValues(column.type(), column.fullName(), this.context.isStrict())::ofParameter,
 						needsValue(column) ? column.fullName() : null));
 	}
 

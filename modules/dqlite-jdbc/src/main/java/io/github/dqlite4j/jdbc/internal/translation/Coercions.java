@@ -42,7 +42,7 @@ final class Coercions {
 			boolean changes = converted instanceof Long whole && Math.abs(whole) > EXACT_IN_A_DOUBLE;
 			return (changes || converted != null && Decimals.of(converted).compareTo(Decimals.of(number.text())) != 0) ? Literals.of(converted) : value.sql();
 		}
-		return context.derive(value, stored);
+		return context.derive(value, (literal != null || name.equals(CAST)) ? stored : stored::ofParameter);
 	}
 
 	/**

@@ -68,6 +68,15 @@ record StoredValues(SqlType type, String name, boolean strict) implements Slot.C
 		};
 	}
 
+	/**
+	 * Convert a parameter. PostgreSQL refuses a text for a time, a boolean or a UUID, and
+	 * programs that bind one here expect to read it back as it is.
+	 */
+	@Nullable Object ofParameter(Object value) throws SQLException {
+		boolean spelled = this.type.kind().isTemporal() || hasSpellings(this.type.kind());
+		return (value instanceof String && spelled && !this.strict) ? value : apply(value);
+	}
+
 	private @Nullable String refusal() {
 		return this.strict ? this.name : null;
 	}

@@ -26,7 +26,7 @@ final class Texts {
 		if (value.is(Form.JSON_PART) && !context.isStrict() && value.inner() != null) {
 			return value.inner().sql();
 		}
-		if (value.is(Kind.BYTEA) && value.column() != null) {
+		if (value.is(Kind.BYTEA)) {
 			return "iif(" + value.sql() + " IS NULL, NULL, '\\x' || lower(hex(" + value.sql() + ")))";
 		}
 		if (value.is(Kind.BOOLEAN)) {

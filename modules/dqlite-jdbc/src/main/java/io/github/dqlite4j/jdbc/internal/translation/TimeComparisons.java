@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 
 import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.sql.Quoting;
 import io.github.dqlite4j.jdbc.type.TemporalText;
 import org.jspecify.annotations.Nullable;
@@ -99,13 +100,14 @@ final class TimeComparisons {
 	 */
 	private String main(Value value, UnaryOperator<Object> edge) throws SQLException {
 		if (value.known() != null) {
-			return this.context.derive(value, (given) -> edge.apply(spelled(given, this.form.equals("utc"))));
+			return this.context.derive(value, (given) -> edge.apply(isStoredAsGiven(value) ? asGiven(given) : spelled(given, this.form.equals("utc"))));
 		}
 		if (this.form.equals("date")) {
 			return mayHaveTime(value) ? "CASE typeof(" + value.sql() + ") WHEN 'text' THEN substr(" + value.sql()
 					+ ", 1, " + TimeValue.DATE_LENGTH + ") ELSE " + value.sql() + " END" : value.sql();
 		}
-		if (value.is(Form.NOW)) {
+		// SQLite's datetime() has whole seconds, like its CURRENT_TIMESTAMP
+		if (value.is(Form.NOW) && !(this.subject != null && this.subject.is(Kind.TIMESTAMP) && this.subject.is(Form.SPELLED))) {
 			return isNowLocal() ? TimeSql.localNow(this.context) : utcNow();
 		}
 		return TimeSql.spelled(this.context, this.form.equals("utc") ? TimeSql.utc(this.context, value) : value.sql(),
@@ -118,6 +120,18 @@ final class TimeComparisons {
 	 */
 	private static boolean mayHaveTime(Value date) {
 		return date.column() != null && date.column().use() != Table.Use.BEFORE_OTHERS;
+	}
+
+	/**
+	 * Return whether a value is a text that would be stored without applying a zone.
+	 */
+	private boolean isStoredAsGiven(Value value) {
+		return value.is(Kind.TEXT) && value.known() != null && value.known().parameter() > 0 && this.form.equals("utc")
+				&& !this.context.isStrict();
+	}
+
+	private static Object asGiven(Object text) throws SQLException {
+		return Objects.requireNonNull(Conversions.convert(TypedText.plain(text), "utc", -1, null));
 	}
 
 	private String utcNow() {
@@ -148,7 +162,7 @@ final class TimeComparisons {
 	 */
 	private @Nullable String other(Value value, UnaryOperator<Object> edge) throws SQLException {
 		Value rows = this.subject;
-		if (rows == null || rows.column() == null || !isInHand(value) || value.is(Kind.NULL)) {
+		if (rows == null || rows.column() == null || !isInHand(value) || value.is(Kind.NULL) || isStoredAsGiven(value)) {
 			return null;
 		}
 		if (rows.is(Kind.INSTANT) && this.form.equals("utc")) {
