@@ -50,7 +50,7 @@ class ArchitectureTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "protocol, ''", "client, protocol", "jdbc, protocol client", "node, protocol client",
-			"development, protocol node", "hibernate, protocol client jdbc", "flyway, protocol client jdbc",
+			"development, protocol node jdbc", "hibernate, protocol client jdbc", "flyway, protocol client jdbc",
 			"liquibase, protocol client jdbc", "versions, protocol client jdbc" })
 	void layersOnlyUseLowerLayers(String layer, String below) {
 		String[] allowed = Stream.of((layer + " " + below).split(" "))

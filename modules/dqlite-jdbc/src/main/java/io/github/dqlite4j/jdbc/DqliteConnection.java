@@ -38,7 +38,6 @@ import io.github.dqlite4j.jdbc.execution.Reading;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.execution.Transaction;
-import io.github.dqlite4j.jdbc.execution.Translations;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.JdbcEscapes;
 import io.github.dqlite4j.jdbc.sql.SqlParser;

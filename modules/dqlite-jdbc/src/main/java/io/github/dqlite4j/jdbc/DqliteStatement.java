@@ -17,7 +17,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
-import io.github.dqlite4j.jdbc.execution.Translations;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.sql.ForeignSql;

@@ -12,7 +12,6 @@ import java.util.List;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.RewrittenBatch;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
-import io.github.dqlite4j.jdbc.execution.Translations;
 import io.github.dqlite4j.jdbc.internal.translation.TypedText;
 import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.MultiRowInsert;

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import io.github.dqlite4j.jdbc.sql.Quoting;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import liquibase.change.ColumnConfig;
 import liquibase.datatype.DataTypeFactory;
 import liquibase.exception.DatabaseException;

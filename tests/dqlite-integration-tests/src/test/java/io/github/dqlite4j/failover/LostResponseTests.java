@@ -80,6 +80,8 @@ class LostResponseTests {
 		this.connection = DriverManager.getConnection(url);
 		this.other = DriverManager.getConnection(url);
 		execute(this.connection, "CREATE TABLE t (a)");
+		// the driver reads the definition now, so that the next request is the statement
+		execute(this.connection, "SELECT a FROM t");
 	}
 
 	@AfterEach

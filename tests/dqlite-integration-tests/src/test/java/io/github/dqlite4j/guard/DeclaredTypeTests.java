@@ -152,7 +152,7 @@ class DeclaredTypeTests {
 					Statement statement = unguarded.createStatement()) {
 				statement.executeUpdate("CREATE TABLE t (a BOOLEAN, b DATE, c DATETIME, d TIMESTAMP)");
 				statement.executeUpdate("INSERT INTO t VALUES (NULL, NULL, NULL, NULL)");
-				statement.executeUpdate("INSERT INTO t VALUES ('true', x'00', 1.5, 1.5)");
+				statement.executeUpdate("/* verbatim */ INSERT INTO t VALUES ('true', x'00', 1.5, 1.5)");
 			}
 			try (Statement statement = connection.createStatement();
 					ResultSet rows = statement.executeQuery("SELECT * FROM t")) {

@@ -86,6 +86,7 @@ class StatementCacheRoundTripTests extends AbstractRoundTripTests {
 	void preparesNothingWithoutACache() throws Exception {
 		try (Connection uncached = DriverManager.getConnection(super.url() + "&statementCacheSize=0");
 				PreparedStatement select = uncached.prepareStatement("select name from t where id = 1")) {
+			assertThat(count(uncached, "select id from t")).as("reads the definition of the table").isEqualTo(3);
 			assertThat(this.proxy.roundTrips(() -> {
 				for (int i = 0; i < 10; i++) {
 					assertThat(count(select.executeQuery())).isOne();

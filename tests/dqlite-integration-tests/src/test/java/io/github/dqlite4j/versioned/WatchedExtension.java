@@ -5,6 +5,7 @@ import java.sql.SQLException;
 
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.jdbc.ConnectionExtension;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.versions.sql.VersionsExtension;
 
 /**
@@ -28,7 +29,7 @@ public final class WatchedExtension implements ConnectionExtension {
 
 			@Override
 			public Connection open(String name) throws SQLException {
-				return WatchedConnection.watch(databases.open(name), (sql) -> observer.before(sql));
+				return WatchedConnection.watch(databases.open(name), (sql) -> observer.before(sql.replace(SqlParser.VERBATIM, "").strip()));
 			}
 
 			@Override

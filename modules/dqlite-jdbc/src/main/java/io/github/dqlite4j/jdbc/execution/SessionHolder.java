@@ -281,11 +281,11 @@ public final class SessionHolder {
 	 * Return whether the node of the last session has the functions of translated
 	 * statements.
 	 */
-	boolean hasFunctions() {
+	public boolean hasFunctions() {
 		return this.functions;
 	}
 
-	SessionState state() {
+	public SessionState state() {
 		return this.state;
 	}
 

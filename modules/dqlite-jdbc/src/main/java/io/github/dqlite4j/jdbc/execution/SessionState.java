@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * What the statements of a connection have left in its session. Settings are made again
  * in a new session, but temporary tables are lost.
  */
-final class SessionState {
+public final class SessionState {
 
 	private static final AtomicLong schemaChangesInJvm = new AtomicLong();
 
@@ -104,7 +104,7 @@ final class SessionState {
 	/**
 	 * Return whether the connection may see tables that others do not.
 	 */
-	boolean hasOwnTables() {
+	public boolean hasOwnTables() {
 		return this.definedTemporary || this.definedInTransaction;
 	}
 
@@ -112,11 +112,11 @@ final class SessionState {
 	 * Return a number that changes when the connection may see another schema because of
 	 * what it has done itself.
 	 */
-	long schemaChanges() {
+	public long schemaChanges() {
 		return this.schemaChanges;
 	}
 
-	static long schemaChangesInJvm() {
+	public static long schemaChangesInJvm() {
 		return schemaChangesInJvm.get();
 	}
 

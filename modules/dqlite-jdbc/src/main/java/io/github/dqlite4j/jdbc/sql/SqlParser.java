@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.sql.SqlTokenizer.StatementEnd;
 import org.jspecify.annotations.Nullable;
 
 /**

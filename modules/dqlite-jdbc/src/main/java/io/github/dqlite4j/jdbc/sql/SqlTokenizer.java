@@ -1,12 +1,14 @@
 package io.github.dqlite4j.jdbc.sql;
 
+import java.util.List;
+
 import org.jspecify.annotations.Nullable;
 
 /**
  * Splits SQL text into tokens by the rules of SQLite. It never fails: an unclosed token
  * ends with the text, and the engine reports the error.
  */
-final class SqlTokenizer {
+public final class SqlTokenizer {
 
 	private static final char BYTE_ORDER_MARK = '\uFEFF';
 
@@ -22,7 +24,7 @@ final class SqlTokenizer {
 	 */
 	private int endOfColons;
 
-	SqlTokenizer(String sql) {
+	public SqlTokenizer(String sql) {
 		this.sql = sql;
 	}
 
@@ -30,7 +32,7 @@ final class SqlTokenizer {
 	 * Return the next token.
 	 * @return the token, or {@code null} at the end
 	 */
-	@Nullable SqlToken next() {
+	public @Nullable SqlToken next() {
 		skipBlanksAndComments();
 		if (this.position >= this.sql.length()) {
 			return null;
@@ -45,7 +47,7 @@ final class SqlTokenizer {
 	 * Return what has opened a literal, name or block comment that the text does not
 	 * close; empty if none was read.
 	 */
-	String unclosed() {
+	public String unclosed() {
 		return this.unclosed;
 	}
 
@@ -199,6 +201,57 @@ final class SqlTokenizer {
 
 	private static boolean isWordPart(char c) {
 		return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || isDigit(c) || c == '_' || c == '$' || c >= 0x80;
+	}
+
+	/**
+	 * Finds the semicolon that ends a statement. The body of a trigger contains others: it
+	 * ends with an END after a semicolon, and any other END closes a CASE or is a name.
+	 */
+	public static final class StatementEnd {
+
+		private static final List<String> BEFORE_CREATE = List.of("EXPLAIN", "QUERY", "PLAN");
+
+		private State state = State.START;
+
+		/**
+		 * Take the next token of a text.
+		 * @return whether it ends a statement; the token after it then begins the next one
+		 */
+		public boolean isAt(SqlToken token) {
+			if (token.is(';')) {
+				boolean inTrigger = this.state == State.TRIGGER || this.state == State.SEMICOLON;
+				this.state = inTrigger ? State.SEMICOLON : State.START;
+				return !inTrigger;
+			}
+			this.state = switch (this.state) {
+				case START -> token.is("CREATE") ? State.CREATE : mayPrecedeCreate(token) ? State.START : State.OTHER;
+				case CREATE -> token.is("TRIGGER") ? State.TRIGGER
+						: (token.is("TEMP") || token.is("TEMPORARY")) ? State.CREATE : State.OTHER;
+				case SEMICOLON -> token.is("END") ? State.END : State.TRIGGER;
+				case TRIGGER, END -> State.TRIGGER;
+				case OTHER -> State.OTHER;
+			};
+			return false;
+		}
+
+		private static boolean mayPrecedeCreate(SqlToken token) {
+			for (String word : BEFORE_CREATE) {
+				if (token.is(word)) {
+					return true;
+				}
+			}
+			return false;
+		}
+
+		/**
+		 * What was read last. {@code SEMICOLON} and {@code END} are within a trigger.
+		 */
+		private enum State {
+
+			START, CREATE, TRIGGER, SEMICOLON, END, OTHER
+
+		}
+
 	}
 
 }

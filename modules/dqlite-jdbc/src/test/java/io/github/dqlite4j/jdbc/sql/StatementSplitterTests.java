@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.sql;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.syntax.StatementSplitter;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
-import io.github.dqlite4j.jdbc.sql.Quoting;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.tool.backup.SchemaObject.Kind;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteErrorCode;

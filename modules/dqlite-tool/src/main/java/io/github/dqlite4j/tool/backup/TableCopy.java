@@ -8,7 +8,7 @@ import java.sql.Statement;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
-import io.github.dqlite4j.jdbc.sql.Quoting;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
 
 /**

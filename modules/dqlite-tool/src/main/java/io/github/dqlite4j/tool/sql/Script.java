@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.sql.SQLException;
 
-import io.github.dqlite4j.jdbc.sql.StatementSplitter;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementSplitter;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.FailureReporter;
 

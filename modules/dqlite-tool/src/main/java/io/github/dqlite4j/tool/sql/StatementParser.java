@@ -1,6 +1,6 @@
 package io.github.dqlite4j.tool.sql;
 
-import io.github.dqlite4j.jdbc.sql.StatementSplitter;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementSplitter;
 import org.jline.reader.EOFError;
 import org.jline.reader.ParsedLine;
 import org.jline.reader.Parser;

@@ -3,7 +3,8 @@ package io.github.dqlite4j.versions.history;
 import java.util.List;
 import java.util.Map;
 
-import io.github.dqlite4j.jdbc.sql.Quoting;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+
 
 /**
  * The tables and views that exist once in each database with versions. A point is a state

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import io.github.dqlite4j.jdbc.sql.Quoting;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.versions.history.Literals;
 
 /**

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.net.EngineException;
-import io.github.dqlite4j.jdbc.sql.Quoting;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**

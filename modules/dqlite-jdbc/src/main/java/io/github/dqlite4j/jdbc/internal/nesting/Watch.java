@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.client.net.EngineException;
-import io.github.dqlite4j.jdbc.sql.Quoting;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
 /**
  * Logs and steers what statements do to rows, with temporary tables and triggers. They

@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import io.github.dqlite4j.jdbc.sql.Quoting;
 
 /**
  * Adds the tables of WITH and FROM to a scope.

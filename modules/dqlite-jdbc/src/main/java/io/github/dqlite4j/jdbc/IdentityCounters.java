@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.execution;
+package io.github.dqlite4j.jdbc;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -6,8 +6,9 @@ import java.util.List;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.GeneratedIds;
-import io.github.dqlite4j.jdbc.sql.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.TableDefinition;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param executor runs the statements
  * @param deadline when to give up
  */
-public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
+record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 
 	/**
 	 * PostgreSQL shortens the name of a sequence to this length.
@@ -36,7 +37,7 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	 * Create a table, and let its ids start where it says. A table that exists keeps its
 	 * counter.
 	 */
-	public void createTable(SqlStatement statement, Parameters parameters) throws SQLException {
+	void createTable(SqlStatement statement, Parameters parameters) throws SQLException {
 		TableDefinition table = TableDefinition.parse(statement.sql());
 		String schema = table.isTemporary() ? "temp" : "main";
 		Long existing = number("SELECT 1 FROM " + schema + ".sqlite_schema WHERE type <> 'trigger' AND name = "
@@ -51,7 +52,7 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	 * Find the column to which PostgreSQL would give a sequence of some name.
 	 * @return its counter, or {@code null} if there is no such column
 	 */
-	public @Nullable Counter find(String sequence) throws SQLException {
+	@Nullable Counter find(String sequence) throws SQLException {
 		List<Counter> counters = new ArrayList<>();
 		for (String schema : List.of("temp", "main")) {
 			RowStream rows = this.executor.query(
@@ -82,7 +83,7 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	 * Set the next id.
 	 * @throws SQLException if the table has this id or a higher one (55000)
 	 */
-	public void restart(Counter counter, long next) throws SQLException {
+	void restart(Counter counter, long next) throws SQLException {
 		Long highest = number("SELECT " + Quoting.identifier(counter.column()) + " FROM " + counter.schema() + "."
 				+ Quoting.name(counter.table()) + " ORDER BY 1 DESC LIMIT 1");
 		if (highest != null && highest >= next) {
@@ -115,7 +116,7 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	 * @param column the name of the column
 	 * @param firstId the start that the table declares
 	 */
-	public record Counter(String schema, String table, String column, long firstId) {
+	record Counter(String schema, String table, String column, long firstId) {
 
 		/**
 		 * Return whether a name is {@code table_column_seq}. If that is too long, the

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.execution;
+package io.github.dqlite4j.jdbc;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -14,6 +14,9 @@ import java.util.concurrent.TimeUnit;
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.execution.SessionHolder;
+import io.github.dqlite4j.jdbc.execution.SessionState;
+import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.translation.Table;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.protocol.Parameters;

@@ -1,7 +1,12 @@
-package io.github.dqlite4j.jdbc.sql;
+package io.github.dqlite4j.jdbc.internal.syntax;
 
 import java.util.ArrayList;
 import java.util.List;
+
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokenizer;
+import io.github.dqlite4j.jdbc.sql.SqlTokenizer.StatementEnd;
 
 /**
  * Splits text into statements line by line, where {@link SqlParser} would. Each line is

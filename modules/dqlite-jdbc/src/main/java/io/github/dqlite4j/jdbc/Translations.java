@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.execution;
+package io.github.dqlite4j.jdbc;
 
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.FailureKind;
+import io.github.dqlite4j.jdbc.execution.SessionHolder;
+import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Translates the statements of one connection, and keeps the results until the schema
  * changes.
  */
-public final class Translations {
+final class Translations {
 
 	private static final int MAX_CACHED = 500;
 
@@ -54,7 +56,7 @@ public final class Translations {
 	 * @param executor reads the schema
 	 * @param sessions tells what the node offers
 	 */
-	public Translations(StatementExecutor executor, SessionHolder sessions) {
+	Translations(StatementExecutor executor, SessionHolder sessions) {
 		this.sessions = sessions;
 		this.tables = new KnownTables(executor, sessions);
 	}
@@ -67,7 +69,7 @@ public final class Translations {
 	 * @return the statement to run
 	 * @throws SQLException if it has no right answer, or the schema can't be read
 	 */
-	public Translated of(SqlStatement statement, @Nullable Object[] arguments, Deadline deadline) throws SQLException {
+	Translated of(SqlStatement statement, @Nullable Object[] arguments, Deadline deadline) throws SQLException {
 		if (!Translator.concerns(statement)) {
 			return new Translated(Translation.none(statement, arguments.length), statement, -1);
 		}
@@ -120,7 +122,7 @@ public final class Translations {
 	 * @param attempts the number of attempts so far
 	 * @throws SQLException the failure, if another attempt would not help
 	 */
-	public void recover(SQLException failure, @Nullable Translated used, int attempts) throws SQLException {
+	void recover(SQLException failure, @Nullable Translated used, int attempts) throws SQLException {
 		boolean outdated = used != null && used.schemaVersion >= 0
 				&& failure.getErrorCode() == FailureKind.SCHEMA_CHANGED_CODE;
 		if (outdated) {
@@ -173,13 +175,13 @@ public final class Translations {
 	 * @param original the statement of the application
 	 * @param schemaVersion the version of the schema for the node to check, or -1
 	 */
-	public record Translated(Translation translation, SqlStatement original, int schemaVersion) {
+	record Translated(Translation translation, SqlStatement original, int schemaVersion) {
 
 		/**
 		 * Return the statement to send.
 		 * @return the statement
 		 */
-		public SqlStatement statement() {
+		SqlStatement statement() {
 			return this.translation.statement();
 		}
 
@@ -189,7 +191,7 @@ public final class Translations {
 		 * @return the parameters
 		 * @throws SQLException if a value does not fit its column
 		 */
-		public Parameters bind(@Nullable Object[] arguments) throws SQLException {
+		Parameters bind(@Nullable Object[] arguments) throws SQLException {
 			return Parameters.forSchema(this.schemaVersion, this.translation.bind(arguments));
 		}
 
