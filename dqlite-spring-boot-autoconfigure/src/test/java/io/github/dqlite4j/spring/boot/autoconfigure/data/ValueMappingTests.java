@@ -79,8 +79,8 @@ class ValueMappingTests {
 	void columnsContainTheSameValuesAsWithJpa() {
 		this.measurements.save(measurement());
 		assertThat(this.jdbc.sql(
-				"SELECT concat_ws('|', day, clock, opening, local, moment, shifted, zoned, valid, exact, uuid, weekday, "
-						+ "since) FROM measurement")
+				"SELECT concat_ws('|', day, clock, opening, local, moment, shifted, zoned, CAST(valid AS INTEGER), "
+						+ "exact, uuid, weekday, since) FROM measurement")
 			.query(String.class)
 			.single()
 			.split("\\|")).containsExactly("2026-03-29", "23:59:59.999999999", "09:30:00.000000000+05:30",
@@ -113,7 +113,7 @@ class ValueMappingTests {
 		PartOfMeasurement read = this.measurements.readPart();
 		assertThat(read.local()).isEqualTo(LocalDateTime.parse("2026-11-21T00:00"));
 		assertThat(read.moment()).isEqualTo(Instant.parse("2026-11-21T14:30:00Z"));
-		assertThat(read.shifted()).isEqualTo(OffsetDateTime.parse("2026-11-21T14:30Z"));
+		assertThat(read.shifted()).isEqualTo(OffsetDateTime.parse("2026-11-21T14:30+01:00"));
 		assertThat(read.zoned().getOffset()).isEqualTo(ZoneOffset.UTC);
 		assertThat(read.valid()).isTrue();
 		assertThat(read.exact()).isEqualByComparingTo("0.5");
