@@ -51,10 +51,8 @@ class OracleTests {
 			int step = Integer.getInteger("oracle.step", 1);
 			for (int number = Integer.getInteger("oracle.scenario", 0); this.report.cases() < cases; number += step) {
 				compare(Scenario.enter(Long.getLong("oracle.seed", 1), number, Scenario.isHql(number) ? 160 : 300), oracle, ours);
+				Files.writeString(Path.of("target", "oracle.txt"), this.report.toString());
 			}
-		}
-		finally {
-			Files.writeString(Path.of("target", "oracle.txt"), this.report.toString());
 		}
 		System.getLogger("oracle").log(Level.INFO, this.report.summary());
 		assertThat(this.report.count(Outcome.DIFFERENT)).as("silent differences, see target/oracle.txt").isZero();
