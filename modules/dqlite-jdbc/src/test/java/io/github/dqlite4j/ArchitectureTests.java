@@ -50,16 +50,18 @@ class ArchitectureTests {
 			Map.entry("client", "protocol client.tls client.net client.leader client.internal"),
 			Map.entry("client.internal", "protocol"), Map.entry("client.backup", "protocol client.net client"),
 			Map.entry("jdbc.internal.backup", ""), Map.entry("jdbc.internal.values", "jdbc.type"),
-			Map.entry("jdbc.type", "protocol client.tls client.net client.leader"),
-			Map.entry("jdbc.internal.text", ""), Map.entry("jdbc.sql", "protocol jdbc.type jdbc.internal.text"), Map.entry("jdbc.metadata", "protocol jdbc.sql jdbc.internal.text"),
+			Map.entry("jdbc.type", "protocol client.tls client.net client.leader"), Map.entry("jdbc.internal.text", ""),
+			Map.entry("jdbc.sql", "protocol jdbc.type jdbc.internal.text"),
+			Map.entry("jdbc.metadata", "protocol jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.nesting", "protocol client.net client jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.syntax", "jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.translation",
 					"jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.internal.values jdbc.internal.syntax"),
 			Map.entry("jdbc.execution",
 					"protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.nesting"),
-			Map.entry("jdbc", "protocol client.tls client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution "
-					+ "jdbc.internal.translation"));
+			Map.entry("jdbc",
+					"protocol client.tls client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution "
+							+ "jdbc.internal.translation"));
 
 	@ArchTest
 	void packagesOnlyUseAllowedPackages(JavaClasses classes) {

@@ -116,6 +116,9 @@ public final class SessionState {
 		return this.schemaChanges;
 	}
 
+	/**
+	 * Like {@link #schemaChanges()}, for all connections of this JVM.
+	 */
 	public static long schemaChangesInJvm() {
 		return schemaChangesInJvm.get();
 	}

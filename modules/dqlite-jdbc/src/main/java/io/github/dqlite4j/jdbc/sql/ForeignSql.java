@@ -84,10 +84,11 @@ public final class ForeignSql {
 	 * Clauses that the engine reads as a part of the type name. A comment that contains
 	 * INT then makes a text column numeric.
 	 */
-	private static final Map<Pattern, String> MISREAD = remedies("""
-			 COMMENT '' => use -- comments in the script
-			(?:[(,]|ADD|COLUMN) ?[A-Z_"`\\[][^\\s(,]{0,200}+ [A-Z]++ ?(\\([0-9, ]*\\) ?)?\\[[0-9]*\\] => there are no arrays: \
-			store a list as JSON in a TEXT column""");
+	private static final Map<Pattern, String> MISREAD = remedies(
+			"""
+					 COMMENT '' => use -- comments in the script
+					(?:[(,]|ADD|COLUMN) ?[A-Z_"`\\[][^\\s(,]{0,200}+ [A-Z]++ ?(\\([0-9, ]*\\) ?)?\\[[0-9]*\\] => there are no arrays: \
+					store a list as JSON in a TEXT column""");
 
 	private static final Pattern SUSPICIOUS = Pattern.compile("comment|\\[[0-9]*]", Pattern.CASE_INSENSITIVE);
 

@@ -204,8 +204,9 @@ public final class SqlTokenizer {
 	}
 
 	/**
-	 * Finds the semicolon that ends a statement. The body of a trigger contains others: it
-	 * ends with an END after a semicolon, and any other END closes a CASE or is a name.
+	 * Finds the semicolon that ends a statement. The body of a trigger contains others:
+	 * it ends with an END after a semicolon, and any other END closes a CASE or is a
+	 * name.
 	 */
 	public static final class StatementEnd {
 
@@ -215,7 +216,8 @@ public final class SqlTokenizer {
 
 		/**
 		 * Take the next token of a text.
-		 * @return whether it ends a statement; the token after it then begins the next one
+		 * @return whether it ends a statement; the token after it then begins the next
+		 * one
 		 */
 		public boolean isAt(SqlToken token) {
 			if (token.is(';')) {

@@ -10,7 +10,6 @@ import java.util.stream.IntStream;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
-
 /**
  * The temporary triggers with which a {@link Watch} sees and steers the changes of one
  * table. They fire before those of the application. To give a row other values, a trigger

@@ -40,7 +40,8 @@ final class Coercions {
 			Object converted = free ? number.text() : stored.apply(number);
 			// the engine reads a literal with a point as a double
 			boolean changes = converted instanceof Long whole && Math.abs(whole) > EXACT_IN_A_DOUBLE;
-			return (changes || converted != null && Decimals.of(converted).compareTo(Decimals.of(number.text())) != 0) ? Literals.of(converted) : value.sql();
+			return (changes || converted != null && Decimals.of(converted).compareTo(Decimals.of(number.text())) != 0)
+					? Literals.of(converted) : value.sql();
 		}
 		return context.derive(value, (literal != null || name.equals(CAST)) ? stored : stored::ofParameter);
 	}
@@ -109,7 +110,8 @@ final class Coercions {
 				|| value.is(Kind.DATE) && type.kind() == Kind.DATE && value.column() == null) {
 			return local;
 		}
-		if (type.kind() == Kind.TIMESTAMP && value.is(Kind.INSTANT) && value.is(Form.STORED) && context.hasFunctions()) {
+		if (type.kind() == Kind.TIMESTAMP && value.is(Kind.INSTANT) && value.is(Form.STORED)
+				&& context.hasFunctions()) {
 			return call(local, "wall", digits, null);
 		}
 		if (!context.hasFunctions() && (casts || value.kind().isTemporal())) {
@@ -131,7 +133,8 @@ final class Coercions {
 			case DECIMAL -> castToDecimal(context, value, type, plain);
 			case INTEGER -> Value.of(plain.of(whole(context, value, type)), Kind.INTEGER);
 			case TEXT -> {
-				String text = plain.of(value.kind().isTemporal() ? TimeSql.text(context, value) : Texts.text(context, value));
+				String text = plain
+					.of(value.kind().isTemporal() ? TimeSql.text(context, value) : Texts.text(context, value));
 				yield Value.of((type.size() > 0) ? "substr(" + text + ", 1, " + type.size() + ")" : text, Kind.TEXT);
 			}
 			case DATE, TIME, TIMESTAMP, INSTANT -> {
@@ -200,7 +203,8 @@ final class Coercions {
 		boolean converts = times || StoredValues.hasSpellings(widest.kind());
 		boolean alike = typed.stream()
 			.allMatch((value) -> value.kind() == widest.kind() || times && value.kind().isTemporal()
-					|| converts && value.known() != null && (value.is(Kind.TEXT) || widest.is(Kind.BOOLEAN) && value.is(Kind.INTEGER)));
+					|| converts && value.known() != null
+							&& (value.is(Kind.TEXT) || widest.is(Kind.BOOLEAN) && value.is(Kind.INTEGER)));
 		Value common = alike ? Value.of("", SqlType.of(widest.kind()), widest.form()) : Value.of("", Kind.UNKNOWN);
 		List<Value> unified = new ArrayList<>();
 		for (Value value : values) {

@@ -121,8 +121,9 @@ final class Comparisons {
 				? column.type().scale() != other.type().scale() || column.type().scale() < 0
 				: column.kind().isTemporal() && other.kind().isTemporal() && column.kind() != other.kind());
 		if (differ) {
-			throw SqlExceptions.syntax("The columns named " + name + " have different types, whose equal values USING and "
-					+ "NATURAL would not find. Join them with ON", "42804");
+			throw SqlExceptions
+				.syntax("The columns named " + name + " have different types, whose equal values USING and "
+						+ "NATURAL would not find. Join them with ON", "42804");
 		}
 	}
 

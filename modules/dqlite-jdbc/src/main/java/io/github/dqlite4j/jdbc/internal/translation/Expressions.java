@@ -39,8 +39,10 @@ final class Expressions {
 		}
 		int levels = levels(first);
 		this.context.descend(levels);
-		Value value = checked(first, (first instanceof Expression.Binary comparison)
-				? Value.of(new Predicates(this.context, this.scope, this).compare(comparison), Kind.BOOLEAN) : other(first));
+		Value value = checked(first,
+				(first instanceof Expression.Binary comparison)
+						? Value.of(new Predicates(this.context, this.scope, this).compare(comparison), Kind.BOOLEAN)
+						: other(first));
 		this.context.ascend(levels);
 		for (Expression.Binary binary : chain) {
 			value = checked(binary, binary(binary, value));

@@ -52,11 +52,12 @@ final class Literals {
 	}
 
 	/**
-	 * Return the number in a literal such as {@code '0.10'}, and any other value as it is.
+	 * Return the number in a literal such as {@code '0.10'}, and any other value as it
+	 * is.
 	 */
 	static Value unquoted(Value value) {
-		return (value.known() != null && value.known().literal() instanceof String text && QUOTED.matcher(text).matches())
-				? number("(" + text + ")", text) : value;
+		return (value.known() != null && value.known().literal() instanceof String text
+				&& QUOTED.matcher(text).matches()) ? number("(" + text + ")", text) : value;
 	}
 
 	static String of(@Nullable Object value) {

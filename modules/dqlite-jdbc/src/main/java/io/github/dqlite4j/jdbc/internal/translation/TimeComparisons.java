@@ -100,14 +100,16 @@ final class TimeComparisons {
 	 */
 	private String main(Value value, UnaryOperator<Object> edge) throws SQLException {
 		if (value.known() != null) {
-			return this.context.derive(value, (given) -> edge.apply(isStoredAsGiven(value) ? asGiven(given) : spelled(given, this.form.equals("utc"))));
+			return this.context.derive(value, (given) -> edge
+				.apply(isStoredAsGiven(value) ? asGiven(given) : spelled(given, this.form.equals("utc"))));
 		}
 		if (this.form.equals("date")) {
 			return mayHaveTime(value) ? "CASE typeof(" + value.sql() + ") WHEN 'text' THEN substr(" + value.sql()
 					+ ", 1, " + TimeValue.DATE_LENGTH + ") ELSE " + value.sql() + " END" : value.sql();
 		}
 		// SQLite's datetime() has whole seconds, like its CURRENT_TIMESTAMP
-		if (value.is(Form.NOW) && !(this.subject != null && this.subject.is(Kind.TIMESTAMP) && this.subject.is(Form.SPELLED))) {
+		if (value.is(Form.NOW)
+				&& !(this.subject != null && this.subject.is(Kind.TIMESTAMP) && this.subject.is(Form.SPELLED))) {
 			return isNowLocal() ? TimeSql.localNow(this.context) : utcNow();
 		}
 		return TimeSql.spelled(this.context, this.form.equals("utc") ? TimeSql.utc(this.context, value) : value.sql(),
@@ -162,7 +164,8 @@ final class TimeComparisons {
 	 */
 	private @Nullable String other(Value value, UnaryOperator<Object> edge) throws SQLException {
 		Value rows = this.subject;
-		if (rows == null || rows.column() == null || !isInHand(value) || value.is(Kind.NULL) || isStoredAsGiven(value)) {
+		if (rows == null || rows.column() == null || !isInHand(value) || value.is(Kind.NULL)
+				|| isStoredAsGiven(value)) {
 			return null;
 		}
 		if (rows.is(Kind.INSTANT) && this.form.equals("utc")) {

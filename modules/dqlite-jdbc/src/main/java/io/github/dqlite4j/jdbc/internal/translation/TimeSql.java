@@ -129,8 +129,8 @@ final class TimeSql {
 		if (value.is(Kind.INSTANT)) {
 			String minutes = "((unixepoch(substr(" + local + ", 1, 19)) - unixepoch(substr("
 					+ spelled(context, value.sql(), "utc") + ", 1, 19))) / 60)";
-			text += " || replace(printf('%s%02d:%02d', iif(" + minutes + " < 0, '-', '+'), abs(" + minutes + ") / 60, abs("
-					+ minutes + ") % 60), ':00', '')";
+			text += " || replace(printf('%s%02d:%02d', iif(" + minutes + " < 0, '-', '+'), abs(" + minutes
+					+ ") / 60, abs(" + minutes + ") % 60), ':00', '')";
 		}
 		return "CASE typeof(" + value.sql() + ") WHEN 'text' THEN " + text + " ELSE " + value.sql() + " END";
 	}
