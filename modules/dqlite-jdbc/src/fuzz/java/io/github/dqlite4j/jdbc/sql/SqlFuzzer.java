@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class SqlFuzzer {
 
-	@FuzzTest
 	@MethodSource("seeds")
+	@FuzzTest
 	void anyText(byte @NotNull [] input) {
 		ByteBuffer bytes = ByteBuffer.wrap(input);
 		RandomSql random = new RandomSql((bound) -> choose(bytes, bound));
