@@ -165,10 +165,12 @@ public class DqliteDatabase extends Database<DqliteConnection> {
 	@SuppressWarnings("rawtypes")
 	protected String getBaselineStatement(Table table) {
 		String description = this.configuration.getBaselineDescription();
-		String values = Stream.of("1", Quoting.literal(this.configuration.getBaselineVersion().getVersion()),
-				Quoting.literal(AbbreviationUtils.abbreviateDescription(description)),
-				Quoting.literal(CoreMigrationType.BASELINE.name()), Quoting.literal(AbbreviationUtils.abbreviateScript(description)),
-				"NULL", Quoting.literal(getInstalledBy()), "0", getBooleanTrue())
+		String values = Stream
+			.of("1", Quoting.literal(this.configuration.getBaselineVersion().getVersion()),
+					Quoting.literal(AbbreviationUtils.abbreviateDescription(description)),
+					Quoting.literal(CoreMigrationType.BASELINE.name()),
+					Quoting.literal(AbbreviationUtils.abbreviateScript(description)), "NULL",
+					Quoting.literal(getInstalledBy()), "0", getBooleanTrue())
 			.collect(Collectors.joining(", ", "(", ")"));
 		return getInsertStatement(table).replace("(?, ?, ?, ?, ?, ?, ?, ?, ?)", values);
 	}

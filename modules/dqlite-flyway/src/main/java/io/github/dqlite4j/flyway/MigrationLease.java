@@ -42,9 +42,9 @@ final class MigrationLease {
 		if (!this.history.exists()) {
 			return null;
 		}
-		try (PreparedStatement statement = this.connection.prepareStatement(SqlParser.VERBATIM + " SELECT installed_by, installed_on FROM "
-				+ this.history + " WHERE installed_rank = ? AND installed_on > "
-				+ DqliteDatabase.now("-" + MINUTES + " minutes"))) {
+		try (PreparedStatement statement = this.connection.prepareStatement(SqlParser.VERBATIM
+				+ " SELECT installed_by, installed_on FROM " + this.history
+				+ " WHERE installed_rank = ? AND installed_on > " + DqliteDatabase.now("-" + MINUTES + " minutes"))) {
 			statement.setInt(1, RANK);
 			try (ResultSet result = statement.executeQuery()) {
 				return result.next() ? describe(result.getString(1), result.getString(2)) : null;

@@ -40,7 +40,8 @@ public class DqliteSequences extends SequenceSnapshotGenerator {
 		try {
 			boolean any = new TableRebuild(((DqliteDatabase) database).connection(), "dqlite_sequence")
 				.definition() != null;
-			return new RawParameterizedSqlStatement(any ? SqlParser.verbatim(SELECT) : "SELECT NULL AS SEQUENCE_NAME WHERE 0");
+			return new RawParameterizedSqlStatement(
+					any ? SqlParser.verbatim(SELECT) : "SELECT NULL AS SEQUENCE_NAME WHERE 0");
 		}
 		catch (SQLException | DatabaseException ex) {
 			throw new UnexpectedLiquibaseException("The sequences can't be read", ex);

@@ -115,8 +115,8 @@ final class TableChanges {
 			DqliteDatabase database) {
 		return rebuild(statement.getTableName(), standard, database, (table) -> {
 			table.removeConstraints(null, CreateTable.PRIMARY_KEY);
-			table.setType(statement.getColumnName(), "INTEGER " + database.getAutoIncrementClause(statement.getStartWith(),
-					statement.getIncrementBy(), null, null));
+			table.setType(statement.getColumnName(), "INTEGER " + database
+				.getAutoIncrementClause(statement.getStartWith(), statement.getIncrementBy(), null, null));
 			table.setClause(statement.getColumnName(), CreateTable.PRIMARY_KEY, "PRIMARY KEY");
 		});
 	}

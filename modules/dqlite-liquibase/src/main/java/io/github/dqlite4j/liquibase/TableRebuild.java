@@ -118,10 +118,13 @@ final class TableRebuild {
 				(row) -> row[0].equalsIgnoreCase(this.table) && row[2].lines().allMatch(definition::hasColumn), script);
 		// a foreign key can refer to a unique index
 		addObjects("index", definition, script);
-		script.add(SqlParser.verbatim("INSERT INTO " + name + " (" + columns + ") SELECT " + columns + " FROM " + COPY));
+		script
+			.add(SqlParser.verbatim("INSERT INTO " + name + " (" + columns + ") SELECT " + columns + " FROM " + COPY));
 		script.add("DROP TABLE " + COPY);
 		addForEach(references, UNPROTECT, (row) -> true, script);
-		if (SqlTokens.all(definition.toString()).stream().anyMatch((token) -> token.is("AUTOINCREMENT") || token.is("IDENTITY"))) {
+		if (SqlTokens.all(definition.toString())
+			.stream()
+			.anyMatch((token) -> token.is("AUTOINCREMENT") || token.is("IDENTITY"))) {
 			addLastId(GeneratedIds.firstId(definition.toString()) - 1, script);
 		}
 		addObjects("trigger", definition, script);
@@ -162,7 +165,8 @@ final class TableRebuild {
 		for (String[] row : query("SELECT quote(name), seq FROM sqlite_sequence WHERE name = ? COLLATE NOCASE",
 				this.table)) {
 			script.add("DELETE FROM sqlite_sequence WHERE name = " + row[0]);
-			script.add("INSERT INTO sqlite_sequence (name, seq) VALUES (" + row[0] + ", max(" + row[1] + ", " + least + "))");
+			script.add("INSERT INTO sqlite_sequence (name, seq) VALUES (" + row[0] + ", max(" + row[1] + ", " + least
+					+ "))");
 		}
 	}
 

@@ -112,7 +112,8 @@ class IdentityTests {
 	void findsTheShortenedNameOfASequence() throws SQLException {
 		String table = "t".repeat(60);
 		execute(this.connection, "create table " + table + " (id serial primary key)",
-				"alter sequence " + "t".repeat(56) + "_id_seq restart with 100", "alter table " + table + " rename to t");
+				"alter sequence " + "t".repeat(56) + "_id_seq restart with 100",
+				"alter table " + table + " rename to t");
 		assertThat(nextId()).isEqualTo(100);
 	}
 

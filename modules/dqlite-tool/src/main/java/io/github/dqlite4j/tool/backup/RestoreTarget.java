@@ -187,7 +187,8 @@ final class RestoreTarget implements Closeable {
 	 */
 	List<String> texts(String sql) throws SQLException {
 		List<String> texts = new ArrayList<>();
-		try (Statement statement = connect().createStatement(); ResultSet rows = statement.executeQuery(SqlParser.verbatim(sql))) {
+		try (Statement statement = connect().createStatement();
+				ResultSet rows = statement.executeQuery(SqlParser.verbatim(sql))) {
 			while (rows.next()) {
 				String text = rows.getString(1);
 				texts.add((text != null) ? text : "0");

@@ -116,8 +116,8 @@ final class SourceFile implements Closeable {
 	private boolean fitsItsIndexes(String table) throws SQLException {
 		RestoreTarget.execute(this.connection, "PRAGMA ignore_check_constraints = ON");
 		try {
-			return numberIfComputable(
-					"SELECT count(*) FROM pragma_integrity_check(" + Quoting.literal(table) + ") WHERE integrity_check <> 'ok'")
+			return numberIfComputable("SELECT count(*) FROM pragma_integrity_check(" + Quoting.literal(table)
+					+ ") WHERE integrity_check <> 'ok'")
 				.orElse(1) == 0;
 		}
 		finally {

@@ -60,8 +60,7 @@ record SourceTable(String name, List<String> columns, Map<String, String> conver
 		for (boolean cast : castToText) {
 			placeholders.add(cast ? "CAST(? AS TEXT)" : "?");
 		}
-		return "INSERT INTO " + Quoting.name(this.name)
-				+ values().stream().collect(Collectors.joining(", ", " (", ")"))
+		return "INSERT INTO " + Quoting.name(this.name) + values().stream().collect(Collectors.joining(", ", " (", ")"))
 				+ placeholders.stream().collect(Collectors.joining(", ", " VALUES (", ")"));
 	}
 

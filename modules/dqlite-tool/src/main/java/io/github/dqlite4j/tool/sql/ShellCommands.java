@@ -85,7 +85,8 @@ final class ShellCommands {
 					+ (argument.isEmpty() ? "" : " AND name LIKE " + Quoting.literal(argument)) + " ORDER BY name");
 			case "indexes" ->
 				this.runner.run("SELECT name, tbl_name AS \"table\" FROM sqlite_schema WHERE type = 'index'"
-						+ (argument.isEmpty() ? "" : " AND tbl_name LIKE " + Quoting.literal(argument)) + " ORDER BY 2, 1");
+						+ (argument.isEmpty() ? "" : " AND tbl_name LIKE " + Quoting.literal(argument))
+						+ " ORDER BY 2, 1");
 			case "schema" -> schema(argument);
 			case "mode" -> this.runner.settings().mode(mode(argument));
 			case "headers" -> this.runner.settings().headers(isOn(name, argument));

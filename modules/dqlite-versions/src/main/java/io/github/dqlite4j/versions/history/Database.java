@@ -106,7 +106,8 @@ final class Database {
 	private int updateAll(String before, List<? extends Collection<@Nullable Object>> rows, int atOnce, String after)
 			throws SQLException {
 		String row = "(" + String.join(",", Collections.nCopies(rows.get(0).size(), "?")) + ")";
-		try (PreparedStatement statement = prepare(before + String.join(",", Collections.nCopies(atOnce, row)) + after)) {
+		try (PreparedStatement statement = prepare(
+				before + String.join(",", Collections.nCopies(atOnce, row)) + after)) {
 			int changed = 0;
 			for (int i = 0; i < rows.size(); i += atOnce) {
 				int parameter = 1;

@@ -149,9 +149,9 @@ final class History {
 		});
 		Set<String> names = new TreeSet<>(before.keySet());
 		names.addAll(after.keySet());
-		names.removeAll(this.database.strings("SELECT NULL WHERE 0" + VersionTables.unionAll(shared,
-				"SELECT %2$s WHERE NOT EXISTS (SELECT 1 FROM vc_h_%1$d WHERE vc_gen > " + from + " AND vc_gen <= "
-						+ to + ")")));
+		names.removeAll(this.database.strings("SELECT NULL WHERE 0"
+				+ VersionTables.unionAll(shared, "SELECT %2$s WHERE NOT EXISTS (SELECT 1 FROM vc_h_%1$d WHERE vc_gen > "
+						+ from + " AND vc_gen <= " + to + ")")));
 		for (String table : names) {
 			changes.put(table, changes(table, before.get(table), after.get(table), from, to));
 		}

@@ -114,7 +114,8 @@ final class Interpreter {
 	private Interpretation rewrite(SqlText text, List<@Nullable Object> parameters) throws SQLException {
 		TextEdit edit = new TextEdit(text);
 		putEarlierTables(edit, text);
-		if (!text.has(0, "drop") && text.tokens().stream().anyMatch((token) -> SqlText.name(token).startsWith("dolt_"))) {
+		if (!text.has(0, "drop")
+				&& text.tokens().stream().anyMatch((token) -> SqlText.name(token).startsWith("dolt_"))) {
 			this.connection.versions().prepare();
 		}
 		for (int i = 0; i < text.tokens().size(); i++) {
@@ -203,8 +204,8 @@ final class Interpreter {
 		}
 		int column = text.has(table + 2, "column") ? table + 3 : table + 2;
 		if (text.has(table + 1, "rename") && text.has(column + 1, "to")) {
-			TableChange.recordRename(this.connection.connection(), text.token(table).name(),
-					text.token(column).name(), text.token(column + 2).name());
+			TableChange.recordRename(this.connection.connection(), text.token(table).name(), text.token(column).name(),
+					text.token(column + 2).name());
 		}
 	}
 
