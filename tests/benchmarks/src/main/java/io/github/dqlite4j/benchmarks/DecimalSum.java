@@ -26,6 +26,19 @@ final class DecimalSum implements Load {
 
 	private static final long CENTS = 10_000_000;
 
+	/**
+	 * Few enough for the timeouts, also on a busy machine.
+	 */
+	private static final int ROWS_PER_INSERT = 50_000;
+
+	/**
+	 * Stores the same amounts as a translated statement would, but sooner.
+	 */
+	private static final String FILL = """
+			/* verbatim */ INSERT INTO payment
+			WITH RECURSIVE n (i) AS (SELECT %d UNION ALL SELECT i + 1 FROM n WHERE i < %d)
+			SELECT i, CAST(i AS BIGINT) * %d %% %d / 100.0 FROM n""";
+
 	private final Connection connection;
 
 	private final BigDecimal expected;
@@ -35,9 +48,10 @@ final class DecimalSum implements Load {
 		this.connection = DriverManager.getConnection(url);
 		try (Statement statement = this.connection.createStatement()) {
 			statement.execute("CREATE TABLE payment (id INTEGER PRIMARY KEY, amount NUMERIC(12,2) NOT NULL)");
-			statement.execute("INSERT INTO payment WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n"
-					+ " WHERE i < " + rows + ") SELECT i, CAST(i AS BIGINT) * " + STRIDE + " % " + CENTS
-					+ " * 0.01 FROM n");
+			for (int done = 0; done < rows; done += ROWS_PER_INSERT) {
+				statement.execute(String.format(Locale.ROOT, FILL, done + 1, Math.min(done + ROWS_PER_INSERT, rows),
+						STRIDE, CENTS));
+			}
 			if (peer == Peer.POSTGRESQL) {
 				// or it would plan without statistics, and vacuum during the rounds
 				statement.execute("VACUUM ANALYZE payment");

@@ -25,8 +25,8 @@ import java.util.stream.Stream;
  * @param nodeSettings the settings of the dqlite nodes
  */
 record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> transactions, List<StackWorkload> stack,
-		boolean decimalSum, List<Peer> peers, int rounds, double scale, Duration duration, Duration warmUp, List<Duration> betweenNodes,
-		int processes, Map<String, String> nodeSettings) {
+		boolean decimalSum, List<Peer> peers, int rounds, double scale, Duration duration, Duration warmUp,
+		List<Duration> betweenNodes, int processes, Map<String, String> nodeSettings) {
 
 	static final String USAGE = """
 			usage: ReplicatedComparison SCRIPT [options]
@@ -55,7 +55,8 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 		Stream.<Enum<?>[]>of(Workload.values(), TransactionWorkload.values(), StackWorkload.values())
 			.flatMap(Stream::of)
 			.forEach((workload) -> known.add(name(workload)));
-		List<String> names = arguments.choices("--workloads", "statements,transactions,stack," + DecimalSum.NAME, known);
+		List<String> names = arguments.choices("--workloads", "statements,transactions,stack," + DecimalSum.NAME,
+				known);
 		List<Peer> peers = arguments.choices("--databases", "dqlite,postgresql", List.of("dqlite", "postgresql"))
 			.stream()
 			.distinct()
@@ -67,8 +68,9 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 		}
 		return new ReplicatedOptions(chosen(Workload.values(), "statements", names),
 				chosen(TransactionWorkload.values(), "transactions", names),
-				chosen(StackWorkload.values(), "stack", names), names.contains(DecimalSum.NAME), peers, arguments.count("--rounds", 3), scale,
-				millis(1000 * arguments.positive("--seconds", 2)), millis(1000 * arguments.positive("--warm-up", 25)),
+				chosen(StackWorkload.values(), "stack", names), names.contains(DecimalSum.NAME), peers,
+				arguments.count("--rounds", 3), scale, millis(1000 * arguments.positive("--seconds", 2)),
+				millis(1000 * arguments.positive("--warm-up", 25)),
 				arguments.numbers("--between-nodes", "0,2").stream().map(ReplicatedOptions::millis).toList(),
 				arguments.count("--processes", 3), arguments.settings("--node"));
 	}

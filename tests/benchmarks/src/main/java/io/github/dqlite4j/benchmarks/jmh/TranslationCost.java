@@ -1,5 +1,6 @@
 package io.github.dqlite4j.benchmarks.jmh;
 
+import java.io.PrintStream;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -143,15 +144,19 @@ public class TranslationCost {
 	 */
 	@TearDown(Level.Trial)
 	public void report() throws SQLException {
-		for (Variant variant : this.variants.subList(1, VARIANTS)) {
-			List<Double> ratios = variant.ratios.stream().sorted().toList();
-			System.out.printf(Locale.ROOT, "%ntime of %s / verbatim: %.3f (%.3f to %.3f)", variant.name,
-					ratios.get(ratios.size() / 2), ratios.get(0), ratios.get(ratios.size() - 1));
-		}
-		System.out.println();
+		print(System.out);
 		for (Variant variant : this.variants) {
 			variant.connection.close();
 		}
+	}
+
+	private void print(PrintStream out) {
+		for (Variant variant : this.variants.subList(1, VARIANTS)) {
+			List<Double> ratios = variant.ratios.stream().sorted().toList();
+			out.printf(Locale.ROOT, "%ntime of %s / verbatim: %.3f (%.3f to %.3f)", variant.name,
+					ratios.get(ratios.size() / 2), ratios.get(0), ratios.get(ratios.size() - 1));
+		}
+		out.println();
 	}
 
 	private static final class Variant {
