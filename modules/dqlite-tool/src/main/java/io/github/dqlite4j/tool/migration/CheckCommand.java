@@ -37,12 +37,12 @@ import picocli.CommandLine.Spec;
  * {@code check}: lists necessary changes in SQL scripts for another database, or in the
  * data of an existing one.
  */
-@Command(name = "check", description = {
-		"Check SQL scripts that were written for another database, or the data of an existing one.",
-		"Runs scripts in a new, empty database, and lists what fails with the reason and the replacement."
-				+ " SQL in the code of the application is not checked.",
-		"Of a database, lists the rows that strict=true would refuse, and values that queries may miss."
-				+ " Nothing is changed." })
+@Command(name = "check",
+		description = { "Check SQL scripts that were written for another database, or the data of an existing one.",
+				"Runs scripts in a new, empty database, and lists what fails with the reason and the replacement."
+						+ " SQL in the code of the application is not checked.",
+				"Of a database, lists the rows that strict=true would refuse, and values that queries may miss."
+						+ " Nothing is changed." })
 public final class CheckCommand implements Callable<Integer> {
 
 	private static final Pattern NUMBER = Pattern.compile("\\d+");

@@ -84,9 +84,10 @@ final class TableCheck {
 	 */
 	long run(Connection connection) throws SQLException {
 		// behind a plus, neither engine nor driver converts a value to its declared type
-		String columns = this.selected.isEmpty() ? "1" : this.selected.stream()
-			.map((column) -> "+" + Quoting.identifier(column))
-			.collect(Collectors.joining(", "));
+		String columns = this.selected.isEmpty() ? "1"
+				: this.selected.stream()
+					.map((column) -> "+" + Quoting.identifier(column))
+					.collect(Collectors.joining(", "));
 		long count = 0;
 		try (Statement statement = connection.createStatement();
 				ResultSet row = statement

@@ -98,7 +98,8 @@ class DataCheckTests {
 		assertThatExceptionOfType(SQLException.class)
 			.isThrownBy(() -> Sql.execute(this.url + "?strict=true", "update item set name = 'Alexander'"))
 			.withMessage(example.get("reason").asString());
-		assertThat(Tool.run("check", this.url).failed(ExitStatus.FAILED, "Problems found: 10. Tables: 1, rows: 4").out())
+		assertThat(
+				Tool.run("check", this.url).failed(ExitStatus.FAILED, "Problems found: 10. Tables: 1, rows: 4").out())
 			.contains("item.name: strict would refuse 1 row (SQLState 22001)\n    id=1: The value 'Alexander'",
 					"    id=NULL, rowid=4: The column item.id is a part of the primary key");
 	}
@@ -173,8 +174,8 @@ class DataCheckTests {
 	@Tag("slow")
 	void leavesOutVersionsAndWhatTheEngineCalculates() throws SQLException {
 		Sql.execute(this.url + "?versions=true", "create table t (id integer primary key, name varchar(2))",
-				"insert into t values (1, 'long')", "call dolt_commit('-A', '-m', 'first')",
-				"update t set name = 'ok'", "call dolt_commit('-A', '-m', 'second')");
+				"insert into t values (1, 'long')", "call dolt_commit('-A', '-m', 'first')", "update t set name = 'ok'",
+				"call dolt_commit('-A', '-m', 'second')");
 		write("create table g (a text, b varchar(1) as (a)); insert into g values ('long');"
 				+ " create virtual table f using fts5(a); insert into f values ('text')");
 		Tool.run("check", this.url).ok();
@@ -209,7 +210,8 @@ class DataCheckTests {
 				PreparedStatement insert = connection
 					.prepareStatement(SqlParser.verbatim("insert into item values (?1" + ", ?2".repeat(12) + ")"))) {
 			List<Object> values = new ArrayList<>(odd);
-			random.ints(2000, -99_999, 99_999).forEach((cents) -> values.add(cents / 100.0 + random.nextInt(3) * 0.005));
+			random.ints(2000, -99_999, 99_999)
+				.forEach((cents) -> values.add(cents / 100.0 + random.nextInt(3) * 0.005));
 			for (int i = 0; i < values.size(); i++) {
 				insert.setInt(1, i);
 				insert.setObject(2, values.get(i));
