@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumns;
 import io.github.dqlite4j.jdbc.sql.Insertion;
@@ -183,7 +184,7 @@ final class GeneratedKeys {
 	 */
 	private static String quoted(List<String> names, String qualifier) {
 		return names.stream()
-			.map((name) -> qualifier + '`' + name.replace("`", "``") + '`')
+			.map((name) -> qualifier + Quoting.identifier(name))
 			.collect(Collectors.joining(", "));
 	}
 

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
@@ -14,6 +15,7 @@ import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
+import io.github.dqlite4j.protocol.RowBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,8 +106,8 @@ record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	}
 
 	private @Nullable Long number(String query) throws SQLException {
-		return this.executor.<Long>first(SqlStatement.ofCatalog(query, 0), Parameters.NONE, this.deadline,
-				(row) -> row.getLong(0));
+		Function<RowBatch, @Nullable Long> first = (row) -> row.getLong(0);
+		return this.executor.<Long>first(SqlStatement.ofCatalog(query, 0), Parameters.NONE, this.deadline, first);
 	}
 
 	/**

@@ -3,6 +3,7 @@ package io.github.dqlite4j.hibernate.function;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.hibernate.query.common.TemporalUnit;
 
 /**
@@ -63,7 +64,7 @@ final class DatetimePattern {
 	}
 
 	private static String quoted(String text) {
-		return "'" + text.replace("'", "''") + "'";
+		return Quoting.literal(text);
 	}
 
 	private String field(char letter, int count, String pattern) {

@@ -8,6 +8,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.internal.nesting.Recording;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.protocol.Parameters;
@@ -72,7 +73,7 @@ final class Beginning {
 			this.transaction.releaseUnlessBegun();
 		}
 		for (String name : this.transaction.takeEarlySavepoints()) {
-			SqlStatement savepoint = SqlParser.parse("SAVEPOINT \"" + name.replace("\"", "\"\"") + '"').get(0);
+			SqlStatement savepoint = SqlParser.parse("SAVEPOINT " + Quoting.name(name)).get(0);
 			Response.Result result = this.retry.run(false, deadline, (session) -> session.execute(savepoint.sql(),
 					Parameters.NONE, this.sessions.exchangeDeadline(deadline)));
 			this.transaction.recording().add(savepoint, savepoint.sql(), Parameters.NONE);
