@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a translated statement takes the round trips of a verbatim one, once its
- * connection has read the definition of the table.
+ * Tests that a translated statement takes the round trips of a verbatim one, once a
+ * connection to its URL has read the definition of the table.
  */
 class TranslationRoundTripTests extends AbstractRoundTripTests {
 
@@ -30,11 +30,12 @@ class TranslationRoundTripTests extends AbstractRoundTripTests {
 		List<Long> translated = executions(sql, strict);
 		assertThat(verbatim).containsExactly(1L, 2L, 1L, 1L, 1L);
 		assertThat(translated).containsExactly(2L, 2L, 1L, 1L, 1L);
+		assertThat(executions(sql, strict)).as("another connection").isEqualTo(verbatim);
 	}
 
 	private List<Long> executions(String sql, boolean strict) throws Exception {
 		List<Long> roundTrips = new ArrayList<>();
-		try (Connection fresh = DriverManager.getConnection(url() + "&strict=" + strict)) {
+		try (Connection fresh = DriverManager.getConnection(url() + "&applicationName=new&strict=" + strict)) {
 			for (int i = 0; i < 5; i++) {
 				roundTrips.add(this.proxy.roundTrips(() -> {
 					try (PreparedStatement statement = fresh.prepareStatement(sql)) {
