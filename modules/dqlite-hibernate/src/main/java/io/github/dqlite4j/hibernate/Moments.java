@@ -37,7 +37,8 @@ final class Moments {
 	 */
 	static Expression beside(Expression value, Expression other) {
 		if (isInstant(other) && isLocal(value)) {
-			if (value instanceof FunctionExpression function && function.getFunctionName().equals("current_timestamp")) {
+			if (value instanceof FunctionExpression function
+					&& function.getFunctionName().equals("current_timestamp")) {
 				return new Converted(VALUE, value, other, true);
 			}
 			String timestamp = (type(value) instanceof TextDateJdbcType)

@@ -93,9 +93,10 @@ abstract class TextValueSqlAstTranslator<T extends JdbcOperation> extends Abstra
 
 	private Values stored(Values row, List<ColumnReference> columns) {
 		List<Expression> values = row.getExpressions();
-		return (values.size() != columns.size()) ? row : new Values(IntStream.range(0, values.size())
-			.mapToObj((i) -> Moments.stored(values.get(i), columns.get(i)))
-			.toList());
+		return (values.size() != columns.size()) ? row
+				: new Values(IntStream.range(0, values.size())
+					.mapToObj((i) -> Moments.stored(values.get(i), columns.get(i)))
+					.toList());
 	}
 
 	@Override
@@ -246,8 +247,8 @@ abstract class TextValueSqlAstTranslator<T extends JdbcOperation> extends Abstra
 		Expression model = byBounds ? low : value;
 		withMoments(false,
 				() -> super.visitBetweenPredicate(new BetweenPredicate(Moments.beside(value, model),
-						Moments.beside(low, model), Moments.beside(between.getUpperBound(), model),
-						between.isNegated(), between.getExpressionType())));
+						Moments.beside(low, model), Moments.beside(between.getUpperBound(), model), between.isNegated(),
+						between.getExpressionType())));
 	}
 
 	@Override

@@ -20,8 +20,8 @@ class DifferenceTests {
 	@Test
 	void aGeneratedTableNumbersARowWithoutAKey(TestDatabase database) {
 		ItemTable.GENERATED.create(database, true)
-			.inTransaction(
-					(session) -> session.createNativeMutationQuery("insert into Item (name) values ('a')").executeUpdate());
+			.inTransaction((session) -> session.createNativeMutationQuery("insert into Item (name) values ('a')")
+				.executeUpdate());
 		assertThat(database.query("select id from Item")).containsExactly("1");
 	}
 

@@ -36,8 +36,8 @@ enum ItemTable {
 		if (this.definition != null) {
 			database.execute(this.definition);
 		}
-		return database.build((this.definition != null) ? "validate" : "create",
-				Map.of("hibernate.connection.url", database.url(strict), "hibernate.query.hql.json_functions_enabled", "true"), Item.class);
+		return database.build((this.definition != null) ? "validate" : "create", Map.of("hibernate.connection.url",
+				database.url(strict), "hibernate.query.hql.json_functions_enabled", "true"), Item.class);
 	}
 
 }

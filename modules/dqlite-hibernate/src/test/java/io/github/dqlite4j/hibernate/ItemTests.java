@@ -188,7 +188,8 @@ class ItemTests {
 		assertThat(count(factory, (cb, item) -> cb.between(item.<Instant>get("seen"), Instant.now().minus(MARGIN),
 				Instant.now().plus(MARGIN))))
 			.isOne();
-		assertThat(count(factory, (cb, item) -> cb.lessThanOrEqualTo(item.<Timestamp>get("seen"), cb.currentTimestamp())))
+		assertThat(
+				count(factory, (cb, item) -> cb.lessThanOrEqualTo(item.<Timestamp>get("seen"), cb.currentTimestamp())))
 			.isOne();
 		assertThat(count(factory, (cb, item) -> cb.like(cb.upper(item.get("name")), "MÜ%"))).isOne();
 	}

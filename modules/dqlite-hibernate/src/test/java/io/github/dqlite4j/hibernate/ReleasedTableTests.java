@@ -37,8 +37,10 @@ class ReleasedTableTests {
 		database.execute("create table account (id integer primary key, price text, amount text, copy, serial text)");
 		database.execute("insert into account (id, price, amount) values (1, '100.00', '100.00'), (2, '9.10', '9.10')");
 		SessionFactory factory = build(database, DecimalTests.Account.class);
-		assertThat(select(factory, "select id from account where amount > ?1", new BigDecimal("50"))).containsExactly(1L);
-		assertThat(select(factory, "select id from account where price > ?1", new BigDecimal("50"))).containsExactly(1L);
+		assertThat(select(factory, "select id from account where amount > ?1", new BigDecimal("50")))
+			.containsExactly(1L);
+		assertThat(select(factory, "select id from account where price > ?1", new BigDecimal("50")))
+			.containsExactly(1L);
 		assertThat(select(factory, "select amount + ?1 from account order by amount", new BigDecimal("0.20")))
 			.containsExactly(new BigDecimal("9.30"), new BigDecimal("100.20"));
 	}
@@ -51,7 +53,8 @@ class ReleasedTableTests {
 		database.execute("create index by_amount on account (cast(amount as numeric))");
 		database.execute("insert into account (id, amount) values (1, '100.00'), (2, '9.10')");
 		SessionFactory factory = build(database, DecimalTests.Account.class);
-		assertThat(select(factory, "select id from account where amount = ?1", new BigDecimal("9.1"))).containsExactly(2L);
+		assertThat(select(factory, "select id from account where amount = ?1", new BigDecimal("9.1")))
+			.containsExactly(2L);
 		assertThat(plan(factory, new BigDecimal("9.1"))).contains("SEARCH", "by_amount");
 	}
 
