@@ -183,9 +183,7 @@ final class GeneratedKeys {
 	 * Quote names. The engine reads an unknown name in double quotes as a string.
 	 */
 	private static String quoted(List<String> names, String qualifier) {
-		return names.stream()
-			.map((name) -> qualifier + Quoting.identifier(name))
-			.collect(Collectors.joining(", "));
+		return names.stream().map((name) -> qualifier + Quoting.identifier(name)).collect(Collectors.joining(", "));
 	}
 
 	/**

@@ -100,7 +100,8 @@ class AnswerTests {
 	void answer(String title, boolean indexed, List<String> steps) throws SQLException {
 		Matcher named = ZONE.matcher(title);
 		TimeZone.setDefault(TimeZone.getTimeZone(named.find() ? named.group(1) : "UTC"));
-		try (Connection connection = DriverManager.getConnection(url + indexed + "?strict=" + title.contains("@strict"))) {
+		try (Connection connection = DriverManager
+			.getConnection(url + indexed + "?strict=" + title.contains("@strict"))) {
 			connection.setAutoCommit(false);
 			for (String step : steps) {
 				check(connection, step);
@@ -116,7 +117,8 @@ class AnswerTests {
 			assertThatExceptionOfType(SQLException.class).as(step)
 				.isThrownBy(() -> run(connection, parts[0]))
 				.withMessageContaining(expected.substring(6).strip())
-				.satisfies((ex) -> assertThat(ex.getSQLState()).as(ex + " for " + step).isEqualTo(expected.substring(1, 6)));
+				.satisfies((ex) -> assertThat(ex.getSQLState()).as(ex + " for " + step)
+					.isEqualTo(expected.substring(1, 6)));
 			return;
 		}
 		String answer = run(connection, parts[0]);

@@ -67,8 +67,8 @@ class DeclaredClassTests {
 	void returnsTheStoredValueIfItDoesNotMatch() throws SQLException {
 		try (Connection connection = node.connect(); Statement statement = connection.createStatement()) {
 			statement.execute("create table t (a int, b boolean, c date, d decimal(5,1), e timestamp, f timestamp)");
-			statement
-				.execute("/* verbatim */ insert into t values (3000000000, 2, 'soon', 'much', 1700000000000, '2026-11-21 14:30:00')");
+			statement.execute(
+					"/* verbatim */ insert into t values (3000000000, 2, 'soon', 'much', 1700000000000, '2026-11-21 14:30:00')");
 			try (ResultSet rows = statement.executeQuery("select a, b, c, d, e, f, a + 0 from t")) {
 				assertThat(rows.next()).isTrue();
 				Object[] stored = { 3_000_000_000L, 2L, "soon", "much", 1_700_000_000_000L, "2026-11-21 14:30:00",

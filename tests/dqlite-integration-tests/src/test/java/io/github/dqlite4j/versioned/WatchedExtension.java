@@ -29,7 +29,8 @@ public final class WatchedExtension implements ConnectionExtension {
 
 			@Override
 			public Connection open(String name) throws SQLException {
-				return WatchedConnection.watch(databases.open(name), (sql) -> observer.before(sql.replace(SqlParser.VERBATIM, "").strip()));
+				return WatchedConnection.watch(databases.open(name),
+						(sql) -> observer.before(sql.replace(SqlParser.VERBATIM, "").strip()));
 			}
 
 			@Override

@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
-
 /**
  * A table of another database.
  *

@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
-
 /**
  * The commands of the shell. They begin with a dot, as in SQLite's shell, or with a
  * backslash. The most common commands of PostgreSQL's shell work as well.

@@ -5,7 +5,6 @@ import java.util.Map;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
-
 /**
  * The tables and views that exist once in each database with versions. A point is a state
  * that the database has had {@code since} an instant. It is {@code live} if it belongs to
