@@ -103,7 +103,7 @@ final class Moments {
 		}
 
 		@Override
-		public JdbcMappingContainer getExpressionType() {
+		public @Nullable JdbcMappingContainer getExpressionType() {
 			return this.model.getExpressionType();
 		}
 
