@@ -99,9 +99,10 @@ class JooqTests {
 		assertThat(this.jdbc.sql("SELECT (at = ?) || (day = ?) || (open = ?) || (price = ?) || (key = ?) FROM event")
 			.params(at, at.toLocalDate(), true, new BigDecimal("1.25"), key)
 			.query(String.class)
-			.single()).isEqualTo("11111");
+			.single()).isEqualTo("true".repeat(5));
+		this.jdbc.sql("UPDATE event SET price = 1.5").update();
 		assertThat(this.dsl.select(AT, DAY, OPEN, PRICE, KEY).from("event").where(AT.eq(at)).fetchSingle().intoList())
-			.containsExactly(at.truncatedTo(ChronoUnit.MILLIS), at.toLocalDate(), true, new BigDecimal("1.25"), key);
+			.containsExactly(at.truncatedTo(ChronoUnit.MILLIS), at.toLocalDate(), true, new BigDecimal("1.50"), key);
 	}
 
 }

@@ -59,7 +59,12 @@ final class Expressions {
 
 	private Value checked(Expression expression, Value value) throws SQLException {
 		Context.requireProportion(value.sql().length(), expression.place().sql());
-		return this.context.isIndexed(expression) ? value.indexedAs(expression.place().text()) : value;
+		// the engine passes a collation on from any operand, however deep
+		boolean inherits = (expression instanceof Expression.Call || expression instanceof Expression.Case
+				|| expression instanceof Expression.Cast) && (value.is(Kind.TEXT) || value.is(Kind.UNKNOWN))
+				&& value.sql().contains(DecimalSql.COLLATION);
+		Value own = inherits ? value.at("(" + value.sql() + " COLLATE BINARY)") : value;
+		return this.context.isIndexed(expression) ? own.indexedAs(expression.place().text()) : own;
 	}
 
 	List<Value> of(List<Expression> expressions) throws SQLException {

@@ -146,7 +146,11 @@ final class Inserts {
 		List<String> values = new ArrayList<>();
 		for (int i = 0; i < this.names.size(); i++) {
 			columns.add("dqlite_" + i);
-			values.add(this.assignments.sql(column(i), relation.at(i).at(columns.get(i))));
+			// a parameter or literal is converted in the driver
+			Value first = (relation.complete() && rows.hasOnePart()) ? rows.firstValues().get(i) : null;
+			Value value = (first != null && first.known() != null && !first.is(Form.DIGITS)) ? first
+					: relation.at(i).at(columns.get(i));
+			values.add(this.assignments.sql(column(i), value));
 		}
 		values = new ArrayList<>(guarded(values));
 		values.addAll(this.defaults.values());

@@ -207,6 +207,10 @@ final class Rows {
 		return this.parts.get(0).values();
 	}
 
+	boolean hasOnePart() {
+		return this.parts.size() == 1;
+	}
+
 	boolean removesDuplicates() {
 		return this.query.comparesRows() || this.query.parts()
 			.stream()

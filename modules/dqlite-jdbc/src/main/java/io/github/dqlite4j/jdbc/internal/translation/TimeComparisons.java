@@ -201,7 +201,7 @@ final class TimeComparisons {
 		boolean dates = this.form.equals("date");
 		boolean shifted = this.form.equals("utc") && !rows.is(Kind.INSTANT) && !this.context.isInUtc();
 		if (!rows.isIndexedColumn() || shifted || (dates ? !mayHaveTime(rows) || value.column() != null
-				: !isInHand(value) && !this.context.hasFunctions())) {
+				: !isInHand(value) && !value.is(Kind.TEXT) && !this.context.hasFunctions())) {
 			return null;
 		}
 		List<String> firsts = edges(value, true);
@@ -280,7 +280,7 @@ final class TimeComparisons {
 		if (this.context.hasFunctions()) {
 			return "dqlite_convert(" + time + ", '" + (first ? "first" : "last") + "', -1, NULL)";
 		}
-		return first ? "rtrim(" + time + ", '0:. ')" : "(" + time + " || 'Z')";
+		return first ? "max(rtrim(" + time + ", '0:. '), substr(" + time + ", 1, 5))" : "(" + time + " || 'Z')";
 	}
 
 }
