@@ -36,6 +36,8 @@ END
 }
 
 stop() {
+	# a second signal would leave the servers running
+	trap '' TERM INT
 	for name in $standbys primary; do
 		as_postgres "$bin/pg_ctl" -s -D "$directory/$name" -m immediate stop || true
 	done
