@@ -38,7 +38,8 @@ record Answer(List<List<String>> rows, String state, String message) {
 		.build();
 
 	static Answer of(List<List<String>> rows, boolean ordered) {
-		return new Answer(ordered ? rows : rows.stream().sorted(Comparator.comparing(Answer::sortKey)).toList(), null, null);
+		return new Answer(ordered ? rows : rows.stream().sorted(Comparator.comparing(Answer::sortKey)).toList(), null,
+				null);
 	}
 
 	/**
@@ -60,7 +61,8 @@ record Answer(List<List<String>> rows, String state, String message) {
 
 	private static String sortKey(List<String> row) {
 		return row.stream()
-			.map((cell) -> isNumber(cell) ? number(cell).round(new MathContext(13)).stripTrailingZeros().toString() : cell)
+			.map((cell) -> isNumber(cell) ? number(cell).round(new MathContext(13)).stripTrailingZeros().toString()
+					: cell)
 			.toList() + " " + row;
 	}
 
@@ -115,7 +117,10 @@ record Answer(List<List<String>> rows, String state, String message) {
 	 */
 	String format() {
 		return isRefusal() ? "refused " + this.state + " " + this.message
-				: this.rows.stream().map((row) -> "<" + String.join(" | ", row) + ">").collect(Collectors.joining(" ", "rows ", "")).strip();
+				: this.rows.stream()
+					.map((row) -> "<" + String.join(" | ", row) + ">")
+					.collect(Collectors.joining(" ", "rows ", ""))
+					.strip();
 	}
 
 	static Answer parse(String line) {
@@ -123,7 +128,11 @@ record Answer(List<List<String>> rows, String state, String message) {
 			String[] parts = line.split(" ", 3);
 			return new Answer(List.of(), parts[1], parts[2]);
 		}
-		return of(Pattern.compile("<(.*?)>").matcher(line).results().map((row) -> List.of(row.group(1).split(" \\| "))).toList(), true);
+		return of(Pattern.compile("<(.*?)>")
+			.matcher(line)
+			.results()
+			.map((row) -> List.of(row.group(1).split(" \\| ")))
+			.toList(), true);
 	}
 
 }

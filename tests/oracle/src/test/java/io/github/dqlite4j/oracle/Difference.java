@@ -96,8 +96,8 @@ enum Difference {
 	INSTANT_WITHOUT_ZONE,
 
 	/**
-	 * Not generated: {@code char(n)}, {@code numeric} without a scale, doubles, the clock,
-	 * {@code ::}, intervals and typed literals.
+	 * Not generated: {@code char(n)}, {@code numeric} without a scale, doubles, the
+	 * clock, {@code ::}, intervals and typed literals.
 	 */
 	OTHER_TYPES_AND_SYNTAX
 

@@ -101,14 +101,17 @@ class Expressions {
 			case 7 -> widened(type, depth);
 			case 0, 1 -> Node.of(type, "coalesce(§, §)", typed(type, depth), operand(type, depth));
 			case 2 -> Node.of(type, "nullif(§, §)", typed(type, depth), operand(type, depth));
-			case 3 -> Node.of(type, "case when § then § else § end", condition(depth), typed(type, depth), operand(type, depth));
+			case 3 -> Node.of(type, "case when § then § else § end", condition(depth), typed(type, depth),
+					operand(type, depth));
 			case 4 -> {
 				Type key = type();
 				yield Node.of(type, "case § when § then § end", typed(key, 0), operand(key, 0), typed(type, depth));
 			}
 			case 5 -> Node.of(type, "(select § from " + this.other.name() + " o where o.id = a.id)", otherColumn(type));
-			default -> type.hasExtremes() ? Node.of(type, "(select " + this.dice.of("min", "max") + "(§) from "
-					+ this.other.name() + " o)", otherColumn(type)) : column(type);
+			default -> type.hasExtremes()
+					? Node.of(type, "(select " + this.dice.of("min", "max") + "(§) from " + this.other.name() + " o)",
+							otherColumn(type))
+					: column(type);
 		};
 	}
 
@@ -147,12 +150,15 @@ class Expressions {
 			case 0, 1, 2 -> Node.of(DECIMAL, "(§ " + this.dice.of("+", "-", "*") + " §)", first, number(depth));
 			case 3 -> Node.of(DECIMAL, "(§ " + this.dice.of("+", "-", "*") + " §)", number(depth), first);
 			case 4 -> Node.of(DECIMAL, "(§ / §)", first, divisor(number(depth)));
-			case 5 -> Node.of(DECIMAL, this.dice.of("(§ * § / 100)", "(§ - § * 2)", "(§ / 3 + §)"), first, number(depth));
+			case 5 ->
+				Node.of(DECIMAL, this.dice.of("(§ * § / 100)", "(§ - § * 2)", "(§ / 3 + §)"), first, number(depth));
 			case 6 -> remainder(first, depth);
 			case 7, 8 -> Node.of(DECIMAL, "round(§, " + this.dice.of("2", "2", "0", "1", "4", "-1", "-2") + ")", first);
-			case 9 -> Node.of(DECIMAL, this.dice.of("round(§)", "floor(§)", "ceiling(§)", "trunc(§)", "trunc(§, 1)"), first);
+			case 9 ->
+				Node.of(DECIMAL, this.dice.of("round(§)", "floor(§)", "ceiling(§)", "trunc(§)", "trunc(§, 1)"), first);
 			case 10 -> Node.of(DECIMAL, this.dice.of("abs(§)", "(- §)"), first);
-			case 11 -> Node.of(DECIMAL, "(§ " + this.dice.of("*", "+", "/") + " §)", typed(INTEGER, depth), this.values.any(DECIMAL));
+			case 11 -> Node.of(DECIMAL, "(§ " + this.dice.of("*", "+", "/") + " §)", typed(INTEGER, depth),
+					this.values.any(DECIMAL));
 			default -> toDecimal(number(depth)).with(Trait.DECLARED);
 		};
 	}
@@ -162,13 +168,17 @@ class Expressions {
 	}
 
 	Node toDecimal(Node number) {
-		return Node.of(DECIMAL, "cast(§ as " + this.dice.of("numeric(15,2)", "decimal(14,4)", "numeric(38,2)", "numeric(15)") + ")", number);
+		return Node.of(DECIMAL,
+				"cast(§ as " + this.dice.of("numeric(15,2)", "decimal(14,4)", "numeric(38,2)", "numeric(15)") + ")",
+				number);
 	}
 
 	Node integer(int depth) {
 		return switch (this.dice.below(8)) {
-			case 0, 1 -> Node.of(INTEGER, "(§ " + this.dice.of("+", "-", "*") + " §)", typed(INTEGER, depth), operand(INTEGER, depth));
-			case 2 -> Node.of(INTEGER, this.dice.of("(§ / §)", "(§ % §)", "mod(§, §)"), typed(INTEGER, depth), divisor(operand(INTEGER, depth)));
+			case 0, 1 -> Node.of(INTEGER, "(§ " + this.dice.of("+", "-", "*") + " §)", typed(INTEGER, depth),
+					operand(INTEGER, depth));
+			case 2 -> Node.of(INTEGER, this.dice.of("(§ / §)", "(§ % §)", "mod(§, §)"), typed(INTEGER, depth),
+					divisor(operand(INTEGER, depth)));
 			case 3, 4 -> toInteger(typed(DECIMAL, depth));
 			case 5 -> Node.of(INTEGER, "length(§)", typed(TEXT, depth));
 			case 6 -> ofTimes(depth);
@@ -188,7 +198,8 @@ class Expressions {
 		return switch (this.dice.below(9)) {
 			case 0, 1, 2 -> Node.of(TEXT, this.dice.of("lower(§)", "upper(§)"), operand(TEXT, depth));
 			case 3 -> Node.of(TEXT, "(§ || §)", typed(TEXT, depth), operand(TEXT, depth));
-			case 4 -> Node.of(TEXT, this.dice.of("trim(§)", "substring(§, 2, 3)", "replace(§, 'ü', 'ue')"), typed(TEXT, depth));
+			case 4 -> Node.of(TEXT, this.dice.of("trim(§)", "substring(§, 2, 3)", "replace(§, 'ü', 'ue')"),
+					typed(TEXT, depth));
 			default -> toText(depth);
 		};
 	}
@@ -216,11 +227,13 @@ class Expressions {
 	 */
 	private Node besideDate(int depth) {
 		Node time = operand(TIMESTAMP, depth);
-		return (time.value() instanceof Timestamp timestamp) ? Node.parameter(TIMESTAMP, timestamp.toLocalDateTime()) : time;
+		return (time.value() instanceof Timestamp timestamp) ? Node.parameter(TIMESTAMP, timestamp.toLocalDateTime())
+				: time;
 	}
 
 	private Node member() {
-		return Node.of(TEXT, "(§ " + this.dice.of("->> 'n'", "->> 's'", "->> 'ok'", "-> 'o' ->> 'n'", "->> 1") + ")", column(JSON));
+		return Node.of(TEXT, "(§ " + this.dice.of("->> 'n'", "->> 's'", "->> 'ok'", "-> 'o' ->> 'n'", "->> 1") + ")",
+				column(JSON));
 	}
 
 	Node time(Type type, int depth) {
@@ -228,9 +241,10 @@ class Expressions {
 			return constant(type);
 		}
 		return switch (type) {
-			case DATE -> this.dice.oneIn(2)
-					? Node.of(DATE, this.dice.of("(§ + §)", "(§ - §)"), typed(DATE, depth), days())
-					: Node.of(DATE, this.dice.of("cast(§ as date)", "date(§)"), typed(this.dice.oneIn(2) ? TIMESTAMP : INSTANT, depth));
+			case DATE ->
+				this.dice.oneIn(2) ? Node.of(DATE, this.dice.of("(§ + §)", "(§ - §)"), typed(DATE, depth), days())
+						: Node.of(DATE, this.dice.of("cast(§ as date)", "date(§)"),
+								typed(this.dice.oneIn(2) ? TIMESTAMP : INSTANT, depth));
 			case TIME -> cast(typed(TIMESTAMP, depth), TIME);
 			case TIMESTAMP -> cast(typed(this.dice.oneIn(2) ? DATE : INSTANT, depth), TIMESTAMP);
 			default -> cast(typed(this.dice.oneIn(2) ? DATE : TIMESTAMP, depth), INSTANT);
@@ -269,14 +283,21 @@ class Expressions {
 		return switch (this.dice.below(20)) {
 			case 0, 1 -> (depth > 0) ? Node.of(BOOLEAN, this.dice.of("(§ and §)", "(§ or §)", "(not § or §)"),
 					condition(depth - 1), condition(depth - 1)) : condition(0);
-			case 2, 3 -> Node.of(BOOLEAN, "(§ " + not + "between § and §)", typed(type, depth), operand(type, 0), operand(type, 0));
-			case 4, 5 -> Node.of(BOOLEAN, "(§ " + not + "in (§, §, §))", typed(type, depth), this.values.any(type), this.values.any(type), operand(type, 0));
-			case 6 -> Node.of(BOOLEAN, "(§ " + not + "in (select § from " + this.other.name() + " o))", typed(type, depth), otherColumn(type));
-			case 7 -> Node.of(BOOLEAN, "(" + not + "exists (select 1 from " + this.other.name() + " o where § " + comparison() + " §))", otherColumn(type), typed(type, depth));
+			case 2, 3 -> Node.of(BOOLEAN, "(§ " + not + "between § and §)", typed(type, depth), operand(type, 0),
+					operand(type, 0));
+			case 4, 5 -> Node.of(BOOLEAN, "(§ " + not + "in (§, §, §))", typed(type, depth), this.values.any(type),
+					this.values.any(type), operand(type, 0));
+			case 6 -> Node.of(BOOLEAN, "(§ " + not + "in (select § from " + this.other.name() + " o))",
+					typed(type, depth), otherColumn(type));
+			case 7 -> Node.of(BOOLEAN,
+					"(" + not + "exists (select 1 from " + this.other.name() + " o where § " + comparison() + " §))",
+					otherColumn(type), typed(type, depth));
 			case 8 -> this.dice.oneIn(2) ? Node.of(BOOLEAN, "(§ is " + not + "null)", typed(type, depth))
 					: Node.of(BOOLEAN, "(§ is " + not + "distinct from §)", typed(type, depth), operand(type, depth));
 			case 9 -> like(not);
-			case 10 -> Node.of(BOOLEAN, this.dice.of("(lower(§) = lower(§))", "(upper(§) = upper(§))", "(lower(§) = §)"), column(TEXT), this.values.any(TEXT));
+			case 10 ->
+				Node.of(BOOLEAN, this.dice.of("(lower(§) = lower(§))", "(upper(§) = upper(§))", "(lower(§) = §)"),
+						column(TEXT), this.values.any(TEXT));
 			case 11, 12 -> mixed(depth);
 			case 13 -> special(type);
 			case 14 -> Node.of(BOOLEAN, "(§ " + comparison() + " §)", this.values.any(type), typed(type, depth));
@@ -285,7 +306,8 @@ class Expressions {
 	}
 
 	private Node like(String not) {
-		String pattern = this.dice.of("mü%", "%LL%", "%иван%", "É%", "_zil", "an%", "%a", "a_b", "a\\_b", "%\\%", "%ß%", "%");
+		String pattern = this.dice.of("mü%", "%LL%", "%иван%", "É%", "_zil", "an%", "%a", "a_b", "a\\_b", "%\\%", "%ß%",
+				"%");
 		List<String> forms = new ArrayList<>(List.of("(lower(§) like lower(§))", "(upper(§) like upper(§))",
 				"(upper(§) like upper(§) escape '\\')", "(§ ilike §)"));
 		if (this.strict) {
@@ -295,7 +317,8 @@ class Expressions {
 			// Difference.LIKE
 			forms.removeIf((form) -> !form.contains("escape"));
 		}
-		return Node.of(BOOLEAN, this.dice.among(forms).replaceFirst("i?like", not + "$0"), column(TEXT), this.values.spell(TEXT, pattern));
+		return Node.of(BOOLEAN, this.dice.among(forms).replaceFirst("i?like", not + "$0"), column(TEXT),
+				this.values.spell(TEXT, pattern));
 	}
 
 	/**
@@ -307,7 +330,8 @@ class Expressions {
 			case 0, 1 -> Node.of(BOOLEAN, template, typed(DECIMAL, depth), operand(INTEGER, depth));
 			case 2 -> Node.of(BOOLEAN, template, typed(INTEGER, depth), operand(DECIMAL, depth));
 			case 3 -> Node.of(BOOLEAN, template, typed(DATE, depth), besideDate(depth));
-			case 4 -> Node.of(BOOLEAN, template, typed(this.dice.oneIn(2) ? TIMESTAMP : INSTANT, depth), operand(DATE, depth));
+			case 4 -> Node.of(BOOLEAN, template, typed(this.dice.oneIn(2) ? TIMESTAMP : INSTANT, depth),
+					operand(DATE, depth));
 			case 5 -> Node.of(BOOLEAN, template, typed(INSTANT, depth), operand(TIMESTAMP, depth));
 			default -> Node.of(BOOLEAN, template, typed(TIMESTAMP, depth), typed(INSTANT, depth));
 		};
@@ -315,11 +339,16 @@ class Expressions {
 
 	Node special(Type type) {
 		return switch (this.dice.below(6)) {
-			case 0 -> Node.of(BOOLEAN, this.dice.of("§", "(not §)", "(§ is true)", "(§ is not false)"), column(BOOLEAN));
-			case 1 -> Node.of(BOOLEAN, "(§ = §)", member(), this.values.spell(TEXT, this.dice.of("5", "true", "1.10", "10", "Müller", "9")));
-			case 2 -> Node.of(BOOLEAN, "(cast(§ ->> 'n' as numeric(10,2)) " + comparison() + " §)", column(JSON), number(0));
-			case 3 -> Node.of(BOOLEAN, "(§ = §)", column(JSON), this.values.spell(JSON, this.values.documentWithOneSpelling()));
-			case 4 -> Node.of(BOOLEAN, "(§ " + comparison() + " '" + this.dice.of("10", "0.10", "19.99") + "')", typed(DECIMAL, 1));
+			case 0 ->
+				Node.of(BOOLEAN, this.dice.of("§", "(not §)", "(§ is true)", "(§ is not false)"), column(BOOLEAN));
+			case 1 -> Node.of(BOOLEAN, "(§ = §)", member(),
+					this.values.spell(TEXT, this.dice.of("5", "true", "1.10", "10", "Müller", "9")));
+			case 2 ->
+				Node.of(BOOLEAN, "(cast(§ ->> 'n' as numeric(10,2)) " + comparison() + " §)", column(JSON), number(0));
+			case 3 -> Node.of(BOOLEAN, "(§ = §)", column(JSON),
+					this.values.spell(JSON, this.values.documentWithOneSpelling()));
+			case 4 -> Node.of(BOOLEAN, "(§ " + comparison() + " '" + this.dice.of("10", "0.10", "19.99") + "')",
+					typed(DECIMAL, 1));
 			default -> Node.of(BOOLEAN, "((§, a.id) " + comparison() + " (§, 3))", column(type), this.values.any(type));
 		};
 	}
@@ -335,9 +364,14 @@ class Expressions {
 			case 0, 1, 2 -> Node.of(DECIMAL, "sum(§)" + suffix, typed(DECIMAL, 1));
 			case 3 -> average(typed(this.dice.oneIn(4) ? INTEGER : DECIMAL, 1), suffix);
 			case 4 -> Node.of(INTEGER, (plain ? "count(distinct §)" : "count(§)") + suffix, typed(type, 1));
-			case 5 -> plain ? Node.of(DECIMAL, this.dice.of("sum(distinct §)", "(sum(§) / count(*))", "round(sum(§) * 0.19, 2)",
-					"coalesce(sum(§), 0)"), column(DECIMAL)) : Node.of(INTEGER, "sum(§)" + suffix, column(INTEGER));
-			default -> type.hasExtremes() ? Node.of(type, this.dice.of("min(§)", "max(§)") + suffix, typed(type, 1)).with(Trait.PICKS)
+			case 5 -> plain
+					? Node.of(DECIMAL,
+							this.dice.of("sum(distinct §)", "(sum(§) / count(*))", "round(sum(§) * 0.19, 2)",
+									"coalesce(sum(§), 0)"),
+							column(DECIMAL))
+					: Node.of(INTEGER, "sum(§)" + suffix, column(INTEGER));
+			default -> type.hasExtremes()
+					? Node.of(type, this.dice.of("min(§)", "max(§)") + suffix, typed(type, 1)).with(Trait.PICKS)
 					: Node.of(INTEGER, "count(*)" + suffix);
 		};
 	}

@@ -46,7 +46,8 @@ final class HqlExpressions extends Expressions {
 		return switch (this.dice.below(3)) {
 			case 0 -> Node.of(INTEGER, "((§ - §) by day)", typed(DATE, depth), column(DATE));
 			case 1 -> Node.of(INTEGER, this.dice.of("year(§)", "month(§)", "day(§)"), typed(DATE, depth));
-			default -> Node.of(INTEGER, this.dice.of("day(§)", "hour(§)", "minute(§)"), typed(this.dice.oneIn(2) ? TIMESTAMP : INSTANT, depth));
+			default -> Node.of(INTEGER, this.dice.of("day(§)", "hour(§)", "minute(§)"),
+					typed(this.dice.oneIn(2) ? TIMESTAMP : INSTANT, depth));
 		};
 	}
 
@@ -66,11 +67,14 @@ final class HqlExpressions extends Expressions {
 			return column(type);
 		}
 		if (type != INSTANT && this.dice.oneIn(3)) {
-			return (type == DATE) ? Node.of(DATE, "cast(§ as LocalDate)", typed(this.dice.oneIn(2) ? TIMESTAMP : INSTANT, depth))
+			return (type == DATE)
+					? Node.of(DATE, "cast(§ as LocalDate)", typed(this.dice.oneIn(2) ? TIMESTAMP : INSTANT, depth))
 					: Node.of(TIMESTAMP, "cast(§ as LocalDateTime)", typed(DATE, depth));
 		}
-		String unit = (type == DATE) ? this.dice.of("day", "month", "year") : this.dice.of("day", "month", "hour", "minute");
-		return Node.of(type, "(§ " + this.dice.of("+ ", "- ") + this.dice.of("1 ", "2 ", "30 ") + unit + ")", typed(type, depth));
+		String unit = (type == DATE) ? this.dice.of("day", "month", "year")
+				: this.dice.of("day", "month", "hour", "minute");
+		return Node.of(type, "(§ " + this.dice.of("+ ", "- ") + this.dice.of("1 ", "2 ", "30 ") + unit + ")",
+				typed(type, depth));
 	}
 
 	@Override

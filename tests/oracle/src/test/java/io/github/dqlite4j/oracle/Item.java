@@ -69,9 +69,10 @@ abstract class Item {
 				new Column("rate", Type.DECIMAL, "numeric(10,4)", 10, 4),
 				new Column("total", Type.DECIMAL, "numeric(38,2)", totalDigits, 2),
 				new Column("qty", Type.INTEGER, "integer", 32, 0), new Column("big", Type.INTEGER, "bigint", 64, 0),
-				new Column("name", Type.TEXT, "varchar(20)", 20, 0), new Column("note", Type.TEXT, "varchar(255)", 255, 0),
-				new Column("active", Type.BOOLEAN, "boolean"), new Column("due", Type.DATE, "date"),
-				new Column("opens", Type.TIME, "time"), new Column("created", Type.TIMESTAMP, "timestamp"),
+				new Column("name", Type.TEXT, "varchar(20)", 20, 0),
+				new Column("note", Type.TEXT, "varchar(255)", 255, 0), new Column("active", Type.BOOLEAN, "boolean"),
+				new Column("due", Type.DATE, "date"), new Column("opens", Type.TIME, "time"),
+				new Column("created", Type.TIMESTAMP, "timestamp"),
 				new Column("seen", Type.INSTANT, "timestamp with time zone"), new Column("ref", Type.UUID, "uuid"),
 				new Column("doc", Type.JSON, "jsonb"), new Column("data", Type.BINARY, "bytea"));
 	}

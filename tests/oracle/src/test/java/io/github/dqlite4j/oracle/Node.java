@@ -74,8 +74,7 @@ record Node(Type type, String template, List<Node> children, Object value, Set<T
 	 */
 	boolean isDeclaredDecimal() {
 		List<Node> sources = this.template.startsWith("nullif") ? this.children.subList(0, 1) : this.children;
-		return this.type == Type.DECIMAL
-				&& (is(Trait.DECLARED) || sources.stream().anyMatch(Node::isDeclaredDecimal));
+		return this.type == Type.DECIMAL && (is(Trait.DECLARED) || sources.stream().anyMatch(Node::isDeclaredDecimal));
 	}
 
 	String sql() {

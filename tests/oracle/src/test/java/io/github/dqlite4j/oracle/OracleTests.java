@@ -41,7 +41,9 @@ class OracleTests {
 
 	@Test
 	void noCaseDiffersInSilence() throws Exception {
-		try (PostgreSql server = new PostgreSql(); Database ours = new Database(SharedNode.createDatabase()); Database oracle = server.createDatabase()) {
+		try (PostgreSql server = new PostgreSql();
+				Database ours = new Database(SharedNode.createDatabase());
+				Database oracle = server.createDatabase()) {
 			if (Boolean.getBoolean("oracle.record")) {
 				for (Recording recording : Recording.values()) {
 					record(recording, oracle, ours);
@@ -50,7 +52,8 @@ class OracleTests {
 			int cases = Integer.getInteger("oracle.cases");
 			int step = Integer.getInteger("oracle.step", 1);
 			for (int number = Integer.getInteger("oracle.scenario", 0); this.report.cases() < cases; number += step) {
-				compare(Scenario.enter(Long.getLong("oracle.seed", 1), number, Scenario.isHql(number) ? 160 : 300), oracle, ours);
+				compare(Scenario.enter(Long.getLong("oracle.seed", 1), number, Scenario.isHql(number) ? 160 : 300),
+						oracle, ours);
 				Files.writeString(Path.of("target", "oracle.txt"), this.report.toString());
 			}
 		}
@@ -58,7 +61,8 @@ class OracleTests {
 		assertThat(this.report.count(Outcome.DIFFERENT)).as("silent differences, see target/oracle.txt").isZero();
 	}
 
-	private static void record(Recording recording, Database postgreSql, Database dqlite) throws IOException, SQLException {
+	private static void record(Recording recording, Database postgreSql, Database dqlite)
+			throws IOException, SQLException {
 		List<String> lines = new ArrayList<>();
 		for (int number : recording.scenarios) {
 			Scenario scenario = recording.enter(number);
@@ -89,7 +93,8 @@ class OracleTests {
 			List<Answer> actual = ours.answers(scenario);
 			for (int i = 0; i < actual.size(); i++) {
 				Case question = scenario.cases().get(i);
-				report(scenario, question, Verdict.of(scenario, question, expected.join().get(i), actual.get(i)), oracle, ours);
+				report(scenario, question, Verdict.of(scenario, question, expected.join().get(i), actual.get(i)),
+						oracle, ours);
 			}
 		}
 	}
@@ -97,7 +102,8 @@ class OracleTests {
 	private void report(Scenario scenario, Case question, Verdict verdict, Session oracle, Session ours) {
 		int count = this.report.add(verdict);
 		Outcome outcome = verdict.outcome();
-		if (outcome == Outcome.DIFFERENT && count <= EXAMPLES || (outcome == Outcome.REFUSED || outcome == Outcome.INVALID) && count == 1) {
+		if (outcome == Outcome.DIFFERENT && count <= EXAMPLES
+				|| (outcome == Outcome.REFUSED || outcome == Outcome.INVALID) && count == 1) {
 			Reproduction reproduction = new Reproduction(scenario, oracle, ours, question, verdict);
 			if (!this.report.hasExample(verdict, reproduction.shape())) {
 				this.report.addExample(verdict, reproduction.shape(), reproduction.describe());

@@ -36,7 +36,8 @@ final class PostgreSql implements AutoCloseable {
 			}
 			printed.append(line).append("\n");
 		}
-		try (Connection connection = DriverManager.getConnection(url("postgres")); Statement statement = connection.createStatement()) {
+		try (Connection connection = DriverManager.getConnection(url("postgres"));
+				Statement statement = connection.createStatement()) {
 			statement.execute("alter system set fsync = off");
 			statement.execute("alter system set jit = off");
 			statement.execute("select pg_reload_conf()");

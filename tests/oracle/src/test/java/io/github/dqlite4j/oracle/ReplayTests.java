@@ -63,11 +63,15 @@ class ReplayTests {
 					assertThat(session.prepare(scenario).message()).as(scenario.name()).isNull();
 					for (Case question : scenario.cases()) {
 						String[] recorded = lines.next().split("\t");
-						assertThat(question.describe()).as("the generator has changed: record again with -Poracle -Doracle.record").isEqualTo(recorded[1]);
+						assertThat(question.describe())
+							.as("the generator has changed: record again with -Poracle -Doracle.record")
+							.isEqualTo(recorded[1]);
 						Answer answer = session.answer(question, List.of());
 						Outcome outcome = Verdict.of(scenario, question, Answer.parse(recorded[2]), answer).outcome();
-						if (outcome == Outcome.DIFFERENT || outcome == Outcome.REFUSED && Outcome.valueOf(recorded[0]) != outcome) {
-							failures.add("%n%s: %s%nPostgreSQL: %s%nhere:       %s".formatted(scenario.name(), recorded[1], recorded[2], answer.format()));
+						if (outcome == Outcome.DIFFERENT
+								|| outcome == Outcome.REFUSED && Outcome.valueOf(recorded[0]) != outcome) {
+							failures.add("%n%s: %s%nPostgreSQL: %s%nhere:       %s".formatted(scenario.name(),
+									recorded[1], recorded[2], answer.format()));
 						}
 					}
 				}

@@ -21,7 +21,8 @@ final class Report {
 	 * @return how many cases have had this verdict
 	 */
 	int add(Verdict verdict) {
-		return this.counts.computeIfAbsent(verdict.outcome(), (key) -> new TreeMap<>()).merge(verdict.detail(), 1, Integer::sum);
+		return this.counts.computeIfAbsent(verdict.outcome(), (key) -> new TreeMap<>())
+			.merge(verdict.detail(), 1, Integer::sum);
 	}
 
 	boolean hasExample(Verdict verdict, String shape) {
@@ -56,7 +57,8 @@ final class Report {
 	@Override
 	public String toString() {
 		StringBuilder text = new StringBuilder(summary());
-		this.examples.forEach((title, example) -> text.append("\n").append(title).append("\n").append(example).append("\n"));
+		this.examples
+			.forEach((title, example) -> text.append("\n").append(title).append("\n").append(example).append("\n"));
 		return text.toString();
 	}
 

@@ -52,8 +52,8 @@ final class Reproduction {
 	}
 
 	/**
-	 * Return the trees in which one expression is replaced by a part of it, or a condition
-	 * by one that always holds.
+	 * Return the trees in which one expression is replaced by a part of it, or a
+	 * condition by one that always holds.
 	 */
 	private static List<Node> simpler(Node node) {
 		List<Node> trees = new ArrayList<>();
@@ -64,7 +64,10 @@ final class Reproduction {
 			node.all().skip(1).filter((part) -> part.type() == node.type() && !isBare(part)).forEach(trees::add);
 		}
 		if (node.is(Trait.RESULT)) {
-			node.all().skip(2).filter((part) -> part.type() != null && !isBare(part)).forEach((part) -> trees.add(node.withChild(0, part)));
+			node.all()
+				.skip(2)
+				.filter((part) -> part.type() != null && !isBare(part))
+				.forEach((part) -> trees.add(node.withChild(0, part)));
 		}
 		for (int i = 0; i < node.children().size(); i++) {
 			for (Node child : simpler(node.children().get(i))) {
@@ -82,8 +85,8 @@ final class Reproduction {
 	}
 
 	private boolean fails(Case candidate) {
-		return this.verdict.equals(Verdict.of(this.scenario, candidate,
-				this.oracle.answer(candidate, this.deletions), this.ours.answer(candidate, this.deletions)));
+		return this.verdict.equals(Verdict.of(this.scenario, candidate, this.oracle.answer(candidate, this.deletions),
+				this.ours.answer(candidate, this.deletions)));
 	}
 
 	/**
@@ -95,9 +98,13 @@ final class Reproduction {
 	}
 
 	private String operation() {
-		List<Node> operations = this.question.subject().all().filter((node) -> node.type() != null && !node.children().isEmpty()).toList();
+		List<Node> operations = this.question.subject()
+			.all()
+			.filter((node) -> node.type() != null && !node.children().isEmpty())
+			.toList();
 		if (operations.isEmpty()) {
-			return this.question.subject().template().replaceAll(" .*", " ") + this.question.results().stream().map(Node::type).toList();
+			return this.question.subject().template().replaceAll(" .*", " ")
+					+ this.question.results().stream().map(Node::type).toList();
 		}
 		Node last = operations.get(operations.size() - 1);
 		return last.template().replaceAll(" (<>|[<>]=?|=) ", " = ").replace("not ", "") + " of "
@@ -113,7 +120,8 @@ final class Reproduction {
 		for (Table whole : this.scenario.tables()) {
 			if (mentions.test(whole.name())) {
 				Table table = whole.narrowed(mentions);
-				lines.add(table.definition(this.ours.database) + (table.indexes().isEmpty() ? "" : " -- indexes: " + table.indexes()));
+				lines.add(table.definition(this.ours.database)
+						+ (table.indexes().isEmpty() ? "" : " -- indexes: " + table.indexes()));
 				for (int id = 1; id <= table.rows().size(); id++) {
 					this.deletions.add("delete from " + table.name() + " where id = " + id);
 					if (!fails(this.question)) {

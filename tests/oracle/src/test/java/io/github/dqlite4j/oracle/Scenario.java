@@ -30,7 +30,8 @@ record Scenario(String name, boolean hql, boolean strict, List<Table> tables, St
 		List<Table> tables = hql ? entityTables(dice, values)
 				: List.of(Table.generate("t", 7, strict, dice, values), Table.generate("u", 4, strict, dice, values));
 		int main = hql ? number / 14 % 2 : 0;
-		Cases generator = new Cases(dice, hql ? values.inHql() : values, tables.get(main), tables.get(1 - main), strict, hql);
+		Cases generator = new Cases(dice, hql ? values.inHql() : values, tables.get(main), tables.get(1 - main), strict,
+				hql);
 		String view = hql ? null : generator.view();
 		List<Case> cases = new ArrayList<>();
 		for (Table table : tables) {
@@ -39,8 +40,8 @@ record Scenario(String name, boolean hql, boolean strict, List<Table> tables, St
 		while (cases.size() < size) {
 			cases.add(generator.next());
 		}
-		return new Scenario("seed " + seed + ", scenario " + number + ", " + zone + (strict ? ", strict" : ", not strict") + (hql ? ", HQL" : ""),
-				hql, strict, tables, view, cases);
+		return new Scenario("seed " + seed + ", scenario " + number + ", " + zone
+				+ (strict ? ", strict" : ", not strict") + (hql ? ", HQL" : ""), hql, strict, tables, view, cases);
 	}
 
 	/**
@@ -53,8 +54,10 @@ record Scenario(String name, boolean hql, boolean strict, List<Table> tables, St
 	private static List<Table> entityTables(Dice dice, Values values) {
 		Values attributes = values.inHql();
 		return List.of(
-				Table.withRows("t", Item.columns(15), Map.of(), 6, dice, (column) -> values.spell(column.type(), values.fitting(column))),
-				Table.withRows("u", Item.columns(38), Map.of(), 6, dice, (column) -> attributes.parameter(column.type(), values.fitting(column))));
+				Table.withRows("t", Item.columns(15), Map.of(), 6, dice,
+						(column) -> values.spell(column.type(), values.fitting(column))),
+				Table.withRows("u", Item.columns(38), Map.of(), 6, dice,
+						(column) -> attributes.parameter(column.type(), values.fitting(column))));
 	}
 
 	Session open(Database database) throws SQLException {

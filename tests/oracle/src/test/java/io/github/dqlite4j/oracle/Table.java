@@ -24,7 +24,8 @@ record Table(String name, List<Column> columns, Map<Column, Node> defaults, List
 		String precision = strict ? dice.of("(6)", "(3)", "(0)") : "(6)";
 		int length = 6 + dice.below(20);
 		List<Column> columns = List.of(decimal("price", 8 + dice.below(8), 2, dice),
-				dice.oneIn(4) ? new Column("rate", Type.DECIMAL, "numeric(19,4)", 15, 4) : decimal("rate", 7 + dice.below(9), dice.below(7), dice),
+				dice.oneIn(4) ? new Column("rate", Type.DECIMAL, "numeric(19,4)", 15, 4)
+						: decimal("rate", 7 + dice.below(9), dice.below(7), dice),
 				decimal("total", dice.oneIn(2) ? 38 : 19 + dice.below(10), dice.oneIn(2) ? 2 : dice.below(9), dice),
 				new Column("qty", Type.INTEGER, dice.of("integer", "int"), 32, 0),
 				new Column("big", Type.INTEGER, "bigint", 64, 0),
@@ -32,8 +33,10 @@ record Table(String name, List<Column> columns, Map<Column, Node> defaults, List
 				new Column("note", Type.TEXT, "varchar(255)", 255, 0),
 				new Column("active", Type.BOOLEAN, dice.of("boolean", "bool")), new Column("due", Type.DATE, "date"),
 				new Column("opens", Type.TIME, dice.of("time", "time(6)")),
-				new Column("created", Type.TIMESTAMP, dice.of("timestamp", "timestamp" + precision, "timestamp without time zone")),
-				new Column("seen", Type.INSTANT, dice.of("timestamp with time zone", "timestamptz", "timestamptz" + precision)),
+				new Column("created", Type.TIMESTAMP,
+						dice.of("timestamp", "timestamp" + precision, "timestamp without time zone")),
+				new Column("seen", Type.INSTANT,
+						dice.of("timestamp with time zone", "timestamptz", "timestamptz" + precision)),
 				new Column("ref", Type.UUID, "uuid"), new Column("doc", Type.JSON, "jsonb"),
 				new Column("data", Type.BINARY, "bytea"));
 		Map<Column, Node> defaults = new LinkedHashMap<>();
@@ -42,7 +45,8 @@ record Table(String name, List<Column> columns, Map<Column, Node> defaults, List
 				defaults.put(column, values.literal(column.type(), values.fitting(column)));
 			}
 		}
-		return withRows(name, columns, defaults, rowCount, dice, (column) -> values.spell(column.type(), values.fitting(column)));
+		return withRows(name, columns, defaults, rowCount, dice,
+				(column) -> values.spell(column.type(), values.fitting(column)));
 	}
 
 	static Table withRows(String name, List<Column> columns, Map<Column, Node> defaults, int rowCount, Dice dice,
@@ -50,7 +54,9 @@ record Table(String name, List<Column> columns, Map<Column, Node> defaults, List
 		List<String> indexes = new ArrayList<>();
 		if (!dice.oneIn(3)) {
 			columns.stream().filter((column) -> dice.oneIn(2)).map(Column::name).forEach(indexes::add);
-			Stream.of("lower(name)", "upper(note)", "created, id", "active, seen").filter((key) -> dice.oneIn(2)).forEach(indexes::add);
+			Stream.of("lower(name)", "upper(note)", "created, id", "active, seen")
+				.filter((key) -> dice.oneIn(2))
+				.forEach(indexes::add);
 		}
 		List<Map<Column, Node>> rows = new ArrayList<>();
 		while (rows.size() < rowCount) {
@@ -66,8 +72,8 @@ record Table(String name, List<Column> columns, Map<Column, Node> defaults, List
 	}
 
 	private static Column decimal(String name, int precision, int scale, Dice dice) {
-		return new Column(name, Type.DECIMAL, dice.of("numeric(", "decimal(") + precision + "," + scale + ")", precision,
-				scale);
+		return new Column(name, Type.DECIMAL, dice.of("numeric(", "decimal(") + precision + "," + scale + ")",
+				precision, scale);
 	}
 
 	List<Node> scope(String alias) {
@@ -79,7 +85,8 @@ record Table(String name, List<Column> columns, Map<Column, Node> defaults, List
 	 */
 	Table narrowed(Predicate<String> mentions) {
 		return new Table(this.name, this.columns.stream().filter((column) -> mentions.test(column.name())).toList(),
-				this.defaults, this.indexes.stream().filter((key) -> mentions.test(key.replaceAll("\\w+\\(|\\)|,.*", ""))).toList(),
+				this.defaults,
+				this.indexes.stream().filter((key) -> mentions.test(key.replaceAll("\\w+\\(|\\)|,.*", ""))).toList(),
 				this.rows);
 	}
 
@@ -96,7 +103,8 @@ record Table(String name, List<Column> columns, Map<Column, Node> defaults, List
 
 	List<String> indexDefinitions() {
 		return this.indexes.stream()
-			.map((key) -> "create index " + this.name + "_" + key.replaceAll("\\W+", "_") + " on " + this.name + " (" + key + ")")
+			.map((key) -> "create index " + this.name + "_" + key.replaceAll("\\W+", "_") + " on " + this.name + " ("
+					+ key + ")")
 			.toList();
 	}
 

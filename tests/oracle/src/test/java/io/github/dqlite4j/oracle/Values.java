@@ -24,14 +24,14 @@ import java.util.UUID;
 import io.github.dqlite4j.oracle.Node.Trait;
 
 /**
- * Generates values, and spells them as literals or parameters. It often repeats an earlier
- * value in another spelling, so that comparisons meet equal values.
+ * Generates values, and spells them as literals or parameters. It often repeats an
+ * earlier value in another spelling, so that comparisons meet equal values.
  */
 final class Values {
 
-	private static final List<String> TEXTS = List.of("Müller", "MÜLLER", "müller", "Muller", "Иванов", "иванов", "Émile",
-			"émile", "Özil", "café", "straße", "ΟΔΟΣ", "İzmir", "ırmak", "anna", "Anna", "ANNA", "O'Neil", "a_b", "100%",
-			"10", "9", "1.50", "true", "", " x ", "日本", "a😀");
+	private static final List<String> TEXTS = List.of("Müller", "MÜLLER", "müller", "Muller", "Иванов", "иванов",
+			"Émile", "émile", "Özil", "café", "straße", "ΟΔΟΣ", "İzmir", "ırmak", "anna", "Anna", "ANNA", "O'Neil",
+			"a_b", "100%", "10", "9", "1.50", "true", "", " x ", "日本", "a😀");
 
 	/**
 	 * Ordinary days, and those on which the clocks change in the zones of the scenarios.
@@ -75,8 +75,10 @@ final class Values {
 
 	Node any(Type type) {
 		Object value = next(type);
-		// on PostgreSQL, Hibernate may cast a parameter to the type of the column beside it
-		return (this.hql && value instanceof BigDecimal decimal && decimal.scale() > 2) ? literal(type, value) : spell(type, value);
+		// on PostgreSQL, Hibernate may cast a parameter to the type of the column beside
+		// it
+		return (this.hql && value instanceof BigDecimal decimal && decimal.scale() > 2) ? literal(type, value)
+				: spell(type, value);
 	}
 
 	Node literal(Type type) {
@@ -112,7 +114,8 @@ final class Values {
 
 	private static boolean fits(Object value, Column column) {
 		return switch (column.type()) {
-			case DECIMAL -> ((BigDecimal) value).setScale(column.scale(), RoundingMode.HALF_UP).precision() <= column.size();
+			case DECIMAL ->
+				((BigDecimal) value).setScale(column.scale(), RoundingMode.HALF_UP).precision() <= column.size();
 			case INTEGER -> BigInteger.valueOf((Long) value).bitLength() < column.size();
 			case TEXT -> ((String) value).codePoints().count() <= column.size();
 			default -> true;
@@ -125,14 +128,18 @@ final class Values {
 	Node doubtful(Column column, boolean strict) {
 		Type type = column.type();
 		return switch (type) {
-			case DECIMAL -> (!this.hql && this.dice.oneIn(3)) ? quoted(type, "12,50", "abc", "", "12.50", " 1.5 ", "1e1")
-					: spell(type, BigDecimal.TEN.pow(column.size() - column.scale())
-						.subtract(new BigDecimal(this.dice.of("0", "0.4", "0.5", "0.6", "1")).movePointLeft(column.scale()))
-						.multiply(new BigDecimal(this.dice.of("1", "-1"))));
+			case DECIMAL ->
+				(!this.hql && this.dice.oneIn(3)) ? quoted(type, "12,50", "abc", "", "12.50", " 1.5 ", "1e1")
+						: spell(type,
+								BigDecimal.TEN.pow(column.size() - column.scale())
+									.subtract(new BigDecimal(this.dice.of("0", "0.4", "0.5", "0.6", "1"))
+										.movePointLeft(column.scale()))
+									.multiply(new BigDecimal(this.dice.of("1", "-1"))));
 			case INTEGER -> this.dice.oneIn(3) ? quoted(type, "1.5", "x", "", "12", "2147483648")
 					: spell(Type.DECIMAL, new BigDecimal(this.dice.of("2147483647", "2147483648", "-2147483648",
 							"-2147483649", "9223372036854775807", "9223372036854775808", "1.5", "2.5", "-0.5")));
-			case TEXT -> spell(type, this.dice.of("x", "ü", "😀").repeat(column.size()) + this.dice.of("", "y", strict ? "  " : "yy"));
+			case TEXT -> spell(type,
+					this.dice.of("x", "ü", "😀").repeat(column.size()) + this.dice.of("", "y", strict ? "  " : "yy"));
 			case BOOLEAN -> quoted(type, "maybe", "2", "", " true ", "tr");
 			case DATE -> quoted(type, "2024-02-30", "2023-02-29", "2024-13-01", "soon", "", "2024-3-1", "20240301",
 					"2024-03-01 10:00:00");
@@ -162,11 +169,12 @@ final class Values {
 	private Object fresh(Type type) {
 		return switch (type) {
 			case DECIMAL -> this.dice.oneIn(3)
-					? new BigDecimal(this.dice.of("0.10", "0.20", "0.30", "10.00", "0.00", "19.99", "2.01", "0.5", "1.19",
-							"100.0", "1.005", "-999.90", "1000.10", "3.30", "1.10", "9.00"))
+					? new BigDecimal(this.dice.of("0.10", "0.20", "0.30", "10.00", "0.00", "19.99", "2.01", "0.5",
+							"1.19", "100.0", "1.005", "-999.90", "1000.10", "3.30", "1.10", "9.00"))
 					: decimal(this.dice.below(5), this.dice.oneIn(3) ? 1 + this.dice.below(5) : 2);
-			case INTEGER -> this.dice.oneIn(25) ? Long.valueOf(this.dice.of("2147483647", "9007199254740993", "-3000000000"))
-					: Long.valueOf(this.dice.oneIn(4) ? this.dice.below(1000) : this.dice.below(14) - 3);
+			case INTEGER ->
+				this.dice.oneIn(25) ? Long.valueOf(this.dice.of("2147483647", "9007199254740993", "-3000000000"))
+						: Long.valueOf(this.dice.oneIn(4) ? this.dice.below(1000) : this.dice.below(14) - 3);
 			case TEXT -> this.dice.among(TEXTS);
 			case BOOLEAN -> this.dice.oneIn(2);
 			case DATE -> LocalDate.parse(this.dice.among(DAYS));
@@ -186,7 +194,7 @@ final class Values {
 
 	private LocalTime timeOfDay() {
 		return LocalTime.parse(this.dice.of("00:00", "00:00", "00:30", "01:30", "02:00", "02:30", "03:00", "04:30",
-					"10:00", "10:00:10", "10:00:00.5", "10:00:00.12", "10:00:00.123456", "23:30", "23:59:59.999999"));
+				"10:00", "10:00:10", "10:00:00.5", "10:00:00.12", "10:00:00.123456", "23:30", "23:59:59.999999"));
 	}
 
 	private BigDecimal decimal(int before, int after) {
@@ -243,8 +251,8 @@ final class Values {
 			case INSTANT -> quote(instant((Instant) value));
 			case UUID -> quote(this.dice.of(value.toString(), value.toString().toUpperCase(Locale.ROOT),
 					value.toString().replace("-", ""), "{" + value + "}"));
-			case BINARY -> quote("\\x" + (this.dice.oneIn(2) ? HexFormat.of() : HexFormat.of().withUpperCase())
-				.formatHex((byte[]) value));
+			case BINARY -> quote("\\x"
+					+ (this.dice.oneIn(2) ? HexFormat.of() : HexFormat.of().withUpperCase()).formatHex((byte[]) value));
 		};
 		return Node.of(type, text).with(Trait.LITERAL);
 	}
@@ -265,7 +273,8 @@ final class Values {
 			case TEXT -> quote(value.toString());
 			case DATE -> "date " + value;
 			case TIME -> "time " + seconds.format(((LocalTime) value).withNano(0));
-			case TIMESTAMP -> "datetime " + ((LocalDateTime) value).toLocalDate() + " " + seconds.format((LocalDateTime) value);
+			case TIMESTAMP ->
+				"datetime " + ((LocalDateTime) value).toLocalDate() + " " + seconds.format((LocalDateTime) value);
 			default -> null;
 		};
 		return (text != null) ? Node.of(type, text).with(Trait.LITERAL) : parameter(type, value);
@@ -273,7 +282,8 @@ final class Values {
 
 	private String time(LocalTime time) {
 		return this.dice.of(time.toString(), DateTimeFormatter.ISO_LOCAL_TIME.format(time),
-				DateTimeFormatter.ISO_LOCAL_TIME.format(time), DateTimeFormatter.ofPattern("HH:mm:ss.SSSSSS").format(time));
+				DateTimeFormatter.ISO_LOCAL_TIME.format(time),
+				DateTimeFormatter.ofPattern("HH:mm:ss.SSSSSS").format(time));
 	}
 
 	private String timestamp(LocalDateTime time, boolean mayBeDay) {

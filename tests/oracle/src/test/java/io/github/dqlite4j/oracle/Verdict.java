@@ -31,10 +31,12 @@ record Verdict(Outcome outcome, String detail) {
 
 	private static boolean ordersByIndexedCase(Scenario scenario, Node statement) {
 		return statement.all()
-			.filter((node) -> ORDERING.matcher(node.template()).find() || node.is(Trait.RESULT) && statement.sql().contains("order by 1"))
+			.filter((node) -> ORDERING.matcher(node.template()).find()
+					|| node.is(Trait.RESULT) && statement.sql().contains("order by 1"))
 			.flatMap((node) -> node.children().stream())
 			.map((operand) -> operand.sql().replaceFirst("\\(\\w\\.", "("))
-			.anyMatch((key) -> key.contains("(") && scenario.tables().stream().anyMatch((table) -> table.indexes().contains(key)));
+			.anyMatch((key) -> key.contains("(")
+					&& scenario.tables().stream().anyMatch((table) -> table.indexes().contains(key)));
 	}
 
 	private static Verdict of(Case question, boolean strict, Answer expected, Answer actual) {
@@ -71,15 +73,19 @@ record Verdict(Outcome outcome, String detail) {
 		}
 		if (actual.isRefusal()) {
 			boolean same = state.equals(actual.state());
-			return (same || !STATES.contains(state) || !actual.state().startsWith("2")) ? new Verdict(Outcome.BOTH_REFUSE, same ? state : state + " as " + actual.state())
+			return (same || !STATES.contains(state) || !actual.state().startsWith("2"))
+					? new Verdict(Outcome.BOTH_REFUSE, same ? state : state + " as " + actual.state())
 					: new Verdict(Outcome.DIFFERENT, "state " + actual.state() + " for " + state);
 		}
 		boolean calculates = state.equals("22012") || state.equals("22003");
 		if (calculates && CONDITIONAL.matcher(question.subject().sql().replace("where a.id = 1", "")).find()) {
 			return meant(Difference.ORDER_OF_EVALUATION);
 		}
-		if (question.write() == null && expected.message().endsWith("integer out of range") && question.query().all()
-			.anyMatch((node) -> node.template().matches(".*§ [-+*] §.*") && node.children().stream().allMatch((child) -> child.type() == Type.INTEGER))) {
+		if (question.write() == null && expected.message().endsWith("integer out of range")
+				&& question.query()
+					.all()
+					.anyMatch((node) -> node.template().matches(".*§ [-+*] §.*")
+							&& node.children().stream().allMatch((child) -> child.type() == Type.INTEGER))) {
 			return meant(Difference.INTEGER_WIDTH);
 		}
 		return new Verdict(Outcome.DIFFERENT, "not refused: " + state + " " + general(expected.message()));
@@ -110,8 +116,8 @@ record Verdict(Outcome outcome, String detail) {
 			return new Verdict(Outcome.DIFFERENT, "number");
 		}
 		return question.query().all().anyMatch((node) -> node.is(Trait.PICKS)) && !result.is(Trait.COLUMN)
-				|| question.query().sql().matches(".* ((union|intersect) select .*|union all .* order by 1 .*)") ? meant(Difference.EQUAL_DECIMALS)
-				: new Verdict(Outcome.DIFFERENT, "scale");
+				|| question.query().sql().matches(".* ((union|intersect) select .*|union all .* order by 1 .*)")
+						? meant(Difference.EQUAL_DECIMALS) : new Verdict(Outcome.DIFFERENT, "scale");
 	}
 
 	private static Verdict meant(Difference difference) {

@@ -204,7 +204,8 @@ final class Coercions {
 		boolean alike = typed.stream()
 			.allMatch((value) -> value.kind() == widest.kind() || times && value.kind().isTemporal()
 					|| converts && value.known() != null
-							&& (value.is(Kind.TEXT) || widest.is(Kind.BOOLEAN) && value.is(Kind.INTEGER) || widest.is(Kind.BYTEA) && value.is(Kind.BINARY)));
+							&& (value.is(Kind.TEXT) || widest.is(Kind.BOOLEAN) && value.is(Kind.INTEGER)
+									|| widest.is(Kind.BYTEA) && value.is(Kind.BINARY)));
 		Value common = alike ? Value.of("", SqlType.of(widest.kind()), widest.form()) : Value.of("", Kind.UNKNOWN);
 		List<Value> unified = new ArrayList<>();
 		for (Value value : values) {
