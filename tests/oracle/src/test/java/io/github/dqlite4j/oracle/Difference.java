@@ -47,6 +47,22 @@ enum Difference {
 	JSON_TEXT,
 
 	/**
+	 * HQL's cast of bytes to a {@code String} reads them as UTF-8.
+	 */
+	BYTES_AS_TEXT,
+
+	/**
+	 * NULL for the ID of a table that Hibernate has generated takes the next ID.
+	 */
+	NULL_ID,
+
+	/**
+	 * With strict, an exact half is rounded up. PostgreSQL rounds it down before the year
+	 * 2000.
+	 */
+	HALF_BEFORE_2000,
+
+	/**
 	 * NULL sorts first. Every generated order says where it wants NULL.
 	 */
 	NULL_ORDER,

@@ -1,8 +1,12 @@
 package io.github.dqlite4j.oracle;
 
 import java.math.BigDecimal;
+import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.oracle.Node.Trait;
 
@@ -23,10 +27,57 @@ record Verdict(Outcome outcome, String detail) {
 
 	private static final Pattern ORDERING = Pattern.compile(" [<>]=? |between|order by §|(min|max)\\(§");
 
+	private static final Pattern ROUNDING_COLUMN = Pattern.compile("timestamp(?:tz)?\\(([0-5])\\)");
+
 	static Verdict of(Scenario scenario, Case question, Answer expected, Answer actual) {
 		Verdict verdict = of(question, scenario.strict(), expected, actual);
-		return (verdict.outcome() == Outcome.DIFFERENT && ordersByIndexedCase(scenario, question.subject()))
-				? meant(Difference.ORDER_OF_INDEXED_CASE) : verdict;
+		if (verdict.outcome() != Outcome.DIFFERENT) {
+			return verdict;
+		}
+		Node statement = question.subject();
+		if (ordersByIndexedCase(scenario, statement)) {
+			return meant(Difference.ORDER_OF_INDEXED_CASE);
+		}
+		if (hasOperand(statement, "nullif(", Type.JSON)) {
+			return meant(Difference.JSON_TEXT);
+		}
+		if (scenario.hql() && hasOperand(statement, "cast(§ as String)", Type.BINARY)) {
+			return meant(Difference.BYTES_AS_TEXT);
+		}
+		if (scenario.hql() && "23502".equals(expected.state())
+				&& statement.describe().matches("insert into u \\(id.*values \\((null|\\?\\{null}).*")) {
+			return meant(Difference.NULL_ID);
+		}
+		return roundsHalfBefore2000(scenario, question) ? meant(Difference.HALF_BEFORE_2000) : verdict;
+	}
+
+	private static boolean hasOperand(Node statement, String operation, Type type) {
+		return statement.all()
+			.anyMatch((node) -> node.template().startsWith(operation) && node.children().get(0).type() == type);
+	}
+
+	/**
+	 * Return whether the case names a column that rounds times, and such a half is in
+	 * that column or is being written.
+	 */
+	private static boolean roundsHalfBefore2000(Scenario scenario, Case question) {
+		String written = (question.write() != null) ? question.write().describe() : "";
+		for (Table table : scenario.tables()) {
+			for (Column column : table.columns()) {
+				Matcher digits = ROUNDING_COLUMN.matcher(column.declaration());
+				if (digits.matches() && question.describe().contains(column.name())) {
+					String values = Stream.concat(Stream.of(table.defaults()), table.rows().stream())
+						.map((row) -> row.get(column))
+						.filter(Objects::nonNull)
+						.map(Node::describe)
+						.collect(Collectors.joining(" ", written, ""));
+					if (values.matches("(?s).*19\\d\\d-..-..[T ]..:..:..\\.\\d{" + digits.group(1) + "}50*\\D.*")) {
+						return true;
+					}
+				}
+			}
+		}
+		return false;
 	}
 
 	private static boolean ordersByIndexedCase(Scenario scenario, Node statement) {
