@@ -15,7 +15,6 @@ import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
-import io.github.dqlite4j.jdbc.execution.SessionState;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.translation.Table;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -92,13 +91,13 @@ final class KnownTables {
 	 * Forget the tables if the schema is known to have changed.
 	 */
 	void check(Deadline deadline) throws SQLException {
-		long changes = this.sessions.state().schemaChanges();
+		long changes = this.sessions.schemaChanges();
 		if (changes != this.ownChanges || this.tables.size() > MAX_TABLES) {
 			this.ownChanges = changes;
 			forget();
 		}
 		if (this.version != NONE && !this.sessions.hasFunctions()
-				&& (this.changesInJvm != SessionState.schemaChangesInJvm()
+				&& (this.changesInJvm != SessionHolder.schemaChangesInJvm()
 						|| System.nanoTime() - this.checkedAt > TRUSTED_NANOS)) {
 			read("", deadline);
 		}
@@ -132,7 +131,7 @@ final class KnownTables {
 
 	private @Nullable Map<String, Table> adopt(String key) {
 		Shared others = shared.get(this.sessions.cluster());
-		boolean usable = others != null && mayShare() && others.changesInJvm == SessionState.schemaChangesInJvm()
+		boolean usable = others != null && mayShare() && others.changesInJvm == SessionHolder.schemaChangesInJvm()
 				&& (this.version == NONE || this.version == others.version);
 		Map<String, Table> found = (others != null && usable) ? others.tables.get(key) : null;
 		if (others != null && found != null) {
@@ -154,7 +153,7 @@ final class KnownTables {
 	}
 
 	private boolean mayShare() {
-		return this.sessions.hasFunctions() && !this.sessions.state().hasOwnTables();
+		return this.sessions.hasFunctions() && !this.sessions.hasOwnTables();
 	}
 
 	/**
@@ -166,7 +165,7 @@ final class KnownTables {
 	}
 
 	private Map<String, Table> read(String name, Deadline deadline) throws SQLException {
-		long changes = SessionState.schemaChangesInJvm();
+		long changes = SessionHolder.schemaChangesInJvm();
 		Map<String, String> definitions = new HashMap<>();
 		Map<String, List<String>> indexes = new HashMap<>();
 		RowStream rows = this.executor.query(DEFINITIONS, Parameters.of(name), deadline);

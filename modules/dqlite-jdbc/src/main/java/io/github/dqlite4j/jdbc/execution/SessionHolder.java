@@ -285,7 +285,29 @@ public final class SessionHolder {
 		return this.functions;
 	}
 
-	public SessionState state() {
+	/**
+	 * Return whether the connection may see tables that others do not.
+	 */
+	public boolean hasOwnTables() {
+		return this.state.hasOwnTables();
+	}
+
+	/**
+	 * Return a number that changes when the connection may see another schema because of
+	 * what it has done itself.
+	 */
+	public long schemaChanges() {
+		return this.state.schemaChanges();
+	}
+
+	/**
+	 * Like {@link #schemaChanges()}, for all connections of this JVM.
+	 */
+	public static long schemaChangesInJvm() {
+		return SessionState.schemaChangesInJvm();
+	}
+
+	SessionState state() {
 		return this.state;
 	}
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * What the statements of a connection have left in its session. Settings are made again
  * in a new session, but temporary tables are lost.
  */
-public final class SessionState {
+final class SessionState {
 
 	private static final AtomicLong schemaChangesInJvm = new AtomicLong();
 
@@ -101,25 +101,15 @@ public final class SessionState {
 		}
 	}
 
-	/**
-	 * Return whether the connection may see tables that others do not.
-	 */
-	public boolean hasOwnTables() {
+	boolean hasOwnTables() {
 		return this.definedTemporary || this.definedInTransaction;
 	}
 
-	/**
-	 * Return a number that changes when the connection may see another schema because of
-	 * what it has done itself.
-	 */
-	public long schemaChanges() {
+	long schemaChanges() {
 		return this.schemaChanges;
 	}
 
-	/**
-	 * Like {@link #schemaChanges()}, for all connections of this JVM.
-	 */
-	public static long schemaChangesInJvm() {
+	static long schemaChangesInJvm() {
 		return schemaChangesInJvm.get();
 	}
 
