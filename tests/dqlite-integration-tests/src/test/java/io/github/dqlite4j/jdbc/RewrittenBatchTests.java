@@ -256,14 +256,22 @@ class RewrittenBatchTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "INSERT INTO t (id, a) VALUES (?1, ?1)", "INSERT INTO t (id, a) VALUES (:id, :id)",
-			"INSERT INTO t (id, a) VALUES (?, random())", "INSERT INTO t (id, a) VALUES (?, CURRENT_TIMESTAMP)",
-			"INSERT INTO t (id) VALUES (? + 1000)", "INSERT INTO t (id) SELECT ?",
-			"INSERT INTO t (id) VALUES (?) ON CONFLICT DO NOTHING", "INSERT OR ROLLBACK INTO t (id) VALUES (?)",
-			"WITH w AS (SELECT 1) INSERT INTO t (id) VALUES (?)", "INSERT INTO t AS n (id) VALUES (?)" })
+	@ValueSource(strings = { "INSERT INTO t (id, a) VALUES (?, random())",
+			"INSERT INTO t (id, a) VALUES (?, CURRENT_TIMESTAMP)", "INSERT INTO t (id) VALUES (? + 1000)",
+			"INSERT INTO t (id) SELECT ?", "INSERT INTO t (id) VALUES (?) ON CONFLICT DO NOTHING",
+			"INSERT OR ROLLBACK INTO t (id) VALUES (?)", "WITH w AS (SELECT 1) INSERT INTO t (id) VALUES (?)",
+			"INSERT INTO t AS n (id) VALUES (?)" })
 	void doesNotCombineOtherInserts(String sql) throws SQLException {
 		executeOnBoth("CREATE TABLE t (id INTEGER PRIMARY KEY, a, b, c)");
 		assertThat(rowsOfLastStatement(sql, 128)).isEqualTo(1);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "INSERT INTO t (id, a) VALUES (?1, ?1)", "INSERT INTO t (id, a) VALUES (:id, :id)" })
+	void repeatedParameterHasTheValueOfItsOwnRow(String sql) throws SQLException {
+		executeOnBoth("CREATE TABLE t (id INTEGER PRIMARY KEY, a, b, c)");
+		rowsOfLastStatement(sql, 128);
+		assertThat(query(this.rewriting, "SELECT count(*) FROM t WHERE a = id AND id < 128")).containsExactly("128");
 	}
 
 	@Test

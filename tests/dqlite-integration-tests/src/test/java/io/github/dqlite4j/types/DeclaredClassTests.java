@@ -34,7 +34,7 @@ class DeclaredClassTests {
 				arguments("bigint generated always as identity primary key", "7", 7L),
 				arguments("DECIMAL(10,2)", "1.5", new BigDecimal("1.50")),
 				arguments("numeric(12, 3)", "20000000", new BigDecimal("20000000.000")),
-				arguments("DECIMAL(10,2)", "1.234", new BigDecimal("1.234")),
+				arguments("DECIMAL(10,2)", "1.234", new BigDecimal("1.23")),
 				arguments("NUMERIC", "1.5", new BigDecimal("1.5")), arguments("DOUBLE PRECISION", "2", 2.0),
 				arguments("BOOLEAN", "true", true), arguments("VARCHAR(10)", "7", "7"),
 				arguments("DATE", "'2026-11-21'", Date.valueOf("2026-11-21")),
