@@ -17,9 +17,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -99,6 +101,14 @@ class MonitoringTests {
 
 	@EnableAutoConfiguration
 	static class Application {
+
+		/**
+		 * A backup that finds no table fails, and is only repeated after a minute.
+		 */
+		@Bean
+		InitializingBean tableForTheFirstBackup(JdbcTemplate jdbc) {
+			return () -> jdbc.execute("create table item (id integer primary key)");
+		}
 
 	}
 

@@ -65,6 +65,7 @@ class LargeTransactionTests {
 	@Test
 	@Tag("slow")
 	@Tag("cost")
+	@Tag("alone")
 	void keepsTheLeaderWhileItChanges150Megabytes() throws Exception {
 		this.cluster.start(this.directory);
 		String url = this.cluster.url("app");

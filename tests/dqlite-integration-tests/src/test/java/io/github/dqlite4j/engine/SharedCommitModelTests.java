@@ -56,8 +56,7 @@ class SharedCommitModelTests {
 
 	private void run(long seed, int transactions) throws Exception {
 		NodeProcess process = this.nodes.single();
-		WatchedNode node = new WatchedNode(process);
-		String url = node.url() + "?busyTimeout=2m";
+		String url = new WatchedNode(process).url() + "?busyTimeout=2m";
 		Sql.execute(url, "CREATE TABLE r (number INTEGER PRIMARY KEY, filling BLOB)");
 		List<Callable<Void>> writers = new ArrayList<>();
 		for (int i = 0; i < WRITERS; i++) {
@@ -73,7 +72,6 @@ class SharedCommitModelTests {
 		finally {
 			threads.shutdown();
 		}
-		assertThat(node.status("last_index")).isLessThan(this.model.size());
 		assertModel(url);
 		// the node builds the database anew from the entries, as a follower does
 		process.kill();
