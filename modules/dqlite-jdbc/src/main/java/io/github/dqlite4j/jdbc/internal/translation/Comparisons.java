@@ -101,8 +101,9 @@ final class Comparisons {
 			else if (asStored) {
 				forms.add((value.known() != null) ? context.derive(value, Comparisons::shortest) : value.sql());
 			}
-			else if (onlyDigits && context.hasFunctions()) {
-				String digits = (value.known() != null) ? DecimalSql.digits(context, value).sql() : value.sql();
+			else if ((onlyDigits || comparesDigitsWithDigits(operands)) && context.hasFunctions()) {
+				boolean ready = value.is(Form.DIGITS) && value.known() == null;
+				String digits = ready ? value.sql() : DecimalSql.digits(context, value).sql();
 				forms.add(forms.isEmpty() ? digits + DecimalSql.COLLATION : digits);
 			}
 			else {
@@ -111,6 +112,14 @@ final class Comparisons {
 			}
 		}
 		return forms;
+	}
+
+	/**
+	 * Return whether doubles would lose digits on both sides of one of the comparisons.
+	 */
+	private static boolean comparesDigitsWithDigits(List<Value> operands) {
+		return operands.get(0).is(Form.DIGITS) && operands.stream().skip(1).anyMatch((value) -> value.is(Form.DIGITS))
+				&& operands.stream().allMatch((value) -> value.is(Kind.DECIMAL) || value.is(Kind.INTEGER));
 	}
 
 	/**
