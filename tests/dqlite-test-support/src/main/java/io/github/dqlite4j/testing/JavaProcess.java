@@ -3,6 +3,7 @@ package io.github.dqlite4j.testing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -224,6 +225,19 @@ public final class JavaProcess implements AutoCloseable {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
+		// one thread takes the signal, and the others go on until that one gets a core
+		Awaiting.until("all threads of process " + pid() + " have stopped", () -> !isAlive() || isStopped());
+	}
+
+	private boolean isStopped() throws IOException {
+		try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/" + pid() + "/task"))) {
+			for (Path thread : threads) {
+				if (!Files.readString(thread.resolve("status")).contains("(stopped)")) {
+					return false;
+				}
+			}
+		}
+		return true;
 	}
 
 	/**
