@@ -116,7 +116,9 @@ record Verdict(Outcome outcome, String detail) {
 
 	private static Verdict ofRefusal(Case question, boolean strict, Answer expected, Answer actual) {
 		String state = expected.state();
-		if (!state.matches("2[123]...|42703")) {
+		// Hibernate writes two signs as "--", and the parameters behind become a comment
+		boolean notSent = expected.message().contains("column index is out of range");
+		if (notSent || !state.matches("2[123]...|42703")) {
 			return new Verdict(Outcome.INVALID, state + " " + general(expected.message()));
 		}
 		if (!strict) {
