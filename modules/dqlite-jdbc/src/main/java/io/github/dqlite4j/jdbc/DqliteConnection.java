@@ -217,7 +217,7 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 		return atomically(Deadline.NEVER, action);
 	}
 
-	private <T> T atomically(Deadline deadline, Action<T> action) throws SQLException {
+	<T> T atomically(Deadline deadline, Action<T> action) throws SQLException {
 		Transaction transaction = this.executor.transaction();
 		if (transaction.isActive() || !this.executor.isAutoCommit()) {
 			return action.run();

@@ -17,6 +17,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.sql.ForeignSql;
@@ -119,6 +120,11 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 			}
 			for (SqlStatement statement : statements) {
 				int done = this.results.size();
+				SchemaChange change = SchemaStatements.plan(statement);
+				if (change != null) {
+					new SchemaStatements(this.connection, deadline).run(statement, change);
+					this.results.add(StatementResult.of(0));
+				}
 				for (int attempts = 1; this.results.size() == done; attempts++) {
 					Translations.Translated translated = null;
 					try {
@@ -154,7 +160,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 		List<SqlStatement> translated = new ArrayList<>();
 		for (SqlStatement statement : statements) {
 			if (statement.kind() != StatementKind.DEFINITION || Translator.definesByQuery(statement)
-					|| !this.connection.executor().transaction().isBegun()) {
+					|| !this.connection.executor().transaction().isBegun() || SchemaStatements.concerns(statement)) {
 				return false;
 			}
 			translated.add(this.connection.translations().of(statement, NO_ARGUMENTS, deadline).statement());

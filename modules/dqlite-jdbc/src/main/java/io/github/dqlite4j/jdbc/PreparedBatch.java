@@ -12,6 +12,7 @@ import java.util.List;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.RewrittenBatch;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.translation.TypedText;
 import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.MultiRowInsert;
@@ -57,6 +58,13 @@ final class PreparedBatch {
 	long[] translateAndRun(List<@Nullable Object[]> executions, Deadline deadline) throws SQLException {
 		Translations translations = this.connection.translations();
 		SqlStatement original = this.statement;
+		SchemaChange change = SchemaStatements.plan(original);
+		if (change != null) {
+			for (int i = 0; i < executions.size(); i++) {
+				new SchemaStatements(this.connection, deadline).run(original, change);
+			}
+			return new long[executions.size()];
+		}
 		@Nullable Object[] typical = TypedText.typical(executions);
 		for (int attempts = 1;; attempts++) {
 			Translations.Translated translated = null;

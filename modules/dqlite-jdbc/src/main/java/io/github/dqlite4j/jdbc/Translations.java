@@ -93,6 +93,18 @@ final class Translations {
 				? translated : of(statement, arguments, deadline);
 	}
 
+	/**
+	 * Translate a statement without parameters as a strict connection would. The caller
+	 * has the write lock, so the schema does not change.
+	 */
+	Translated strictly(SqlStatement statement, Deadline deadline) throws SQLException {
+		this.tables.outdated();
+		this.tables.check(deadline);
+		Translator translator = new Translator((schema, name) -> this.tables.find(schema, name, deadline),
+				this.sessions.hasFunctions(), true);
+		return new Translated(translator.translate(statement, new Object[0], null), statement, -1);
+	}
+
 	private Translated translate(SqlStatement statement, @Nullable Object[] arguments, List<Translated> earlier,
 			Deadline deadline) throws SQLException {
 		this.usesTables = false;

@@ -307,7 +307,7 @@ public final class StatementExecutor {
 		if (statements.size() < 2 || !this.transaction.isBegun()
 				|| !statements.stream()
 					.allMatch((statement) -> statement.kind() == StatementKind.DEFINITION && !statement.changesSession()
-							&& !GeneratedIds.startsLater(statement))) {
+							&& (statement.has(SqlStatement.Trait.STORED) || !GeneratedIds.startsLater(statement)))) {
 			return false;
 		}
 		List<String> texts = new ArrayList<>();
@@ -381,8 +381,8 @@ public final class StatementExecutor {
 	/**
 	 * Return the SQL text to send.
 	 */
-	private String text(SqlStatement statement) throws SQLException {
-		if (statement.kind() == StatementKind.DEFINITION) {
+	public String text(SqlStatement statement) throws SQLException {
+		if (statement.kind() == StatementKind.DEFINITION && !statement.has(SqlStatement.Trait.STORED)) {
 			ForeignSql.requireUnderstood(statement);
 			String sql = this.sessions.cluster().options().declaredTypeGuard() ? DeclaredTypeGuard.rewrite(statement)
 					: statement.sql();

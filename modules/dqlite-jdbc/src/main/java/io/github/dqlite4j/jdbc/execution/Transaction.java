@@ -344,7 +344,7 @@ public final class Transaction {
 	 * @param cause the reason
 	 * @return the cause
 	 */
-	SQLException broken(SQLException cause) {
+	public SQLException broken(SQLException cause) {
 		this.state = State.BROKEN;
 		this.failure = cause;
 		if (this.sessions.current() == null) {

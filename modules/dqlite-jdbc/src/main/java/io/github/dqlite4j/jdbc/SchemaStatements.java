@@ -1,0 +1,272 @@
+package io.github.dqlite4j.jdbc;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+import io.github.dqlite4j.client.RowStream;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.schema.SchemaRule;
+import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
+import io.github.dqlite4j.jdbc.sql.GeneratedIds;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.StatementKind;
+import io.github.dqlite4j.protocol.Parameters;
+import io.github.dqlite4j.protocol.RowBatch;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a statement that a {@link SchemaRule} turns into several steps: all of them, or
+ * none.
+ */
+final class SchemaStatements implements SchemaSession {
+
+	/**
+	 * The first rule that is concerned gets the statement.
+	 */
+	private static final List<SchemaRule> RULES = List.of();
+
+	private static final Object[] NO_ARGUMENTS = {};
+
+	private static final String SAVEPOINT = "dqlite4j_change";
+
+	private final DqliteConnection connection;
+
+	private final StatementExecutor executor;
+
+	private final Deadline deadline;
+
+	private final boolean alone;
+
+	SchemaStatements(DqliteConnection connection, Deadline deadline) {
+		this.connection = connection;
+		this.executor = connection.executor();
+		this.deadline = deadline;
+		this.alone = this.executor.isAutoCommit() && !this.executor.transaction().isActive();
+	}
+
+	/**
+	 * Return the steps of a statement, or {@code null} if it is sent as one.
+	 */
+	static @Nullable SchemaChange plan(SqlStatement statement) throws SQLException {
+		StatementKind kind = statement.kind();
+		if (kind != StatementKind.DEFINITION && kind != StatementKind.OTHER && kind != StatementKind.SEQUENCE_DEFINITION
+				|| statement.has(SqlStatement.Trait.VERBATIM)) {
+			return null;
+		}
+		for (SchemaRule rule : RULES) {
+			SchemaChange change = rule.plan(statement);
+			if (change != null) {
+				return change;
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * Return whether a rule takes or refuses a statement.
+	 */
+	static boolean concerns(SqlStatement statement) {
+		try {
+			return plan(statement) != null;
+		}
+		catch (SQLException ex) {
+			return true;
+		}
+	}
+
+	/**
+	 * Run the steps of a statement.
+	 * @throws SQLException if one fails; nothing has changed then, unless the exception
+	 * says that the commit is in doubt
+	 */
+	void run(SqlStatement statement, SchemaChange change) throws SQLException {
+		if (change == SchemaChange.NOTHING) {
+			return;
+		}
+		this.executor.requireWritable(statement);
+		try {
+			this.connection.atomically(this.deadline, () -> {
+				// take the write lock first, so that the schema can't change meanwhile
+				this.executor.prepareContext(statement, this.deadline);
+				if (this.alone) {
+					change.run(this);
+				}
+				else {
+					runInSavepoint(change);
+				}
+				return true;
+			});
+		}
+		finally {
+			this.connection.origins().clear();
+		}
+	}
+
+	private void runInSavepoint(SchemaChange change) throws SQLException {
+		executeStored(List.of("SAVEPOINT " + SAVEPOINT));
+		try {
+			change.run(this);
+		}
+		catch (SQLException | RuntimeException ex) {
+			undo(ex);
+			throw ex;
+		}
+		executeStored(List.of("RELEASE " + SAVEPOINT));
+	}
+
+	/**
+	 * Half a change must never be committed, so the transaction ends if this fails.
+	 */
+	private void undo(Exception failure) {
+		try {
+			if (this.executor.transaction().isUsable()) {
+				new SchemaStatements(this.connection, Deadline.NEVER)
+					.executeStored(List.of("ROLLBACK TO " + SAVEPOINT, "RELEASE " + SAVEPOINT));
+			}
+		}
+		catch (SQLException ex) {
+			failure.addSuppressed(ex);
+			this.executor.transaction().broken(ex);
+		}
+	}
+
+	@Override
+	public void execute(String sql) throws SQLException {
+		for (SqlStatement statement : SqlParser.parse(sql)) {
+			SchemaChange change = plan(statement);
+			if (change != null) {
+				change.run(this);
+			}
+			else {
+				send(statement);
+			}
+		}
+	}
+
+	@Override
+	public void executeWithoutRules(String sql) throws SQLException {
+		for (SqlStatement statement : SqlParser.parse(sql)) {
+			send(statement);
+		}
+	}
+
+	@Override
+	public void executeStrictly(String sql) throws SQLException {
+		for (SqlStatement statement : SqlParser.parse(sql)) {
+			send(statement, true);
+		}
+	}
+
+	private void send(SqlStatement statement) throws SQLException {
+		send(statement, false);
+	}
+
+	private void send(SqlStatement statement, boolean strict) throws SQLException {
+		Translations translations = this.connection.translations();
+		for (int attempts = 1;; attempts++) {
+			Translations.Translated translated = null;
+			try {
+				translated = strict ? translations.strictly(statement, this.deadline)
+						: translations.of(statement, NO_ARGUMENTS, this.deadline);
+				send(translated.statement(), translated.bind(NO_ARGUMENTS));
+				return;
+			}
+			catch (SQLException ex) {
+				translations.recover(ex, translated, attempts);
+			}
+		}
+	}
+
+	private void send(SqlStatement translated, Parameters parameters) throws SQLException {
+		if (translated.kind() == StatementKind.SEQUENCE_DEFINITION) {
+			this.connection.sequences().define(translated, parameters, this.deadline);
+		}
+		else if (GeneratedIds.startsLater(translated)) {
+			this.connection.sequences().createTable(translated, parameters, this.deadline);
+		}
+		else {
+			this.executor.execute(translated, parameters, this.deadline);
+		}
+	}
+
+	@Override
+	public void executeStored(List<String> statements) throws SQLException {
+		List<SqlStatement> definitions = new ArrayList<>();
+		for (String sql : statements) {
+			SqlStatement statement = stored(sql);
+			if (statement.kind() == StatementKind.DEFINITION) {
+				definitions.add(statement);
+			}
+			else {
+				define(definitions);
+				definitions.clear();
+				this.executor.execute(statement, Parameters.NONE, this.deadline);
+			}
+		}
+		define(definitions);
+	}
+
+	private static SqlStatement stored(String sql) {
+		SqlStatement parsed = SqlParser.parse(sql).get(0);
+		return new SqlStatement(sql, parsed.kind(), parsed.words(), parsed.pragma(), 0,
+				Set.of(SqlStatement.Trait.VERBATIM, SqlStatement.Trait.STORED));
+	}
+
+	private void define(List<SqlStatement> definitions) throws SQLException {
+		if (!this.executor.defineTogether(definitions, this.deadline)) {
+			for (SqlStatement definition : definitions) {
+				this.executor.execute(definition, Parameters.NONE, this.deadline);
+			}
+		}
+	}
+
+	@Override
+	public String translate(String definition) throws SQLException {
+		SqlStatement statement = SqlParser.parse(definition).get(0);
+		return this.executor
+			.text(this.connection.translations().of(statement, NO_ARGUMENTS, this.deadline).statement());
+	}
+
+	@Override
+	public List<List<String>> rows(String query, Object... parameters) throws SQLException {
+		RowStream stream = this.executor.query(SqlStatement.ofCatalog(query, parameters.length),
+				Parameters.of(parameters), this.deadline);
+		return this.executor.reading(() -> {
+			List<List<String>> rows = new ArrayList<>();
+			while (stream.next()) {
+				rows.add(texts(stream.row()));
+			}
+			stream.close();
+			return rows;
+		});
+	}
+
+	private static List<String> texts(RowBatch row) {
+		List<String> texts = new ArrayList<>();
+		for (int i = 0; i < row.columnNames().size(); i++) {
+			texts.add(switch (row.type(i)) {
+				case NULL, BLOB -> "";
+				case TEXT, ISO8601 -> row.getText(i);
+				case FLOAT -> Double.toString(row.getDouble(i));
+				default -> Long.toString(row.getLong(i));
+			});
+		}
+		return texts;
+	}
+
+	@Override
+	public boolean isStrict() {
+		return this.connection.options().strict();
+	}
+
+	@Override
+	public boolean isAlone() {
+		return this.alone;
+	}
+
+}

@@ -1,0 +1,65 @@
+package io.github.dqlite4j.jdbc.internal.schema;
+
+import java.sql.SQLException;
+import java.util.List;
+
+/**
+ * The connection on which a {@link SchemaChange} runs. The methods that execute take one
+ * or several statements without parameters and without rows.
+ */
+public interface SchemaSession {
+
+	/**
+	 * Run statements as if the application had sent them: the {@link SchemaRule rules}
+	 * see them, and they are translated.
+	 */
+	void execute(String sql) throws SQLException;
+
+	/**
+	 * Translate and run statements that no {@link SchemaRule} sees.
+	 */
+	void executeWithoutRules(String sql) throws SQLException;
+
+	/**
+	 * Like {@link #executeWithoutRules}, but values are checked as on a strict
+	 * connection.
+	 */
+	void executeStrictly(String sql) throws SQLException;
+
+	/**
+	 * Run statements exactly as they are written, such as stored definitions.
+	 */
+	void executeStored(List<String> statements) throws SQLException;
+
+	/**
+	 * Return the text that {@link #executeWithoutRules} would send for one definition.
+	 */
+	String translate(String definition) throws SQLException;
+
+	/**
+	 * Run a query as it is written.
+	 * @param query the query
+	 * @param parameters texts and {@code Long}s
+	 * @return its rows as texts, in which NULL is empty
+	 */
+	List<List<String>> rows(String query, Object... parameters) throws SQLException;
+
+	/**
+	 * Return the first column of {@link #rows}.
+	 */
+	default List<String> texts(String query, Object... parameters) throws SQLException {
+		return rows(query, parameters).stream().map((row) -> row.get(0)).toList();
+	}
+
+	/**
+	 * Return whether the connection refuses what PostgreSQL refuses.
+	 */
+	boolean isStrict();
+
+	/**
+	 * Return whether the change has a transaction to itself, so that nothing was written
+	 * before it.
+	 */
+	boolean isAlone();
+
+}
