@@ -25,6 +25,17 @@ import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.TableStatus;
 import io.github.dqlite4j.versions.Tag;
 import io.github.dqlite4j.versions.Versions;
+import io.github.dqlite4j.versions.internal.branches.BranchChanges;
+import io.github.dqlite4j.versions.internal.branches.Branches;
+import io.github.dqlite4j.versions.internal.branches.EarlierTables;
+import io.github.dqlite4j.versions.internal.branches.References;
+import io.github.dqlite4j.versions.internal.merging.StoredConflicts;
+import io.github.dqlite4j.versions.internal.storage.CommitGraph;
+import io.github.dqlite4j.versions.internal.storage.CommitLog;
+import io.github.dqlite4j.versions.internal.storage.Database;
+import io.github.dqlite4j.versions.internal.storage.Draft;
+import io.github.dqlite4j.versions.internal.storage.Repository;
+import io.github.dqlite4j.versions.internal.storage.Staging;
 
 /**
  * Default {@link Versions} implementation, for the branch of a connection.
@@ -140,6 +151,31 @@ public final class BranchVersions implements Versions {
 	 */
 	public void add(Staging staging) throws SQLException {
 		present().add(staging);
+	}
+
+	/**
+	 * Stage tables for the next commit.
+	 * @param staging the tables
+	 * @throws SQLException if it fails
+	 * @deprecated use {@code dolt_add}
+	 */
+	@Deprecated
+	public void add(io.github.dqlite4j.versions.history.Staging staging) throws SQLException {
+		add(staging.current());
+	}
+
+	/**
+	 * Make a commit.
+	 * @param staging the tables to commit
+	 * @param draft the draft of the commit
+	 * @return the commit, or an empty {@code Optional} if there is nothing to commit
+	 * @throws SQLException if it fails
+	 * @deprecated use {@code dolt_commit}
+	 */
+	@Deprecated
+	public Optional<Commit> commit(io.github.dqlite4j.versions.history.Staging staging,
+			io.github.dqlite4j.versions.history.Draft draft) throws SQLException {
+		return commit(staging.current(), draft.current());
 	}
 
 	/**

@@ -1,14 +1,10 @@
 package io.github.dqlite4j.versions.history;
 
-import java.security.SecureRandom;
 import java.time.Instant;
-import java.util.HexFormat;
-import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.versions.Author;
-import io.github.dqlite4j.versions.Commit;
 
 /**
  * A commit that has not been made yet.
@@ -20,13 +16,11 @@ import io.github.dqlite4j.versions.Commit;
  * @param message the commit message
  * @param merged the hash of the merged commit, or {@code null}
  * @param allowsEmpty whether to make the commit even if nothing has changed
+ * @deprecated this is not API: use {@link io.github.dqlite4j.versions.Versions} or SQL
  */
+@Deprecated
 public record Draft(String hash, Author author, Instant date, String message, @Nullable String merged,
 		boolean allowsEmpty) {
-
-	private static final int HASH_BYTES = 16;
-
-	private static final SecureRandom random = new SecureRandom();
 
 	/**
 	 * Create a draft with the current date. The commit is only made if something has
@@ -36,25 +30,8 @@ public record Draft(String hash, Author author, Instant date, String message, @N
 	 * @return the draft
 	 */
 	public static Draft of(Author author, String message) {
-		return new Draft(newHash(), author, Instant.now(), message, null, false);
-	}
-
-	private static String newHash() {
-		byte[] bytes = new byte[HASH_BYTES];
-		random.nextBytes(bytes);
-		return HexFormat.of().formatHex(bytes);
-	}
-
-	/**
-	 * Return the commit that follows a parent.
-	 */
-	Commit after(String parent) {
-		return new Commit(this.hash, (this.merged != null) ? List.of(parent, this.merged) : List.of(parent),
-				this.author, this.date, this.message);
-	}
-
-	Draft merging(String commit) {
-		return new Draft(this.hash, this.author, this.date, this.message, commit, true);
+		return new Draft(io.github.dqlite4j.versions.internal.storage.Draft.of(author, message).hash(), author,
+				Instant.now(), message, null, false);
 	}
 
 	/**
@@ -72,6 +49,11 @@ public record Draft(String hash, Author author, Instant date, String message, @N
 	 */
 	public Draft at(Instant instant) {
 		return new Draft(this.hash, this.author, instant, this.message, this.merged, this.allowsEmpty);
+	}
+
+	io.github.dqlite4j.versions.internal.storage.Draft current() {
+		return new io.github.dqlite4j.versions.internal.storage.Draft(this.hash, this.author, this.date, this.message,
+				this.merged, this.allowsEmpty);
 	}
 
 }

@@ -2,35 +2,29 @@ package io.github.dqlite4j.versions.history;
 
 /**
  * The changed tables that a commit includes.
+ *
+ * @deprecated this is not API: use {@link io.github.dqlite4j.versions.Versions} or SQL
  */
+@Deprecated
 public enum Staging {
 
 	/**
 	 * The staged tables.
 	 */
-	ADDED("staged"),
+	ADDED,
 
 	/**
 	 * The staged tables and all that were committed before.
 	 */
-	KNOWN("staged OR status <> 'new table'"),
+	KNOWN,
 
 	/**
 	 * All changed tables.
 	 */
-	ALL("1");
+	ALL;
 
-	private final String condition;
-
-	Staging(String condition) {
-		this.condition = condition;
-	}
-
-	/**
-	 * Return the query for the names of the tables.
-	 */
-	String query() {
-		return "SELECT table_name FROM dolt_status WHERE " + this.condition;
+	io.github.dqlite4j.versions.internal.storage.Staging current() {
+		return io.github.dqlite4j.versions.internal.storage.Staging.valueOf(name());
 	}
 
 }

@@ -4,6 +4,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 
+import io.github.dqlite4j.versions.internal.storage.Database;
+import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
+import io.github.dqlite4j.versions.internal.storage.Repository;
+import io.github.dqlite4j.versions.internal.storage.TableShape;
+
 /**
  * A transaction for the statement that changes a table and the steps before it, so that
  * no other client commits in between. If a transaction is already open, it is a part of

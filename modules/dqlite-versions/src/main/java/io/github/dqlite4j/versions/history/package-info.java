@@ -1,5 +1,6 @@
 /**
- * Stores versions in additional tables, which are filled by triggers.
+ * The operations of a connection on its branch. The packages in {@code versions.internal}
+ * carry them out.
  */
 @NullMarked
 package io.github.dqlite4j.versions.history;

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
-import io.github.dqlite4j.versions.history.Literals;
 import io.github.dqlite4j.versions.history.TableChange;
+import io.github.dqlite4j.versions.internal.storage.Literals;
 
 /**
  * Runs procedures for versions, and rewrites other statements that use versions to SQL

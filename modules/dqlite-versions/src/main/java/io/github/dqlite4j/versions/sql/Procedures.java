@@ -17,8 +17,8 @@ import io.github.dqlite4j.versions.ConflictResolver;
 import io.github.dqlite4j.versions.MergeOptions;
 import io.github.dqlite4j.versions.MergeResult;
 import io.github.dqlite4j.versions.history.BranchVersions;
-import io.github.dqlite4j.versions.history.Draft;
-import io.github.dqlite4j.versions.history.Staging;
+import io.github.dqlite4j.versions.internal.storage.Draft;
+import io.github.dqlite4j.versions.internal.storage.Staging;
 
 /**
  * Implements Dolt's procedures and functions, with the same arguments and results.

@@ -18,7 +18,7 @@ import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.Tag;
 import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.history.BranchVersions;
-import io.github.dqlite4j.versions.history.Literals;
+import io.github.dqlite4j.versions.internal.storage.Literals;
 
 /**
  * The system tables that cover several branches. No database contains them, so their rows

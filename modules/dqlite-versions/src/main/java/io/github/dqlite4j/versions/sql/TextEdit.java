@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.versions.history.Literals;
+import io.github.dqlite4j.versions.internal.storage.Literals;
 
 /**
  * Rewrites SQL token by token, from start to end. Tables that the database does not

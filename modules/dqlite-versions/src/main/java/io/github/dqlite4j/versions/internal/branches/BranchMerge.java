@@ -1,0 +1,121 @@
+package io.github.dqlite4j.versions.internal.branches;
+
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import io.github.dqlite4j.versions.MergeOptions;
+import io.github.dqlite4j.versions.MergeResult;
+import io.github.dqlite4j.versions.internal.merging.Difference;
+import io.github.dqlite4j.versions.internal.merging.Merge;
+import io.github.dqlite4j.versions.internal.merging.StoredConflicts;
+import io.github.dqlite4j.versions.internal.storage.CommitGraph;
+import io.github.dqlite4j.versions.internal.storage.Draft;
+import io.github.dqlite4j.versions.internal.storage.Repository;
+import io.github.dqlite4j.versions.internal.storage.Staging;
+
+/**
+ * Merges another branch into the current one, in the open transaction.
+ */
+final class BranchMerge {
+
+	private static final int RECENT_COMMITS = 500;
+
+	/**
+	 * How many commits of a fast-forward are applied one by one.
+	 */
+	private static final int MAX_STEPS = 20;
+
+	private final Repository ours;
+
+	private final Repository theirs;
+
+	private final States states;
+
+	private final CommitGraph ourGraph;
+
+	private final CommitGraph theirGraph;
+
+	private final CommitGraph graph;
+
+	private final Set<String> bases;
+
+	BranchMerge(Repository ours, Repository theirs, States states) throws SQLException {
+		this.ours = ours;
+		this.theirs = theirs;
+		this.states = states;
+		CommitGraph ourRecent = ours.log().recentGraph(RECENT_COMMITS);
+		CommitGraph theirRecent = theirs.log().recentGraph(RECENT_COMMITS);
+		boolean sufficient = ourRecent.with(theirRecent).isSufficient(ourRecent.head(), theirRecent.head());
+		this.ourGraph = sufficient ? ourRecent : ours.log().graph();
+		this.theirGraph = sufficient ? theirRecent : theirs.log().graph();
+		this.graph = this.ourGraph.with(this.theirGraph);
+		this.bases = this.graph.bases(this.ourGraph.head(), this.theirGraph.head());
+	}
+
+	MergeResult run(String name, MergeOptions options, Draft draft) throws SQLException {
+		if (this.bases.isEmpty()) {
+			throw new SQLException("The branch '" + name + "' has no common commit with this one", "55000");
+		}
+		if (this.bases.contains(this.theirGraph.head())) {
+			return new MergeResult(this.ours.log().head(), MergeResult.Kind.UP_TO_DATE);
+		}
+		Difference difference = difference(this.bases, this.theirGraph.head());
+		boolean changed = this.ours.commitBefore(draft, difference::affects);
+		new StoredConflicts(this.ours.database()).clear(name);
+		Set<String> missing = this.graph.ancestors(this.theirGraph.head());
+		missing.removeAll(this.graph.ancestors(this.ourGraph.head()));
+		if (!options.squash()) {
+			this.ours.log().addAll(this.theirs.log(), missing);
+		}
+		if (!changed && options.fastForward() && this.bases.contains(this.ourGraph.head())) {
+			for (Map.Entry<String, Difference> step : steps(difference, missing).entrySet()) {
+				Merge.apply(this.ours, step.getValue(), null);
+				this.ours.log().addPoint(step.getKey(), draft.date());
+			}
+			return new MergeResult(this.ours.log().head(), MergeResult.Kind.FAST_FORWARD);
+		}
+		Merge.apply(this.ours, difference, options.resolver());
+		Draft merge = options.squash() ? draft : draft.merging(this.theirGraph.head());
+		return new MergeResult(this.ours.add(merge), MergeResult.Kind.MERGED);
+	}
+
+	/**
+	 * Return the changes since some merge bases. Several bases are merged first, which
+	 * can have several merge bases again.
+	 */
+	private Difference difference(Set<String> from, String to) throws SQLException {
+		List<String> bases = List.copyOf(from);
+		Difference difference = this.states.difference(bases.get(0), to);
+		for (int i = 1; i < bases.size(); i++) {
+			String base = bases.get(i);
+			difference = difference.fromMergeWith(this.states.difference(base, to),
+					difference(this.graph.bases(bases.subList(0, i), base), base));
+		}
+		return difference;
+	}
+
+	/**
+	 * Return the changes of a fast-forward by commit, so that each can be undone. If the
+	 * application has written to a table that only an intermediate state has changed,
+	 * there is only one step.
+	 */
+	private Map<String, Difference> steps(Difference difference, Set<String> missing) throws SQLException {
+		Map<String, Difference> steps = new LinkedHashMap<>();
+		List<String> written = this.ours.tables(Staging.KNOWN);
+		List<String> commits = this.theirGraph.statesAfter(this.ourGraph.head(), missing);
+		String last = this.ourGraph.head();
+		for (String commit : commits.subList(Math.max(0, commits.size() - MAX_STEPS), commits.size())) {
+			Difference step = (commits.size() == 1) ? difference : this.states.difference(last, commit);
+			if (written.stream().anyMatch(step::affects)) {
+				return Map.of(this.theirGraph.head(), difference);
+			}
+			steps.put(commit, step);
+			last = commit;
+		}
+		return steps;
+	}
+
+}

@@ -1,0 +1,375 @@
+package io.github.dqlite4j.versions.internal.branches;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.ConnectionExtension.Databases;
+import io.github.dqlite4j.versions.Author;
+import io.github.dqlite4j.versions.Tag;
+import io.github.dqlite4j.versions.Versions;
+import io.github.dqlite4j.versions.internal.merging.StoredConflicts;
+import io.github.dqlite4j.versions.internal.storage.Capacity;
+import io.github.dqlite4j.versions.internal.storage.CommitGraph;
+import io.github.dqlite4j.versions.internal.storage.CommitLog;
+import io.github.dqlite4j.versions.internal.storage.Database;
+import io.github.dqlite4j.versions.internal.storage.Database.SqlFunction;
+import io.github.dqlite4j.versions.internal.storage.Repository;
+
+/**
+ * The branches and tags of a database. Each branch except the main one has a separate
+ * database, and therefore its own write lock. The registry, another database, lists the
+ * branches and tags, so that a branch can be created during writes to others.
+ */
+public final class Branches {
+
+	private static final List<String> TABLES = List.of("""
+			CREATE TABLE IF NOT EXISTS branch (number INTEGER PRIMARY KEY, name TEXT UNIQUE, ready INTEGER NOT NULL,
+				since TIMESTAMP(9) NOT NULL)""", """
+			CREATE TABLE IF NOT EXISTS tag (name TEXT PRIMARY KEY, hash TEXT NOT NULL, tagger TEXT NOT NULL,
+				email TEXT NOT NULL, date TIMESTAMP(9) NOT NULL, message TEXT NOT NULL) WITHOUT ROWID""",
+			"CREATE TABLE IF NOT EXISTS generated_id (name TEXT PRIMARY KEY, start INTEGER NOT NULL) WITHOUT ROWID");
+
+	private static final Pattern NAME = Pattern.compile("(?!(HEAD|WORKING)$)(?! )[^~^:?*\\[\\\\]+(?<! )");
+
+	/**
+	 * How long to wait before the database of a deleted branch is reused, because
+	 * databases can't be deleted. Connection pools have closed their connections to the
+	 * old branch by then.
+	 */
+	private static final Duration REUSE_DELAY = Duration.ofHours(1);
+
+	private final Databases databases;
+
+	private final String main;
+
+	/**
+	 * The open registry, if several operations share it.
+	 */
+	private final @Nullable Database registry;
+
+	/**
+	 * Create an instance.
+	 * @param databases opens connections
+	 * @param main the name of the database of the main branch
+	 */
+	public Branches(Databases databases, String main) {
+		this(databases, main, null);
+	}
+
+	private Branches(Databases databases, String main, @Nullable Database registry) {
+		this.databases = databases;
+		this.main = main;
+		this.registry = registry;
+	}
+
+	/**
+	 * Run several operations that share one connection to the registry.
+	 */
+	public <T extends @Nullable Object> T withSharedRegistry(SqlFunction<Branches, T> steps) throws SQLException {
+		return withRegistry((opened) -> steps.apply(new Branches(this.databases, this.main, opened)));
+	}
+
+	/**
+	 * Return the names of all branches, the main one first.
+	 */
+	public List<String> names() throws SQLException {
+		List<String> names = new ArrayList<>(List.of(Versions.MAIN));
+		names.addAll(withRegistry((registry) -> registry.strings("SELECT name FROM branch WHERE ready ORDER BY name")));
+		return names;
+	}
+
+	/**
+	 * Connect to a branch.
+	 * @throws SQLException if there is no such branch
+	 */
+	public Connection connect(String branch) throws SQLException {
+		return this.databases.open(database(branch));
+	}
+
+	/**
+	 * Connect to a branch for a change that must not overtake a transaction of this
+	 * thread.
+	 */
+	Connection connectAlone(String branch) throws SQLException {
+		return this.databases.openAlone(database(branch));
+	}
+
+	private String database(String branch) throws SQLException {
+		return branch.equals(Versions.MAIN) ? this.main : database(number(branch));
+	}
+
+	private int number(String branch) throws SQLException {
+		List<Integer> numbers = withRegistry((registry) -> registry.query((row) -> row.getInt(1),
+				"SELECT number FROM branch WHERE name = ? AND ready", branch));
+		if (numbers.isEmpty()) {
+			throw noBranch(branch);
+		}
+		return numbers.get(0);
+	}
+
+	private SQLException noBranch(String name) throws SQLException {
+		return new SQLException("There is no branch '" + name + "': the branches are " + names(), "55000");
+	}
+
+	/**
+	 * Return the versions of a branch. Only the main one can lack them, because the
+	 * others are copies.
+	 */
+	static Repository repository(String branch, Connection connection) throws SQLException {
+		Database database = new Database(connection);
+		return branch.equals(Versions.MAIN) ? Repository.open(database) : new Repository(database);
+	}
+
+	/**
+	 * Read from a branch, in one transaction.
+	 */
+	public <T extends @Nullable Object> T read(String branch, SqlFunction<Repository, T> use) throws SQLException {
+		try (Connection connection = connect(branch)) {
+			Repository repository = repository(branch, connection);
+			connection.setAutoCommit(false);
+			// one snapshot and no lock, whatever the transactionMode of the URL is
+			repository.database().run("BEGIN DEFERRED");
+			return use.apply(repository);
+		}
+	}
+
+	/**
+	 * Read from all branches, except for those that are deleted in the meantime.
+	 * @return the results by branch, that of the main one first
+	 */
+	public <T extends @Nullable Object> Map<String, T> readAll(SqlFunction<Repository, T> use) throws SQLException {
+		return withSharedRegistry((branches) -> {
+			Map<String, T> results = new LinkedHashMap<>();
+			for (String name : branches.names()) {
+				try {
+					results.put(name, branches.read(name, use));
+				}
+				catch (SQLException ex) {
+					branches.rethrowUnlessDeleted(name, ex);
+				}
+			}
+			return results;
+		});
+	}
+
+	/**
+	 * Throw the failure of reading a branch, unless the branch no longer exists. If the
+	 * failure has also ended the transaction of the registry, it is still the one that
+	 * tells the caller whether to repeat.
+	 */
+	void rethrowUnlessDeleted(String name, SQLException failure) throws SQLException {
+		try {
+			if (!names().contains(name)) {
+				return;
+			}
+		}
+		catch (SQLException ex) {
+			failure.addSuppressed(ex);
+		}
+		throw failure;
+	}
+
+	/**
+	 * Return the commits of all branches.
+	 */
+	public CommitGraph graph() throws SQLException {
+		return readAll((repository) -> repository.log().graph()).values()
+			.stream()
+			.reduce(CommitGraph::with)
+			.orElseThrow();
+	}
+
+	/**
+	 * Reserve a range of generated IDs for a branch.
+	 * @param table the name of the table
+	 * @param highest the highest ID in any branch
+	 * @param size the size of the range
+	 * @return the ID before the range
+	 */
+	long reserveIds(String table, long highest, long size) throws SQLException {
+		return withRegistry((registry) -> Objects.requireNonNull(registry.value(Long.class, """
+				INSERT INTO generated_id VALUES (?1, ?2 + ?3)
+				ON CONFLICT DO UPDATE SET start = max(start, ?2) + ?3 RETURNING start""", table, highest, size)));
+	}
+
+	private String database(int number) {
+		return ".branch-" + number + "-" + this.main;
+	}
+
+	/**
+	 * Create a branch. The registry stays locked until the copy is complete, so that an
+	 * interrupted copy leaves no branch, and each branch sees the IDs of the previous
+	 * ones.
+	 * @param name the name
+	 * @param hash the hash of the commit to start from
+	 */
+	public void create(String name, String hash) throws SQLException {
+		Instant now = Instant.now();
+		BranchChanges.repeat(() -> withRegistry((registry) -> registry
+			.atomically(() -> new Branches(this.databases, this.main, registry).create(name, hash, now, registry))));
+	}
+
+	private boolean create(String name, String hash, Instant now, Database registry) throws SQLException {
+		if (registry.exists("SELECT 1 FROM branch WHERE name = ? AND since = ?", name, now)) {
+			// only the response to COMMIT was lost
+			return true;
+		}
+		requireUnused(name);
+		String source = findSource(name, hash);
+		int number = Objects.requireNonNull(registry.value(Integer.class, """
+				SELECT coalesce((SELECT min(number) FROM branch WHERE NOT ready AND since < ?),
+					(SELECT coalesce(max(number), 0) + 1 FROM branch))""", now.minus(REUSE_DELAY)));
+		this.databases.copy(database(source), database(number));
+		try (Connection connection = this.databases.open(database(number))) {
+			Database copy = new Database(connection);
+			new StoredConflicts(copy).clear(null);
+			new Repository(copy).startFrom(hash);
+			GeneratedIds.separate(this, name, copy, Map.of());
+		}
+		registry.update("INSERT OR REPLACE INTO branch VALUES (?, ?, 1, ?)", number, name, now);
+		return true;
+	}
+
+	/**
+	 * Reject names that could not be used as a reference, as in Git.
+	 */
+	private static void requireValid(String name) throws SQLException {
+		if (!NAME.matcher(name).matches()) {
+			throw new SQLException("The name '" + name + "' is invalid: it must not be empty, HEAD or "
+					+ "WORKING, begin or end with a space, or contain any of ~ ^ : ? * [ \\", "55000");
+		}
+	}
+
+	private void requireUnused(String name) throws SQLException {
+		requireValid(name);
+		if (names().contains(name)) {
+			throw new SQLException("The branch '" + name + "' already exists: delete it or choose another name",
+					"55000");
+		}
+	}
+
+	/**
+	 * Return a branch that has the state of a commit.
+	 * @throws SQLException if there is none, or no space for its copy
+	 */
+	private String findSource(String copy, String hash) throws SQLException {
+		Map<String, Source> sources = readAll(
+				(repository) -> new Source(repository.log().point(hash) != null, repository.database().size()));
+		String source = sources.entrySet()
+			.stream()
+			.filter((each) -> each.getValue().hasState())
+			.map(Map.Entry::getKey)
+			.findFirst()
+			.orElseThrow(() -> CommitLog.noState(hash));
+		Capacity.require("The branch '" + copy + "'", Objects.requireNonNull(sources.get(source)).size(),
+				sources.values().stream().mapToLong(Source::size).sum());
+		return source;
+	}
+
+	/**
+	 * Delete a branch, and free the memory of its database.
+	 */
+	public void delete(String name) throws SQLException {
+		Instant now = Instant.now();
+		int number = number(name);
+		BranchChanges.repeat(() -> {
+			try (Connection connection = this.databases.openAlone(database(number))) {
+				Database database = new Database(connection);
+				database.run("PRAGMA foreign_keys=OFF");
+				database.atomically(() -> {
+					if (withRegistry((registry) -> registry.update("""
+							UPDATE branch SET ready = 0, name = NULL, since = ?1
+							WHERE number = ?2 AND (name = ?3 OR since = ?1)""", now, number, name)) == 0) {
+						throw noBranch(name);
+					}
+					database.define(database.query(
+							(row) -> "DROP " + row.getString(1) + " IF EXISTS " + Database.quote(row.getString(2)),
+							"SELECT type, name FROM sqlite_schema WHERE type IN ('view', 'table') "
+									+ "AND name NOT GLOB 'sqlite_*' ORDER BY type DESC"));
+					return true;
+				});
+				database.run("VACUUM");
+				return true;
+			}
+		});
+	}
+
+	/**
+	 * Rename a branch.
+	 */
+	public void rename(String name, String other) throws SQLException {
+		requireUnused(other);
+		if (name.equals(Versions.MAIN)) {
+			throw new SQLException("The main branch can't be renamed", "55000");
+		}
+		if (withRegistry((registry) -> registry.update("UPDATE branch SET name = ? WHERE name = ? AND ready", other,
+				name)) == 0) {
+			throw noBranch(name);
+		}
+	}
+
+	/**
+	 * Return the tags in the order of their names.
+	 */
+	public List<Tag> tags() throws SQLException {
+		return withRegistry((registry) -> registry.query(
+				(row) -> new Tag(row.getString("name"), row.getString("hash"),
+						new Author(row.getString("tagger"), row.getString("email")),
+						row.getObject("date", Instant.class), row.getString("message")),
+				"SELECT * FROM tag ORDER BY name"));
+	}
+
+	/**
+	 * Add a tag.
+	 */
+	public void add(Tag tag) throws SQLException {
+		requireValid(tag.name());
+		if (withRegistry((registry) -> registry.update("INSERT OR IGNORE INTO tag VALUES (?, ?, ?, ?, ?, ?)",
+				tag.name(), tag.hash(), tag.author().name(), tag.author().email(), tag.date(), tag.message())) == 0) {
+			throw new SQLException("The tag '" + tag.name() + "' already exists: delete it or choose another name",
+					"55000");
+		}
+	}
+
+	/**
+	 * Delete a tag.
+	 */
+	public void deleteTag(String name) throws SQLException {
+		if (withRegistry((registry) -> registry.update("DELETE FROM tag WHERE name = ?", name)) == 0) {
+			throw new SQLException("There is no tag '" + name + "'", "55000");
+		}
+	}
+
+	private <T extends @Nullable Object> T withRegistry(SqlFunction<Database, T> use) throws SQLException {
+		if (this.registry != null) {
+			return use.apply(this.registry);
+		}
+		try (Connection connection = this.databases.open(".versions-" + this.main)) {
+			Database opened = new Database(connection);
+			if (!opened.exists("SELECT 1 FROM sqlite_schema WHERE name = 'generated_id'")) {
+				opened.define(TABLES);
+			}
+			return use.apply(opened);
+		}
+	}
+
+	/**
+	 * A branch from which another one may be created.
+	 *
+	 * @param hasState whether it has the state of the commit
+	 * @param size the size of its database in bytes
+	 */
+	private record Source(boolean hasState, long size) {
+	}
+
+}

@@ -1,0 +1,106 @@
+package io.github.dqlite4j.versions.internal.branches;
+
+import java.sql.SQLException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.versions.Commit;
+import io.github.dqlite4j.versions.Tag;
+import io.github.dqlite4j.versions.internal.storage.Repository;
+
+/**
+ * Resolves references to commits.
+ *
+ * @param present the current branch
+ * @param branch its name
+ * @param branches all branches
+ */
+public record References(Repository present, String branch, Branches branches) {
+
+	private static final Pattern HASH = Pattern.compile("[0-9a-f]{32}");
+
+	private static final Pattern OFFSET = Pattern.compile("(Z|:[0-9.]+[-+][0-9:]+)$");
+
+	private static final Pattern ANCESTOR = Pattern.compile("(.+?)([~^])([0-9]{0,9})");
+
+	/**
+	 * Return the commit for a reference.
+	 */
+	public Commit resolve(String ref) throws SQLException {
+		Matcher ancestor = ANCESTOR.matcher(ref);
+		if (ancestor.matches()) {
+			int number = ancestor.group(3).isEmpty() ? 1 : Integer.parseInt(ancestor.group(3));
+			Commit commit = resolve(ancestor.group(1));
+			boolean generations = ancestor.group(2).equals("~");
+			for (int i = 0; i < (generations ? number : 1); i++) {
+				int parent = generations ? 0 : number - 1;
+				if (parent >= commit.parents().size()) {
+					throw new SQLException("There is no commit '" + ref + "': " + commit.hash() + " has "
+							+ commit.parents().size() + " parent(s)", "55000");
+				}
+				commit = resolve(commit.parents().get(parent));
+			}
+			return commit;
+		}
+		Commit found = find(ref);
+		if (found == null && instant(ref) != null) {
+			throw new SQLException(
+					"There is no state at " + ref + ": it is before the first commit, or its history was deleted",
+					"55000");
+		}
+		if (found == null) {
+			throw new SQLException("There is no commit '" + ref + "': use a hash, a branch, a tag, HEAD or an instant",
+					"55000");
+		}
+		return found;
+	}
+
+	private @Nullable Commit find(String ref) throws SQLException {
+		if (ref.equalsIgnoreCase("HEAD") || ref.equals(this.branch)) {
+			return this.present.log().head();
+		}
+		Commit known = this.present.log().find(ref);
+		if (known != null) {
+			return known;
+		}
+		Instant instant = instant(ref);
+		return (instant != null) ? this.present.log().find(instant)
+				: this.branches.withSharedRegistry((all) -> Optional.ofNullable(findElsewhere(ref, all))).orElse(null);
+	}
+
+	private @Nullable Commit findElsewhere(String ref, Branches all) throws SQLException {
+		for (Tag tag : all.tags()) {
+			if (tag.name().equals(ref)) {
+				return resolve(tag.hash());
+			}
+		}
+		if (all.names().contains(ref)) {
+			return all.read(ref, (repository) -> repository.log().head());
+		}
+		return HASH.matcher(ref).matches()
+				? all.readAll((repository) -> Optional.ofNullable(repository.log().find(ref)))
+					.values()
+					.stream()
+					.flatMap(Optional::stream)
+					.findFirst()
+					.orElse(null)
+				: null;
+	}
+
+	private static @Nullable Instant instant(String text) {
+		try {
+			boolean hasOffset = OFFSET.matcher(text).find();
+			return OffsetDateTime.parse(text.replace(' ', 'T') + (hasOffset ? "" : "Z")).toInstant();
+		}
+		catch (DateTimeException ex) {
+			return null;
+		}
+	}
+
+}

@@ -1,0 +1,112 @@
+package io.github.dqlite4j.versions.internal.merging;
+
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.versions.internal.storage.History;
+import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
+import io.github.dqlite4j.versions.internal.storage.Repository;
+import io.github.dqlite4j.versions.internal.storage.RowChanges;
+import io.github.dqlite4j.versions.internal.storage.SchemaObject;
+
+/**
+ * The difference between two states, which can be in different databases.
+ *
+ * @param before the definitions of the first state
+ * @param after the definitions of the second state
+ * @param redefined whether the definitions differ
+ * @param rows the rows that differ, by table
+ * @param renamed the renamed columns
+ */
+public record Difference(Set<SchemaObject> before, Set<SchemaObject> after, boolean redefined,
+		Map<String, RowChanges> rows, List<Collection<@Nullable Object>> renamed) {
+
+	/**
+	 * Return whether a table may have to be changed to apply this difference. If
+	 * definitions differ, this is true for all tables.
+	 */
+	public boolean affects(String table) {
+		return this.redefined || this.rows.containsKey(table) && !this.rows.get(table).rows().isEmpty();
+	}
+
+	static Difference between(Repository repository, long from, long to) throws SQLException {
+		History history = repository.history();
+		Set<SchemaObject> before = history.schema(from);
+		Set<SchemaObject> after = history.schema(to);
+		return of(before, after, history.changes(History.tables(before), from, History.tables(after), to), repository);
+	}
+
+	/**
+	 * Compare the states of two databases. If both have had the state of the same commit,
+	 * only rows that were changed since are compared, otherwise all rows.
+	 */
+	public static Difference between(Repository first, long from, Repository second, long to) throws SQLException {
+		if (first == second) {
+			return between(first, from, to);
+		}
+		Map<String, Long> recent = second.log().pointsBefore(Long.MAX_VALUE);
+		String shared = first.log().newestOf(recent.keySet());
+		while (shared == null && !recent.isEmpty()) {
+			recent = second.log().pointsBefore(Collections.min(recent.values()));
+			shared = first.log().newestOf(recent.keySet());
+		}
+		long left = (shared != null) ? first.log().requirePoint(shared) : History.EMPTY;
+		long right = (shared != null) ? recent.get(shared) : History.EMPTY;
+		Map<String, RowChanges> rows = first.history().changes(from, left);
+		for (RowChanges changes : second.history().changes(right, to).values()) {
+			RowChanges earlier = rows.put(changes.table(), changes);
+			if (earlier != null && !earlier.rows().isEmpty()) {
+				List<String> columns = second.history().columns(changes.table(), to);
+				for (Repository repository : List.of(first, second)) {
+					earlier = earlier.renamed(new RenamedColumns(repository.database()).in(changes.table(), columns));
+				}
+				rows.put(changes.table(), CombinedChanges.followedBy(earlier, changes));
+			}
+		}
+		return of(first.history().schema(from), second.history().schema(to), rows, second);
+	}
+
+	/**
+	 * Return the difference from the second state to the first. This one is used up.
+	 */
+	public Difference inverse() {
+		this.rows.replaceAll((table, changes) -> changes.inverse());
+		return new Difference(this.after, this.before, this.redefined, this.rows, this.renamed);
+	}
+
+	/**
+	 * Return the difference between the end and a merged start. This is how several merge
+	 * bases become one, as in Git.
+	 * @param other the difference between another start and the same end
+	 * @param changes the changes that led to the other start from a state that both
+	 * starts have had
+	 */
+	public Difference fromMergeWith(Difference other, Difference changes) {
+		changes.rows.forEach((table, since) -> {
+			RowChanges none = since.emptied();
+			CombinedChanges.startFromMergeWith(this.rows.computeIfAbsent(table, (name) -> since.emptied()),
+					other.rows.getOrDefault(table, none), since);
+		});
+		Set<SchemaObject> merged = SchemaMerge.merge(changes, this.before, new TreeSet<>());
+		return new Difference(merged, this.after, this.redefined || changes.redefined, this.rows, this.renamed);
+	}
+
+	private static Difference of(Set<SchemaObject> before, Set<SchemaObject> after, Map<String, RowChanges> rows,
+			Repository repository) throws SQLException {
+		boolean redefined = !withoutHistory(before).equals(withoutHistory(after));
+		return new Difference(before, after, redefined, rows, new RenamedColumns(repository.database()).all());
+	}
+
+	static Set<SchemaObject> withoutHistory(Set<SchemaObject> schema) {
+		return schema.stream().map(SchemaObject::withoutHistory).collect(Collectors.toSet());
+	}
+
+}

@@ -1,0 +1,93 @@
+package io.github.dqlite4j.versions.internal.merging;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.versions.Conflict;
+import io.github.dqlite4j.versions.RowChange;
+import io.github.dqlite4j.versions.internal.storage.Row;
+import io.github.dqlite4j.versions.internal.storage.RowChanges;
+
+/**
+ * Merges a row column by column. If only one side has changed a column, its value is
+ * used.
+ *
+ * @param row the merged row, or {@code null} for none
+ * @param conflict the conflict, or {@code null}
+ */
+record RowMerge(@Nullable Map<String, @Nullable Object> row, @Nullable Conflict conflict) {
+
+	/**
+	 * Merge a row.
+	 * @param change the change of the other branch
+	 * @param ours the row on the current branch, or {@code null} for none
+	 * @param columns the columns of the merged table
+	 * @param unknown the columns that only the other branch had, which contain their
+	 * default
+	 */
+	static RowMerge of(RowChange change, @Nullable Map<String, @Nullable Object> ours, Collection<String> columns,
+			Set<String> unknown) {
+		Map<String, @Nullable Object> base = change.from();
+		Map<String, @Nullable Object> theirs = change.to();
+		if (ours == null) {
+			// a deleted row needs no values in a new column
+			List<String> known = columns.stream().filter((column) -> !unknown.contains(column)).toList();
+			boolean changed = base != null && theirs != null && !agree(known, base, theirs);
+			return new RowMerge((base == null) ? theirs : null, changed ? conflict(change, null) : null);
+		}
+		if (theirs == null) {
+			boolean changed = base != null && !agree(columns, base, ours);
+			return new RowMerge(changed ? ours : null, changed ? conflict(change, ours) : null);
+		}
+		Map<String, @Nullable Object> merged = Row.copy(ours);
+		Map<String, @Nullable Object> conflicting = new LinkedHashMap<>();
+		for (Map.Entry<String, @Nullable Object> cell : theirs.entrySet()) {
+			String column = cell.getKey();
+			Object own = ours.get(column);
+			if (!ours.containsKey(column) || Objects.deepEquals(cell.getValue(), own)) {
+				continue;
+			}
+			if (unknown.contains(column) || base != null && Objects.deepEquals(own, base.get(column))) {
+				merged.put(column, cell.getValue());
+			}
+			else if (base == null || !base.containsKey(column)
+					|| !Objects.deepEquals(cell.getValue(), base.get(column))) {
+				conflicting.put(column, cell.getValue());
+			}
+		}
+		if (conflicting.isEmpty()) {
+			return new RowMerge(merged, null);
+		}
+		Map<String, @Nullable Object> other = Row.copy(merged);
+		other.putAll(conflicting);
+		return new RowMerge(ours, new Conflict(change.table(), base, merged, other));
+	}
+
+	/**
+	 * Return whether two rows have the same values in the columns that both have.
+	 */
+	private static boolean agree(Collection<String> columns, Map<String, @Nullable Object> one,
+			Map<String, @Nullable Object> other) {
+		return columns.stream()
+			.filter((column) -> one.containsKey(column) && other.containsKey(column))
+			.allMatch((column) -> Objects.deepEquals(one.get(column), other.get(column)));
+	}
+
+	private static Conflict conflict(RowChange change, @Nullable Map<String, @Nullable Object> ours) {
+		return new Conflict(change.table(), change.from(), ours, change.to());
+	}
+
+	/**
+	 * Return whether the merge leaves the current row unchanged.
+	 */
+	boolean keeps(@Nullable Map<String, @Nullable Object> ours) {
+		return RowChanges.areEqual(this.row, ours);
+	}
+
+}

@@ -1,0 +1,137 @@
+package io.github.dqlite4j.versions.internal.merging;
+
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.versions.Conflict;
+import io.github.dqlite4j.versions.ConflictResolver;
+import io.github.dqlite4j.versions.internal.storage.Database;
+import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
+import io.github.dqlite4j.versions.internal.storage.Repository;
+import io.github.dqlite4j.versions.internal.storage.Row;
+import io.github.dqlite4j.versions.internal.storage.RowChanges;
+import io.github.dqlite4j.versions.internal.storage.TableShape;
+
+/**
+ * Merges the changes of another branch into the rows of a table, which already has its
+ * merged definition.
+ */
+final class TableMerge {
+
+	private final Database database;
+
+	private final String table;
+
+	private final TableShape shape;
+
+	/**
+	 * The names of renamed columns by the names that they have elsewhere.
+	 */
+	private final Map<String, String> names;
+
+	/**
+	 * The columns that only the other branch had.
+	 */
+	private final Set<String> unknown;
+
+	/**
+	 * Create an instance.
+	 * @param ours the repository to change
+	 * @param table the name of the table
+	 * @param last the last point of the repository
+	 */
+	TableMerge(Repository ours, String table, long last) throws SQLException {
+		this.database = ours.database();
+		this.table = table;
+		this.shape = TableShape.of(this.database, table);
+		this.names = new RenamedColumns(this.database).in(table, this.shape.columns());
+		this.unknown = new TreeSet<>(this.shape.columns());
+		ours.history()
+			.columns(table, last)
+			.forEach((column) -> this.unknown.remove(this.names.getOrDefault(column, column)));
+	}
+
+	/**
+	 * Apply changes.
+	 * @param changes the changes of the other branch
+	 * @param resolver resolves conflicts, or {@code null}
+	 * @param conflicts receives the conflicts that are not resolved
+	 * @return whether anything has changed
+	 */
+	boolean apply(RowChanges changes, @Nullable ConflictResolver resolver, List<Conflict> conflicts)
+			throws SQLException {
+		RowChanges theirs = changes.renamed(this.names);
+		TableRows rows = new TableRows(this.database, this.table, this.shape);
+		if (this.shape.isKeyless()) {
+			return rows.applyByValue(theirs);
+		}
+		theirs = theirs.by(List.copyOf(this.shape.key().keySet()));
+		if (this.shape.key().containsKey(AppliedMigrations.RANK)) {
+			new AppliedMigrations(this.database, this.table).arrange(theirs);
+		}
+		int updated = this.unknown.isEmpty() ? rows.updateUnchanged(theirs.rows().values()) : 0;
+		if (updated == theirs.rows().size()) {
+			return updated > 0;
+		}
+		boolean changed = updated > 0;
+		for (List<List<@Nullable Object>> some : TableRows.parts(theirs.rows().keySet())) {
+			Map<List<@Nullable Object>, Row> present = rows.find(some);
+			Map<List<@Nullable Object>, @Nullable Map<String, @Nullable Object>> merged = new HashMap<>();
+			for (List<@Nullable Object> key : some) {
+				Row own = present.get(key);
+				RowMerge result = RowMerge.of(Objects.requireNonNull(theirs.rows().get(key)), own, this.shape.columns(),
+						this.unknown);
+				Conflict conflict = result.conflict();
+				if (conflict != null && (resolver == null || !resolver.supports(conflict))) {
+					conflicts.add(conflict);
+				}
+				else if (conflict != null && resolver != null) {
+					result = new RowMerge(complete(conflict, resolver.resolve(conflict)), null);
+				}
+				if (!result.keeps(own)) {
+					merged.put(key, result.row());
+				}
+			}
+			rows.replace(merged, present);
+			changed |= !merged.isEmpty();
+		}
+		rows.finish();
+		return changed;
+	}
+
+	/**
+	 * Complete a resolved row, which can lack columns.
+	 */
+	private @Nullable Map<String, @Nullable Object> complete(Conflict conflict,
+			@Nullable Map<String, @Nullable Object> resolved) throws SQLException {
+		if (resolved == null) {
+			return null;
+		}
+		Map<String, @Nullable Object> row = new LinkedHashMap<>(
+				Objects.requireNonNullElse(conflict.ours(), Objects.requireNonNullElse(conflict.theirs(), Map.of())));
+		Set<String> unknown = new TreeSet<>(resolved.keySet());
+		unknown.removeAll(row.keySet());
+		unknown.removeAll(this.shape.columns());
+		if (!unknown.isEmpty()) {
+			throw new SQLException("Nothing was changed: a resolved row of table " + this.table + " has the columns "
+					+ unknown + ", but the table has " + this.shape.columns(), "23000");
+		}
+		row.putAll(resolved);
+		for (String column : this.shape.key().keySet()) {
+			if (row.get(column) == null) {
+				throw new SQLException("Nothing was changed: a resolved row of table " + this.table
+						+ " has no value in its key " + column, "23000");
+			}
+		}
+		return row;
+	}
+
+}

@@ -1,0 +1,210 @@
+package io.github.dqlite4j.versions.internal.storage;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.versions.Author;
+import io.github.dqlite4j.versions.Commit;
+
+/**
+ * The commits in the database of a branch, and its points: the states that it has had,
+ * each with the hash of its commit.
+ */
+public final class CommitLog {
+
+	private static final String COMMIT = "SELECT hash, parent, parent2, committer, email, date, message FROM ";
+
+	private final Database database;
+
+	CommitLog(Database database) {
+		this.database = database;
+	}
+
+	/**
+	 * Return the last commit.
+	 */
+	public Commit head() throws SQLException {
+		return Objects.requireNonNull(this.database.first(CommitLog::commit, COMMIT + "vc_head"));
+	}
+
+	/**
+	 * Return the number of the last point.
+	 */
+	public long lastPoint() throws SQLException {
+		return Objects.requireNonNull(this.database.value(Long.class, "SELECT max(gen) FROM vc_point"));
+	}
+
+	/**
+	 * Return the last point with the state of a commit.
+	 * @return the number of the point, or {@code null} if this database does not have the
+	 * state
+	 */
+	public @Nullable Long point(String hash) throws SQLException {
+		return this.database.value(Long.class, "SELECT max(gen) FROM vc_point WHERE hash = ?", hash);
+	}
+
+	/**
+	 * Return the last points before another one, newest first.
+	 * @return the numbers of the points by the hashes of their commits
+	 */
+	public Map<String, Long> pointsBefore(long point) throws SQLException {
+		Map<String, Long> points = new LinkedHashMap<>();
+		this.database.query((row) -> points.putIfAbsent(row.getString(1), row.getLong(2)),
+				"SELECT hash, gen FROM vc_point WHERE gen < ? ORDER BY gen DESC LIMIT 1000", point);
+		return points;
+	}
+
+	/**
+	 * Return the first of some commits whose state this database has had, or
+	 * {@code null}.
+	 */
+	public @Nullable String newestOf(Collection<String> hashes) throws SQLException {
+		return this.database.value(String.class, """
+				SELECT j.value FROM json_each(?) j WHERE EXISTS (SELECT 1 FROM vc_point WHERE hash = j.value)
+				ORDER BY j.key LIMIT 1""", json(hashes));
+	}
+
+	private static String json(Collection<String> hashes) {
+		return "[\"" + String.join("\", \"", hashes) + "\"]";
+	}
+
+	/**
+	 * Return the last point with the state of a commit, which must exist.
+	 */
+	public long requirePoint(String hash) throws SQLException {
+		Long point = point(hash);
+		if (point == null) {
+			throw noState(hash);
+		}
+		return point;
+	}
+
+	/**
+	 * Return the failure for a commit whose state is not available.
+	 */
+	public static SQLException noState(String hash) {
+		return new SQLException("The state of commit " + hash + " is not available: it is on another branch, or its "
+				+ "branch or history was deleted", "55000");
+	}
+
+	/**
+	 * Add commits of another branch, without their rows.
+	 * @param other the other branch
+	 * @param hashes the hashes of the commits
+	 */
+	public void addAll(CommitLog other, Set<String> hashes) throws SQLException {
+		List<String> columns = List.of("hash", "parent", "parent2", "height", "committer", "email", "date", "message");
+		List<Collection<@Nullable Object>> commits = other.database.query((row) -> Row.read(row, columns, 1).values(),
+				"SELECT " + Database.quote(columns) + " FROM vc_commit WHERE hash IN (SELECT value FROM json_each(?))",
+				json(hashes));
+		this.database.updateAll("INSERT OR IGNORE INTO vc_commit (" + Database.quote(columns) + ") VALUES ", commits,
+				"");
+	}
+
+	/**
+	 * Return all commits in this database.
+	 */
+	public CommitGraph graph() throws SQLException {
+		return graph("SELECT * FROM vc_commit");
+	}
+
+	/**
+	 * Return the history of the last commit.
+	 * @param limit the maximum number of commits
+	 */
+	public CommitGraph recentGraph(int limit) throws SQLException {
+		// with IN, the engine would read the whole log
+		return graph("SELECT c.* FROM (SELECT commit_hash FROM dolt_log LIMIT ?) CROSS JOIN vc_commit c "
+				+ "ON c.hash = commit_hash", limit);
+	}
+
+	private CommitGraph graph(String commits, @Nullable Object... parameters) throws SQLException {
+		Map<String, List<String>> parents = new HashMap<>();
+		Map<String, Long> points = new HashMap<>();
+		this.database.forEach((row) -> {
+			String hash = row.getString(1);
+			parents.put(hash, Stream.of(row.getString(2), row.getString(3)).filter(Objects::nonNull).toList());
+			long point = row.getLong(4);
+			if (!row.wasNull()) {
+				points.put(hash, point);
+			}
+		}, "SELECT hash, parent, parent2, (SELECT max(gen) FROM vc_point p WHERE p.hash = c.hash) FROM (" + commits
+				+ ") c", parameters);
+		return new CommitGraph(parents, points);
+	}
+
+	/**
+	 * Return a commit, or {@code null} if this database does not know it.
+	 */
+	public @Nullable Commit find(String hash) throws SQLException {
+		return this.database.first(CommitLog::commit, COMMIT + "vc_commit WHERE hash = ?", hash);
+	}
+
+	/**
+	 * Return whether a commit belongs to the history of the last one.
+	 */
+	public boolean contains(Commit commit) throws SQLException {
+		return this.database.exists("SELECT 1 FROM dolt_log WHERE commit_hash = ?", commit.hash());
+	}
+
+	/**
+	 * Return the commit whose state this database had at an instant, or {@code null} if
+	 * there was none. Commits of merged branches do not count.
+	 */
+	public @Nullable Commit find(Instant instant) throws SQLException {
+		return this.database.first(CommitLog::commit, COMMIT + """
+				vc_commit WHERE hash = (SELECT hash FROM vc_point WHERE since <= ? ORDER BY gen DESC LIMIT 1)""",
+				instant);
+	}
+
+	/**
+	 * Return the history of the last commit, newest first.
+	 */
+	public List<Commit> commits() throws SQLException {
+		return this.database.query(CommitLog::commit,
+				COMMIT + "vc_commit WHERE hash IN (SELECT commit_hash FROM dolt_log) ORDER BY height DESC, date DESC");
+	}
+
+	private static Commit commit(ResultSet row) throws SQLException {
+		List<String> parents = Stream.of(row.getString("parent"), row.getString("parent2"))
+			.filter(Objects::nonNull)
+			.toList();
+		return new Commit(row.getString("hash"), parents,
+				new Author(row.getString("committer"), row.getString("email")), row.getObject("date", Instant.class),
+				row.getString("message"));
+	}
+
+	/**
+	 * Insert a commit after the last one.
+	 * @return the hash of the last one, or {@code null} if there was none
+	 */
+	public @Nullable String insert(Draft draft) throws SQLException {
+		String parent = this.database.value(String.class, """
+				INSERT INTO vc_commit SELECT ?1, last.hash, ?2, coalesce((SELECT max(height) + 1 FROM vc_commit
+					WHERE hash IN (last.hash, ?2)), 0), ?3, ?4, ?5, ?6
+				FROM (SELECT (SELECT hash FROM vc_head) AS hash) last RETURNING parent""", draft.hash(), draft.merged(),
+				draft.author().name(), draft.author().email(), draft.date(), draft.message());
+		addPoint(draft.hash(), draft.date());
+		return parent;
+	}
+
+	/**
+	 * Add a point for the recorded state, which is that of a commit.
+	 */
+	public void addPoint(String hash, Instant since) throws SQLException {
+		this.database.update("INSERT INTO vc_point SELECT coalesce(max(gen) + 1, 0), ?, 1, ? FROM vc_point", hash,
+				since);
+	}
+
+}

@@ -1,0 +1,298 @@
+package io.github.dqlite4j.versions.internal.storage;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+
+/**
+ * Runs SQL on a connection, verbatim: a history keeps and compares values as they are
+ * stored.
+ */
+public final class Database {
+
+	private static final String TRANSACTION_IS_OPEN = "25001";
+
+	/**
+	 * The maximum number of parameters of a statement with a list of rows.
+	 */
+	private static final int PARAMETERS = 8_000;
+
+	private final Connection connection;
+
+	/**
+	 * Create an instance for a connection, which the caller closes.
+	 */
+	public Database(Connection connection) {
+		this.connection = connection;
+	}
+
+	/**
+	 * Quote the name of a table or column.
+	 */
+	public static String quote(String name) {
+		return Quoting.name(name);
+	}
+
+	/**
+	 * Quote the names of columns and join them by commas.
+	 */
+	public static String quote(Collection<String> names) {
+		return names.stream().map(Database::quote).collect(Collectors.joining(", "));
+	}
+
+	/**
+	 * Run definitions, in one request if a transaction is open. The semicolons are on
+	 * lines of their own, because a definition may end with a comment.
+	 */
+	public void define(Collection<String> definitions) throws SQLException {
+		run(String.join("\n;\n", definitions));
+	}
+
+	/**
+	 * Run statements without parameters.
+	 */
+	public void run(String... statements) throws SQLException {
+		try (Statement statement = this.connection.createStatement()) {
+			for (String sql : statements) {
+				statement.execute(SqlParser.verbatim(sql));
+			}
+		}
+	}
+
+	/**
+	 * Run a statement, and return the number of changed rows.
+	 */
+	public int update(String sql, @Nullable Object... parameters) throws SQLException {
+		try (PreparedStatement statement = prepare(sql, parameters)) {
+			return statement.executeUpdate();
+		}
+	}
+
+	/**
+	 * Insert rows with as few statements as possible. Constraints can't replace or ignore
+	 * other rows.
+	 * @param table the quoted name of the table
+	 * @param columns the columns
+	 * @param rows the values of each row
+	 */
+	public void insert(String table, Collection<String> columns, List<? extends Collection<@Nullable Object>> rows)
+			throws SQLException {
+		updateAll("INSERT OR ABORT INTO " + table + " (" + quote(columns) + ") VALUES ", rows, "");
+	}
+
+	/**
+	 * Run a statement that contains a list of rows, several times if there are many.
+	 * @param before the SQL before the list
+	 * @param rows the values of each row
+	 * @param after the SQL after the list
+	 * @return the number of changed rows
+	 */
+	public int updateAll(String before, List<? extends Collection<@Nullable Object>> rows, String after)
+			throws SQLException {
+		if (rows.isEmpty()) {
+			return 0;
+		}
+		int most = Math.min(PARAMETERS / rows.get(0).size(), rows.size());
+		int rest = rows.size() % most;
+		int changed = updateAll(before, rows.subList(0, rows.size() - rest), most, after);
+		return (rest == 0) ? changed
+				: changed + updateAll(before, rows.subList(rows.size() - rest, rows.size()), rest, after);
+	}
+
+	private int updateAll(String before, List<? extends Collection<@Nullable Object>> rows, int atOnce, String after)
+			throws SQLException {
+		String row = "(" + String.join(",", Collections.nCopies(rows.get(0).size(), "?")) + ")";
+		try (PreparedStatement statement = prepare(
+				before + String.join(",", Collections.nCopies(atOnce, row)) + after)) {
+			int changed = 0;
+			for (int i = 0; i < rows.size(); i += atOnce) {
+				int parameter = 1;
+				for (Collection<@Nullable Object> values : rows.subList(i, i + atOnce)) {
+					for (Object value : values) {
+						statement.setObject(parameter++, value);
+					}
+				}
+				changed += statement.executeUpdate();
+			}
+			return changed;
+		}
+	}
+
+	/**
+	 * Convert all rows of a query.
+	 */
+	public <T> List<T> query(SqlFunction<ResultSet, T> row, String sql, @Nullable Object... parameters)
+			throws SQLException {
+		List<T> found = new ArrayList<>();
+		forEach((results) -> found.add(row.apply(results)), sql, parameters);
+		return found;
+	}
+
+	/**
+	 * Pass all rows of a query to an action.
+	 */
+	public void forEach(RowAction action, String sql, @Nullable Object... parameters) throws SQLException {
+		try (PreparedStatement statement = prepare(sql, parameters); ResultSet results = statement.executeQuery()) {
+			while (results.next()) {
+				action.accept(results);
+			}
+		}
+	}
+
+	/**
+	 * Return the first column of all rows.
+	 */
+	public List<String> strings(String sql, @Nullable Object... parameters) throws SQLException {
+		return query((row) -> row.getString(1), sql, parameters);
+	}
+
+	/**
+	 * Convert the first row of a query, or return {@code null} if there is none.
+	 */
+	public <T> @Nullable T first(SqlFunction<ResultSet, T> row, String sql, @Nullable Object... parameters)
+			throws SQLException {
+		List<T> found = query(row, sql, parameters);
+		return found.isEmpty() ? null : found.get(0);
+	}
+
+	/**
+	 * Return the first value of the first row.
+	 * @return the value, or {@code null} if there is no row
+	 */
+	public <T> @Nullable T value(Class<T> type, String sql, @Nullable Object... parameters) throws SQLException {
+		try (PreparedStatement statement = prepare(sql, parameters); ResultSet results = statement.executeQuery()) {
+			return results.next() ? results.getObject(1, type) : null;
+		}
+	}
+
+	/**
+	 * Return whether a query has a row.
+	 */
+	public boolean exists(String query, @Nullable Object... parameters) throws SQLException {
+		return Boolean.TRUE.equals(value(Boolean.class, "SELECT EXISTS (" + query + ")", parameters));
+	}
+
+	private PreparedStatement prepare(String sql, @Nullable Object... parameters) throws SQLException {
+		PreparedStatement statement = this.connection.prepareStatement(SqlParser.verbatim(sql));
+		for (int i = 0; i < parameters.length; i++) {
+			statement.setObject(i + 1, parameters[i]);
+		}
+		return statement;
+	}
+
+	/**
+	 * Return the size of the database in bytes.
+	 */
+	public long size() throws SQLException {
+		Long size = value(Long.class, "SELECT page_count * page_size FROM pragma_page_count, pragma_page_size");
+		return (size != null) ? size : 0;
+	}
+
+	/**
+	 * Run an action in the current transaction, or in a new one.
+	 */
+	public <T> T atomically(Work<T> work) throws SQLException {
+		if (!this.connection.getAutoCommit() || !begin()) {
+			// takes the write lock, so that no other client changes what is read first
+			run("DELETE FROM vc_staged WHERE 0");
+			return work.run();
+		}
+		boolean done = false;
+		try {
+			T result = work.run();
+			done = true;
+			run("COMMIT");
+			return result;
+		}
+		finally {
+			if (!done) {
+				run("ROLLBACK");
+			}
+		}
+	}
+
+	/**
+	 * Begin a transaction with the write lock.
+	 * @return {@code false} if a transaction was already open
+	 */
+	public boolean begin() throws SQLException {
+		try {
+			run("BEGIN IMMEDIATE");
+			return true;
+		}
+		catch (SQLException ex) {
+			if (TRANSACTION_IS_OPEN.equals(ex.getSQLState()) && isInTransaction()) {
+				return false;
+			}
+			throw ex;
+		}
+	}
+
+	private boolean isInTransaction() {
+		try {
+			run("SAVEPOINT vc_open", "RELEASE vc_open");
+			return true;
+		}
+		catch (SQLException ex) {
+			// a savepoint needs a transaction
+			return false;
+		}
+	}
+
+	/**
+	 * An action that may throw an {@code SQLException}.
+	 *
+	 * @param <T> the type of the result
+	 */
+	@FunctionalInterface
+	public interface Work<T> {
+
+		/**
+		 * Run the action.
+		 */
+		T run() throws SQLException;
+
+	}
+
+	/**
+	 * Uses the current row of a result.
+	 */
+	@FunctionalInterface
+	public interface RowAction {
+
+		/**
+		 * Use the row.
+		 */
+		void accept(ResultSet row) throws SQLException;
+
+	}
+
+	/**
+	 * A function that may throw an {@code SQLException}.
+	 *
+	 * @param <A> the type of the argument
+	 * @param <T> the type of the result
+	 */
+	@FunctionalInterface
+	public interface SqlFunction<A, T extends @Nullable Object> {
+
+		/**
+		 * Apply the function.
+		 */
+		T apply(A argument) throws SQLException;
+
+	}
+
+}

@@ -1,0 +1,278 @@
+package io.github.dqlite4j.versions.internal.storage;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The SQL that records and shows the history of a table. When a row changes for the first
+ * time after a commit, a trigger stores its old image in {@code vc_d}, or {@code vc_old =
+ * 0} if there was no row. A commit moves the images that differ from the current row to
+ * {@code vc_h}. An earlier state is therefore the current table, in which each row that
+ * has changed since is replaced by its oldest image since then.
+ * <p>
+ * In the templates, <code>{key and: x.# = t.#}</code> is repeated for each column of the
+ * key and joined by AND instead of a comma. {@code #} is the quoted name of the column
+ * and {@code @} the unquoted one. {@code t} is always the current table, and {@code old}
+ * its row before a change. Columns that it no longer has are NULL.
+ *
+ * @param number the number of the history, which is part of all names
+ * @param name the name of the current table
+ * @param shape the columns and keys of the current table
+ * @param columns all columns of the history, including those that the table no longer has
+ * @param born the number of the first commit with this table
+ */
+record HistoryTable(int number, String name, TableShape shape, Collection<String> columns, long born) {
+
+	private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)( and)?(?:: ([^{}]*))?}");
+
+	private static final Pattern COLUMN = Pattern.compile("[#@]");
+
+	private static final List<String> TABLES = List.of(
+			"CREATE TABLE vc_d_{n} (vc_old INTEGER NOT NULL, {definitions}, PRIMARY KEY ({key: #})) WITHOUT ROWID", """
+					CREATE TABLE vc_h_{n} (vc_gen INTEGER NOT NULL, vc_old INTEGER NOT NULL, {definitions},
+						PRIMARY KEY (vc_gen, {key: #})) WITHOUT ROWID""",
+			"CREATE INDEX vc_x_{n} ON vc_h_{n} ({key: #}, vc_gen)");
+
+	/**
+	 * REPLACE fires no triggers for the rows that it displaces, so the triggers look for
+	 * them first, by each unique index in turn: statements without a loop are much faster
+	 * in the engine. {@code ON CONFLICT DO NOTHING} keeps the first image, because the
+	 * statement that fires a trigger would override OR IGNORE.
+	 */
+	private static final List<String> TRIGGERS = List.of("""
+			CREATE TRIGGER vc_{n}_d BEFORE DELETE ON {table} BEGIN
+			INSERT INTO vc_d_{n} (vc_old, {all: #}) VALUES (1, {all: old.#}) ON CONFLICT DO NOTHING; END""", """
+			CREATE TRIGGER vc_{n}_u BEFORE UPDATE ON {table} BEGIN
+			INSERT INTO vc_d_{n} (vc_old, {all: #}) VALUES (1, {all: old.#}) ON CONFLICT DO NOTHING; END""", """
+			CREATE TRIGGER vc_{n}_v BEFORE UPDATE ON {table} WHEN {moved} BEGIN {keep}
+			INSERT INTO vc_d_{n} (vc_old, {key: #}) SELECT 0, {key: new.#} WHERE NOT ({key and: new.# IS old.#})
+				ON CONFLICT DO NOTHING; END""", """
+			CREATE TRIGGER vc_{n}_b BEFORE INSERT ON {table} WHEN {displaced} BEGIN {keep} END""", """
+			CREATE TRIGGER vc_{n}_i AFTER INSERT ON {table} BEGIN
+			INSERT INTO vc_d_{n} (vc_old, {key: #}) VALUES (0, {key: new.#}) ON CONFLICT DO NOTHING; END""");
+
+	private static final List<String> DISPLACED = List.of("EXISTS (SELECT 1 FROM {table} WHERE ", ")");
+
+	private static final List<String> KEEP = List.of("""
+
+			INSERT INTO vc_d_{n} (vc_old, {all: #}) SELECT 1, {all: t.#} FROM {table} t WHERE\s""",
+			" ON CONFLICT DO NOTHING;");
+
+	/**
+	 * The images that differ from the current row, which a commit moves.
+	 */
+	private static final String WORKING = """
+			CREATE VIEW vc_w_{n} AS SELECT d.* FROM vc_d_{n} d LEFT JOIN {table} t ON {key and: t.# = d.#}
+			WHERE CASE WHEN d.vc_old THEN NOT ({exists} AND {all and: d.# IS t.# COLLATE BINARY}) ELSE {exists} END""";
+
+	/**
+	 * The same images with the current rows.
+	 */
+	private static final String UNCOMMITTED = """
+			CREATE VIEW vc_u_{n} AS SELECT {key: d.# AS "vc_key_@"}, d.vc_old AS vc_from,
+				{all: CASE WHEN d.vc_old THEN d.# END AS "from_@"}, {exists} AS vc_to, {all: t.# AS "to_@"}
+			FROM vc_w_{n} d LEFT JOIN {table} t ON {key and: t.# = d.#}""";
+
+	/**
+	 * The rows that have changed since a commit, as they were then. All parts of the
+	 * union have columns of the same types, so that the engine can use indexes in joins.
+	 */
+	private static final String IMAGES = """
+			CREATE VIEW vc_i_{n} AS SELECT p.gen AS vc_gen, p.hash AS vc_hash, p.live AS vc_live, h.*
+				FROM vc_point p JOIN vc_h_{n} h ON h.vc_gen > p.gen WHERE p.gen >= {born} AND h.vc_old AND NOT EXISTS
+				(SELECT 1 FROM vc_h_{n} x WHERE {key and: x.# = h.#} AND x.vc_gen > p.gen AND x.vc_gen < h.vc_gen)
+			UNION ALL SELECT p.gen, p.hash, p.live, p.gen, d.*
+				FROM vc_point p CROSS JOIN vc_d_{n} d WHERE p.gen >= {born} AND d.vc_old AND NOT EXISTS
+				(SELECT 1 FROM vc_h_{n} x WHERE {key and: x.# = d.#} AND x.vc_gen > p.gen)""";
+
+	private static final String PAST_STATES = "CREATE VIEW vc_s_{n} AS SELECT * FROM vc_i_{n}";
+
+	private static final String UNTOUCHED = """
+
+			UNION ALL SELECT p.gen, p.hash, p.live, p.gen, p.live, {all: t.#}
+				FROM vc_point p CROSS JOIN {table} t WHERE p.gen >= {born}
+				AND NOT EXISTS (SELECT 1 FROM vc_h_{n} x WHERE {key and: x.# = t.#} AND x.vc_gen > p.gen)
+				AND NOT EXISTS (SELECT 1 FROM vc_d_{n} x WHERE {key and: x.# = t.#})""";
+
+	/**
+	 * Each image with the following state of the row: the next image, or the current row.
+	 */
+	private static final String CHANGES = """
+			CREATE VIEW vc_c_{n} AS SELECT {key: h.# AS "vc_key_@"}, h.vc_gen, h.vc_old AS vc_from,
+				{all: CASE WHEN h.vc_old THEN h.# END AS "from_@"}, coalesce(x.vc_old, d.vc_old, {exists}) AS vc_to,
+				{all: CASE WHEN coalesce(x.vc_old, d.vc_old, 1) THEN coalesce(x.#, d.#, t.#) END AS "to_@"}
+			FROM vc_h_{n} h LEFT JOIN vc_h_{n} x ON {key and: x.# = h.#} AND x.vc_gen =
+				(SELECT min(m.vc_gen) FROM vc_h_{n} m WHERE {key and: m.# = h.#} AND m.vc_gen > h.vc_gen)
+			LEFT JOIN vc_d_{n} d ON x.vc_old IS NULL AND {key and: d.# = h.#}""";
+
+	private static final String CURRENT = """
+
+			LEFT JOIN {table} t ON x.vc_old IS NULL AND d.vc_old IS NULL AND {key and: t.# = h.#}""";
+
+	/**
+	 * The views for users. {@code dolt_diff_…} ends with the key of the row, by which the
+	 * engine finds its changes in the index. The last part of its union determines the
+	 * types of the columns, so {@code none} is a row without values.
+	 */
+	private static final List<String> SHOWN = List.of("""
+			CREATE VIEW "dolt_history_{name}" AS SELECT {shown: #}, vc_hash AS commit_hash,
+				(SELECT committer FROM vc_commit WHERE hash = vc_hash) AS committer,
+				(SELECT date FROM vc_commit WHERE hash = vc_hash) AS commit_date
+			FROM vc_s_{n} WHERE vc_live""",
+			"""
+					CREATE VIEW "dolt_diff_{name}" AS
+					SELECT {shown: "to_@"}, 'WORKING' AS to_commit, NULL AS to_commit_date, {shown: "from_@"},
+						(SELECT hash FROM vc_head) AS from_commit, (SELECT date FROM vc_head) AS from_commit_date,
+						CASE WHEN NOT vc_from THEN 'added' WHEN vc_to THEN 'modified' ELSE 'removed' END AS diff_type{row: "vc_key_@" AS #}
+						FROM vc_u_{n}
+					UNION ALL SELECT {shown: "to_@"}, c.hash, c.date, {shown: "from_@"}, f.hash, f.date,
+						CASE WHEN NOT v.vc_from THEN 'added' WHEN v.vc_to THEN 'modified' ELSE 'removed' END{row: v."vc_key_@"}
+						FROM vc_point p JOIN vc_commit c ON c.hash = p.hash JOIN vc_point q ON q.gen = p.gen - 1
+						JOIN vc_commit f ON f.hash = q.hash JOIN vc_c_{n} v ON v.vc_gen = p.gen WHERE p.live
+					UNION ALL SELECT {shown: s.#}, c.hash, c.date, {shown: none.#}, f.hash, f.date, 'added'{row: s.#}
+						FROM vc_s_{n} s LEFT JOIN {table} none ON {key and: none.# = s.#} AND s.vc_live > 1 JOIN vc_commit c ON c.hash = s.vc_hash JOIN vc_point q ON q.gen = {born} - 1
+						JOIN vc_commit f ON f.hash = q.hash WHERE s.vc_gen = {born} AND s.vc_live""",
+			"""
+					CREATE VIEW "dolt_blame_{name}" AS SELECT {key: t.#}, c.hash AS "commit", c.date AS commit_date,
+						c.committer, c.email, c.message
+					FROM {table} t JOIN vc_point p ON p.gen = coalesce((SELECT max(h.vc_gen) FROM vc_h_{n} h
+						JOIN vc_point q ON q.gen = h.vc_gen AND q.live WHERE {key and: h.# = t.#}),
+						(SELECT min(gen) FROM vc_point WHERE gen >= {born}))
+					JOIN vc_commit c ON c.hash = p.hash""");
+
+	private static final List<String> VIEWS = List.of("vc_w_{n}", "vc_u_{n}", "vc_i_{n}", "vc_s_{n}", "vc_c_{n}",
+			"dolt_history_{name}", "dolt_diff_{name}", "dolt_blame_{name}");
+
+	/**
+	 * Return the statements that create the tables of the history.
+	 */
+	List<String> create() {
+		return TABLES.stream().map(this::fill).toList();
+	}
+
+	/**
+	 * Return the statements that start to record the current table and include it in the
+	 * views.
+	 */
+	List<String> attach() {
+		List<String> templates = new ArrayList<>(TRIGGERS);
+		templates.addAll(List.of(WORKING, UNCOMMITTED, IMAGES, PAST_STATES + UNTOUCHED, CHANGES + CURRENT));
+		templates.addAll(SHOWN);
+		return templates.stream().map(this::fill).toList();
+	}
+
+	/**
+	 * Return the statements that stop recording, so that the table can be changed or
+	 * dropped.
+	 */
+	List<String> detach() {
+		List<String> statements = new ArrayList<>();
+		List.of("d", "u", "v", "b", "i")
+			.forEach((trigger) -> statements.add("DROP TRIGGER IF EXISTS vc_" + this.number + "_" + trigger));
+		VIEWS.forEach((view) -> statements.add("DROP VIEW IF EXISTS "
+				+ Database.quote(view.replace("{n}", Integer.toString(this.number)).replace("{name}", this.name))));
+		return statements;
+	}
+
+	/**
+	 * Return the statements that recreate the trigger for inserted rows.
+	 */
+	List<String> renewInsertTrigger() {
+		return List.of(fill("DROP TRIGGER IF EXISTS vc_{n}_i"), fill(TRIGGERS.get(TRIGGERS.size() - 1)));
+	}
+
+	/**
+	 * Return the statements that show the history of a table that is not recorded. All of
+	 * its rows have images, and the shape has no columns.
+	 */
+	List<String> showPast() {
+		return List.of(fill(IMAGES), fill(PAST_STATES), fill(CHANGES));
+	}
+
+	/**
+	 * Return the statement that marks all rows without an image as new since the last
+	 * commit.
+	 */
+	String markNewRows() {
+		return fill(
+				"INSERT INTO vc_d_{n} (vc_old, {key: #}) SELECT 0, {key: t.#} FROM {table} t WHERE 1 ON CONFLICT DO NOTHING");
+	}
+
+	/**
+	 * Replace the placeholders of a template.
+	 */
+	String fill(String template) {
+		return PLACEHOLDER.matcher(template).replaceAll((match) -> Matcher.quoteReplacement(value(match)));
+	}
+
+	private String value(MatchResult match) {
+		Set<String> key = this.shape.key().keySet();
+		return switch (match.group(1)) {
+			case "n" -> Integer.toString(this.number);
+			case "name" -> this.name.replace("\"", "\"\"");
+			case "table" -> Database.quote(this.name);
+			case "born" -> Long.toString(this.born);
+			case "exists" ->
+				this.shape.columns().isEmpty() ? "0" : "(t." + Database.quote(key.iterator().next()) + " IS NOT NULL)";
+			case "definitions" -> this.columns.stream().map(this.shape::definition).collect(Collectors.joining(", "));
+			case "displaced" -> displaced(DISPLACED, " OR ");
+			case "keep" -> displaced(KEEP, "");
+			case "moved" -> repeat(this.shape.conditional() ? this.shape.columns() : unique(), " OR ",
+					"new.# IS NOT old.# COLLATE BINARY");
+			case "key" -> repeat(key, match);
+			case "row" -> this.shape.isKeyless() ? "" : ", " + repeat(key, match);
+			case "live" -> repeat(this.shape.columns(), match);
+			case "shown" -> repeat(this.shape.isKeyless() ? this.shape.columns().subList(1, this.shape.columns().size())
+					: this.shape.columns(), match);
+			default -> repeat(this.columns, match);
+		};
+	}
+
+	private String repeat(Collection<String> names, MatchResult match) {
+		return repeat(names, (match.group(2) != null) ? " AND " : ", ", match.group(3));
+	}
+
+	private String repeat(Collection<String> names, String separator, String text) {
+		return names.stream()
+			.map((column) -> COLUMN
+				.matcher(this.shape.columns().contains(column) ? text : text.replaceAll("\\b(t|old)[.]#", "NULL"))
+				.replaceAll((match) -> Matcher.quoteReplacement(
+						match.group().equals("#") ? Database.quote(column) : column.replace("\"", "\"\""))))
+			.collect(Collectors.joining(separator));
+	}
+
+	private Set<String> unique() {
+		Set<String> columns = new LinkedHashSet<>(this.shape.key().keySet());
+		this.shape.unique().forEach((index) -> columns.addAll(index.keySet()));
+		return columns;
+	}
+
+	/**
+	 * Repeat a template for each unique index, with a condition for the row that a new
+	 * one displaces from it.
+	 * @param template the text before and after the condition
+	 */
+	private String displaced(List<String> template, String separator) {
+		List<String> conditions = new ArrayList<>();
+		conditions.add(repeat(this.shape.key().keySet(), " AND ", "# = new.#"));
+		for (Map<String, String> index : this.shape.unique()) {
+			conditions.add(index.entrySet()
+				.stream()
+				.map((column) -> repeat(List.of(column.getKey()), "", "# = new.#" + column.getValue()))
+				.collect(Collectors.joining(" AND ")));
+		}
+		String before = fill(template.get(0));
+		return conditions.stream()
+			.map((condition) -> before + condition + template.get(1))
+			.collect(Collectors.joining(separator));
+	}
+
+}

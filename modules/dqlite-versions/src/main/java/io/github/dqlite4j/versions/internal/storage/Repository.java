@@ -1,0 +1,378 @@
+package io.github.dqlite4j.versions.internal.storage;
+
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.versions.Author;
+import io.github.dqlite4j.versions.Commit;
+import io.github.dqlite4j.versions.TableStatus;
+
+/**
+ * The versions of a branch, in its database.
+ */
+public final class Repository {
+
+	public static final String UNVERSIONED_TABLES = """
+			SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT GLOB 'sqlite_*' AND name NOT GLOB 'vc_*'
+			AND name NOT GLOB 'dolt_*' AND name NOT IN (SELECT name FROM vc_live UNION ALL SELECT name FROM vc_virtual)""";
+
+	private static final String UNFINISHED = "SELECT 1 FROM dolt_status UNION ALL SELECT 1 FROM vc_staged";
+
+	private final Database database;
+
+	private final History history;
+
+	private final TrackedSchema schema;
+
+	private final CommitLog log;
+
+	/**
+	 * Create an instance for a database that already has versions.
+	 */
+	public Repository(Database database) {
+		this.database = database;
+		this.history = new History(database);
+		this.schema = new TrackedSchema(database);
+		this.log = new CommitLog(database);
+	}
+
+	/**
+	 * Open the versions of a database. If it has none, create them with a first commit
+	 * without tables.
+	 */
+	public static Repository open(Database database) throws SQLException {
+		Repository repository = new Repository(database);
+		if (!isInitialized(database)) {
+			repository.initialize();
+		}
+		return repository;
+	}
+
+	/**
+	 * Return whether a database has versions.
+	 */
+	public static boolean isInitialized(Database database) throws SQLException {
+		return database.exists("SELECT 1 FROM sqlite_schema WHERE name = 'vc_live' "
+				+ "AND EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'vc_conflict')");
+	}
+
+	private void initialize() throws SQLException {
+		boolean begun = this.database.begin();
+		String end = "ROLLBACK";
+		try {
+			// another client may do the same
+			this.database.run(VersionTables.FIRST);
+			boolean initialized = isInitialized(this.database);
+			if (!initialized && this.database.exists("SELECT 1 FROM sqlite_schema WHERE name = 'vc_live'")) {
+				this.database.define(VersionTables.UPGRADE);
+			}
+			else if (!initialized) {
+				this.database.define(VersionTables.CREATE);
+				this.schema.recreateSummaries();
+				// the draft of the next commit may already exist
+				this.log.insert(Draft.of(new Author("dqlite", ""), "Initialize data repository")
+					.at(Instant.now().minusSeconds(1)));
+			}
+			end = "COMMIT";
+		}
+		finally {
+			if (begun) {
+				this.database.run(end);
+			}
+		}
+	}
+
+	/**
+	 * Return the database of the branch.
+	 */
+	public Database database() {
+		return this.database;
+	}
+
+	/**
+	 * Return the earlier states.
+	 */
+	public History history() {
+		return this.history;
+	}
+
+	/**
+	 * Return the present tables.
+	 */
+	public TrackedSchema schema() {
+		return this.schema;
+	}
+
+	/**
+	 * Return the commits.
+	 */
+	public CommitLog log() {
+		return this.log;
+	}
+
+	/**
+	 * Return the uncommitted changes in tables that were committed before.
+	 */
+	public List<RowChanges> uncommitted() throws SQLException {
+		List<RowChanges> changes = new ArrayList<>();
+		for (SchemaObject table : this.schema.live()) {
+			if (table.history() != 0) {
+				changes.add(this.history.uncommitted(table));
+			}
+		}
+		return changes;
+	}
+
+	/**
+	 * Return the tables with uncommitted changes.
+	 */
+	public List<TableStatus> status() throws SQLException {
+		return this.database.query((row) -> new TableStatus(row.getString(1), row.getBoolean(2), row.getString(3)),
+				"SELECT * FROM dolt_status");
+	}
+
+	/**
+	 * Stage a table for the next commit.
+	 */
+	public void add(String table) throws SQLException {
+		String name = this.database.value(String.class, """
+				SELECT table_name FROM dolt_status WHERE table_name = ?1 COLLATE NOCASE
+				UNION ALL SELECT name FROM vc_live WHERE name = ?1 COLLATE NOCASE""", table);
+		if (name == null) {
+			throw new SQLException("There is no table '" + table + "' with versions", "55000");
+		}
+		this.database.update("INSERT OR IGNORE INTO vc_staged VALUES (?)", name);
+	}
+
+	/**
+	 * Stage tables for the next commit.
+	 */
+	public void add(Staging staging) throws SQLException {
+		this.database.update("INSERT OR IGNORE INTO vc_staged " + staging.query());
+	}
+
+	/**
+	 * Unstage a table, and return 1 if it was staged.
+	 */
+	public int unstage(String table) throws SQLException {
+		return this.database.update("DELETE FROM vc_staged WHERE name = ? COLLATE NOCASE", table);
+	}
+
+	/**
+	 * Unstage all tables.
+	 */
+	public void unstage() throws SQLException {
+		this.database.run("DELETE FROM vc_staged");
+	}
+
+	/**
+	 * Discard the history of tables that were dropped by clients without this module. It
+	 * is incomplete, and the views that use these tables fail.
+	 */
+	public void discardBrokenHistory() throws SQLException {
+		if (this.database.exists("""
+				SELECT 1 FROM sqlite_schema WHERE name GLOB 'vc_w_*' AND substr(name, 6) NOT IN
+				(SELECT substr(name, 4, length(name) - 5) FROM sqlite_schema WHERE name GLOB 'vc_*_d')""")) {
+			this.database.atomically(this.schema::detectChanges);
+		}
+	}
+
+	/**
+	 * Save the rows of tables with a new unique index, which the triggers do not
+	 * consider.
+	 */
+	public void detachIndexed() throws SQLException {
+		for (String table : this.database.strings("""
+				SELECT name FROM vc_live WHERE history <> 0 AND name IN (SELECT tbl_name FROM vc_live
+				WHERE type = 'index' AND sql LIKE 'CREATE UNIQUE%'
+				AND sql NOT IN (SELECT sql FROM vc_schema WHERE gone IS NULL))""")) {
+			detach(table);
+		}
+	}
+
+	/**
+	 * Save the rows of a table before its definition changes.
+	 */
+	public void detach(String table) throws SQLException {
+		discardBrokenHistory();
+		for (SchemaObject object : this.schema.live()) {
+			if (object.history() != 0 && object.name().equalsIgnoreCase(table)) {
+				// in databases of the engine, only the number of pages is right
+				Long size = this.database.value(Long.class,
+						"SELECT pageno * page_size FROM dbstat, pragma_page_size WHERE name = ? AND aggregate = 1",
+						object.name());
+				Capacity.require("The old state of table " + table, (size != null) ? size : 0, this.database.size());
+				this.database.atomically(() -> {
+					this.schema.detach(object);
+					return true;
+				});
+			}
+		}
+	}
+
+	/**
+	 * Make a commit, in the current transaction if there is one.
+	 * @return the commit, or an empty {@code Optional} if there is nothing to commit
+	 */
+	public Optional<Commit> commit(Staging staging, Draft draft) throws SQLException {
+		return this.database.atomically(() -> {
+			Commit made = this.log.find(draft.hash());
+			if (made != null) {
+				return Optional.of(made);
+			}
+			Set<String> redefined = this.schema.detectChanges();
+			Optional<Commit> added = commit(tables(staging), redefined, draft);
+			unstage();
+			return added;
+		});
+	}
+
+	private Optional<Commit> commit(List<String> tables, Set<String> redefined, Draft draft) throws SQLException {
+		if (tables.isEmpty() && !draft.allowsEmpty()) {
+			return Optional.empty();
+		}
+		this.schema.record(this.log.lastPoint() + 1, tables, redefined);
+		return Optional.of(add(draft));
+	}
+
+	/**
+	 * Commit what is uncommitted in the tables that a difference will change, so that it
+	 * can be applied while the application writes, and in redefined tables.
+	 * @param draft the draft of the commit that will contain the difference
+	 * @param affected whether the difference changes a table
+	 * @return whether there was anything to commit
+	 */
+	public boolean commitBefore(Draft draft, Predicate<String> affected) throws SQLException {
+		if (tables(Staging.KNOWN).isEmpty()) {
+			return false;
+		}
+		Set<String> redefined = this.schema.detectChanges();
+		List<String> tables = tables(Staging.KNOWN).stream()
+			.filter((table) -> affected.test(table) || redefined.contains(table))
+			.toList();
+		String message = "Changes before \"" + draft.message() + '"';
+		boolean committed = commit(tables, redefined, Draft.of(draft.author(), message).at(draft.date())).isPresent();
+		this.database.run("DELETE FROM vc_staged WHERE name NOT IN (SELECT table_name FROM dolt_status)");
+		return committed;
+	}
+
+	/**
+	 * Add a commit for the recorded state.
+	 */
+	public Commit add(Draft draft) throws SQLException {
+		return draft.after(Objects.requireNonNull(this.log.insert(draft)));
+	}
+
+	/**
+	 * Return the names of the tables that a commit would include.
+	 */
+	public List<String> tables(Staging staging) throws SQLException {
+		return this.database.strings(staging.query());
+	}
+
+	/**
+	 * Let a copy of a database start from a commit. Tables without versions are emptied,
+	 * and tables that were never committed are dropped.
+	 */
+	public void startFrom(String hash) throws SQLException {
+		List<String> unversioned = this.database.strings(UNVERSIONED_TABLES);
+		if (this.log.head().hash().equals(hash) && unversioned.isEmpty() && !this.database.exists(UNFINISHED)) {
+			return;
+		}
+		this.database.run("PRAGMA foreign_keys=OFF");
+		this.database.atomically(() -> {
+			for (String table : unversioned) {
+				this.database.run("DELETE FROM " + Database.quote(table));
+			}
+			reset(hash);
+			dropNew(Set.of());
+			return true;
+		});
+	}
+
+	/**
+	 * Reset all tables to a commit, and discard uncommitted changes. If it is not the
+	 * last point, a new one is added, so that the reset can be undone.
+	 */
+	public void reset(String hash) throws SQLException {
+		long point = this.log.requirePoint(hash);
+		long last = this.log.lastPoint();
+		unstage();
+		Set<SchemaObject> target = this.history.schema(point);
+		Set<String> tables = this.schema.committedTables(target);
+		Set<String> redefined = install(target, tables, point);
+		if (point == last) {
+			this.schema.reattach(last, tables);
+		}
+		else {
+			Set<String> changed = new HashSet<>(redefined);
+			changed.addAll(tables(Staging.KNOWN));
+			this.schema.record(last + 1, changed, redefined);
+			this.log.addPoint(hash, Instant.now());
+			// each commit in the log is live at its first point
+			this.database.run("""
+					UPDATE vc_point SET live = NOT live WHERE live <> (hash IN (SELECT commit_hash FROM dolt_log)
+						AND gen = (SELECT min(gen) FROM vc_point p WHERE p.hash = vc_point.hash))""");
+		}
+	}
+
+	private Set<String> install(Set<SchemaObject> target, Set<String> tables, long point) throws SQLException {
+		return this.schema.install(target, tables, point, Set.of(), () -> {
+			this.schema.restoreRows(point, tables);
+			return true;
+		});
+	}
+
+	/**
+	 * Discard the uncommitted changes of a table.
+	 */
+	public void restore(String table) throws SQLException {
+		long last = this.log.lastPoint();
+		Set<SchemaObject> target = this.history.schema(last);
+		target.removeIf((object) -> !object.table().equalsIgnoreCase(table));
+		Set<String> tables = target.stream().map(SchemaObject::table).collect(Collectors.toSet());
+		install(target, tables, last);
+		this.schema.reattach(last, tables);
+		unstage(table);
+	}
+
+	/**
+	 * Drop tables and views that were never committed.
+	 * @param names their names, or an empty collection for all
+	 */
+	public void dropNew(Collection<String> names) throws SQLException {
+		Set<String> found = status().stream()
+			.filter((table) -> table.status().equals("new table"))
+			.map(TableStatus::table)
+			.filter((table) -> names.isEmpty() || names.stream().anyMatch(table::equalsIgnoreCase))
+			.collect(Collectors.toSet());
+		for (SchemaObject object : this.schema.live()) {
+			if (found.contains(object.name())) {
+				this.database.run(object.drop());
+			}
+		}
+	}
+
+	/**
+	 * Delete all points before the earliest point of the commits.
+	 */
+	public void deleteBefore(Set<String> commits) throws SQLException {
+		long first = this.log.lastPoint();
+		for (String hash : commits) {
+			Long point = this.log.point(hash);
+			first = (point != null) ? Math.min(first, point) : first;
+		}
+		this.database.update("DELETE FROM vc_point WHERE gen < ?", first);
+		this.schema.deleteBefore(first);
+	}
+
+}

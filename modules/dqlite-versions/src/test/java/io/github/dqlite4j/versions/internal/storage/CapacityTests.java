@@ -1,0 +1,21 @@
+package io.github.dqlite4j.versions.internal.storage;
+
+import java.sql.SQLException;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for {@link Capacity}.
+ */
+class CapacityTests {
+
+	@Test
+	void copyThatExceedsTheLimitIsRejected() throws SQLException {
+		Capacity.require("It", 200 << 20, 250 << 20);
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> Capacity.require("It", 201 << 20, 250 << 20))
+			.withMessageContaining("It needs 201 MiB in addition to the existing 250 MiB");
+	}
+
+}
