@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
@@ -33,6 +34,8 @@ final class Comparisons {
 	private static final Pattern JUMPS = Pattern.compile(
 			"[/%]|\\b(ROUND|FLOOR|CEIL|CEILING|TRUNC|MOD|CASE|IIF|NULLIF)\\b|\\bAS\\s+\\w*(INT|\\s*\\()",
 			Pattern.CASE_INSENSITIVE);
+
+	private static final Pattern POSITION = Pattern.compile("[-+(\\s]*+\\d++[)\\s]*+");
 
 	private Comparisons() {
 	}
@@ -93,6 +96,7 @@ final class Comparisons {
 			.allMatch((value) -> value.known() != null || value.column() != null && value.type().scale() == 0);
 		boolean withText = operands.stream().anyMatch((value) -> value.is(Kind.TEXT) && value.column() != null);
 		boolean withKnown = operands.stream().anyMatch((value) -> value.known() != null);
+		boolean asDigits = (onlyDigits || comparesDigitsWithDigits(operands)) && context.hasFunctions();
 		List<String> forms = new ArrayList<>();
 		for (Value value : operands) {
 			if (withText && value.known() != null) {
@@ -101,7 +105,7 @@ final class Comparisons {
 			else if (asStored) {
 				forms.add((value.known() != null) ? context.derive(value, Comparisons::shortest) : value.sql());
 			}
-			else if ((onlyDigits || comparesDigitsWithDigits(operands)) && context.hasFunctions()) {
+			else if (asDigits) {
 				boolean ready = value.is(Form.DIGITS) && value.known() == null;
 				String digits = ready ? value.sql() : DecimalSql.digits(context, value).sql();
 				forms.add(forms.isEmpty() ? digits + DecimalSql.COLLATION : digits);
@@ -236,6 +240,16 @@ final class Comparisons {
 			return indexed;
 		}
 		return (value.isIndexedColumn() && !value.is(Form.DIGITS)) ? value.sql() : group(context, value);
+	}
+
+	/**
+	 * Keep the engine from taking a term of ORDER BY or GROUP BY for the number of a
+	 * column. It folds conditions such as {@code 'a' IS NULL} to an integer first.
+	 */
+	static String noPosition(Expression term, Value value, String key) {
+		boolean folds = value.is(Kind.BOOLEAN) && value.column() == null && value.indexed() == null;
+		boolean became = !key.equals(term.place().text()) && POSITION.matcher(key).matches();
+		return (folds || became) ? "coalesce(" + key + ", NULL)" : key;
 	}
 
 	/**

@@ -86,7 +86,8 @@ final class Expressions {
 
 	void putOrder(Splice text, List<Expression> order) throws SQLException {
 		for (Expression term : order) {
-			text.put(term, Comparisons.order(this.context, of(term)));
+			Value value = of(term);
+			text.put(term, Comparisons.noPosition(term, value, Comparisons.order(this.context, value)));
 		}
 	}
 

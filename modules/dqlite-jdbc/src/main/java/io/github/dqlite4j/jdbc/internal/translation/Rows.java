@@ -90,8 +90,8 @@ final class Rows {
 		expressions.put(this.text, select.where());
 		for (Expression term : select.groups()) {
 			Value item = item(term, results, scope, false);
-			this.text.put(term,
-					key(term, item, Comparisons.group(this.context, (item != null) ? item : expressions.of(term))));
+			Value value = (item != null) ? item : expressions.of(term);
+			this.text.put(term, key(term, value, item != null, Comparisons.group(this.context, value)));
 		}
 		expressions.put(this.text, select.having());
 		for (Expression.Window window : select.windows()) {
@@ -99,8 +99,8 @@ final class Rows {
 		}
 		for (Expression term : (this.query.parts().size() == 1) ? this.query.order() : List.<Expression>of()) {
 			Value item = item(term, results, scope, true);
-			this.text.put(term,
-					key(term, item, Comparisons.order(this.context, (item != null) ? item : expressions.of(term))));
+			Value value = (item != null) ? item : expressions.of(term);
+			this.text.put(term, key(term, value, item != null, Comparisons.order(this.context, value)));
 		}
 		if (select.distinct()) {
 			distinct(results);
@@ -129,9 +129,9 @@ final class Rows {
 	/**
 	 * A term that names a result column goes on naming it, where that is enough.
 	 */
-	private static String key(Expression term, @Nullable Value item, String key) {
-		if (item == null) {
-			return key;
+	private static String key(Expression term, Value item, boolean isResult, String key) {
+		if (!isResult) {
+			return Comparisons.noPosition(term, item, key);
 		}
 		return key.equals(item.sql()) ? term.place().text()
 				: key.equals(item.sql() + DecimalSql.COLLATION) ? term.place().text() + DecimalSql.COLLATION : key;
