@@ -55,14 +55,17 @@ class ArchitectureTests {
 			Map.entry("jdbc.metadata", "protocol jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.nesting", "protocol client.net client jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.syntax", "jdbc.type jdbc.sql jdbc.internal.text"),
+			Map.entry("jdbc.internal.columns",
+					"jdbc.type jdbc.sql jdbc.metadata jdbc.internal.values jdbc.internal.syntax"),
 			Map.entry("jdbc.internal.translation",
-					"jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.internal.values jdbc.internal.syntax"),
+					"jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.values jdbc.internal.syntax "
+							+ "jdbc.internal.columns"),
 			Map.entry("jdbc.internal.schema", "jdbc.sql"),
 			Map.entry("jdbc.execution",
 					"protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.nesting"),
 			Map.entry("jdbc",
 					"protocol client.tls client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution "
-							+ "jdbc.internal.translation jdbc.internal.schema"));
+							+ "jdbc.internal.columns jdbc.internal.translation jdbc.internal.schema"));
 
 	@ArchTest
 	void packagesOnlyUseAllowedPackages(JavaClasses classes) {

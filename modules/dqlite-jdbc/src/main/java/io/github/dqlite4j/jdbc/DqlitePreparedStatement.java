@@ -28,7 +28,7 @@ import java.util.Calendar;
 import java.util.List;
 
 import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.jdbc.internal.translation.TypedText;
+import io.github.dqlite4j.jdbc.internal.columns.TypedText;
 import io.github.dqlite4j.jdbc.sql.ForeignSql;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.type.ParameterConverter;

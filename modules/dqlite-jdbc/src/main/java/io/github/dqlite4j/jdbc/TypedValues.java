@@ -12,7 +12,7 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.Calendar;
 
-import io.github.dqlite4j.jdbc.internal.translation.SqlType;
+import io.github.dqlite4j.jdbc.internal.columns.SqlType;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
 import io.github.dqlite4j.jdbc.metadata.CatalogType;
 import io.github.dqlite4j.jdbc.type.ColumnReader;

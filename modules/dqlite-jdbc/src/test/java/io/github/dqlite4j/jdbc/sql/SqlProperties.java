@@ -10,11 +10,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.columns.Table;
+import io.github.dqlite4j.jdbc.internal.columns.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementSplitter;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.Table;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
-import io.github.dqlite4j.jdbc.internal.translation.TypedText;
 import io.github.dqlite4j.protocol.DatabaseName;
 
 import static org.assertj.core.api.Assertions.assertThat;

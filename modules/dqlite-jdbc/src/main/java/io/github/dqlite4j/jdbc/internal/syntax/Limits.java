@@ -30,6 +30,10 @@ public final class Limits {
 	 */
 	public static final int TABLES = 200;
 
+	private static final int GROWTH = 100;
+
+	private static final int SHORT_TEXT = 1_000_000;
+
 	private Limits() {
 	}
 
@@ -41,6 +45,15 @@ public final class Limits {
 	public static SQLException exceeded(String how) {
 		return SqlExceptions.state("The statement is too complex: it " + how + ". Divide it, or begin it with "
 				+ SqlParser.VERBATIM + " to run it by the rules of SQLite", "54001");
+	}
+
+	/**
+	 * Some rules repeat an operand, so a text could double with each level.
+	 */
+	public static void requireProportion(int length, String original) throws SQLException {
+		if (length > SHORT_TEXT && length / GROWTH > original.length()) {
+			throw exceeded("would become more than " + GROWTH + " times as long");
+		}
 	}
 
 }

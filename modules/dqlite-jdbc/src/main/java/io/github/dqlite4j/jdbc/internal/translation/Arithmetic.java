@@ -2,8 +2,10 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
 
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.columns.TimeValue;
+import io.github.dqlite4j.jdbc.internal.columns.TypedText;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;

@@ -11,9 +11,12 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.columns.Slot;
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.columns.Table;
+import io.github.dqlite4j.jdbc.internal.columns.TimeValue;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
-import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +30,6 @@ final class Context {
 	 * The engine refuses a tree of expressions that is higher than 1000.
 	 */
 	private static final int MAX_DEPTH = 1100;
-
-	private static final int GROWTH = 100;
-
-	private static final int SHORT_TEXT = 1_000_000;
 
 	private static final int LONGEST_INDEXED = 1000;
 
@@ -175,15 +174,6 @@ final class Context {
 
 	void ascend(int levels) {
 		this.depth -= levels;
-	}
-
-	/**
-	 * Some rules repeat an operand, so a text could double with each level.
-	 */
-	static void requireProportion(int length, String original) throws SQLException {
-		if (length > SHORT_TEXT && length / GROWTH > original.length()) {
-			throw Limits.exceeded("would become more than " + GROWTH + " times as long");
-		}
 	}
 
 	List<Slot> slots() {

@@ -3,8 +3,10 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.sql.SQLException;
 import java.util.Map;
 
+import io.github.dqlite4j.jdbc.internal.columns.SqlType;
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.columns.TypedText;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 

@@ -6,8 +6,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.columns.SqlType;
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.Limits;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +61,7 @@ final class Expressions {
 	}
 
 	private Value checked(Expression expression, Value value) throws SQLException {
-		Context.requireProportion(value.sql().length(), expression.place().sql());
+		Limits.requireProportion(value.sql().length(), expression.place().sql());
 		// the engine passes a collation on from any operand, however deep
 		boolean inherits = (expression instanceof Expression.Call || expression instanceof Expression.Case
 				|| expression instanceof Expression.Cast) && (value.is(Kind.TEXT) || value.is(Kind.UNKNOWN))

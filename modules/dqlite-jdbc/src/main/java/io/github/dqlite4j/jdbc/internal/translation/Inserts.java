@@ -9,9 +9,12 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.columns.Slot;
+import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -85,7 +88,7 @@ final class Inserts {
 				: null;
 		if (expression == null) {
 			if (column.defaultValue() == null && this.assignments.needsValue(column)) {
-				throw Assignments.nullInKey(column.fullName());
+				throw Slot.nullInKey(column.fullName());
 			}
 			return;
 		}

@@ -6,6 +6,7 @@ import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 
 /**
  * Translates comparisons, BETWEEN, IN and LIKE, also of rows.

@@ -3,7 +3,8 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.columns.Table;
 import org.jspecify.annotations.Nullable;
 
 /**

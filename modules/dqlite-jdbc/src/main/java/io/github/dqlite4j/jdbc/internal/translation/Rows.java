@@ -7,9 +7,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
-import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,7 +5,10 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.columns.Slot;
+import io.github.dqlite4j.jdbc.internal.columns.SqlType;
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.columns.TypedText;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,8 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
-import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.columns.SqlType;
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.columns.Table;
 import org.jspecify.annotations.Nullable;
 
 /**

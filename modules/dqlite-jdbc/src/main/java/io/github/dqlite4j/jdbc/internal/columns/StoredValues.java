@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.translation;
+package io.github.dqlite4j.jdbc.internal.columns;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
-import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param name its name, for errors
  * @param strict whether to refuse a value that is not valid
  */
-record StoredValues(SqlType type, String name, boolean strict) implements Slot.Conversion {
+public record StoredValues(SqlType type, String name, boolean strict) implements Slot.Conversion {
 
 	/**
 	 * The number of decimal digits that a double always preserves.
@@ -40,14 +40,14 @@ record StoredValues(SqlType type, String name, boolean strict) implements Slot.C
 	/**
 	 * Return whether a text may stand for a value of a kind that is stored otherwise.
 	 */
-	static boolean hasSpellings(Kind kind) {
+	public static boolean hasSpellings(Kind kind) {
 		return kind == Kind.BOOLEAN || kind == Kind.UUID || kind == Kind.BYTEA;
 	}
 
 	/**
 	 * Return the digits to which a column rounds times, or -1.
 	 */
-	static int digits(SqlType type, boolean strict) {
+	public static int digits(SqlType type, boolean strict) {
 		return (strict && type.kind() != Kind.DATE && type.size() < MICROSECONDS) ? type.size() : -1;
 	}
 
@@ -72,7 +72,7 @@ record StoredValues(SqlType type, String name, boolean strict) implements Slot.C
 	 * Convert a parameter. PostgreSQL refuses a text for a time, a boolean or a UUID, and
 	 * programs that bind one here expect to read it back as it is.
 	 */
-	@Nullable Object ofParameter(Object value) throws SQLException {
+	public @Nullable Object ofParameter(Object value) throws SQLException {
 		boolean spelled = this.type.kind().isTemporal() || hasSpellings(this.type.kind());
 		return (value instanceof String && spelled && !this.strict) ? value : apply(value);
 	}
@@ -93,7 +93,7 @@ record StoredValues(SqlType type, String name, boolean strict) implements Slot.C
 	/**
 	 * Return the number that a text stands for, or else the text.
 	 */
-	static Object numberIfAny(Object value) throws SQLException {
+	public static Object numberIfAny(Object value) throws SQLException {
 		Object plain = TypedText.plain(value);
 		return (plain instanceof String && isNumber(plain)) ? Decimals.number(Decimals.of(plain)) : plain;
 	}
@@ -143,7 +143,7 @@ record StoredValues(SqlType type, String name, boolean strict) implements Slot.C
 	/**
 	 * Return the bytes that a literal stands for, or the text if it stands for itself.
 	 */
-	static Object bytes(String literal, Kind kind) throws SQLException {
+	public static Object bytes(String literal, Kind kind) throws SQLException {
 		if (HEX.matcher(literal).matches()) {
 			return HexFormat.of().parseHex(literal, 2, literal.length());
 		}

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.translation;
+package io.github.dqlite4j.jdbc.internal.columns;
 
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record SqlType(Kind kind, int size, int scale, boolean keepsText) {
 
-	static final SqlType UNKNOWN = of(Kind.UNKNOWN);
+	public static final SqlType UNKNOWN = of(Kind.UNKNOWN);
 
 	private static final Pattern SIZE = Pattern.compile("\\(\\s*+(\\d{1,9})\\s*+(?:,\\s*+(\\d{1,4})\\s*+)?\\)");
 
@@ -26,18 +26,24 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText) {
 
 	private static final Pattern TEXT = Pattern.compile("CHAR|CLOB|TEXT");
 
-	static SqlType of(Kind kind) {
+	/**
+	 * Return the type of a kind without any limit.
+	 */
+	public static SqlType of(Kind kind) {
 		return new SqlType(kind, -1, -1, false);
 	}
 
-	static SqlType decimal(int scale) {
+	/**
+	 * Return the type of decimals with a scale, or with any if that is -1.
+	 */
+	public static SqlType decimal(int scale) {
 		return new SqlType(Kind.DECIMAL, -1, scale, false);
 	}
 
 	/**
 	 * Return the type for a declaration such as {@code numeric(12, 2)}.
 	 */
-	static SqlType declared(String declaration) {
+	public static SqlType declared(String declaration) {
 		Matcher sizes = SIZE.matcher(declaration);
 		boolean sized = sizes.find();
 		int size = sized ? Integer.parseInt(sizes.group(1)) : -1;
@@ -109,7 +115,10 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText) {
 		/** A parameter such as {@code Timestamp}: both a local time and an instant. */
 		MOMENT;
 
-		boolean isTemporal() {
+		/**
+		 * Return whether the values are dates or times.
+		 */
+		public boolean isTemporal() {
 			return this == DATE || this == TIME || this == TIMESTAMP || this == INSTANT || this == MOMENT;
 		}
 

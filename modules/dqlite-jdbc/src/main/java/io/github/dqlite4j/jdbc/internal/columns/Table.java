@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.translation;
+package io.github.dqlite4j.jdbc.internal.columns;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -95,7 +95,7 @@ public final class Table {
 	 * Return a text that is equal for expressions that the engine matches with each
 	 * other.
 	 */
-	static String signature(Expression expression) {
+	public static String signature(Expression expression) {
 		Expression bare = expression;
 		while (bare instanceof Expression.Group group && group.items().size() == 1) {
 			bare = group.items().get(0);
@@ -113,7 +113,10 @@ public final class Table {
 		return String.join(" ", words);
 	}
 
-	String name() {
+	/**
+	 * Return the name without quotes.
+	 */
+	public String name() {
 		return this.name;
 	}
 
@@ -125,29 +128,41 @@ public final class Table {
 		return this.columns;
 	}
 
-	@Nullable Column column(String columnName) {
+	/**
+	 * Find a column by its name, in any case.
+	 */
+	public @Nullable Column column(String columnName) {
 		return this.columns.stream()
 			.filter((column) -> column.name.equalsIgnoreCase(columnName))
 			.findAny()
 			.orElse(null);
 	}
 
-	List<Statement.Index> indexes() {
+	/**
+	 * Return the indexes that CREATE INDEX has made.
+	 */
+	public List<Statement.Index> indexes() {
 		return this.indexes;
 	}
 
 	/**
 	 * Return the {@link #signature signatures} of the expressions in indexes.
 	 */
-	Set<String> indexedExpressions() {
+	public Set<String> indexedExpressions() {
 		return this.indexedExpressions;
 	}
 
-	Statement.@Nullable Derived view() {
+	/**
+	 * Return the definition if this is a view.
+	 */
+	public Statement.@Nullable Derived view() {
 		return this.view;
 	}
 
-	boolean hasRowid() {
+	/**
+	 * Return whether the table was defined without WITHOUT ROWID.
+	 */
+	public boolean hasRowid() {
 		return this.hasRowid;
 	}
 

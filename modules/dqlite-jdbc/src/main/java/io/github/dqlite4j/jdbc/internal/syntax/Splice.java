@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.translation;
+package io.github.dqlite4j.jdbc.internal.syntax;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -6,39 +6,51 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.syntax.Place;
-
 /**
  * A text in which some places are replaced.
  */
-final class Splice {
+public final class Splice {
 
 	private final Place whole;
 
 	private final List<Map.Entry<Place, String>> replacements = new ArrayList<>();
 
-	Splice(Place whole) {
+	/**
+	 * Start with a text in which nothing is replaced.
+	 */
+	public Splice(Place whole) {
 		this.whole = whole;
 	}
 
-	Splice put(Place place, String text) {
+	/**
+	 * Replace a place that overlaps no other one.
+	 */
+	public Splice put(Place place, String text) {
 		this.replacements.add(Map.entry(place, text));
 		return this;
 	}
 
-	Splice put(Expression expression, String text) {
+	/**
+	 * Replace an expression.
+	 */
+	public Splice put(Expression expression, String text) {
 		return put(expression.place(), text);
 	}
 
-	Splice put(List<? extends Expression> expressions, List<String> texts) {
+	/**
+	 * Replace each expression with the text at its index.
+	 */
+	public Splice put(List<? extends Expression> expressions, List<String> texts) {
 		for (int i = 0; i < expressions.size(); i++) {
 			put(expressions.get(i), texts.get(i));
 		}
 		return this;
 	}
 
-	String text() throws SQLException {
+	/**
+	 * Return the text with all replacements.
+	 */
+	public String text() throws SQLException {
 		this.replacements.sort(Comparator.comparingInt((replacement) -> replacement.getKey().start()));
 		StringBuilder text = new StringBuilder();
 		int copied = this.whole.start();
@@ -47,7 +59,7 @@ final class Splice {
 			text.append(this.whole.sql(), copied, place.start());
 			append(text, place, replacement.getValue());
 			copied = place.end();
-			Context.requireProportion(text.length(), this.whole.sql());
+			Limits.requireProportion(text.length(), this.whole.sql());
 		}
 		return text.append(this.whole.sql(), copied, this.whole.end()).toString();
 	}

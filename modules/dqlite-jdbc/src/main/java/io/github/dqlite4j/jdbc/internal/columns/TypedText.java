@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.translation;
+package io.github.dqlite4j.jdbc.internal.columns;
 
 import java.math.BigDecimal;
 import java.sql.Timestamp;
@@ -8,7 +8,7 @@ import java.time.temporal.TemporalAccessor;
 import java.util.Calendar;
 import java.util.List;
 
-import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.metadata.CatalogType;
 import org.jspecify.annotations.Nullable;
 
@@ -92,18 +92,24 @@ public record TypedText(Kind kind, String text, @Nullable Instant instant) {
 		return (value == null) ? 0 : (value instanceof Double) ? 2 : 1;
 	}
 
-	static TypedText decimal(String text) {
+	/**
+	 * Return a decimal with the given digits.
+	 */
+	public static TypedText decimal(String text) {
 		return new TypedText(Kind.DECIMAL, text, null);
 	}
 
 	/**
 	 * Return a value as the engine gets it.
 	 */
-	static Object plain(Object value) {
+	public static Object plain(Object value) {
 		return (value instanceof TypedText typed) ? typed.text : value;
 	}
 
-	static Kind kindOf(@Nullable Object value) {
+	/**
+	 * Return what the value of a parameter is.
+	 */
+	public static Kind kindOf(@Nullable Object value) {
 		if (value instanceof Long) {
 			return Kind.INTEGER;
 		}

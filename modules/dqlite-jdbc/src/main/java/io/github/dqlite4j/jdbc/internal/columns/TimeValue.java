@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.translation;
+package io.github.dqlite4j.jdbc.internal.columns;
 
 import java.sql.SQLException;
 import java.time.DateTimeException;
@@ -9,7 +9,7 @@ import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Objects;
 
-import io.github.dqlite4j.jdbc.internal.translation.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
 import io.github.dqlite4j.jdbc.type.TemporalText;
@@ -21,15 +21,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value a text or a {@link TypedText}
  */
-record TimeValue(Object value) {
+public record TimeValue(Object value) {
 
-	static final int DATE_LENGTH = 10;
+	public static final int DATE_LENGTH = 10;
 
-	static final int TIME_LENGTH = 18;
+	public static final int TIME_LENGTH = 18;
 
-	static final int TIMESTAMP_LENGTH = 29;
+	public static final int TIMESTAMP_LENGTH = 29;
 
-	static boolean isUtc(ZoneId zone) {
+	/**
+	 * Return whether a zone never has an offset.
+	 */
+	public static boolean isUtc(ZoneId zone) {
 		return zone.normalized().equals(ZoneOffset.UTC);
 	}
 
@@ -41,7 +44,7 @@ record TimeValue(Object value) {
 	 * Return what a column of a type stores, or the value itself if it is no such time.
 	 * @param name the name for an error instead of that
 	 */
-	Object stored(Kind type, int digits, @Nullable String name) throws SQLException {
+	public Object stored(Kind type, int digits, @Nullable String name) throws SQLException {
 		Object plain = TypedText.plain(this.value);
 		if (digits < 0 && (kind() == type || type == Kind.TIMESTAMP && kind() == Kind.MOMENT)) {
 			return plain;
@@ -57,21 +60,21 @@ record TimeValue(Object value) {
 	/**
 	 * Return the date and time as they are written, without an offset.
 	 */
-	Object wall(@Nullable String name) throws SQLException {
+	public Object wall(@Nullable String name) throws SQLException {
 		return Objects.requireNonNull(Conversions.convert(TypedText.plain(this.value), "wall", -1, name));
 	}
 
 	/**
 	 * Return the date and time in UTC, without an offset.
 	 */
-	Object utc(@Nullable String name) throws SQLException {
+	public Object utc(@Nullable String name) throws SQLException {
 		return Objects.requireNonNull(Conversions.convert(instant(), "utc", -1, name));
 	}
 
 	/**
 	 * Return the local time of an instant.
 	 */
-	String local() {
+	public String local() {
 		Instant instant = TemporalText.parse(TypedText.plain(this.value).toString()).offsetDateTime().toInstant();
 		return TemporalText.of(LocalDateTime.ofInstant(instant, ZoneId.systemDefault()));
 	}
@@ -86,7 +89,10 @@ record TimeValue(Object value) {
 				: TemporalText.of(Zones.instant(parts.dateTime(), ZoneId.systemDefault()));
 	}
 
-	static TemporalText.@Nullable Parts parse(Object value) {
+	/**
+	 * Return the parts of a date or time, or {@code null} for any other value.
+	 */
+	public static TemporalText.@Nullable Parts parse(Object value) {
 		try {
 			return (value instanceof String text) ? TemporalText.parse(text) : null;
 		}
