@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.TableDefinition.Column;
 import io.github.dqlite4j.jdbc.sql.TableDefinition.Key;
 import io.github.dqlite4j.jdbc.sql.TableDefinition.Span;
@@ -169,7 +170,8 @@ public final class GeneratedIds {
 					+ sql.substring(column.end());
 		}
 		return start + without(identity.clause(), sql, column.typeSpan().end(), column.end())
-				+ " PRIMARY KEY AUTOINCREMENT" + sql.substring(column.end(), key.start()) + sql.substring(key.end());
+				+ ((key.name() != null) ? " CONSTRAINT " + Quoting.name(key.name()) : "") + " PRIMARY KEY AUTOINCREMENT"
+				+ sql.substring(column.end(), key.start()) + sql.substring(key.end());
 	}
 
 	/**

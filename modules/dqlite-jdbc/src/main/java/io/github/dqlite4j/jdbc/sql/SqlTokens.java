@@ -137,6 +137,69 @@ public final class SqlTokens {
 	}
 
 	/**
+	 * Return whether several words follow, without skipping them.
+	 */
+	public boolean isAt(String... words) {
+		boolean found = skip(words);
+		this.position -= found ? words.length : 0;
+		return found;
+	}
+
+	/**
+	 * Skip the current token if it is one of several keywords.
+	 */
+	public boolean skipAny(Set<String> words) {
+		boolean found = isAny(words);
+		this.position += found ? 1 : 0;
+		return found;
+	}
+
+	/**
+	 * Go back to an earlier {@link #position()}.
+	 */
+	public void returnTo(int earlier) {
+		this.position = earlier;
+	}
+
+	/**
+	 * Return the text from an earlier {@link #start()} to the last token that was read.
+	 */
+	public String since(int start) {
+		return this.sql.substring(start, Math.max(start, previousEnd()));
+	}
+
+	/**
+	 * Return the text of all remaining tokens, and skip them.
+	 */
+	public String takeRest() {
+		int start = start();
+		while (!isAtEnd()) {
+			next();
+		}
+		return since(start);
+	}
+
+	/**
+	 * Return the text of each item in parentheses, and skip them.
+	 * @return the items in order; empty if there are no parentheses, or nothing in them
+	 */
+	public List<String> takeItems() {
+		List<String> items = new ArrayList<>();
+		if (skip('(') && !skip(')')) {
+			do {
+				int start = start();
+				while (!isAtEndOfItem()) {
+					skipOne();
+				}
+				items.add(since(start));
+			}
+			while (skip(','));
+			skip(')');
+		}
+		return items;
+	}
+
+	/**
 	 * Skip one token, if there is one.
 	 */
 	public void next() {
@@ -189,7 +252,10 @@ public final class SqlTokens {
 	 */
 	public String takeQualifiedName() {
 		String name = takeName();
-		return skip('.') ? takeName() : name;
+		while (skip('.')) {
+			name = takeName();
+		}
+		return name;
 	}
 
 	/**

@@ -104,7 +104,7 @@ final class TableReader {
 
 	private void readName() {
 		this.name = this.tokens.takeName();
-		if (this.tokens.skip('.')) {
+		while (this.tokens.skip('.')) {
 			this.temporary |= this.name.equalsIgnoreCase("temp");
 			this.name = this.tokens.takeName();
 		}

@@ -1,0 +1,90 @@
+package io.github.dqlite4j.jdbc.sql;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.TableDefinition.Column;
+import io.github.dqlite4j.jdbc.sql.TableDefinition.Constraint;
+import io.github.dqlite4j.jdbc.sql.TableDefinition.Span;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a column of an enum is stored: with the type {@code ENUM_TEXT "mood"}, or
+ * {@code ENUM_TEXT} if the enum has no name, and a CHECK that lists the labels.
+ */
+public final class EnumColumn {
+
+	/**
+	 * The first word of the type.
+	 */
+	public static final String TYPE = "ENUM_TEXT";
+
+	/**
+	 * Breaks the letters INT in the name of an enum, which would make SQLite store the
+	 * label {@code '01'} as a number.
+	 */
+	public static final String BREAK = "|";
+
+	private static final Pattern IN_INT = Pattern.compile("(?<=in)(?=t)", Pattern.CASE_INSENSITIVE);
+
+	private static final String CHECK = "values of the enum ";
+
+	private EnumColumn() {
+	}
+
+	/**
+	 * Return the declared type.
+	 * @param name the name of the enum, or {@code null} if the column lists the labels
+	 */
+	public static String type(@Nullable String name) {
+		return (name != null) ? TYPE + " " + Quoting.name(IN_INT.matcher(name).replaceAll(BREAK)) : TYPE;
+	}
+
+	/**
+	 * Return the constraint, which must be the last one of its column.
+	 * @param name what an error calls the enum
+	 * @param column the name of the column
+	 * @param labels the labels in their order
+	 */
+	public static String check(String name, String column, List<String> labels) {
+		return "CONSTRAINT " + Quoting.name(CHECK + name) + " CHECK (" + Quoting.identifier(column) + " IN ("
+				+ labels.stream().map(Quoting::literal).collect(Collectors.joining(", ")) + "))";
+	}
+
+	/**
+	 * Return whether a constraint belongs to the type of its column.
+	 */
+	public static boolean isCheck(Constraint constraint) {
+		String name = constraint.name();
+		return constraint.kind().equals("CHECK") && name != null && name.startsWith(CHECK);
+	}
+
+	/**
+	 * Return the name of the enum in a declared type, or {@code null} if there is none.
+	 */
+	public static @Nullable String name(String declaredType) {
+		SqlTokens tokens = new SqlTokens(declaredType);
+		return (tokens.skip(TYPE) && !tokens.isAtEnd()) ? tokens.takeName().replace(BREAK, "") : null;
+	}
+
+	/**
+	 * Return the labels of a column in their order; none if it is not of an enum.
+	 * @param sql the stored definition of the table
+	 * @param column one of its columns
+	 */
+	public static List<String> labels(String sql, Column column) {
+		for (Constraint constraint : column.constraints()) {
+			Span expression = constraint.expression();
+			if (isCheck(constraint) && expression != null) {
+				SqlTokens tokens = new SqlTokens(expression.of(sql));
+				tokens.next();
+				tokens.skip("IN");
+				return tokens.takeItems().stream().map((label) -> new SqlTokens(label).takeName()).toList();
+			}
+		}
+		return List.of();
+	}
+
+}
