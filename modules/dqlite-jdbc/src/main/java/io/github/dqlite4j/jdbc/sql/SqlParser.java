@@ -99,7 +99,11 @@ public final class SqlParser {
 			return known;
 		}
 		SqlParser parser = new SqlParser(sql);
-		parser.run();
+		String plain = parser.run();
+		if (plain != null) {
+			parser = new SqlParser(plain);
+			parser.run();
+		}
 		List<SqlStatement> statements = List.copyOf(parser.statements);
 		if (sql.length() <= MAX_CACHED_LENGTH) {
 			if (parsed.size() >= MAX_CACHED) {
@@ -121,7 +125,12 @@ public final class SqlParser {
 		return parser.texts;
 	}
 
-	private void run() {
+	/**
+	 * Read the text.
+	 * @return the text to read instead, if this one has strings or comments that the
+	 * engine would not understand
+	 */
+	private @Nullable String run() {
 		SqlTokenizer tokenizer = new SqlTokenizer(this.sql);
 		StatementEnd end = new StatementEnd();
 		Draft draft = new Draft();
@@ -134,7 +143,11 @@ public final class SqlParser {
 				draft.add(token);
 			}
 		}
+		if (tokenizer.unclosed() >= 0 && this.sql.startsWith("/*", tokenizer.unclosed())) {
+			draft.addUnclosedComment(tokenizer.unclosed());
+		}
 		finish(draft);
+		return tokenizer.plain();
 	}
 
 	private void finish(Draft draft) {
@@ -188,11 +201,28 @@ public final class SqlParser {
 				case WORD -> addWord(token);
 				case PARAMETER -> this.parameters.next(token.text());
 				case SYMBOL -> addSymbol(token.sql().charAt(token.start()));
-				case QUOTED_NAME, LITERAL -> trackPragmaName(token);
+				case QUOTED_NAME -> trackPragmaName(token);
+				case LITERAL -> addLiteral(token);
 				default -> {
 				}
 			}
 			this.previous = token;
+		}
+
+		private void addLiteral(SqlToken token) {
+			trackPragmaName(token);
+			// all other escapes are replaced before the text is read again
+			addTrait(SqlStatement.Trait.INVALID_ESCAPE,
+					Character.toUpperCase(token.sql().charAt(token.start())) == 'E');
+		}
+
+		private void addUnclosedComment(int position) {
+			boolean hidesCondition = "UPDATE".equals(this.mainVerb) || "DELETE".equals(this.mainVerb);
+			if (hidesCondition || SqlParser.this.sql.indexOf(';', position) >= 0) {
+				this.traits.add(SqlStatement.Trait.UNCLOSED_COMMENT);
+				this.start = (this.start < 0) ? position : this.start;
+				this.end = SqlParser.this.sql.length();
+			}
 		}
 
 		private boolean isBehind(char symbol) {

@@ -86,6 +86,17 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 		OPTIMIZES,
 
 		/**
+		 * Ends in a comment that is never closed, and may hide a condition or another
+		 * statement.
+		 */
+		UNCLOSED_COMMENT,
+
+		/**
+		 * Has an {@code E'…'} with an escape that gives no character.
+		 */
+		INVALID_ESCAPE,
+
+		/**
 		 * Is part of a text that begins with {@link SqlParser#VERBATIM}.
 		 */
 		VERBATIM,

@@ -1,5 +1,7 @@
 package io.github.dqlite4j.jdbc.sql;
 
+import java.util.Objects;
+
 /**
  * A token of SQL text.
  *
@@ -26,7 +28,8 @@ public record SqlToken(String sql, Type type, int start, int end) {
 		QUOTED_NAME,
 
 		/**
-		 * A string or BLOB literal.
+		 * A string or BLOB literal. After {@link SqlParser#parse}, every string has the
+		 * form {@code '…'}.
 		 */
 		LITERAL,
 
@@ -80,6 +83,9 @@ public record SqlToken(String sql, Type type, int start, int end) {
 		String text = text();
 		if (this.type != Type.QUOTED_NAME && this.type != Type.LITERAL || text.length() < 2) {
 			return text;
+		}
+		if (this.type == Type.LITERAL && Strings.isForeign(text)) {
+			return Objects.requireNonNullElse(Strings.value(text), text);
 		}
 		String quote = text.substring(text.length() - 1);
 		String content = text.substring(1, text.length() - 1);

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+
 /**
  * Rejects statements that would crash a node, make a database unusable, or silently lose
  * data.
@@ -48,6 +50,13 @@ public final class StatementGuard {
 	 * the alternative
 	 */
 	public static void check(SqlStatement statement) throws SQLException {
+		if (statement.has(SqlStatement.Trait.UNCLOSED_COMMENT)) {
+			throw SqlExceptions.syntax("A comment begins with /* and hides the rest of the text: close it with */",
+					"42601");
+		}
+		if (statement.has(SqlStatement.Trait.INVALID_ESCAPE)) {
+			throw refused(statement, "an escape in E'…' gives NUL or no character of UTF-8; write a backslash as \\\\");
+		}
 		List<String> words = statement.words();
 		switch (words.isEmpty() ? "" : words.get(0)) {
 			case "PRAGMA" -> checkPragma(statement);

@@ -46,7 +46,7 @@ final class RandomSql {
 			"--", "/*", "*/", "/", "*", "-", "\n", " ", "?", "?0", "?999999", ":", "::", "$a(", "@", "x'", "1e", "+",
 			"é", "\0", "\uFEFF", " end", " begin ", "create trigger ", "explain ", " select ", " constraint ",
 			" not null ", " default ", " identity", " primary key", " for update", " fetch first ", " rows ",
-			" having ", "§");
+			" having ", "§", "$$", "$a$", "E'", "\\", "\r", "#");
 
 	private static final int MAX_RULES = 60;
 

@@ -84,19 +84,18 @@ final class SqlProperties {
 	}
 
 	/**
-	 * Line by line, a text has the same statements as in one piece, and only semicolons
-	 * are lost.
+	 * In any pieces, a script has the same statements as for the driver, and only
+	 * semicolons are lost.
 	 */
 	static void checkSplitter(String text) {
 		List<String> whole = SqlParser.split(text + "\n");
-		StatementSplitter splitter = new StatementSplitter();
-		List<String> byLine = new ArrayList<>();
-		for (String line : text.split("\n", -1)) {
-			byLine.addAll(splitter.add(line));
+		assertThat(StatementSplitterTests.split(text, 1)).isEqualTo(StatementSplitterTests.split(text, 1000));
+		List<StatementSplitter.Part> parts = StatementSplitter.split(text + "\n");
+		if (text.indexOf('\r') < 0 && !text.toUpperCase(Locale.ROOT).contains("DELIMITER")
+				&& parts.stream().allMatch(StatementSplitter.Part::isStatement)) {
+			assertThat(parts).map((part) -> words(part.text()))
+				.containsExactlyElementsOf(whole.stream().map(SqlProperties::words).toList());
 		}
-		byLine.add(splitter.takeRest());
-		assertThat(byLine.stream().map(SqlProperties::words).filter((words) -> !words.isEmpty()))
-			.containsExactlyElementsOf(whole.stream().map(SqlProperties::words).toList());
 		assertThat(whole.stream().flatMap((each) -> words(each).stream()).filter((word) -> !word.equals(";")))
 			.containsExactlyElementsOf(words(text).stream().filter((word) -> !word.equals(";")).toList());
 		assertThat(SqlParser.split(text.substring(0, StatementSplitter.endOfFirst(text)))).hasSizeLessThan(2);

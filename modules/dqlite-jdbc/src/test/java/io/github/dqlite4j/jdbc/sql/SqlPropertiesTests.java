@@ -50,8 +50,7 @@ class SqlPropertiesTests {
 			"create trigger t begin ~select 1;\n~end" })
 	void linesAreScannedOnce(String form) {
 		String statement = repeat(form, 1_000_000);
-		StatementSplitter splitter = new StatementSplitter();
-		assertThat((statement + ";").lines().flatMap((line) -> splitter.add(line).stream()).map(String::length))
+		assertThat(StatementSplitter.split(statement + ";")).map((part) -> part.text().length())
 			.containsExactly(statement.length());
 	}
 

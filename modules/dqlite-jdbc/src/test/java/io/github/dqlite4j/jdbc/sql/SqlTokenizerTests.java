@@ -51,6 +51,10 @@ class SqlTokenizerTests {
 			['"`--/*]    | QUOTED_NAME
 			'--"`[/*'    | LITERAL
 			""           | QUOTED_NAME
+			$$a;'b$$     | LITERAL
+			$f$a$$;$f$   | LITERAL
+			E'a\\';''b'  | LITERAL
+			N'a;b'       | LITERAL
 			""")
 	void quotedTextIsOneToken(String sql, String type) {
 		assertThat(tokens(sql)).containsExactly(type + " " + sql);
@@ -71,7 +75,7 @@ class SqlTokenizerTests {
 
 	@Test
 	void commentsAndWhitespaceAreIgnored() {
-		assertThat(tokens("\ufeff -- a;'\n b /* c;' \n */ d\t\r\n\f e--\r still\n/**/f/*")).containsExactly("WORD b",
+		assertThat(tokens("\ufeff -- a;'\n b /* c;' \n */ d\t\r\n\f e-- x\r/**/f/*")).containsExactly("WORD b",
 				"WORD d", "WORD e", "WORD f");
 		assertThat(tokens("a /*/ b */ c")).containsExactly("WORD a", "WORD c");
 		assertThat(tokens("a/* /* */ b")).containsExactly("WORD a", "WORD b");
@@ -103,6 +107,12 @@ class SqlTokenizerTests {
 	void parameterPrefixWithoutNameIsASymbol() {
 		assertThat(tokens(": @ $ :: ")).containsExactly("SYMBOL :", "SYMBOL @", "SYMBOL $", "SYMBOL :", "SYMBOL :");
 		assertThat(tokens(":")).containsExactly("SYMBOL :");
+	}
+
+	@Test
+	void castIsTwoSymbols() {
+		assertThat(tokens("a::int ?::t(1)")).containsExactly("WORD a", "SYMBOL :", "SYMBOL :", "WORD int",
+				"PARAMETER ?", "SYMBOL :", "SYMBOL :", "WORD t", "SYMBOL (", "NUMBER 1", "SYMBOL )");
 	}
 
 	@Test

@@ -6,6 +6,7 @@ import java.io.PrintWriter;
 import java.sql.SQLException;
 
 import io.github.dqlite4j.jdbc.internal.syntax.StatementSplitter;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementSplitter.Part;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.FailureReporter;
 
@@ -41,29 +42,27 @@ final class Script {
 	 * @throws IOException if the script can't be read
 	 */
 	int run(String name, BufferedReader text) throws ScriptFailure, IOException {
-		StatementSplitter splitter = new StatementSplitter();
-		int number = 0;
-		for (String line = text.readLine(); line != null; line = text.readLine()) {
-			number++;
-			if (!splitter.isInStatement() && ShellCommands.isCommand(line)) {
-				String command = line;
-				attempt(name, number, () -> this.commands.run(command));
-				if (this.commands.isDone()) {
-					return this.status;
-				}
-				continue;
+		StatementSplitter splitter = new StatementSplitter(text);
+		for (Part part = splitter.next(); part != null; part = splitter.next()) {
+			Part current = part;
+			attempt(name, part.line(), () -> run(current));
+			if (this.commands.isDone()) {
+				break;
 			}
-			for (String statement : splitter.add(line)) {
-				attempt(name, number, () -> this.runner.run(statement));
-			}
-		}
-		String rest = splitter.takeRest();
-		if (!rest.isEmpty()) {
-			// the last statement may lack its semicolon; if it is incomplete, the engine
-			// reports it
-			attempt(name, number, () -> this.runner.run(rest));
 		}
 		return this.status;
+	}
+
+	private void run(Part part) throws SQLException, IOException, ScriptFailure {
+		if (part.isStatement()) {
+			this.runner.run(part.text());
+		}
+		else if (part.kind() != StatementSplitter.Kind.COMMAND) {
+			throw new IllegalArgumentException(part.problem());
+		}
+		else if (!part.isWithoutEffect()) {
+			this.commands.run(part.text());
+		}
 	}
 
 	private void attempt(String name, int line, Step step) throws ScriptFailure {

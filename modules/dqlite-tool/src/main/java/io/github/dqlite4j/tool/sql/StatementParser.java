@@ -1,6 +1,7 @@
 package io.github.dqlite4j.tool.sql;
 
 import io.github.dqlite4j.jdbc.internal.syntax.StatementSplitter;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementSplitter.Kind;
 import org.jline.reader.EOFError;
 import org.jline.reader.ParsedLine;
 import org.jline.reader.Parser;
@@ -17,9 +18,9 @@ final class StatementParser implements Parser {
 	@Override
 	public ParsedLine parse(String line, int cursor, ParseContext context) {
 		if (context == ParseContext.ACCEPT_LINE && !ShellCommands.isCommand(line)) {
-			StatementSplitter splitter = new StatementSplitter();
-			line.lines().forEach(splitter::add);
-			if (splitter.isInStatement()) {
+			if (StatementSplitter.split(line)
+				.stream()
+				.anyMatch((part) -> part.kind() == Kind.UNTERMINATED || part.kind() == Kind.UNCLOSED)) {
 				throw new EOFError(-1, -1, "the semicolon at the end of the statement is missing");
 			}
 		}
