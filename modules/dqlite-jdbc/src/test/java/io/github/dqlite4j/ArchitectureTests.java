@@ -52,7 +52,7 @@ class ArchitectureTests {
 			Map.entry("jdbc.internal.backup", ""), Map.entry("jdbc.internal.values", "jdbc.type"),
 			Map.entry("jdbc.type", "protocol client.tls client.net client.leader"), Map.entry("jdbc.internal.text", ""),
 			Map.entry("jdbc.sql", "protocol jdbc.type jdbc.internal.text"),
-			Map.entry("jdbc.metadata", "protocol jdbc.sql jdbc.internal.text"),
+			Map.entry("jdbc.metadata", "protocol jdbc.internal.hook jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.nesting", "protocol client.net client jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.syntax", "jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.columns",
@@ -61,11 +61,12 @@ class ArchitectureTests {
 					"jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.values jdbc.internal.syntax "
 							+ "jdbc.internal.columns"),
 			Map.entry("jdbc.internal.schema", "jdbc.sql"),
+			Map.entry("jdbc.internal.hook", "client jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.execution",
 					"protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.nesting"),
 			Map.entry("jdbc",
 					"protocol client.tls client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution "
-							+ "jdbc.internal.columns jdbc.internal.translation jdbc.internal.schema"));
+							+ "jdbc.internal.hook jdbc.internal.columns jdbc.internal.translation jdbc.internal.schema"));
 
 	@ArchTest
 	void packagesOnlyUseAllowedPackages(JavaClasses classes) {

@@ -8,7 +8,8 @@ import io.github.dqlite4j.client.ConnectionOptions;
 /**
  * Opens connections to databases with versions, and can run statements that the engine
  * does not support. Loaded with {@link java.util.ServiceLoader} if a URL has {@code
- * versions=true}.
+ * versions=true}. To take part in statements, an extension returns a plain connection
+ * {@link io.github.dqlite4j.jdbc.internal.hook.HookableConnection#withHook with a hook}.
  */
 public interface ConnectionExtension {
 

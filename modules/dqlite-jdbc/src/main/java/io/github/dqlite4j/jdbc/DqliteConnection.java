@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.dqlite4j.client.Cluster;
@@ -38,6 +39,10 @@ import io.github.dqlite4j.jdbc.execution.Reading;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.execution.Transaction;
+import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
+import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
+import io.github.dqlite4j.jdbc.internal.hook.StatementHook;
+import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.JdbcEscapes;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -59,7 +64,7 @@ import org.jspecify.annotations.Nullable;
  * This class and those of its statements are public only so that libraries can call the
  * methods of JDBC by reflection.
  */
-public final class DqliteConnection implements CatalogConnection, DqliteWrapper {
+public final class DqliteConnection implements CatalogConnection, HookableConnection, DqliteWrapper {
 
 	/**
 	 * The client info that exempts transactions from the node's limit on idle time while
@@ -82,13 +87,13 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 
 	private final SequenceStatements sequences;
 
-	private final ReentrantLock lock = new ReentrantLock();
+	private final ReentrantLock lock;
 
-	private final Set<DqliteStatement> statements = ConcurrentHashMap.newKeySet();
+	private final Set<DqliteStatement> statements;
 
-	private final ColumnOrigins origins = new ColumnOrigins(this);
+	private final ColumnOrigins origins;
 
-	private final Properties clientInfo = new Properties();
+	private final Properties clientInfo;
 
 	private int savepoints;
 
@@ -100,14 +105,39 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 	 */
 	private boolean textRolledBack;
 
-	private volatile boolean closed;
+	private final AtomicBoolean closed;
+
+	private final @Nullable HookedStatements hooked;
 
 	private DqliteConnection(SessionHolder sessions) {
 		this.sessions = sessions;
+		this.lock = new ReentrantLock();
+		this.statements = ConcurrentHashMap.newKeySet();
+		this.origins = new ColumnOrigins(this);
+		this.clientInfo = new Properties();
+		this.closed = new AtomicBoolean();
+		this.hooked = null;
 		this.executor = new StatementExecutor(sessions, this.lock);
 		this.translations = new Translations(this.executor, sessions);
 		this.sequences = new SequenceStatements(this);
 		this.loan = new PoolLoan(this, sessions, this.statements);
+	}
+
+	/**
+	 * Create a connection that shares everything with another one, but has a hook.
+	 */
+	private DqliteConnection(DqliteConnection plain, StatementHook hook) {
+		this.sessions = plain.sessions;
+		this.lock = plain.lock;
+		this.statements = plain.statements;
+		this.origins = plain.origins;
+		this.clientInfo = plain.clientInfo;
+		this.closed = plain.closed;
+		this.hooked = new HookedStatements(hook);
+		this.executor = plain.executor;
+		this.translations = plain.translations;
+		this.sequences = plain.sequences;
+		this.loan = plain.loan;
 	}
 
 	/**
@@ -140,6 +170,66 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 		return new DqliteConnection(sessions);
 	}
 
+	@Override
+	public Connection withHook(StatementHook hook) throws SQLException {
+		requireOpen();
+		return new DqliteConnection(this, hook);
+	}
+
+	@Override
+	public TransactionState transactionState() throws SQLException {
+		Transaction transaction = this.executor.transaction();
+		return locked(() -> !transaction.isActive() ? TransactionState.NONE
+				: transaction.hasOnlyRead() ? TransactionState.READING : TransactionState.WRITING);
+	}
+
+	@Override
+	public void moveTo(Connection other) throws SQLException {
+		Cluster target = other.unwrap(DqliteConnection.class).sessions.cluster();
+		locked(() -> {
+			if (this.executor.transaction().isActive()) {
+				throw SqlExceptions.state("The database can't change in a transaction: commit or roll back", "25001");
+			}
+			for (DqliteStatement statement : this.statements) {
+				statement.closeCursors();
+			}
+			this.sequences.close();
+			this.origins.clear();
+			this.sessions.moveTo(target);
+			return true;
+		});
+	}
+
+	/**
+	 * Return what has to run a statement, or {@code null} for the usual path.
+	 */
+	@Nullable HookedStatements hookFor(SqlStatement statement) {
+		return (this.hooked != null && this.hooked.concerns(statement)) ? this.hooked : null;
+	}
+
+	boolean returnsRows(SqlStatement statement) {
+		return statement.kind().returnsRows() || this.hooked != null && this.hooked.hook().returnsRows(statement);
+	}
+
+	CatalogAdditions catalogAdditions(@Nullable String tablePattern) throws SQLException {
+		return (this.hooked != null) ? this.hooked.hook().catalog(tablePattern) : CatalogAdditions.NONE;
+	}
+
+	String url() {
+		return DqliteUrl.format((this.hooked != null) ? this.hooked.hook().options() : options());
+	}
+
+	@Override
+	public <T> T unwrap(Class<T> type) throws SQLException {
+		return (this.hooked != null && !type.isInstance(this) && isWrapperFor(type))
+				? type.cast(this.hooked.hook().api()) : DqliteWrapper.super.unwrap(type);
+	}
+
+	@Override
+	public boolean isWrapperFor(Class<?> type) {
+		return type.isInstance(this) || this.hooked != null && type.isInstance(this.hooked.hook().api());
+	}
+
 	StatementExecutor executor() {
 		return this.executor;
 	}
@@ -161,7 +251,7 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 	}
 
 	void requireOpen() throws SQLException {
-		if (this.closed) {
+		if (this.closed.get()) {
 			throw SqlExceptions.state("The connection is closed", "08003");
 		}
 	}
@@ -184,7 +274,7 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 	 */
 	void enter() throws SQLException {
 		this.lock.lock();
-		if (this.closed) {
+		if (this.closed.get()) {
 			this.lock.unlock();
 			requireOpen();
 		}
@@ -307,7 +397,7 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 	public void endRequest() throws SQLException {
 		this.lock.lock();
 		try {
-			if (!this.closed && this.loan.end()) {
+			if (!this.closed.get() && this.loan.end()) {
 				this.textRolledBack = false;
 			}
 		}
@@ -396,18 +486,23 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 	}
 
 	private PreparedStatement prepare(String sql, boolean scrollable, GeneratedKeys keys) throws SQLException {
+		return opened(new DqlitePreparedStatement(this, parseOne(sql), scrollable, keys));
+	}
+
+	private SqlStatement parseOne(String sql) throws SQLException {
 		List<SqlStatement> parsed = SqlParser.parse(nativeSQL(sql));
 		if (parsed.size() != 1) {
 			throw SqlExceptions.state("prepareStatement accepts one statement, but the text has " + parsed.size()
 					+ ": use Statement.execute for scripts", "42000");
 		}
-		return opened(new DqlitePreparedStatement(this, parsed.get(0), scrollable, keys));
+		return parsed.get(0);
 	}
 
 	@Override
 	public String nativeSQL(String sql) throws SQLException {
 		requireOpen();
-		return JdbcEscapes.replace(sql, options().database());
+		return JdbcEscapes.replace((this.hooked != null) ? HookedStatements.withoutCallEscape(sql) : sql,
+				options().database());
 	}
 
 	@Override
@@ -523,8 +618,8 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 			this.lock.lock();
 		}
 		try {
-			if (!this.closed) {
-				this.closed = true;
+			if (!this.closed.get()) {
+				this.closed.set(true);
 				this.sessions.end();
 				this.executor.transaction().ended();
 				this.sequences.close();
@@ -550,7 +645,7 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 
 	@Override
 	public boolean isClosed() {
-		return this.closed;
+		return this.closed.get();
 	}
 
 	@Override
@@ -558,7 +653,7 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 		if (executor == null) {
 			throw SqlExceptions.state("abort needs an executor, such as Runnable::run", "HY024");
 		}
-		this.closed = true;
+		this.closed.set(true);
 		this.sessions.close();
 		executor.execute(() -> {
 			this.lock.lock();
@@ -577,7 +672,7 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 		if (seconds < 0) {
 			throw SqlExceptions.state("The timeout " + seconds + " is negative", "HY024");
 		}
-		if (this.closed) {
+		if (this.closed.get()) {
 			return false;
 		}
 		Deadline deadline = Deadline.after(Duration.ofSeconds(seconds))
@@ -781,17 +876,20 @@ public final class DqliteConnection implements CatalogConnection, DqliteWrapper 
 
 	@Override
 	public CallableStatement prepareCall(String sql) throws SQLException {
-		throw SqlExceptions.unsupported("prepareCall");
+		return prepareCall(sql, ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_READ_ONLY);
 	}
 
 	@Override
 	public CallableStatement prepareCall(String sql, int type, int concurrency) throws SQLException {
-		throw SqlExceptions.unsupported("prepareCall");
+		if (this.hooked == null) {
+			throw SqlExceptions.unsupported("prepareCall");
+		}
+		return opened(new HookedStatements.Call(this, parseOne(sql), isScrollable(type, concurrency)));
 	}
 
 	@Override
 	public CallableStatement prepareCall(String sql, int type, int concurrency, int holdability) throws SQLException {
-		throw SqlExceptions.unsupported("prepareCall");
+		return prepareCall(sql, type, concurrency);
 	}
 
 	@Override

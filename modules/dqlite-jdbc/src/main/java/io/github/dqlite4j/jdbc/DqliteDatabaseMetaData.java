@@ -36,7 +36,7 @@ final class DqliteDatabaseMetaData implements DatabaseMetaData, DqliteWrapper {
 			select null as TABLE_CAT, null as TABLE_SCHEM, o.name as TABLE_NAME, o.type as TABLE_TYPE, null as REMARKS,
 				null as TYPE_CAT, null as TYPE_SCHEM, null as TYPE_NAME, null as SELF_REFERENCING_COL_NAME,
 				null as REF_GENERATION
-			from objects o where 1""";
+			from (""";
 
 	private static final String FUNCTIONS = """
 			select distinct null as FUNCTION_CAT, null as FUNCTION_SCHEM, f.name as FUNCTION_NAME, null as REMARKS,
@@ -56,7 +56,7 @@ final class DqliteDatabaseMetaData implements DatabaseMetaData, DqliteWrapper {
 
 	@Override
 	public String getURL() {
-		return DqliteUrl.format(this.connection.options());
+		return this.connection.url();
 	}
 
 	@Override
@@ -117,7 +117,10 @@ final class DqliteDatabaseMetaData implements DatabaseMetaData, DqliteWrapper {
 	@Override
 	public ResultSet getTables(@Nullable String catalog, @Nullable String schemaPattern,
 			@Nullable String tableNamePattern, String @Nullable [] types) throws SQLException {
-		CatalogQuery query = new CatalogQuery(TABLES).inSchema("o", catalog, schemaPattern)
+		CatalogQuery query = new CatalogQuery(TABLES)
+			.append(this.connection.catalogAdditions(tableNamePattern).objects())
+			.append(") o where 1")
+			.inSchema("o", catalog, schemaPattern)
 			.like("o.name", tableNamePattern);
 		if (types != null) {
 			query.append(" and o.type in (" + String.join(", ", Collections.nCopies(types.length, "?")) + ")");
@@ -145,7 +148,8 @@ final class DqliteDatabaseMetaData implements DatabaseMetaData, DqliteWrapper {
 	@Override
 	public ResultSet getColumns(@Nullable String catalog, @Nullable String schemaPattern,
 			@Nullable String tableNamePattern, @Nullable String columnNamePattern) throws SQLException {
-		return CatalogColumns.columns(this.connection, catalog, schemaPattern, tableNamePattern, columnNamePattern);
+		return CatalogColumns.columns(this.connection, this.connection.catalogAdditions(tableNamePattern), catalog,
+				schemaPattern, tableNamePattern, columnNamePattern);
 	}
 
 	@Override

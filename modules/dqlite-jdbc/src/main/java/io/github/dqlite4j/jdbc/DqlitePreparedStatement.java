@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * A statement with parameters. The first execution sends the SQL text. The statement is
  * prepared on the server for the second one.
  */
-public final class DqlitePreparedStatement extends DqliteStatement implements PreparedStatement {
+public class DqlitePreparedStatement extends DqliteStatement implements PreparedStatement {
 
 	private static final Object UNSET = new Object();
 
@@ -143,6 +143,10 @@ public final class DqlitePreparedStatement extends DqliteStatement implements Pr
 			return new long[0];
 		}
 		Deadline deadline = deadline();
+		if (connection().locked(() -> connection().hookFor(this.statement.get(0)) != null)) {
+			return runBatch(executions.size(), deadline,
+					() -> HookedStatements.runEach(this, this.statement, executions));
+		}
 		PreparedBatch prepared = new PreparedBatch(connection(), this.statement.get(0), batchKeys);
 		return runBatch(executions.size(), deadline, () -> prepared.translateAndRun(executions, deadline));
 	}

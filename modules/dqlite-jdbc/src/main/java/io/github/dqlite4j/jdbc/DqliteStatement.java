@@ -62,6 +62,11 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 
 	private int currentResult;
 
+	/**
+	 * Whether a hook runs a statement as a part of the current execution.
+	 */
+	private boolean continued;
+
 	private GeneratedKeys generatedKeys = GeneratedKeys.none();
 
 	/**
@@ -108,7 +113,9 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	final void run(List<SqlStatement> statements, @Nullable Object[] arguments, GeneratedKeys keys)
 			throws SQLException {
 		requireOpen();
-		closeResults();
+		if (!this.continued) {
+			closeResults();
+		}
 		this.generatedKeys = keys;
 		Deadline deadline = deadline();
 		boolean outermost = enter();
@@ -119,6 +126,11 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 				return;
 			}
 			for (SqlStatement statement : statements) {
+				HookedStatements hooked = this.connection.hookFor(statement);
+				if (hooked != null) {
+					this.results.add(hooked.run(this, statement, arguments, !outermost));
+					continue;
+				}
 				int done = this.results.size();
 				SchemaChange change = SchemaStatements.plan(statement);
 				if (change != null) {
@@ -138,6 +150,9 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 			}
 		}
 		catch (SQLSyntaxErrorException ex) {
+			if (this.continued) {
+				throw ex;
+			}
 			throw ForeignSql.explain(this.connection.options().strict() ? SqlExceptions.precise(ex) : ex,
 					statements.get(this.results.size()).sql());
 		}
@@ -154,13 +169,32 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	}
 
 	/**
+	 * Run a statement for a hook, and keep the results of those before it in the text.
+	 */
+	final StatementResult continueWith(SqlStatement statement, @Nullable Object[] arguments) throws SQLException {
+		List<StatementResult> earlier = List.copyOf(this.results);
+		this.results.clear();
+		this.continued = true;
+		try {
+			run(List.of(statement), arguments, this.generatedKeys);
+			return this.results.get(0);
+		}
+		finally {
+			this.continued = false;
+			this.results.clear();
+			this.results.addAll(earlier);
+		}
+	}
+
+	/**
 	 * A table that is defined by a query needs the tables before it to be translated.
 	 */
 	private boolean defineTogether(List<SqlStatement> statements, Deadline deadline) throws SQLException {
 		List<SqlStatement> translated = new ArrayList<>();
 		for (SqlStatement statement : statements) {
 			if (statement.kind() != StatementKind.DEFINITION || Translator.definesByQuery(statement)
-					|| !this.connection.executor().transaction().isBegun() || SchemaStatements.concerns(statement)) {
+					|| !this.connection.executor().transaction().isBegun() || SchemaStatements.concerns(statement)
+					|| this.connection.hookFor(statement) != null) {
 				return false;
 			}
 			translated.add(this.connection.translations().of(statement, NO_ARGUMENTS, deadline).statement());
@@ -334,8 +368,8 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 		return rows();
 	}
 
-	static void requireRows(List<SqlStatement> statements) throws SQLException {
-		if (statements.size() != 1 || !statements.get(0).kind().returnsRows()) {
+	final void requireRows(List<SqlStatement> statements) throws SQLException {
+		if (statements.size() != 1 || !this.connection.returnsRows(statements.get(0))) {
 			throw SqlExceptions.state(
 					"executeQuery needs one statement that returns rows: use execute or executeUpdate for others",
 					"07005");
@@ -509,6 +543,10 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	private void closeResults() throws SQLException {
 		this.results.clear();
 		this.currentResult = 0;
+		closeCursors();
+	}
+
+	final void closeCursors() throws SQLException {
 		for (ResultCursor cursor : this.openCursors) {
 			this.openCursors.remove(cursor);
 			cursor.close();
@@ -694,6 +732,24 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	@Override
 	public void setCursorName(String name) throws SQLException {
 		throw SqlExceptions.unsupported("setCursorName");
+	}
+
+	/**
+	 * One result of an execution: rows or an update count.
+	 *
+	 * @param rows the rows, or {@code null} for an update count
+	 * @param updateCount the number of changed rows; -1 for rows
+	 */
+	record StatementResult(@Nullable DqliteResultSet rows, long updateCount) {
+
+		static StatementResult of(DqliteResultSet rows) {
+			return new StatementResult(rows, -1);
+		}
+
+		static StatementResult of(long updateCount) {
+			return new StatementResult(null, updateCount);
+		}
+
 	}
 
 }

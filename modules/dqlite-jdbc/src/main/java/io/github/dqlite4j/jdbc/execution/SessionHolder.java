@@ -26,7 +26,7 @@ public final class SessionHolder {
 	 */
 	private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(500);
 
-	private final Cluster cluster;
+	private volatile Cluster cluster;
 
 	private volatile @Nullable Session session;
 
@@ -65,6 +65,17 @@ public final class SessionHolder {
 
 	public Cluster cluster() {
 		return this.cluster;
+	}
+
+	/**
+	 * Continue on another database, with the same settings. There must be no transaction.
+	 */
+	public void moveTo(Cluster other) {
+		discard();
+		this.statements = List.of();
+		this.state.forgetTemporaryTables();
+		this.state.defined(false);
+		this.cluster = other;
 	}
 
 	public Duration readTimeout() {

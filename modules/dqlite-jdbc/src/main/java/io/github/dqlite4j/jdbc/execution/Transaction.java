@@ -136,6 +136,14 @@ public final class Transaction {
 	}
 
 	/**
+	 * Return whether the transaction has neither written, nor locked, nor failed.
+	 */
+	public boolean hasOnlyRead() {
+		return this.permit == null
+				&& (this.state == State.OPEN || this.state == State.BEFORE_SNAPSHOT || this.state == State.READING);
+	}
+
+	/**
 	 * Return whether the next statement needs a BEGIN.
 	 */
 	boolean needsBegin() {

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
+import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
 
 /**
  * Queries the columns of tables, and the columns that identify a row.
@@ -97,11 +98,17 @@ public final class CatalogColumns {
 	private CatalogColumns() {
 	}
 
-	public static ResultSet columns(Connection connection, @Nullable String catalog, @Nullable String schemaPattern,
-			@Nullable String tablePattern, @Nullable String columnPattern) throws SQLException {
+	public static ResultSet columns(Connection connection, CatalogAdditions additions, @Nullable String catalog,
+			@Nullable String schemaPattern, @Nullable String tablePattern, @Nullable String columnPattern)
+			throws SQLException {
 		return new CatalogQuery(DECLARED).inSchema("o", catalog, schemaPattern)
 			.like("o.name", tablePattern)
 			.like("x.name", columnPattern)
+			.append(" union all select table_name, schema, 'view', cid, name, type, null, 0, 0, 0, 0, instr(type, '(') from ("
+					+ additions.columns() + ") o where 1")
+			.inSchema("o", catalog, schemaPattern)
+			.like("o.table_name", tablePattern)
+			.like("o.name", columnPattern)
 			.append(TYPED)
 			.append(COLUMNS)
 			.execute(connection);

@@ -1,0 +1,31 @@
+package io.github.dqlite4j.jdbc.internal.hook;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/**
+ * A connection of the driver, as a {@link StatementHook} needs it.
+ */
+public interface HookableConnection extends Connection {
+
+	/**
+	 * Return a connection whose statements pass a hook. It shares session, transaction
+	 * and settings with this one, which the hook uses for its own statements. Closing one
+	 * closes both.
+	 */
+	Connection withHook(StatementHook hook) throws SQLException;
+
+	/**
+	 * Return the state of the transaction, without asking the engine.
+	 */
+	TransactionState transactionState() throws SQLException;
+
+	/**
+	 * Continue on the database of another connection. Settings and statements are kept;
+	 * open results and temporary tables are not.
+	 * @param other a connection of the driver, which the caller closes
+	 * @throws SQLException if a transaction is open
+	 */
+	void moveTo(Connection other) throws SQLException;
+
+}
