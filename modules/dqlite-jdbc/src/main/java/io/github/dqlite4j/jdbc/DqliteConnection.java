@@ -490,7 +490,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	}
 
 	private SqlStatement parseOne(String sql) throws SQLException {
-		List<SqlStatement> parsed = SqlParser.parse(nativeSQL(sql));
+		List<SqlStatement> parsed = this.translations.parse(nativeSQL(sql));
 		if (parsed.size() != 1) {
 			throw SqlExceptions.state("prepareStatement accepts one statement, but the text has " + parsed.size()
 					+ ": use Statement.execute for scripts", "42000");
@@ -810,7 +810,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 
 	@Override
 	public void setSchema(@Nullable String schema) throws SQLException {
-		// there are no schemas
+		this.translations.useSchema(schema);
 	}
 
 	@Override

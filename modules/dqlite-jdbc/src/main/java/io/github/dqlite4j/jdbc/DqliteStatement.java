@@ -22,7 +22,6 @@ import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.sql.ForeignSql;
 import io.github.dqlite4j.jdbc.sql.GeneratedIds;
-import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -323,7 +322,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	}
 
 	List<SqlStatement> parse(String sql) throws SQLException {
-		return SqlParser.parse(this.escapeProcessing ? this.connection.nativeSQL(sql) : sql);
+		return this.connection.translations().parse(this.escapeProcessing ? this.connection.nativeSQL(sql) : sql);
 	}
 
 	/**

@@ -3,17 +3,22 @@ package io.github.dqlite4j.jdbc;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
+import io.github.dqlite4j.jdbc.sql.SchemaNames;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -39,11 +44,21 @@ final class Translations {
 
 	private static final long PAUSE_MILLIS = 5;
 
+	/**
+	 * The schema that was set first for a database. Flyway sets it on one connection, and
+	 * the queries of the application use it on all.
+	 */
+	private static final Map<Cluster, String> firstSchemas = Collections.synchronizedMap(new WeakHashMap<>());
+
+	private static volatile boolean anySchema;
+
 	private final SessionHolder sessions;
 
 	private final KnownTables tables;
 
 	private final Map<String, List<Translated>> cache = new HashMap<>();
+
+	private @Nullable String schema;
 
 	private long generation;
 
@@ -59,6 +74,28 @@ final class Translations {
 	Translations(StatementExecutor executor, SessionHolder sessions) {
 		this.sessions = sessions;
 		this.tables = new KnownTables(executor, sessions);
+	}
+
+	/**
+	 * Let the name of a schema mean this database.
+	 * @param name the name, or {@code null} for none but {@code public}
+	 */
+	void useSchema(@Nullable String name) {
+		boolean standard = name == null || name.isEmpty()
+				|| Stream.of("public", "main", "temp").anyMatch(name::equalsIgnoreCase);
+		this.schema = standard ? null : name;
+		if (this.schema != null) {
+			firstSchemas.putIfAbsent(this.sessions.cluster(), this.schema);
+			anySchema = true;
+		}
+	}
+
+	/**
+	 * Parse a text without the schemas that mean this database.
+	 */
+	List<SqlStatement> parse(String sql) {
+		String name = (this.schema != null || !anySchema) ? this.schema : firstSchemas.get(this.sessions.cluster());
+		return SqlParser.parse((name != null) ? SchemaNames.without(sql, name) : sql);
 	}
 
 	/**

@@ -27,6 +27,7 @@ import io.github.dqlite4j.testing.Nodes;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -83,7 +84,7 @@ class AnswerTests {
 
 	static List<Arguments> cases() throws IOException {
 		List<Arguments> cases = new ArrayList<>();
-		for (String file : List.of("decimals", "times", "texts", "differences")) {
+		for (String file : List.of("decimals", "times", "texts", "statements", "differences")) {
 			try (InputStream in = AnswerTests.class.getResourceAsStream("/answers/" + file + ".txt")) {
 				for (String text : new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\\R\\R")) {
 					List<String> lines = text.lines().toList();
@@ -107,6 +108,19 @@ class AnswerTests {
 				check(connection, step);
 			}
 			connection.rollback();
+		}
+	}
+
+	@Test
+	void theSchemaThatIsSetFirstMeansTheDatabaseOnAllConnections() throws SQLException {
+		try (Connection first = DriverManager.getConnection(url + "shop");
+				Connection second = DriverManager.getConnection(url + "shop")) {
+			check(first, "create table shop.shop (id integer) => !42000 shop");
+			first.setSchema("shop");
+			check(first, "create table shop.shop (id integer)");
+			check(second, "insert into `shop`.`shop` values (7) => 1");
+			check(second, "select shop.id, shop.shop.id, o.id from shop.shop, shop.shop o where shop.id = 7 => 7,7,7");
+			check(second, "select id from other.shop => !42000 other");
 		}
 	}
 

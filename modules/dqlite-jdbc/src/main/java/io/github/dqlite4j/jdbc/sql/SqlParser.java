@@ -98,7 +98,7 @@ public final class SqlParser {
 		if (known != null) {
 			return known;
 		}
-		SqlParser parser = new SqlParser(sql);
+		SqlParser parser = new SqlParser(SchemaNames.withoutStandard(sql));
 		String plain = parser.run();
 		if (plain != null) {
 			parser = new SqlParser(plain);
