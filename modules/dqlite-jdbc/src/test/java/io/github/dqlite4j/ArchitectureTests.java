@@ -62,11 +62,14 @@ class ArchitectureTests {
 							+ "jdbc.internal.columns"),
 			Map.entry("jdbc.internal.schema", "jdbc.sql"),
 			Map.entry("jdbc.internal.hook", "client jdbc.type jdbc.sql jdbc.internal.text"),
+			Map.entry("jdbc.internal.definitions",
+					"jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.internal.schema"),
 			Map.entry("jdbc.execution",
 					"protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.nesting"),
 			Map.entry("jdbc",
 					"protocol client.tls client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution "
-							+ "jdbc.internal.hook jdbc.internal.columns jdbc.internal.translation jdbc.internal.schema"));
+							+ "jdbc.internal.hook jdbc.internal.columns jdbc.internal.translation jdbc.internal.schema "
+							+ "jdbc.internal.definitions"));
 
 	@ArchTest
 	void packagesOnlyUseAllowedPackages(JavaClasses classes) {

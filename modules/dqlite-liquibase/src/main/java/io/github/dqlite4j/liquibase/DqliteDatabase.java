@@ -50,7 +50,7 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 			"UPDATE", "USING", "VALUES", "WHEN", "WHERE");
 
 	private static final Set<String> SYSTEM_TABLES = Set.of("sqlite_sequence", "sqlite_schema", "sqlite_stat1",
-			"sqlite_stat4", "dqlite_sequence");
+			"sqlite_stat4", "dqlite_sequence", "dqlite_definition");
 
 	private static final String VIOLATIONS = "SELECT \"table\", parent, count(*) FROM pragma_foreign_key_check GROUP BY 1, 2";
 

@@ -6,6 +6,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.sql.EnumColumn;
 import org.jspecify.annotations.Nullable;
 import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
 
@@ -34,18 +35,23 @@ public final class CatalogColumns {
 
 	private static final String TYPED = """
 			), split as (
-				select *, iif(open, rtrim(substr(type, 1, open - 1)), type) as type_name,
+				select *, case when type glob '%1$s "*"' then replace(substr(type, %2$d, length(type) - %2$d), '%3$s', '')
+						when type = '%1$s' then 'ENUM' when type in ('OID_BLOB', 'XML_TEXT') then substr(type, 1, 3)
+						when open then rtrim(substr(type, 1, open - 1)) else type end as type_name,
 					iif(open, rtrim(substr(type, open + 1), ') '), '') as arguments
 				from declared
 			), based as (
-				select *, upper(replace(type_name, '  ', ' ')) as base, instr(arguments, ',') as comma from split
+				select *, case when type glob '%1$s*' or type = 'XML_TEXT' then 'TEXT' when type = 'OID_BLOB' then 'BLOB'
+					else upper(replace(type_name, '  ', ' ')) end as base, instr(arguments, ',') as comma from split
 			), typed as (
-				select *, iif(is_rowid, %d, %s) as jdbc_type,
+				select *, iif(is_rowid, %4$d, %5$s) as jdbc_type,
 					cast(iif(comma, substr(arguments, 1, comma - 1), nullif(arguments, '')) as integer) as size,
 					cast(iif(comma, substr(arguments, comma + 1), null) as integer) as scale
 				from based
 			)
-			""".formatted(CatalogType.BIGINT.jdbcType(), CatalogType.numberSql());
+			"""
+		.formatted(EnumColumn.TYPE, EnumColumn.TYPE.length() + 3, EnumColumn.BREAK, CatalogType.BIGINT.jdbcType(),
+				CatalogType.numberSql());
 
 	private static final String SIZE = "iif(size is null or "
 			+ CatalogType.anySql((type) -> !type.isExact() && !type.isCharacter() && !type.isBinary()) + ", "

@@ -59,6 +59,8 @@ public final class CatalogIndexes {
 		String condition = null;
 		if (first.declared()) {
 			condition = readDeclaration(first.sql(), columns);
+			// a name that belongs to the table, as in MySQL
+			name = name.startsWith(first.table() + ".") ? name.substring(first.table().length() + 1) : name;
 		}
 		else {
 			terms.forEach((term) -> columns.add(String.valueOf(term.column())));

@@ -18,7 +18,10 @@ public final class ForeignSql {
 
 	private static final int SQL_ERROR = 1;
 
-	private static final String PREFIX = "In dqlite (SQLite) ";
+	/**
+	 * What comes before an advice.
+	 */
+	public static final String PREFIX = "In dqlite (SQLite) ";
 
 	/**
 	 * Patterns with their advice. The matched text has {@code ''} for each literal and a

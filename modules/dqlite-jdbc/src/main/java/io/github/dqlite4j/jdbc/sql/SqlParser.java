@@ -182,6 +182,8 @@ public final class SqlParser {
 
 		private boolean hasClauses;
 
+		private boolean hasReservedName;
+
 		private final Set<SqlStatement.Trait> traits = EnumSet.noneOf(SqlStatement.Trait.class);
 
 		private boolean mentionsSequence;
@@ -247,6 +249,7 @@ public final class SqlParser {
 			}
 			this.mentionsSequence |= word.startsWith("NEXT") || word.startsWith("CURR");
 			this.hasClauses |= CLAUSES.contains(word);
+			this.hasReservedName |= ReservedNames.COMMON.contains(word);
 			if (this.depth != 0) {
 				return;
 			}
@@ -302,6 +305,7 @@ public final class SqlParser {
 		 */
 		private String text() {
 			String text = SqlParser.this.sql.substring(this.start, this.end);
+			text = (this.hasReservedName && !SqlParser.this.verbatim) ? ReservedNames.quote(text) : text;
 			StatementKind kind = kind();
 			boolean hasTarget = "UPDATE".equals(this.mainVerb) || "DELETE".equals(this.mainVerb);
 			if (!this.hasClauses && !hasTarget

@@ -1,0 +1,211 @@
+package io.github.dqlite4j.jdbc.internal.definitions;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.sql.TableDefinition;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sequences that belong to a table, by {@code OWNED BY} or a serial column. They are
+ * dropped with it.
+ */
+public final class OwnedSequences {
+
+	private static final String NONE = "NONE";
+
+	private OwnedSequences() {
+	}
+
+	private static Remembered owners(SchemaSession session) {
+		return new Remembered(session, "owner");
+	}
+
+	/**
+	 * Return the steps of CREATE or ALTER SEQUENCE, or {@code null} if it neither names
+	 * an owner nor renames.
+	 */
+	static @Nullable SchemaChange plan(String sql) throws SQLException {
+		SqlTokens tokens = new SqlTokens(sql);
+		boolean creates = tokens.skip("CREATE");
+		tokens.skipTo(Set.of("SEQUENCE"));
+		tokens.next();
+		boolean conditional = tokens.skip("IF", "NOT", "EXISTS") || tokens.skip("IF", "EXISTS");
+		String name = tokens.takeQualifiedName();
+		if (tokens.skip("RENAME", "TO")) {
+			String newName = tokens.takeQualifiedName();
+			return (session) -> rename(session, sql, name, newName);
+		}
+		tokens.skipTo(Set.of("OWNED"));
+		int start = tokens.start();
+		if (!tokens.skip("OWNED", "BY")) {
+			return null;
+		}
+		String table = "";
+		String column = tokens.takeName();
+		while (tokens.skip('.')) {
+			table = column;
+			column = tokens.takeName();
+		}
+		if (table.isEmpty() && !column.equalsIgnoreCase(NONE)) {
+			throw SqlExceptions.syntax("OWNED BY needs table.column or NONE, not '" + column + "'", "42601");
+		}
+		String owner = table;
+		String rest = sql.substring(0, start) + sql.substring(tokens.previousEnd());
+		return (session) -> {
+			boolean skipped = creates && conditional && exists(session, name);
+			session.executeWithoutRules(rest);
+			if (!skipped && exists(session, name)) {
+				own(session, name, owner);
+			}
+		};
+	}
+
+	/**
+	 * Return the steps of DROP SEQUENCE.
+	 */
+	static SchemaChange planDrop(String sql) throws SQLException {
+		DropList drop = DropList.of(sql, "DROP SEQUENCE");
+		return (session) -> {
+			for (String name : drop.names()) {
+				for (Use use : exists(session, name) ? uses(session, name) : List.<Use>of()) {
+					if (!drop.cascades()) {
+						throw SqlExceptions.syntax("The default of " + use.table() + "." + use.column() + " needs the "
+								+ "sequence \"" + name + "\": drop the default first, or write CASCADE", "2BP01");
+					}
+					session.execute(use.alter() + " DROP DEFAULT");
+				}
+				drop(session, name, drop.conditional());
+			}
+		};
+	}
+
+	private static void drop(SchemaSession session, String name, boolean conditional) throws SQLException {
+		session.executeWithoutRules("DROP SEQUENCE " + (conditional ? "IF EXISTS " : "") + Quoting.name(name));
+		owners(session).remove(name);
+	}
+
+	private static void rename(SchemaSession session, String sql, String name, String newName) throws SQLException {
+		boolean existed = exists(session, name);
+		session.executeWithoutRules(sql);
+		String definition = owners(session).find(name);
+		if (definition != null) {
+			owners(session).remove(name);
+			own(session, newName, Owner.of(definition).table());
+		}
+		for (Use use : existed ? uses(session, name) : List.<Use>of()) {
+			if (!use.value().equalsIgnoreCase(Defaults.nextValue(name))) {
+				throw Refusals.unsupported(
+						"Renaming a sequence that is a part of the default of " + use.table() + "." + use.column(),
+						"drop the default first, and set it again with the new name");
+			}
+			session.execute(use.alter() + " SET DEFAULT " + Defaults.nextValue(newName));
+		}
+	}
+
+	private static void own(SchemaSession session, String sequence, String table) throws SQLException {
+		if (table.isEmpty()) {
+			owners(session).remove(sequence);
+		}
+		else {
+			owners(session).put(sequence,
+					"ALTER SEQUENCE " + Quoting.name(sequence) + " OWNED BY " + Quoting.name(table) + ".rowid");
+		}
+	}
+
+	private static boolean exists(SchemaSession session, String name) throws SQLException {
+		return StoredObject.named(session, "dqlite_sequence") != null
+				&& !session.rows("SELECT 1 FROM main.dqlite_sequence WHERE name = ?", name).isEmpty();
+	}
+
+	static String freeName(SchemaSession session, String wanted) throws SQLException {
+		String name = wanted;
+		for (int number = 1; exists(session, name); number++) {
+			name = wanted + number;
+		}
+		return name;
+	}
+
+	/**
+	 * Return the columns whose defaults take values of a sequence.
+	 */
+	private static List<Use> uses(SchemaSession session, String sequence) throws SQLException {
+		List<Use> uses = new ArrayList<>();
+		for (StoredObject table : StoredObject.where(session, "type = 'table' AND sql LIKE '%nextval%'")) {
+			for (TableDefinition.Column column : TableDefinition.parse(table.sql()).columns()) {
+				TableDefinition.Span span = column.defaultValue();
+				String value = (span != null) ? span.of(table.sql()) : "";
+				SqlTokens tokens = new SqlTokens(value);
+				while (!tokens.isAtEnd() && !tokens.skip("NEXTVAL")) {
+					tokens.next();
+				}
+				if (tokens.skip('(')
+						&& new SqlTokens(tokens.takeName()).takeQualifiedName().equalsIgnoreCase(sequence)) {
+					uses.add(new Use(table.name(), column.name(), value));
+				}
+			}
+		}
+		return uses;
+	}
+
+	/**
+	 * Drop the sequences of a table that was dropped. One that another table takes its
+	 * values from stays.
+	 */
+	public static void tableDropped(SchemaSession session, String table) throws SQLException {
+		for (String sequence : ownedBy(session, table)) {
+			if (uses(session, sequence).isEmpty()) {
+				drop(session, sequence, true);
+			}
+			else {
+				owners(session).remove(sequence);
+			}
+		}
+	}
+
+	/**
+	 * Let the sequences of a table follow it to its new name.
+	 */
+	public static void tableRenamed(SchemaSession session, String table, String newName) throws SQLException {
+		for (String sequence : ownedBy(session, table)) {
+			own(session, sequence, newName);
+		}
+	}
+
+	private static List<String> ownedBy(SchemaSession session, String table) throws SQLException {
+		return owners(session).all()
+			.stream()
+			.map(Owner::of)
+			.filter((owner) -> owner.table().equalsIgnoreCase(table))
+			.map(Owner::sequence)
+			.toList();
+	}
+
+	private record Owner(String sequence, String table) {
+
+		static Owner of(String definition) {
+			SqlTokens tokens = new SqlTokens(definition);
+			tokens.skip("ALTER", "SEQUENCE");
+			String sequence = tokens.takeName();
+			tokens.skip("OWNED", "BY");
+			return new Owner(sequence, tokens.takeName());
+		}
+
+	}
+
+	private record Use(String table, String column, String value) {
+
+		String alter() {
+			return "ALTER TABLE " + Quoting.name(this.table) + " ALTER COLUMN " + Quoting.name(this.column);
+		}
+
+	}
+
+}

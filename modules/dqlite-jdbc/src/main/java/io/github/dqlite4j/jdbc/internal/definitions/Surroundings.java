@@ -1,0 +1,78 @@
+package io.github.dqlite4j.jdbc.internal.definitions;
+
+import java.sql.SQLException;
+import java.util.List;
+
+import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the translation of a table may have to know besides its text.
+ */
+interface Surroundings {
+
+	/**
+	 * Return the labels of an enum, or {@code null} if there is none of this name.
+	 */
+	@Nullable List<String> labels(String type) throws SQLException;
+
+	/**
+	 * Return the name for the sequence of a serial column.
+	 */
+	String freeSequenceName(String wanted) throws SQLException;
+
+	boolean isStrict();
+
+	static Surroundings of(SchemaSession session) {
+		return new Surroundings() {
+
+			@Override
+			public @Nullable List<String> labels(String type) throws SQLException {
+				return new EnumTypes(session).labels(type);
+			}
+
+			@Override
+			public String freeSequenceName(String wanted) throws SQLException {
+				return OwnedSequences.freeName(session, wanted);
+			}
+
+			@Override
+			public boolean isStrict() {
+				return session.isStrict();
+			}
+
+		};
+	}
+
+	/**
+	 * Knows nothing, and notes whether it was asked.
+	 */
+	final class Unknown implements Surroundings {
+
+		private boolean asked;
+
+		boolean wasAsked() {
+			return this.asked;
+		}
+
+		@Override
+		public @Nullable List<String> labels(String type) {
+			this.asked = true;
+			return null;
+		}
+
+		@Override
+		public String freeSequenceName(String wanted) {
+			this.asked = true;
+			return wanted;
+		}
+
+		@Override
+		public boolean isStrict() {
+			this.asked = true;
+			return false;
+		}
+
+	}
+
+}
