@@ -152,6 +152,9 @@
 							<systemPropertyVariables>
 								<jazzer.max_duration>${fuzz.duration}</jazzer.max_duration>
 								<jazzer.instrument>io.github.dqlite4j.jdbc.**</jazzer.instrument>
+								<!-- tracing each comparison of a scanner takes most of the time, and RandomSql knows the keywords -->
+								<jazzer.trace>cov</jazzer.trace>
+								<jazzer.disabled_hooks>com.code_intelligence.jazzer.runtime.TraceCmpHooks:com.code_intelligence.jazzer.sanitizers.RegexRoadblocks:com.code_intelligence.jazzer.sanitizers.RegexInjection</jazzer.disabled_hooks>
 								<junit.jupiter.execution.parallel.enabled>false</junit.jupiter.execution.parallel.enabled>
 								<!-- the limit is for Jazzer and one text; JUnit would apply it to the whole run -->
 								<junit.jupiter.execution.timeout.mode>disabled</junit.jupiter.execution.timeout.mode>
