@@ -49,7 +49,7 @@ class ArchitectureTests {
 			Map.entry("client.leader", "protocol client.tls client.net"),
 			Map.entry("client", "protocol client.tls client.net client.leader client.internal"),
 			Map.entry("client.internal", "protocol"), Map.entry("client.backup", "protocol client.net client"),
-			Map.entry("jdbc.internal.backup", ""), Map.entry("jdbc.internal.values", "jdbc.type"),
+			Map.entry("jdbc.internal.backup", "jdbc.internal.text"), Map.entry("jdbc.internal.values", "jdbc.type"),
 			Map.entry("jdbc.type", "protocol client.tls client.net client.leader"), Map.entry("jdbc.internal.text", ""),
 			Map.entry("jdbc.sql", "protocol jdbc.type jdbc.internal.text"),
 			Map.entry("jdbc.metadata", "protocol jdbc.internal.hook jdbc.sql jdbc.internal.text"),

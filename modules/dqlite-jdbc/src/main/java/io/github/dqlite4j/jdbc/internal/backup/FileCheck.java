@@ -13,6 +13,8 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+
 /**
  * SQLite's check of a file, with the findings divided into damage and what legal
  * statements can leave behind. The check evaluates constraints and indexed expressions
@@ -164,7 +166,8 @@ public final class FileCheck {
 	}
 
 	private boolean hasExternalContent(String table) throws SQLException {
-		return texts("SELECT sql FROM sqlite_schema WHERE type = 'table' AND rootpage = 0 AND name = " + literal(table))
+		return texts("SELECT sql FROM sqlite_schema WHERE type = 'table' AND rootpage = 0 AND name = "
+				+ Quoting.literal(table))
 			.stream()
 			.anyMatch(EXTERNAL_CONTENT.asMatchPredicate());
 	}
@@ -175,7 +178,7 @@ public final class FileCheck {
 	 */
 	private boolean checkFullTextIndex(String table) throws SQLException {
 		try {
-			read(this.pragma + "(" + literal(table) + ")", (finding) -> {
+			read(this.pragma + "(" + Quoting.literal(table) + ")", (finding) -> {
 				if (!finding.equals("ok")) {
 					this.rows.add(finding);
 				}
@@ -193,7 +196,7 @@ public final class FileCheck {
 
 	private void checkTable(String table) throws SQLException {
 		try {
-			read(this.pragma + "(" + literal(table) + ")", this::classify);
+			read(this.pragma + "(" + Quoting.literal(table) + ")", this::classify);
 		}
 		catch (SQLException ex) {
 			if (!isOfExpression(ex)) {
@@ -228,10 +231,6 @@ public final class FileCheck {
 		else if (this.damage.size() < MOST_DAMAGE) {
 			this.damage.add(finding);
 		}
-	}
-
-	private static String literal(String name) {
-		return "'" + name.replace("'", "''") + "'";
 	}
 
 	private List<String> texts(String sql) throws SQLException {
