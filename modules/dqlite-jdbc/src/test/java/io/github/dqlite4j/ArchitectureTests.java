@@ -54,6 +54,7 @@ class ArchitectureTests {
 			Map.entry("jdbc.sql", "protocol jdbc.type jdbc.internal.text"),
 			Map.entry("jdbc.metadata", "protocol jdbc.internal.hook jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.nesting", "protocol client.net client jdbc.type jdbc.sql jdbc.internal.text"),
+			Map.entry("jdbc.internal.script", "jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.syntax", "jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.columns",
 					"jdbc.type jdbc.sql jdbc.metadata jdbc.internal.values jdbc.internal.syntax"),

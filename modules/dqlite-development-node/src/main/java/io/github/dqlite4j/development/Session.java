@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
-import io.github.dqlite4j.jdbc.internal.syntax.StatementSplitter;
+import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteConnection;

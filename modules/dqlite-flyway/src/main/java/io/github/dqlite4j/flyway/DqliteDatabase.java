@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.flywaydb.core.api.CoreMigrationType;
-import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.internal.database.base.Database;
 import org.flywaydb.core.internal.database.base.Table;
@@ -69,16 +68,16 @@ public class DqliteDatabase extends Database<DqliteConnection> {
 
 	@Override
 	public void ensureSupported(Configuration configuration) {
-		Stream.concat(Stream.ofNullable(configuration.getDefaultSchema()), Stream.of(configuration.getSchemas()))
-			.filter((schema) -> !schema.equalsIgnoreCase(DqliteSchema.MAIN))
-			.findFirst()
-			.ifPresent((schema) -> {
-				throw new FlywayException("The schema '" + schema
-						+ "' can't exist: a dqlite database has a single schema, "
-						+ "'main'. Remove flyway.defaultSchema and flyway.schemas (in Spring Boot "
-						+ "spring.flyway.default-schema and spring.flyway.schemas), and use another database of the "
-						+ "cluster to separate tables.");
-			});
+		SchemaName schema = SchemaName.of(configuration);
+		try {
+			schema.requireOwn(getMainConnection().getJdbcTemplate(), configuration.getTable());
+			if (!schema.isPublic()) {
+				this.rawMainJdbcConnection.setSchema(schema.name());
+			}
+		}
+		catch (SQLException ex) {
+			throw new FlywaySqlException("Unable to use the schema " + schema.name(), ex);
+		}
 	}
 
 	@Override
@@ -149,11 +148,11 @@ public class DqliteDatabase extends Database<DqliteConnection> {
 					"installed_by" VARCHAR(100) NOT NULL,
 					"installed_on" TEXT NOT NULL DEFAULT (%2$s),
 					"execution_time" INTEGER NOT NULL,
-					"success" INTEGER NOT NULL
+					"success" INTEGER %5$sNOT NULL
 				);
 				CREATE INDEX IF NOT EXISTS %3$s ON %4$s ("success");
-				""".formatted(table, now(""), quote(table.getSchema().getName(), table.getName() + "_s_idx"),
-				quote(table.getName()));
+				""".formatted(table, now(""), quote(DqliteSchema.MAIN, table.getName() + "_s_idx"),
+				quote(table.getName()), SchemaName.of(this.configuration).mark());
 		return baseline ? script + getBaselineStatement(table) + ";\n" : script;
 	}
 

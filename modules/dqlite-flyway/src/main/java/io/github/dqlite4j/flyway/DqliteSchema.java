@@ -1,15 +1,15 @@
 package io.github.dqlite4j.flyway;
 
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.sql.SqlParser;
-import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.internal.database.base.Schema;
 import org.flywaydb.core.internal.jdbc.JdbcTemplate;
 
 /**
- * The single schema of a dqlite database.
+ * The single schema of a dqlite database, by any of {@linkplain SchemaName its names}.
  */
 public class DqliteSchema extends Schema<DqliteDatabase, DqliteTable> {
 
@@ -24,7 +24,7 @@ public class DqliteSchema extends Schema<DqliteDatabase, DqliteTable> {
 
 	@Override
 	protected boolean doExists() {
-		return this.name.equalsIgnoreCase(MAIN);
+		return true;
 	}
 
 	@Override
@@ -34,8 +34,7 @@ public class DqliteSchema extends Schema<DqliteDatabase, DqliteTable> {
 
 	@Override
 	protected void doCreate() {
-		throw new FlywayException("The schema '" + this.name
-				+ "' can't be created: a dqlite database has a single schema, '" + MAIN + "'");
+		// it always exists
 	}
 
 	/**
@@ -47,23 +46,36 @@ public class DqliteSchema extends Schema<DqliteDatabase, DqliteTable> {
 	}
 
 	/**
-	 * Drop all tables and views within the transaction of Flyway. Dropping a table
-	 * deletes its rows first, which would violate foreign keys of other tables. Therefore
-	 * foreign keys are only checked at the end of the transaction. Views are dropped
-	 * first, because their triggers can refer to any table, followed by virtual tables,
-	 * which own other tables.
+	 * Drop everything in one transaction without foreign keys. With them, dropping a
+	 * table runs actions and triggers that may need a table that is already gone. They
+	 * can only be switched outside of a transaction, and that of Flyway is still empty.
 	 */
 	@Override
 	protected void doClean() throws SQLException {
-		this.jdbcTemplate.execute("PRAGMA defer_foreign_keys = ON");
-		for (String view : find("('view')")) {
-			this.jdbcTemplate.execute("DROP VIEW " + this.database.quote(this.name, view));
+		Connection connection = this.jdbcTemplate.getConnection();
+		boolean autoCommit = connection.getAutoCommit();
+		connection.setAutoCommit(true);
+		Pragmas pragmas = new Pragmas(connection);
+		try {
+			this.jdbcTemplate.execute("PRAGMA foreign_keys = OFF");
+			connection.setAutoCommit(false);
+			drop("VIEW", "('view')");
+			// virtual tables own other tables
+			drop("TABLE", "('virtual')");
+			drop("TABLE", "('table')");
+			connection.commit();
 		}
-		for (String table : find("('virtual')")) {
-			this.jdbcTemplate.execute("DROP TABLE " + this.database.quote(this.name, table));
+		finally {
+			pragmas.restore();
+			if (!connection.isClosed()) {
+				connection.setAutoCommit(autoCommit);
+			}
 		}
-		for (DqliteTable table : doAllTables()) {
-			table.drop();
+	}
+
+	private void drop(String kind, String types) throws SQLException {
+		for (String object : find(types)) {
+			this.jdbcTemplate.execute(SqlParser.verbatim("DROP " + kind + " " + this.database.quote(MAIN, object)));
 		}
 	}
 

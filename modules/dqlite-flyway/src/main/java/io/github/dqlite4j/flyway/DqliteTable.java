@@ -30,4 +30,12 @@ public class DqliteTable extends Table<DqliteDatabase, DqliteSchema> {
 		this.jdbcTemplate.execute("DROP TABLE " + this);
 	}
 
+	/**
+	 * Return the name for SQL. The engine knows the schema by one name only.
+	 */
+	@Override
+	public String toString() {
+		return this.database.quote(DqliteSchema.MAIN, this.name);
+	}
+
 }

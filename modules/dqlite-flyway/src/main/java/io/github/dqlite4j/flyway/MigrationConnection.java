@@ -21,6 +21,8 @@ final class MigrationConnection implements SharedConnection.Interceptor {
 
 	private boolean mayIdle;
 
+	private @Nullable Pragmas pragmas;
+
 	MigrationConnection(Connection target) {
 		this.target = target;
 		this.writeLock = new WriteLock(target);
@@ -38,10 +40,18 @@ final class MigrationConnection implements SharedConnection.Interceptor {
 	public boolean intercept(String method, Object @Nullable [] arguments) throws SQLException {
 		switch (method) {
 			case "createStatement", "prepareStatement", "prepareCall" -> {
+				if (this.pragmas == null) {
+					this.pragmas = new Pragmas(this.target);
+				}
 				mayIdle(true);
 				this.writeLock.acquire();
 			}
-			case "close" -> mayIdle(false);
+			case "close" -> {
+				if (this.pragmas != null) {
+					this.pragmas.restore();
+				}
+				mayIdle(false);
+			}
 			case "commit", "rollback" -> {
 				if (arguments == null) {
 					this.writeLock.released();

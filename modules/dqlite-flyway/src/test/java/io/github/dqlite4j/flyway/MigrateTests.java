@@ -145,12 +145,28 @@ class MigrateTests {
 	}
 
 	@Test
-	void rejectsOtherSchemas(TestDatabase database) {
+	void configuredSchemaIsThisDatabase(TestDatabase database) throws SQLException {
+		database.script("V1__a.sql", "create table ${flyway:defaultSchema}.a (x); insert into public.a values (1)");
+		Flyway flyway = database.configure().schemas("shop", "public").createSchemas(false).load();
+		assertThat(flyway.migrate().migrationsExecuted).isOne();
+		database.script("V2__b.sql", "insert into shop.a values (2)");
+		assertThat(database.configure().defaultSchema("shop").load().migrate().migrationsExecuted).isOne();
+		assertThat(database.query("select x from a")).containsExactly("1", "2");
 		assertThatExceptionOfType(FlywayException.class)
-			.isThrownBy(() -> database.configure().defaultSchema("app").load().migrate())
-			.withMessageContaining("'app'")
+			.isThrownBy(() -> database.configure().defaultSchema("tenant").load().migrate())
+			.withMessageContaining("the history of the schema 'shop', not of 'tenant'");
+		flyway.clean();
+		assertThat(database.query("select name from sqlite_schema")).isEmpty();
+	}
+
+	@Test
+	void rejectsTwoSchemas(TestDatabase database) {
+		assertThatExceptionOfType(FlywayException.class)
+			.isThrownBy(() -> database.configure().schemas("app", "audit").load().migrate())
+			.withMessageContaining("[app, audit]")
 			.withMessageContaining("spring.flyway.default-schema");
 		assertThat(database.configure().defaultSchema("main").load().migrate().migrationsExecuted).isZero();
+		assertThat(database.configure().defaultSchema("PUBLIC").load().migrate().success).isTrue();
 	}
 
 }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.columns.TypedText;
-import io.github.dqlite4j.jdbc.internal.syntax.StatementSplitter;
+import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.protocol.DatabaseName;

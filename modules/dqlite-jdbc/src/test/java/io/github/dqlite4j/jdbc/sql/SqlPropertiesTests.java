@@ -2,7 +2,7 @@ package io.github.dqlite4j.jdbc.sql;
 
 import java.util.SplittableRandom;
 
-import io.github.dqlite4j.jdbc.internal.syntax.StatementSplitter;
+import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

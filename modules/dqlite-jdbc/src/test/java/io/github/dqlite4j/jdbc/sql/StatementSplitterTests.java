@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.internal.syntax.StatementSplitter;
-import io.github.dqlite4j.jdbc.internal.syntax.StatementSplitter.Part;
+import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
+import io.github.dqlite4j.jdbc.internal.script.StatementSplitter.Part;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.sql.SQLException;
 
-import io.github.dqlite4j.jdbc.internal.syntax.StatementSplitter;
-import io.github.dqlite4j.jdbc.internal.syntax.StatementSplitter.Part;
+import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
+import io.github.dqlite4j.jdbc.internal.script.StatementSplitter.Part;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.FailureReporter;
 

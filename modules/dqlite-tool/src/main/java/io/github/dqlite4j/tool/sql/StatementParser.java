@@ -1,7 +1,7 @@
 package io.github.dqlite4j.tool.sql;
 
-import io.github.dqlite4j.jdbc.internal.syntax.StatementSplitter;
-import io.github.dqlite4j.jdbc.internal.syntax.StatementSplitter.Kind;
+import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
+import io.github.dqlite4j.jdbc.internal.script.StatementSplitter.Kind;
 import org.jline.reader.EOFError;
 import org.jline.reader.ParsedLine;
 import org.jline.reader.Parser;

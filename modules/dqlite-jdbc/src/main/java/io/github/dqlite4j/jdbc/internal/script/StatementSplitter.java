@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.syntax;
+package io.github.dqlite4j.jdbc.internal.script;
 
 import java.io.IOException;
 import java.io.Reader;
@@ -124,6 +124,23 @@ public final class StatementSplitter {
 		String rest = this.text.substring(this.position, end);
 		advance(Math.min(this.text.length(), end + (this.text.startsWith("\r\n", end) ? 2 : 1)));
 		return rest;
+	}
+
+	/**
+	 * Return a splitter that continues at the same place on its own. Both then have the
+	 * rest of the script in memory.
+	 */
+	public StatementSplitter fork() throws IOException {
+		while (!this.exhausted) {
+			readMore();
+		}
+		StatementSplitter fork = new StatementSplitter(Reader.nullReader());
+		fork.exhausted = true;
+		fork.text = this.text;
+		fork.position = this.position;
+		fork.line = this.line;
+		fork.delimiter = this.delimiter;
+		return fork;
 	}
 
 	/**
