@@ -29,7 +29,8 @@ public class DqliteSchema extends Schema<DqliteDatabase, DqliteTable> {
 
 	@Override
 	protected boolean doEmpty() throws SQLException {
-		return find("('table', 'view', 'virtual')").isEmpty();
+		// the driver keeps its tables after the last sequence or type is dropped
+		return List.of("dqlite_sequence", "dqlite_definition").containsAll(find("('table', 'view', 'virtual')"));
 	}
 
 	@Override

@@ -119,6 +119,11 @@ public class DqliteDialect extends TextTemporalDialect {
 		return switch (columnTypeName.toLowerCase(Locale.ROOT)) {
 			case "uuid" -> jdbcTypeRegistry.getDescriptor(SqlTypes.UUID);
 			case "json", "jsonb" -> jdbcTypeRegistry.getDescriptor(SqlTypes.JSON);
+			// reported as BLOB, but PostgreSQL also keeps the text of a @Lob in it
+			case "oid" -> jdbcTypeRegistry.getDescriptor(SqlTypes.CLOB);
+			// MySQL's type for a UUID
+			case "binary" -> (precision == 16) ? jdbcTypeRegistry.getDescriptor(SqlTypes.UUID)
+					: super.resolveSqlTypeDescriptor(columnTypeName, jdbcTypeCode, precision, scale, jdbcTypeRegistry);
 			default -> super.resolveSqlTypeDescriptor(columnTypeName, jdbcTypeCode, precision, scale, jdbcTypeRegistry);
 		};
 	}

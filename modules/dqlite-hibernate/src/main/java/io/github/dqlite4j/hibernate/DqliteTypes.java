@@ -16,6 +16,7 @@ import org.hibernate.type.descriptor.jdbc.ClobJdbcType;
 import org.hibernate.type.descriptor.jdbc.JsonArrayJdbcTypeConstructor;
 import org.hibernate.type.descriptor.jdbc.JsonJdbcType;
 import org.hibernate.type.descriptor.jdbc.UUIDJdbcType;
+import org.hibernate.type.descriptor.jdbc.VarcharJdbcType;
 import org.hibernate.type.descriptor.jdbc.spi.JdbcTypeRegistry;
 import org.hibernate.type.descriptor.sql.internal.DdlTypeImpl;
 import org.hibernate.type.descriptor.sql.spi.DdlTypeRegistry;
@@ -44,6 +45,8 @@ final class DqliteTypes {
 		registry.addDescriptor(ClobJdbcType.MATERIALIZED);
 		registry.addDescriptor(SqlTypes.NCLOB, ClobJdbcType.MATERIALIZED);
 		registry.addDescriptor(SqlTypes.MATERIALIZED_NCLOB, ClobJdbcType.MATERIALIZED);
+		// an enum of CREATE TYPE is a text
+		registry.addDescriptor(SqlTypes.NAMED_ENUM, VarcharJdbcType.INSTANCE);
 		registry.addDescriptor(JsonJdbcType.INSTANCE);
 		registry.addTypeConstructor(JsonArrayJdbcTypeConstructor.INSTANCE);
 	}
@@ -53,6 +56,7 @@ final class DqliteTypes {
 		registry.addDescriptor(new DecimalDdlType(SqlTypes.NUMERIC, dialect));
 		registry.addDescriptor(new DecimalDdlType(SqlTypes.DECIMAL, dialect));
 		registry.addDescriptor(text(SqlTypes.UUID, ColumnTypes.UUID, dialect));
+		registry.addDescriptor(text(SqlTypes.NAMED_ENUM, ColumnTypes.TEXT, dialect));
 		registry.addDescriptor(text(SqlTypes.JSON, ColumnTypes.JSON, dialect));
 		registry.addDescriptor(text(SqlTypes.JSON_ARRAY, ColumnTypes.JSON, dialect));
 	}

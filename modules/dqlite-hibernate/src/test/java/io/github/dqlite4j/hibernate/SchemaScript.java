@@ -8,6 +8,7 @@ import org.hibernate.boot.Metadata;
 import org.hibernate.boot.MetadataSources;
 import org.hibernate.boot.registry.StandardServiceRegistry;
 import org.hibernate.boot.registry.StandardServiceRegistryBuilder;
+import org.hibernate.dialect.Dialect;
 import org.hibernate.tool.schema.spi.SchemaManagementToolCoordinator;
 
 /**
@@ -19,16 +20,25 @@ final class SchemaScript {
 	}
 
 	static List<String> create(Class<?>... entities) {
-		return script("create", "jakarta.persistence.schema-generation.scripts.create-target", entities);
+		return create(DqliteDialect.class, entities);
+	}
+
+	static List<String> create(Class<? extends Dialect> dialect, Class<?>[] entities) {
+		return script(dialect, "create", "jakarta.persistence.schema-generation.scripts.create-target", entities);
 	}
 
 	static List<String> drop(Class<?>... entities) {
-		return script("drop", "jakarta.persistence.schema-generation.scripts.drop-target", entities);
+		return drop(DqliteDialect.class, entities);
 	}
 
-	private static List<String> script(String action, String target, Class<?>... entities) {
+	static List<String> drop(Class<? extends Dialect> dialect, Class<?>[] entities) {
+		return script(dialect, "drop", "jakarta.persistence.schema-generation.scripts.drop-target", entities);
+	}
+
+	private static List<String> script(Class<? extends Dialect> dialect, String action, String target,
+			Class<?>... entities) {
 		StringWriter script = new StringWriter();
-		Map<String, Object> settings = Map.of("hibernate.dialect", DqliteDialect.class.getName(),
+		Map<String, Object> settings = Map.of("hibernate.dialect", dialect.getName(),
 				"hibernate.boot.allow_jdbc_metadata_access", "false",
 				"jakarta.persistence.schema-generation.scripts.action", action, target, script);
 		try (StandardServiceRegistry registry = new StandardServiceRegistryBuilder().applySettings(settings).build()) {

@@ -18,6 +18,7 @@ import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.TimeTrigger;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.RowBatch;
 import io.github.dqlite4j.protocol.ValueType;
@@ -36,7 +37,8 @@ final class KnownTables {
 	private static final SqlStatement DEFINITIONS = SqlStatement.ofCatalog("""
 			SELECT schema_version, place, type, sql FROM pragma_schema_version LEFT JOIN (
 			SELECT 'main' AS place, * FROM sqlite_schema UNION ALL SELECT 'temp', * FROM sqlite_temp_schema)
-			ON tbl_name = ? COLLATE NOCASE AND type <> 'trigger' AND sql IS NOT NULL""", 1);
+			ON tbl_name = ? COLLATE NOCASE AND (type <> 'trigger' OR instr(sql, '%s')) AND sql IS NOT NULL"""
+		.formatted(TimeTrigger.MARK), 1);
 
 	private static final long TRUSTED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -174,7 +176,8 @@ final class KnownTables {
 			while (rows.next()) {
 				RowBatch row = rows.row();
 				number = row.getLong(0) & Integer.MAX_VALUE;
-				if (row.type(1) != ValueType.NULL && row.getText(2).equals("index")) {
+				if (row.type(1) != ValueType.NULL
+						&& (row.getText(2).equals("index") || row.getText(2).equals("trigger"))) {
 					indexes.computeIfAbsent(row.getText(1), (schema) -> new ArrayList<>()).add(row.getText(3));
 				}
 				else if (row.type(1) != ValueType.NULL) {

@@ -36,7 +36,10 @@ import org.jspecify.annotations.Nullable;
 public record TimeTrigger(String origin, String call, String column, String time, boolean onInsert,
 		Set<Condition> conditions, List<String> assigned, List<String> compared) {
 
-	private static final String MARK = "/* sets a time: ";
+	/**
+	 * The beginning of the comment in such a trigger.
+	 */
+	public static final String MARK = "/* sets a time: ";
 
 	private static final Pattern NOTE = Pattern
 		.compile(Pattern.quote(MARK) + "trigger=(\\S*+) call=(\\S*+) if=(\\S*+) to=([^*]*) \\*/");

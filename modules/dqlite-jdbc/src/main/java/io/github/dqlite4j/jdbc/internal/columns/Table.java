@@ -10,9 +10,11 @@ import java.util.Set;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.sql.EnumColumn;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.TableDefinition;
+import io.github.dqlite4j.jdbc.sql.TimeTrigger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,10 +34,13 @@ public final class Table {
 
 	private final boolean hasRowid;
 
+	private final List<TimeTrigger> timeTriggers = new ArrayList<>();
+
 	/**
 	 * Read the definitions that the database has stored.
 	 * @param definition that of the table or view
-	 * @param indexDefinitions those of its indexes
+	 * @param indexDefinitions those of its indexes and {@linkplain TimeTrigger time
+	 * triggers}
 	 * @throws SQLException if one exceeds the limits of the parser
 	 */
 	public Table(String definition, List<String> indexDefinitions) throws SQLException {
@@ -46,7 +51,11 @@ public final class Table {
 		List<List<String>> keys = new ArrayList<>();
 		table.keys().forEach((key) -> keys.add(key.columns()));
 		for (String sql : indexDefinitions) {
-			if (StatementParser.parse(sql) instanceof Statement.Index index) {
+			TimeTrigger trigger = TimeTrigger.parse(sql);
+			if (trigger != null) {
+				this.timeTriggers.add(trigger);
+			}
+			else if (StatementParser.parse(sql) instanceof Statement.Index index) {
 				this.indexes.add(index);
 				keys.add(index.terms().stream().map(this::noteTerm).toList());
 			}
@@ -88,7 +97,7 @@ public final class Table {
 		TableDefinition.Span value = column.defaultValue();
 		return new Column(this.name, column.name(), SqlType.declared(rowid ? "BIGINT" : column.declaredType()),
 				(value != null) ? value.of(sql) : null, column.generated() != null, key && !rowid && !column.notNull(),
-				use, leads);
+				use, leads, EnumColumn.labels(sql, column), EnumColumn.name(column.declaredType()) != null);
 	}
 
 	/**
@@ -146,6 +155,13 @@ public final class Table {
 	}
 
 	/**
+	 * Return the triggers that set a column to the current time.
+	 */
+	public List<TimeTrigger> timeTriggers() {
+		return this.timeTriggers;
+	}
+
+	/**
 	 * Return the {@link #signature signatures} of the expressions in indexes.
 	 */
 	public Set<String> indexedExpressions() {
@@ -178,9 +194,11 @@ public final class Table {
 	 * accepts NULL
 	 * @param use its place in indexes
 	 * @param leads whether an index begins with it
+	 * @param labels those of its enum in their order; none for other types
+	 * @param namedEnum whether CREATE TYPE has defined its type
 	 */
 	public record Column(String table, String name, SqlType type, @Nullable String defaultValue, boolean generated,
-			boolean nullableKey, Use use, boolean leads) {
+			boolean nullableKey, Use use, boolean leads, List<String> labels, boolean namedEnum) {
 
 		/**
 		 * Return the name with that of the table, for messages.

@@ -4,7 +4,9 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 import io.github.dqlite4j.jdbc.internal.columns.Slot;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
@@ -99,6 +101,12 @@ final class Assignments {
 		}
 		new UniqueCase(this.context, this.table).guard(values, target);
 		values.forEach((name, sql) -> text.put(Objects.requireNonNull(places.get(name)), sql));
+		if (!assignments.isEmpty() && this.table != null && !this.table.timeTriggers().isEmpty()) {
+			Set<String> assigned = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+			assignments.forEach((assignment) -> assigned.addAll(assignment.columns()));
+			text.put(assignments.get(assignments.size() - 1).value().place().behind(),
+					new TimeColumns(this.context, this.table).assignments(assigned, values, target));
+		}
 	}
 
 }

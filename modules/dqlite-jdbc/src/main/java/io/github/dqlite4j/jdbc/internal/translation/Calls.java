@@ -61,6 +61,7 @@ final class Calls {
 			case "NULLIF" -> (this.arguments.size() == 2) ? nullIf() : null;
 			case "LAG", "LEAD", "FIRST_VALUE", "LAST_VALUE", "NTH_VALUE" -> neighbour();
 			case "ABS" -> absolute();
+			case "SET_CONFIG" -> searchPath();
 			case "ROUND", "FLOOR", "CEIL", "CEILING", "TRUNC" -> round(name);
 			case "MOD" -> (this.arguments.size() == 2) ? modulo() : null;
 			case "LOWER", "UPPER" -> (this.arguments.size() == 1)
@@ -122,7 +123,19 @@ final class Calls {
 				DecimalSql.isSoft(value));
 	}
 
+	/**
+	 * A dump of PostgreSQL sets the path of schemas with a function. There is only one.
+	 */
+	private @Nullable Value searchPath() {
+		boolean path = this.arguments.size() == 3 && first().sql().equalsIgnoreCase("'search_path'");
+		return path ? Value.of(this.arguments.get(1).sql(), Kind.TEXT) : null;
+	}
+
 	private Value extreme() throws SQLException {
+		EnumOrder labels = EnumOrder.forComparing(this.arguments);
+		if (labels != null) {
+			return first().like(labels.label(write(List.of(labels.position(first().sql())))));
+		}
 		Value value = first();
 		Value ordered = (value.isIndexedColumn() && !value.is(Form.DIGITS)) ? value
 				: Comparisons.distinct(this.context, value);

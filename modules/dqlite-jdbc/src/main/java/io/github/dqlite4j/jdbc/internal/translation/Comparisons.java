@@ -51,6 +51,10 @@ final class Comparisons {
 	 * @param orders whether it asks for more than equality
 	 */
 	static List<String> forms(Context context, List<Value> operands, boolean orders) throws SQLException {
+		EnumOrder labels = orders ? EnumOrder.forComparing(operands) : null;
+		if (labels != null) {
+			return operands.stream().map((value) -> labels.position(value.sql())).toList();
+		}
 		TimeComparisons times = TimeComparisons.of(context, operands);
 		if (times != null) {
 			return times.forms(operands);
@@ -236,6 +240,10 @@ final class Comparisons {
 	 * sorted.
 	 */
 	static String order(Context context, Value value) throws SQLException {
+		EnumOrder labels = EnumOrder.forSorting(value);
+		if (labels != null) {
+			return labels.position(value.sql());
+		}
 		String indexed = value.indexed();
 		if (indexed != null && !(value.is(Form.JSON_PART) && context.isStrict())
 				&& !(value.is(Kind.DECIMAL) && JUMPS.matcher(indexed).find())) {

@@ -100,8 +100,10 @@ final class Expressions {
 		}
 		for (Expression term : window.order()) {
 			Value value = of(term);
-			text.put(term, window.hasRangeOffset() ? DecimalSql.number(this.context, value)
-					: Comparisons.group(this.context, value));
+			text.put(term,
+					window.hasRangeOffset() ? DecimalSql.number(this.context, value)
+							: (EnumOrder.forSorting(value) != null) ? Comparisons.order(this.context, value)
+									: Comparisons.group(this.context, value));
 		}
 	}
 

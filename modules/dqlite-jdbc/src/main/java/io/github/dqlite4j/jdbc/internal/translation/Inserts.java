@@ -41,6 +41,8 @@ final class Inserts {
 
 	private final UniqueCase unique;
 
+	private final TimeColumns times;
+
 	private final List<String> names = new ArrayList<>();
 
 	private final Map<String, String> defaults = new LinkedHashMap<>();
@@ -53,6 +55,7 @@ final class Inserts {
 		this.scope = scope;
 		this.assignments = new Assignments(context, table);
 		this.unique = new UniqueCase(context, table);
+		this.times = new TimeColumns(context, table);
 	}
 
 	void translate() throws SQLException {
@@ -64,6 +67,7 @@ final class Inserts {
 			}
 			else if (!column.generated() && this.names.stream().noneMatch(column.name()::equalsIgnoreCase)) {
 				addDefault(column);
+				addTime(column);
 			}
 		}
 		String added = this.defaults.keySet().stream().map(Quoting::identifier).collect(Collectors.joining(", "));
@@ -102,6 +106,14 @@ final class Inserts {
 		}
 	}
 
+	private void addTime(Table.Column column) throws SQLException {
+		String value = this.defaults.getOrDefault(column.name(), column.defaultValue());
+		String sql = this.times.inserted(column.name(), value);
+		if (sql != null && !sql.equals(value)) {
+			this.defaults.put(column.name(), sql);
+		}
+	}
+
 	private Table.@Nullable Column column(int index) {
 		return (index >= 0 && index < this.names.size()) ? this.assignments.column(this.names.get(index)) : null;
 	}
@@ -119,6 +131,9 @@ final class Inserts {
 	}
 
 	private List<String> guarded(List<String> values) throws SQLException {
+		for (int i = 0; this.times.appliesToInserts() && i < values.size() && i < this.names.size(); i++) {
+			values.set(i, Objects.requireNonNull(this.times.inserted(this.names.get(i), values.get(i))));
+		}
 		if (!this.unique.applies() || values.size() != this.names.size()) {
 			return values;
 		}
@@ -137,9 +152,9 @@ final class Inserts {
 	private void select(Query query) throws SQLException {
 		Rows rows = Rows.of(this.context, query, this.scope);
 		Relation relation = rows.relation();
-		if (this.names.isEmpty()
-				|| relation.complete() && (relation.columns().size() != this.names.size() || this.defaults.isEmpty()
-						&& !rows.removesDuplicates() && !this.unique.applies() && query.order().isEmpty()
+		if (this.names.isEmpty() || relation.complete() && (relation.columns().size() != this.names.size()
+				|| this.defaults.isEmpty() && !rows.removesDuplicates() && !this.unique.applies()
+						&& !this.times.appliesToInserts() && query.order().isEmpty()
 						&& query.parts().get(0) instanceof Query.Select select && select.groups().isEmpty())) {
 			this.text.put(query.place(), rows.write((index, value) -> this.assignments.sql(column(index), value)));
 			return;

@@ -1,0 +1,60 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import io.github.dqlite4j.jdbc.internal.columns.Table;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sorts the values of an enum by the order of its labels, although they are stored as
+ * texts.
+ *
+ * @param labels the labels
+ */
+record EnumOrder(List<String> labels) {
+
+	/**
+	 * Return the order for ORDER BY, or {@code null} if a value is not a column of an
+	 * enum.
+	 */
+	static @Nullable EnumOrder forSorting(Value value) {
+		Table.Column column = value.column();
+		return (column != null && !column.labels().isEmpty()) ? new EnumOrder(column.labels()) : null;
+	}
+
+	/**
+	 * Return the order for comparisons, {@code min} and {@code max}, or {@code null}.
+	 * Only the named enums of PostgreSQL have one: MySQL compares the texts.
+	 */
+	static @Nullable EnumOrder forComparing(List<Value> values) {
+		for (Value value : values) {
+			Table.Column column = value.column();
+			if (column != null && column.namedEnum()) {
+				return forSorting(value);
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * Return the SQL for the position of a label.
+	 */
+	String position(String label) {
+		return IntStream.range(0, this.labels.size())
+			.mapToObj((i) -> " WHEN " + Quoting.literal(this.labels.get(i)) + " THEN " + i)
+			.collect(Collectors.joining("", "CASE " + label, " END"));
+	}
+
+	/**
+	 * Return the SQL for the label at a position.
+	 */
+	String label(String position) {
+		return IntStream.range(0, this.labels.size())
+			.mapToObj((i) -> " WHEN " + i + " THEN " + Quoting.literal(this.labels.get(i)))
+			.collect(Collectors.joining("", "CASE " + position, " END"));
+	}
+
+}
