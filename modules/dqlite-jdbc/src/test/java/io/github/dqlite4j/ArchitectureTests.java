@@ -70,7 +70,7 @@ class ArchitectureTests {
 			Map.entry("jdbc",
 					"protocol client.tls client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution "
 							+ "jdbc.internal.hook jdbc.internal.columns jdbc.internal.translation jdbc.internal.schema "
-							+ "jdbc.internal.definitions"));
+							+ "jdbc.internal.definitions jdbc.internal.nesting"));
 
 	@ArchTest
 	void packagesOnlyUseAllowedPackages(JavaClasses classes) {

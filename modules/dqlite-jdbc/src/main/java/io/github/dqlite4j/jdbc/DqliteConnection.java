@@ -43,6 +43,7 @@ import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
 import io.github.dqlite4j.jdbc.internal.hook.StatementHook;
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
+import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.JdbcEscapes;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -285,6 +286,14 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 
 	void leave() {
 		this.lock.unlock();
+	}
+
+	/**
+	 * Return the means to act between the statements of a transaction. This is no API.
+	 * @return the actions of this connection
+	 */
+	public TransactionActions actions() {
+		return this.executor.transaction().betweenStatements();
 	}
 
 	/**

@@ -60,6 +60,13 @@ final class Beginning {
 	 * can take the lock
 	 */
 	void send(boolean reads, Deadline deadline) throws SQLException {
+		if (this.transaction.needsBegin()) {
+			sendWithoutSavepoints(reads, deadline);
+			sendSavepoints(deadline);
+		}
+	}
+
+	void sendWithoutSavepoints(boolean reads, Deadline deadline) throws SQLException {
 		if (!this.transaction.needsBegin()) {
 			return;
 		}
@@ -72,6 +79,9 @@ final class Beginning {
 		finally {
 			this.transaction.releaseUnlessBegun();
 		}
+	}
+
+	void sendSavepoints(Deadline deadline) throws SQLException {
 		for (String name : this.transaction.takeEarlySavepoints()) {
 			SqlStatement savepoint = SqlParser.parse("SAVEPOINT " + Quoting.name(name)).get(0);
 			Response.Result result = this.retry.run(false, deadline, (session) -> session.execute(savepoint.sql(),

@@ -488,6 +488,7 @@ public final class StatementExecutor {
 		if (statement.needsWriteLock() && this.transaction.isActive() && !this.transaction.hasPermit()) {
 			acquirePermit(deadline);
 		}
+		this.transaction.actions().runWaiting(this.beginning, deadline);
 	}
 
 	/**

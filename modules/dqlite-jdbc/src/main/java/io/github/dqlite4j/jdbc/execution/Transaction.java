@@ -14,6 +14,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.internal.nesting.Recording;
+import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -81,6 +82,8 @@ public final class Transaction {
 
 	private final Nesting nesting;
 
+	private final PlacedActions actions = new PlacedActions(this);
+
 	private State state = State.NONE;
 
 	private WriteQueue.@Nullable Permit permit;
@@ -98,6 +101,17 @@ public final class Transaction {
 
 	Nesting nesting() {
 		return this.nesting;
+	}
+
+	PlacedActions actions() {
+		return this.actions;
+	}
+
+	/**
+	 * Return the means to act between the statements of the transaction.
+	 */
+	public TransactionActions betweenStatements() {
+		return this.actions;
 	}
 
 	boolean isAside() {

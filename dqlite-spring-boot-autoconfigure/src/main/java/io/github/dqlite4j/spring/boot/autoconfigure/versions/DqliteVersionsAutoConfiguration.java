@@ -36,6 +36,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} of {@link VersionsTemplate} and
@@ -63,11 +64,13 @@ public final class DqliteVersionsAutoConfiguration {
 
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-	static Advisor dqliteVersionCommitAdvisor(ObjectProvider<VersionsTemplate> versions) {
+	static Advisor dqliteVersionCommitAdvisor(ObjectProvider<VersionsTemplate> versions,
+			ObjectProvider<DqliteProperties> properties) {
 		ComposablePointcut pointcut = new ComposablePointcut(
 				(Pointcut) new AnnotationMatchingPointcut(null, VersionCommit.class, true))
 			.union((Pointcut) new AnnotationMatchingPointcut(VersionCommit.class, true));
-		return new DefaultPointcutAdvisor(pointcut, new VersionCommitInterceptor(versions));
+		return new DefaultPointcutAdvisor(pointcut, new VersionCommitInterceptor(versions,
+				SingletonSupplier.of(() -> Author.parse(properties.getObject().getVersions().getAuthor()))));
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -10,9 +10,12 @@ import java.lang.annotation.Target;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Commits the data changed by a method as a new version. This is the last step of the
- * method's transaction, so both are committed or neither. Typically used together with
- * {@link Transactional @Transactional}.
+ * Commits the rows that a method has written as a new version, in the method's
+ * transaction, so both are committed or neither. If there is no transaction, one is begun
+ * as with {@link Transactional @Transactional}.
+ * <p>
+ * The version has no other rows. Those that were uncommitted before become a version of
+ * the default author. A method that writes nothing makes no version.
  */
 @Target({ ElementType.METHOD, ElementType.TYPE })
 @Retention(RetentionPolicy.RUNTIME)

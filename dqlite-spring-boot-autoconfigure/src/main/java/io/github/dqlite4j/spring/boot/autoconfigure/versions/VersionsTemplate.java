@@ -20,6 +20,7 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 import org.springframework.jdbc.support.SQLExceptionTranslator;
@@ -82,10 +83,18 @@ public class VersionsTemplate {
 
 			@Override
 			public void afterCommit() {
-				VersionsTemplate.this.publisher.publishEvent(event);
+				publish(event);
 			}
 
 		});
+	}
+
+	void publish(VersionCommittedEvent event) {
+		this.publisher.publishEvent(event);
+	}
+
+	TransactionTemplate transactions() {
+		return this.transactions;
 	}
 
 	/**
@@ -165,6 +174,10 @@ public class VersionsTemplate {
 	 * @throws DataAccessException if it fails
 	 */
 	public <T> T execute(VersionsCallback<T> callback) {
+		return withConnection((connection) -> callback.doWithVersions(connection.unwrap(Versions.class)));
+	}
+
+	<T> T withConnection(ConnectionCallback<T> callback) {
 		Connection connection = DataSourceUtils.getConnection(this.dataSource);
 		try {
 			if (!connection.isWrapperFor(Versions.class)) {
@@ -173,7 +186,7 @@ public class VersionsTemplate {
 								+ "versions.enabled needs a URL that begins with jdbc:dqlite:, not "
 								+ connection.getMetaData().getURL());
 			}
-			return callback.doWithVersions(connection.unwrap(Versions.class));
+			return callback.doInConnection(connection);
 		}
 		catch (SQLException ex) {
 			if (ex.getSQLState() != null && ex.getSQLState().matches("(42|55).*")) {

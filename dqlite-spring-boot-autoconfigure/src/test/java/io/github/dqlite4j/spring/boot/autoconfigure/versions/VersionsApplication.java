@@ -1,7 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.versions;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -15,11 +15,16 @@ import org.springframework.context.event.EventListener;
 @EnableAutoConfiguration
 class VersionsApplication {
 
-	final List<String> events = new ArrayList<>();
+	final List<String> events = new CopyOnWriteArrayList<>();
 
 	@Bean
 	PriceList priceList(ArticleRepository articles) {
 		return new PriceList(articles);
+	}
+
+	@Bean
+	Editor editor() {
+		return new Editor();
 	}
 
 	@EventListener

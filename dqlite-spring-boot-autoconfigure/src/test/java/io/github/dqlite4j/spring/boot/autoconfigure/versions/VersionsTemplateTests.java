@@ -23,7 +23,6 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.data.domain.Page;
@@ -45,11 +44,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 /**
  * Tests for {@link VersionsTemplate} and {@link VersionCommit}.
  */
-@SpringBootTest(properties = { "spring.datasource.dqlite.versions.enabled=true",
-		"spring.datasource.dqlite.versions.author=Night shift <night@example.com>",
-		"spring.flyway.locations=classpath:db/versions", "spring.jpa.hibernate.ddl-auto=validate",
-		"spring.jpa.properties.hibernate.cache.region.factory_class=io.github.dqlite4j.spring.boot.autoconfigure.versions.MapRegionFactory",
-		"management.endpoints.web.exposure.include=dqliteversions" })
+@VersionsTest
 class VersionsTemplateTests {
 
 	@Autowired
@@ -82,6 +77,8 @@ class VersionsTemplateTests {
 				operations.reset(migrated);
 				return true;
 			});
+			// the tables that libraries have created at the start
+			this.jdbc.execute("CALL dolt_clean()");
 		}
 		this.application.events.clear();
 	}

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.nesting;
 
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -54,6 +55,8 @@ public final class Recording {
 	private boolean isolated;
 
 	private boolean locked;
+
+	private boolean paused;
 
 	private long length;
 
@@ -135,8 +138,29 @@ public final class Recording {
 		}
 	}
 
+	/**
+	 * Run an action, and add it in place of its statements.
+	 */
+	public void runAndAdd(RepeatableAction action) throws SQLException {
+		runUnrecorded(action);
+		if (isRecording()) {
+			this.steps.add(Step.of(() -> runUnrecorded(action)));
+		}
+	}
+
+	private void runUnrecorded(RepeatableAction action) throws SQLException {
+		boolean before = this.paused;
+		this.paused = true;
+		try {
+			action.run();
+		}
+		finally {
+			this.paused = before;
+		}
+	}
+
 	private boolean isRecording() {
-		return this.started && this.refusal == null;
+		return this.started && !this.paused && this.refusal == null;
 	}
 
 	private static Parameters copy(Parameters parameters) {
@@ -173,7 +197,7 @@ public final class Recording {
 	 * Note that the last statement has violated a constraint, unless it has succeeded.
 	 */
 	public void violated() {
-		if (!this.steps.isEmpty()) {
+		if (!this.paused && !this.steps.isEmpty()) {
 			last().violated();
 		}
 	}

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.nesting;
 
 import java.io.IOException;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,7 +46,11 @@ final class Resumption {
 		for (int i = 0; i < steps.size(); i++) {
 			Step step = steps.get(i);
 			Effect effect = step.effect();
-			if (effect != null) {
+			RepeatableAction action = step.action();
+			if (action != null) {
+				repeat(action);
+			}
+			else if (effect != null) {
 				Set<Table.Name> moving = moving(i, effect);
 				this.keysMoved |= !moving.isEmpty();
 				repeat(step, effect, moving, this.survey.isIsolated() || this.keysMoved);
@@ -59,6 +64,16 @@ final class Resumption {
 		}
 		this.replay.end();
 		this.survey.requireSameSchema(this.exchanges);
+	}
+
+	private void repeat(RepeatableAction action) throws IOException, EngineException, NotRepeatableException {
+		this.replay.end();
+		try {
+			action.run();
+		}
+		catch (SQLException ex) {
+			throw new NotRepeatableException("the commit of its version fails now: " + ex.getMessage());
+		}
 	}
 
 	boolean hasMovedKeys() {

@@ -30,6 +30,8 @@ final class Step {
 
 	private @Nullable Effect effect;
 
+	private @Nullable RepeatableAction action;
+
 	/**
 	 * Create a step.
 	 * @param statement the statement as it is sent
@@ -40,6 +42,21 @@ final class Step {
 		this.statement = statement;
 		this.parameters = parameters;
 		this.locked = locked;
+	}
+
+	/**
+	 * Return the step for an action. To everything but its repetition, it is a query
+	 * without a table.
+	 */
+	static Step of(RepeatableAction action) {
+		Step step = new Step(SqlStatement.ofCatalog("SELECT 1", 0), Parameters.NONE, false);
+		step.action = action;
+		step.told(new Response.Result(0, 0));
+		return step;
+	}
+
+	@Nullable RepeatableAction action() {
+		return this.action;
 	}
 
 	SqlStatement statement() {

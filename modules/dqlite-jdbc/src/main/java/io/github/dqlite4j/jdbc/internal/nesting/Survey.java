@@ -62,6 +62,10 @@ final class Survey {
 		this.savepoints = new Savepoints(recording.steps());
 		this.steps = this.savepoints.steps();
 		this.versions = this.steps.stream().anyMatch((step) -> step.changesRows() && mentions(step, VERSION_TABLE));
+		if (this.versions && this.steps.stream().anyMatch((step) -> step.action() != null)) {
+			// the actions would make commits with other hashes than those it builds on
+			throw new NotRepeatableException("it has both @VersionCommit and a commit of a version by other means");
+		}
 		this.isolated = recording.isIsolated() || this.versions;
 		explain(exchanges);
 		readTables(exchanges);

@@ -1,0 +1,76 @@
+package io.github.dqlite4j.jdbc.execution;
+
+import java.sql.SQLException;
+
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.internal.nesting.RepeatableAction;
+import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the {@link TransactionActions} of a connection.
+ */
+final class PlacedActions implements TransactionActions {
+
+	private final Transaction transaction;
+
+	private @Nullable RepeatableAction waiting;
+
+	PlacedActions(Transaction transaction) {
+		this.transaction = transaction;
+	}
+
+	@Override
+	public void beforeNextWrite(RepeatableAction action) throws SQLException {
+		if (mayHaveWritten()) {
+			run(action);
+		}
+		else if (this.waiting == null) {
+			this.waiting = action;
+		}
+	}
+
+	@Override
+	public void afterWrites(RepeatableAction action) throws SQLException {
+		if (mayHaveWritten()) {
+			run(action);
+		}
+	}
+
+	@Override
+	public void cancel(RepeatableAction action) {
+		if (this.waiting == action) {
+			this.waiting = null;
+		}
+	}
+
+	private boolean mayHaveWritten() {
+		return this.transaction.hasPermit() || this.transaction.isAside();
+	}
+
+	/**
+	 * Run the waiting action if the transaction is about to write. It comes before the
+	 * savepoints, so that a rollback to one of them does not undo it.
+	 */
+	void runWaiting(Beginning beginning, Deadline deadline) throws SQLException {
+		RepeatableAction action = this.waiting;
+		if (action == null || !this.transaction.hasPermit()) {
+			return;
+		}
+		beginning.sendWithoutSavepoints(true, deadline);
+		this.waiting = null;
+		run(action);
+		beginning.sendSavepoints(deadline);
+	}
+
+	private void run(RepeatableAction action) throws SQLException {
+		try {
+			this.transaction.recording().runAndAdd(action);
+		}
+		catch (SQLException ex) {
+			// half of the action must not be committed
+			throw this.transaction.isUsable() ? this.transaction.broken(ex) : ex;
+		}
+	}
+
+}
