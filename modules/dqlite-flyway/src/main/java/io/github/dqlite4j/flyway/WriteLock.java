@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 
+import io.github.dqlite4j.jdbc.FailureOutcome;
 import org.flywaydb.core.api.logging.Log;
 import org.flywaydb.core.api.logging.LogFactory;
 import org.flywaydb.core.internal.strategy.RetryStrategy;
@@ -17,8 +18,6 @@ import org.flywaydb.core.internal.strategy.RetryStrategy;
 final class WriteLock {
 
 	private static final Log LOG = LogFactory.getLog(WriteLock.class);
-
-	private static final String LOCKED = "40001";
 
 	private final Connection connection;
 
@@ -53,7 +52,7 @@ final class WriteLock {
 			return true;
 		}
 		catch (SQLException ex) {
-			if (!LOCKED.equals(ex.getSQLState())) {
+			if (FailureOutcome.of(ex) != FailureOutcome.ROLLED_BACK) {
 				throw ex;
 			}
 			this.connection.rollback();

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 import io.github.dqlite4j.jdbc.DqliteConnection;
+import io.github.dqlite4j.jdbc.FailureOutcome;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import liquibase.CatalogAndSchema;
 import liquibase.database.AbstractJdbcDatabase;
@@ -35,8 +36,6 @@ import org.jspecify.annotations.Nullable;
 public class DqliteDatabase extends AbstractJdbcDatabase {
 
 	private static final String URL_PREFIX = "jdbc:dqlite:";
-
-	private static final String WRITE_LOCK_BUSY = "40001";
 
 	/**
 	 * The words that SQLite does not accept as names. Only these names are quoted,
@@ -228,7 +227,7 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 		}
 		catch (SQLException ex) {
 			super.rollback();
-			if (WRITE_LOCK_BUSY.equals(ex.getSQLState())) {
+			if (FailureOutcome.of(ex) == FailureOutcome.ROLLED_BACK) {
 				return false;
 			}
 			throw new DatabaseException(ex);

@@ -10,11 +10,11 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.FailureOutcome;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.jspecify.annotations.Nullable;
@@ -37,14 +37,6 @@ final class RestoreTarget implements Closeable {
 	private static final Logger logger = LoggerFactory.getLogger(RestoreTarget.class);
 
 	private static final Duration PATIENCE = Duration.ofMinutes(1);
-
-	/**
-	 * SQLStates of transactions that were certainly not applied, because the leader or
-	 * the connection failed before, or another writer held the lock.
-	 */
-	private static final Set<String> NOT_APPLIED = Set.of("40001", "08001", "08006", "25P02");
-
-	private static final String UNKNOWN = "08007";
 
 	private final DataSource dataSource;
 
@@ -147,7 +139,8 @@ final class RestoreTarget implements Closeable {
 		catch (SQLException ex) {
 			// the failed work may have left settings in the session
 			disconnect();
-			boolean repeatable = UNKNOWN.equals(ex.getSQLState()) || NOT_APPLIED.contains(ex.getSQLState());
+			FailureOutcome outcome = FailureOutcome.of(ex);
+			boolean repeatable = outcome.isNotApplied() || outcome.isInDoubt();
 			if (!repeatable || deadline.isOver()) {
 				throw ex;
 			}

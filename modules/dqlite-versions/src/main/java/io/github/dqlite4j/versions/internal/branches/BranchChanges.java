@@ -5,10 +5,10 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.FailureOutcome;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.MergeConflictException;
 import io.github.dqlite4j.versions.MergeOptions;
@@ -40,18 +40,8 @@ public record BranchChanges(Branches branches, String branch) {
 	private static final int BUSY = 5;
 
 	/**
-	 * The SQLState if the response to COMMIT was lost.
-	 */
-	private static final String IN_DOUBT = "08007";
-
-	/**
-	 * The SQLStates after which a change is repeated, because the leader or the
-	 * connection was lost. The hash of a commit tells whether it was already applied.
-	 */
-	private static final Set<String> REPEATABLE = Set.of("40001", "08006", IN_DOUBT);
-
-	/**
-	 * Run an operation, and repeat it if the leader or the connection was lost.
+	 * Run an operation, and repeat it if the leader or the connection was lost. The hash
+	 * of a commit tells whether it was already applied.
 	 */
 	public static <T> T repeat(Database.Work<T> work) throws SQLException {
 		SQLException doubt = null;
@@ -61,9 +51,10 @@ public record BranchChanges(Branches branches, String branch) {
 			}
 			catch (SQLException ex) {
 				String state = String.valueOf(ex.getSQLState());
-				doubt = state.equals(IN_DOUBT) ? ex : doubt;
+				FailureOutcome outcome = FailureOutcome.of(ex);
+				doubt = outcome.isInDoubt() ? ex : doubt;
 				boolean locked = (ex.getErrorCode() & 0xff) == BUSY;
-				if (attempt == ATTEMPTS || locked || !REPEATABLE.contains(state)) {
+				if (attempt == ATTEMPTS || locked || !outcome.isNotApplied() && !outcome.isInDoubt()) {
 					// without a connection, an earlier attempt stays in doubt
 					throw (doubt != null && state.startsWith("08")) ? doubt : ex;
 				}

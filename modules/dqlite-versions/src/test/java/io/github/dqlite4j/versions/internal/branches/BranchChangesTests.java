@@ -27,11 +27,12 @@ class BranchChangesTests {
 	@Test
 	void lostLeaderIsRepeated() throws SQLException {
 		assertThat(run("40001", "08007")).isEqualTo("done");
+		assertThat(run("08001", "08006")).isEqualTo("done");
 	}
 
 	@Test
 	void changeStaysInDoubtIfNoLeaderIsFoundAfterwards() {
-		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run("08007", "08001"))
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run("08007", "08001", "08001"))
 			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("08007"));
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run("08007", "55000"))
 			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("55000"));
