@@ -263,6 +263,16 @@ class VersionCommitTests {
 	}
 
 	@Test
+	void revertDoesNotTakeUncommittedRowsForItsAuthor() {
+		this.editor.edit("edit", () -> add("ink"));
+		addAsCustomer("order");
+		Commit revert = this.versions.execute((present) -> present.revert(this.versions.author(), "HEAD"));
+		Commit before = this.versions.execute((present) -> present.resolve(revert.hash() + "~1"));
+		assertThat(before.message()).startsWith("Changes before");
+		assertThat(List.of(before.author().name(), revert.author().name())).containsExactly("dqlite", "ann");
+	}
+
+	@Test
 	@Tag("slow")
 	void eachOfManyUsersCommitsOnlyOwnRows() throws Exception {
 		List<Callable<Boolean>> users = new ArrayList<>();

@@ -260,7 +260,9 @@ public final class Repository {
 			.filter((table) -> affected.test(table) || redefined.contains(table))
 			.toList();
 		String message = "Changes before \"" + draft.message() + '"';
-		boolean committed = commit(tables, redefined, Draft.of(draft.author(), message).at(draft.date())).isPresent();
+		// anybody may have written these rows
+		Draft earlier = Draft.of(new Author("dqlite", ""), message).at(draft.date());
+		boolean committed = commit(tables, redefined, earlier).isPresent();
 		this.database.run("DELETE FROM vc_staged WHERE name NOT IN (SELECT table_name FROM dolt_status)");
 		return committed;
 	}
