@@ -4,6 +4,7 @@
 	<appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
 		<target>System.err</target>
 		<encoder>
+			<charset>UTF-8</charset>
 			<pattern>%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level %logger{20} - %msg%n</pattern>
 		</encoder>
 	</appender>

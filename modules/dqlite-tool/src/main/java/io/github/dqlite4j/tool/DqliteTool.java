@@ -7,6 +7,7 @@ import io.github.dqlite4j.client.internal.SettingText;
 import io.github.dqlite4j.tool.backup.BackupCommand;
 import io.github.dqlite4j.tool.backup.RestoreCommand;
 import io.github.dqlite4j.tool.cli.FailureReporter;
+import io.github.dqlite4j.tool.cli.StandardStreams;
 import io.github.dqlite4j.tool.cluster.AddCommand;
 import io.github.dqlite4j.tool.cluster.AssignCommand;
 import io.github.dqlite4j.tool.cluster.ClusterCommand;
@@ -52,7 +53,7 @@ public final class DqliteTool implements Runnable {
 		if (args.length > 0 && args[0].equals("server") && System.getProperty("dqlite.log.level") == null) {
 			System.setProperty("dqlite.log.level", "INFO");
 		}
-		System.exit(commandLine().execute(args));
+		System.exit(StandardStreams.connect(commandLine()).execute(args));
 	}
 
 	/**
@@ -67,6 +68,7 @@ public final class DqliteTool implements Runnable {
 				new RestoreCommand(), new CheckCommand(), new StatusCommand(), new RecoverCommand())
 			.forEach(commandLine::addSubcommand);
 		commandLine.setExecutionExceptionHandler(new FailureReporter());
+		commandLine.setExecutionStrategy(new StandardStreams());
 		commandLine.setCaseInsensitiveEnumValuesAllowed(true);
 		commandLine.registerConverter(Path.class, (text) -> Path.of(SettingText.path(text)));
 		return commandLine;

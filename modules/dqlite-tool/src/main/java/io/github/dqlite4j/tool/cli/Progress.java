@@ -41,7 +41,7 @@ public final class Progress {
 	 * Show the progress, at most once per interval.
 	 * @param what the operation
 	 * @param done the completed amount
-	 * @param total the total amount
+	 * @param total the total amount; 0 if it is not known
 	 * @param unit the unit of both
 	 */
 	public void show(String what, long done, long total, String unit) {
@@ -50,8 +50,8 @@ public final class Progress {
 			return;
 		}
 		this.lastShown = now;
-		long percent = (total > 0) ? Math.min(100, done * 100 / total) : 100;
-		String line = String.format(Locale.ROOT, "%s: %,d of %,d %s (%d %%)", what, done, total, unit, percent);
+		String line = (total <= 0) ? String.format(Locale.ROOT, "%s: %,d %s", what, done, unit) : String.format(
+				Locale.ROOT, "%s: %,d of %,d %s (%d %%)", what, done, total, unit, Math.min(100, done * 100 / total));
 		if (this.terminal) {
 			this.err.print(CLEAR + line);
 			this.dirty = true;

@@ -23,7 +23,12 @@ enum ResultMode {
 	/**
 	 * One value per line, for wide rows.
 	 */
-	LINE(new LinePrinter());
+	LINE(new LinePrinter()),
+
+	/**
+	 * Comma-separated values in which a spreadsheet keeps text as text.
+	 */
+	SPREADSHEET(new SpreadsheetPrinter());
 
 	private final ResultPrinter printer;
 

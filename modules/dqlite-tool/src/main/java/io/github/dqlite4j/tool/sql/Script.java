@@ -1,14 +1,17 @@
 package io.github.dqlite4j.tool.sql;
 
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.Reader;
+import java.nio.file.Path;
 import java.sql.SQLException;
 
+import io.github.dqlite4j.jdbc.internal.script.Copy;
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter.Part;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.FailureReporter;
+import io.github.dqlite4j.tool.cli.ScriptFile;
 
 /**
  * Runs the statements and commands of a script. Stops at the first error unless told to
@@ -34,6 +37,16 @@ final class Script {
 	}
 
 	/**
+	 * Run a file.
+	 * @see #run(String, Reader)
+	 */
+	int run(Path file) throws ScriptFailure, IOException {
+		try (ScriptFile text = ScriptFile.open(file, this.runner.settings().encoding())) {
+			return run(text.name(), text);
+		}
+	}
+
+	/**
 	 * Run a script.
 	 * @param name the name of the script for messages
 	 * @param text the script
@@ -41,14 +54,33 @@ final class Script {
 	 * @throws ScriptFailure if a statement or command fails
 	 * @throws IOException if the script can't be read
 	 */
-	int run(String name, BufferedReader text) throws ScriptFailure, IOException {
+	int run(String name, Reader text) throws ScriptFailure, IOException {
 		StatementSplitter splitter = new StatementSplitter(text);
-		for (Part part = splitter.next(); part != null; part = splitter.next()) {
-			Part current = part;
-			attempt(name, part.line(), () -> run(current));
-			if (this.commands.isDone()) {
-				break;
+		Runnable progress = () -> {
+			if (text instanceof ScriptFile file) {
+				file.show(this.runner.progress());
 			}
+		};
+		try {
+			for (Part part = splitter.next(); part != null; part = splitter.next()) {
+				Part current = part;
+				Copy copy = part.isStatement() ? Copy.parse(part.text()) : null;
+				if (copy != null) {
+					Copy.Rows rows = Copy.rows(splitter);
+					attempt(name, part.line(), () -> this.runner.copy(copy, rows, progress));
+					rows.skip();
+				}
+				else {
+					attempt(name, part.line(), () -> run(current));
+				}
+				if (this.commands.isDone()) {
+					break;
+				}
+				progress.run();
+			}
+		}
+		finally {
+			this.runner.progress().clear();
 		}
 		return this.status;
 	}
@@ -75,6 +107,7 @@ final class Script {
 			if (!this.keepsGoing) {
 				throw new ScriptFailure(failure, message, ex);
 			}
+			this.runner.progress().clear();
 			this.err.println("dqlite: " + message);
 			this.err.flush();
 			this.status = (this.status == ExitStatus.OK) ? failure : this.status;

@@ -1,8 +1,6 @@
 package io.github.dqlite4j.tool.sql;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -32,10 +30,11 @@ final class ShellCommands {
 
 	private static final Map<String, String> HELP = new TreeMap<>(
 			Map.of("tables [PATTERN]", "list tables and views that match a LIKE pattern", "schema [NAME]",
-					"show CREATE statements", "indexes [TABLE]", "list indexes", "mode table|csv|json|line",
-					"set the output format", "headers on|off", "show or hide column names", "nullvalue TEXT",
-					"set the text for NULL", "timer on|off", "show or hide execution times", "read FILE",
-					"run statements from a file", "quit", "leave the shell (also Ctrl-D)", "help", "show this list"));
+					"show CREATE statements", "indexes [TABLE]", "list indexes", "mode MODE",
+					"set the output format: table, csv, spreadsheet, json or line", "headers on|off",
+					"show or hide column names", "nullvalue TEXT", "set the text for NULL", "timer on|off",
+					"show or hide execution times", "read FILE", "run statements from a file", "quit",
+					"leave the shell (also Ctrl-D)", "help", "show this list"));
 
 	private final SqlRunner runner;
 
@@ -125,9 +124,7 @@ final class ShellCommands {
 		if (file.isEmpty()) {
 			throw new IllegalArgumentException("the file is missing: use .read FILE");
 		}
-		try (BufferedReader text = Files.newBufferedReader(Path.of(file))) {
-			this.script.run(file, text);
-		}
+		this.script.run(Path.of(file));
 	}
 
 	private static ResultMode mode(String argument) {

@@ -1,11 +1,9 @@
 package io.github.dqlite4j.tool.sql;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
@@ -23,6 +21,8 @@ import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.Interaction;
 import io.github.dqlite4j.tool.cli.Output;
+import io.github.dqlite4j.tool.cli.Progress;
+import io.github.dqlite4j.tool.cli.ScriptFile;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jspecify.annotations.Nullable;
@@ -67,15 +67,31 @@ public final class SqlCommand implements Callable<Integer> {
 	@Option(names = "--read-only", description = "Reject statements that write.")
 	private boolean readOnly;
 
+	@Option(names = { "-1", "--single-transaction" },
+			description = "Run all scripts in one transaction, so that an error changes nothing.")
+	private boolean singleTransaction;
+
+	@Option(names = "--encoding", paramLabel = "NAME", description = ScriptFile.ENCODING)
+	private @Nullable Charset encoding;
+
 	@Override
 	public Integer call() throws SQLException, IOException {
+		if (this.singleTransaction && this.keepsGoing) {
+			throw new CommandFailure(ExitStatus.USAGE, "--single-transaction can't be combined with --keep-going",
+					null);
+		}
 		ConnectionOptions options = this.cluster.connectionOptions();
 		try (Connection connection = new DqliteDataSource(options).getConnection()) {
 			connection.setReadOnly(this.readOnly);
 			if (this.commands.isEmpty() && this.files.isEmpty() && Interaction.isTerminal()) {
 				return interact(connection, options);
 			}
-			return runScripts(connection);
+			connection.setAutoCommit(!this.singleTransaction);
+			int status = runScripts(connection);
+			if (this.singleTransaction) {
+				connection.commit();
+			}
+			return status;
 		}
 		catch (ScriptFailure ex) {
 			throw new CommandFailure(ex.status(), String.valueOf(ex.getMessage()), ex.getCause());
@@ -84,6 +100,7 @@ public final class SqlCommand implements Callable<Integer> {
 
 	private SqlSettings settings() {
 		SqlSettings settings = new SqlSettings();
+		settings.encoding(this.encoding);
 		settings.headers(!this.noHeaders);
 		if (this.output.isJson()) {
 			settings.mode(ResultMode.JSON);
@@ -124,17 +141,16 @@ public final class SqlCommand implements Callable<Integer> {
 
 	private int runScripts(Connection connection) throws IOException, ScriptFailure {
 		SqlRunner runner = new SqlRunner(connection, settings(), this.output.out(), false);
+		runner.progress(new Progress(this.output.err(), this.output.isJson()));
 		int status = ExitStatus.OK;
 		for (String command : this.commands) {
 			Script script = new Script(runner, this.keepsGoing, this.output.err());
-			status = first(status, script.run("-c", new BufferedReader(new StringReader(command))));
+			status = first(status, script.run("-c", new StringReader(command)));
 		}
 		List<String> named = (this.commands.isEmpty() && this.files.isEmpty()) ? List.of(STANDARD_INPUT) : this.files;
 		for (String file : named) {
-			try (BufferedReader text = open(file)) {
-				Script script = new Script(runner, this.keepsGoing, this.output.err());
-				status = first(status, script.run(file.equals(STANDARD_INPUT) ? "standard input" : file, text));
-			}
+			Script script = new Script(runner, this.keepsGoing, this.output.err());
+			status = first(status, file.equals(STANDARD_INPUT) ? runInput(script) : script.run(Path.of(file)));
 		}
 		return status;
 	}
@@ -143,10 +159,9 @@ public final class SqlCommand implements Callable<Integer> {
 		return (status != ExitStatus.OK) ? status : next;
 	}
 
-	private static BufferedReader open(String file) throws IOException {
-		return file.equals(STANDARD_INPUT)
-				? new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
-				: Files.newBufferedReader(Path.of(file));
+	private int runInput(Script script) throws IOException, ScriptFailure {
+		ScriptFile text = ScriptFile.of("standard input", System.in, this.encoding);
+		return script.run(text.name(), text);
 	}
 
 }

@@ -1,6 +1,8 @@
 package io.github.dqlite4j.tool.sql;
 
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -8,9 +10,16 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
+import io.github.dqlite4j.jdbc.internal.script.Copy;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.sql.StatementKind;
+import io.github.dqlite4j.tool.cli.CommandFailure;
+import io.github.dqlite4j.tool.cli.Progress;
+import io.github.dqlite4j.tool.cli.StandardStreams;
 
 /**
  * Runs statements and prints their results.
@@ -24,6 +33,8 @@ final class SqlRunner {
 	private final PrintWriter out;
 
 	private final boolean talkative;
+
+	private Progress progress = new Progress(new PrintWriter(Writer.nullWriter()), true);
 
 	/**
 	 * Create a runner.
@@ -48,13 +59,31 @@ final class SqlRunner {
 		return this.out;
 	}
 
+	Progress progress() {
+		return this.progress;
+	}
+
+	void progress(Progress value) {
+		this.progress = value;
+	}
+
+	void copy(Copy copy, Copy.Rows rows, Runnable onProgress) throws SQLException, IOException {
+		copy.run(this.connection, rows, onProgress);
+	}
+
 	/**
 	 * Run one statement.
+	 * @throws CommandFailure if its result can't be written, because a script may go on
+	 * to delete what it has exported
 	 */
 	void run(String sql) throws SQLException {
+		if (!this.connection.getAutoCommit() && isLeftToTheCaller(sql)) {
+			return;
+		}
 		long start = System.nanoTime();
 		try (Statement statement = this.connection.createStatement()) {
 			if (statement.execute(sql)) {
+				this.progress.clear();
 				try (ResultSet rows = statement.getResultSet()) {
 					this.settings.mode().printer().print(rows, this.settings, this.out);
 				}
@@ -71,6 +100,23 @@ final class SqlRunner {
 			}
 			this.out.flush();
 		}
+		if (this.out.checkError()) {
+			throw new CommandFailure("The script is stopped, because " + StandardStreams.OUTPUT_FAILED);
+		}
+	}
+
+	/**
+	 * Return whether a statement would begin or commit the single transaction of all
+	 * scripts.
+	 */
+	private static boolean isLeftToTheCaller(String sql) {
+		SqlTokens tokens = new SqlTokens(sql);
+		if (tokens.skip("ROLLBACK") && SqlParser.parse(sql).get(0).kind() == StatementKind.ROLLBACK) {
+			throw new IllegalArgumentException(
+					"ROLLBACK would undo all statements of the single transaction: remove it");
+		}
+		return tokens.position() == 0
+				&& (tokens.isAny(Set.of("BEGIN", "COMMIT", "END")) || tokens.skip("START", "TRANSACTION"));
 	}
 
 	/**

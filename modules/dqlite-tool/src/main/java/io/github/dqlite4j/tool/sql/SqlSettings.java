@@ -1,7 +1,11 @@
 package io.github.dqlite4j.tool.sql;
 
+import java.nio.charset.Charset;
+
+import org.jspecify.annotations.Nullable;
+
 /**
- * Output settings of the shell.
+ * Settings of the shell.
  */
 final class SqlSettings {
 
@@ -12,6 +16,30 @@ final class SqlSettings {
 	private boolean timer;
 
 	private String nullText = "NULL";
+
+	private @Nullable Charset encoding;
+
+	private boolean printedSheet;
+
+	/**
+	 * Return the encoding of scripts, or {@code null} to recognize it.
+	 */
+	@Nullable Charset encoding() {
+		return this.encoding;
+	}
+
+	void encoding(@Nullable Charset value) {
+		this.encoding = value;
+	}
+
+	/**
+	 * Return {@code true} the first time only.
+	 */
+	boolean isFirstSheet() {
+		boolean first = !this.printedSheet;
+		this.printedSheet = true;
+		return first;
+	}
 
 	ResultMode mode() {
 		return this.mode;
