@@ -39,6 +39,8 @@ final class BackupFile implements Closeable {
 
 	private final BackupListener listener;
 
+	private boolean received;
+
 	BackupFile(DatabaseName database, Path target, BackupListener listener) throws IOException {
 		this.database = database;
 		this.target = target;
@@ -47,20 +49,44 @@ final class BackupFile implements Closeable {
 	}
 
 	/**
-	 * Write the copy.
+	 * Write the copy, in place of an earlier one.
 	 * @param dump the source
-	 * @return whether the database exists and has tables
-	 * @throws IOException if the copy fails, is damaged, or is rejected by the listener
+	 * @param condition is checked when the leader has taken the copy, before it is sent
+	 * @return whether the condition was met; if not, the dump must be closed
+	 * @throws IOException if the copy fails
 	 */
-	boolean fill(DatabaseDump dump) throws IOException {
-		if (!dump.copy(this.database, this::open)) {
+	boolean receive(DatabaseDump dump, Condition condition) throws IOException {
+		try {
+			this.received = dump.copy(this.database, (name, length) -> {
+				if (name.equals(this.database.value()) && !condition.isMet()) {
+					throw new UnwantedException();
+				}
+				return open(name, length);
+			});
+			return true;
+		}
+		catch (UnwantedException ex) {
+			return false;
+		}
+	}
+
+	Path path() {
+		return this.temporary;
+	}
+
+	/**
+	 * Make the received copy a file for any SQLite, and show it to the listener.
+	 * @return whether the database exists and has tables
+	 * @throws IOException if the copy is damaged, or is rejected by the listener
+	 */
+	boolean complete() throws IOException {
+		if (!this.received) {
 			return false;
 		}
 		try (FileChannel file = FileChannel.open(this.temporary, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
 			if (file.size() == 0 || !prepare(file)) {
 				return false;
 			}
-			file.force(true);
 		}
 		this.listener.complete(this.database, this.temporary);
 		return true;
@@ -115,6 +141,15 @@ final class BackupFile implements Closeable {
 	}
 
 	/**
+	 * Wait until the copy is on disk.
+	 */
+	void force() throws IOException {
+		try (FileChannel file = FileChannel.open(this.temporary, StandardOpenOption.WRITE)) {
+			file.force(true);
+		}
+	}
+
+	/**
 	 * Rename the copy to its final name. Replaces an existing file.
 	 */
 	void publish() throws IOException {
@@ -124,6 +159,22 @@ final class BackupFile implements Closeable {
 	@Override
 	public void close() throws IOException {
 		Files.deleteIfExists(this.temporary);
+	}
+
+	/**
+	 * Decides whether a copy is wanted.
+	 */
+	@FunctionalInterface
+	interface Condition {
+
+		boolean isMet() throws IOException;
+
+	}
+
+	private static final class UnwantedException extends IOException {
+
+		private static final long serialVersionUID = 1L;
+
 	}
 
 }

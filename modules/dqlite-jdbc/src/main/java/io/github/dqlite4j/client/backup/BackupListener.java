@@ -26,7 +26,8 @@ public interface BackupListener {
 	}
 
 	/**
-	 * Called when a copy is complete and on disk under a temporary name.
+	 * Called when a copy is complete under a temporary name. Sequences, each branch and
+	 * the list of branches and tags are databases of their own.
 	 * @param database the database
 	 * @param file the copy, which must not be changed
 	 * @throws IOException to reject the copy, which makes the backup fail

@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.DatabaseDump;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.DatabaseName;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +22,17 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The counters of sequences are copied after the database to a second file. They may be
  * ahead of the rows, which skips numbers, but never behind, which would repeat them.
+ * <p>
+ * If the database has versions, the file is its main branch. All other branches and the
+ * tags are written to a third file, as they were at the same instant. Writers of the main
+ * branch never wait. Those of other branches wait if they write during the backup.
  */
 public final class DatabaseBackup {
+
+	/**
+	 * How often the main branch is requested, if other branches or tags keep changing.
+	 */
+	private static final int ATTEMPTS = 20;
 
 	private final Cluster cluster;
 
@@ -50,6 +60,15 @@ public final class DatabaseBackup {
 	 */
 	public static Path sequencesOf(Path backup) {
 		return backup.resolveSibling(backup.getFileName() + "-sequences");
+	}
+
+	/**
+	 * Return the file with the tags of a backup, and all branches except the main one.
+	 * @param backup the backup of the database
+	 * @return the file next to it, which only exists if the database has versions
+	 */
+	public static Path branchesOf(Path backup) {
+		return backup.resolveSibling(backup.getFileName() + "-branches.zip");
 	}
 
 	/**
@@ -86,42 +105,76 @@ public final class DatabaseBackup {
 	 */
 	public BackupResult run(Path target) throws IOException {
 		Path file = target.toAbsolutePath().normalize();
-		Path sequencesFile = sequencesOf(file);
 		check(file);
-		check(sequencesFile);
+		check(sequencesOf(file));
+		check(branchesOf(file));
 		DatabaseName database = this.cluster.options().database();
-		try (DatabaseDump dump = DatabaseDump.open(this.cluster, this.requireConfirmation,
-				Deadline.after(this.cluster.options().leaderTimeout()));
+		try (BranchCopies branches = new BranchCopies(this.cluster.options(), branchesOf(file), this.listener);
 				BackupFile main = new BackupFile(database, file, this.listener);
-				BackupFile sequences = new BackupFile(database.ofSequences(), sequencesFile, this.listener)) {
-			if (!main.fill(dump)) {
+				BackupFile sequences = new BackupFile(database.ofSequences(), sequencesOf(file), this.listener);
+				BackupFile archive = new BackupFile(database, branchesOf(file), this.listener)) {
+			NodeAddress node = receive(main, branches, sequences);
+			if (!main.complete()) {
 				throw new IOException("There is nothing to back up: the cluster has no database '" + database
 						+ "', or it has no tables. Check the name.");
 			}
-			boolean withSequences = sequences.fill(dump);
-			Path published = publish(main, file, withSequences ? sequences : null, sequencesFile);
-			return new BackupResult(dump.node(), file, Files.size(file), published);
+			boolean withSequences = sequences.complete();
+			if (branches.isVersioned()) {
+				branches.write(main.path(), archive.path());
+			}
+			main.force();
+			sequences.force();
+			archive.force();
+			publish(file, main, withSequences ? sequences : null, branches.isVersioned() ? archive : null);
+			return new BackupResult(node, file, Files.size(file), withSequences ? sequencesOf(file) : null,
+					branches.isVersioned() ? branchesOf(file) : null);
 		}
 	}
 
 	/**
-	 * Move the files to their final names. The database is renamed last: if it exists, so
-	 * do its counters.
+	 * Receive all databases.
+	 * @return the leader that has sent them
 	 */
-	private static @Nullable Path publish(BackupFile main, Path file, @Nullable BackupFile sequences,
-			Path sequencesFile) throws IOException {
+	private NodeAddress receive(BackupFile main, BranchCopies branches, BackupFile sequences) throws IOException {
+		for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+			try (DatabaseDump dump = DatabaseDump.open(this.cluster, this.requireConfirmation,
+					Deadline.after(this.cluster.options().leaderTimeout()))) {
+				branches.lock(attempt > 2);
+				branches.update(dump);
+				if (main.receive(dump, branches::confirm)) {
+					sequences.receive(dump, () -> true);
+					return dump.node();
+				}
+			}
+		}
+		throw new IOException("No backup was written, because branches or tags of the database '"
+				+ this.cluster.options().database() + "' have changed during each of " + ATTEMPTS
+				+ " attempts. Run it again when fewer long transactions use the branches.");
+	}
+
+	/**
+	 * Move the files to their final names. The database is renamed last: if it exists, so
+	 * do its counters and branches.
+	 */
+	private static void publish(Path file, BackupFile main, @Nullable BackupFile sequences,
+			@Nullable BackupFile branches) throws IOException {
 		if (sequences != null) {
 			sequences.publish();
 		}
+		if (branches != null) {
+			branches.publish();
+		}
 		main.publish();
 		if (sequences == null) {
-			Files.deleteIfExists(sequencesFile);
+			Files.deleteIfExists(sequencesOf(file));
+		}
+		if (branches == null) {
+			Files.deleteIfExists(branchesOf(file));
 		}
 		// the rename is only durable once the directory is synced
 		try (FileChannel directory = FileChannel.open(file.getParent(), StandardOpenOption.READ)) {
 			directory.force(true);
 		}
-		return (sequences != null) ? sequencesFile : null;
 	}
 
 	private void check(Path file) throws IOException {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.backup.BackupListener;
 import io.github.dqlite4j.client.backup.BackupResult;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(name = "backup", description = { "Back up a database to a SQLite file while it is in use.",
 		"The backup contains all transactions acknowledged before the command started. The counters of sequences are"
-				+ " written to FILE-sequences." })
+				+ " written to FILE-sequences, and all branches and tags to FILE-branches.zip." })
 public final class BackupCommand implements Callable<Integer> {
 
 	@Mixin
@@ -53,15 +54,20 @@ public final class BackupCommand implements Callable<Integer> {
 	@Override
 	public Integer call() throws IOException {
 		Progress progress = new Progress(this.output.err(), this.output.isJson());
+		ConnectionOptions options = this.cluster.connectionOptions();
 		BackupResult result;
 		try {
-			result = new DatabaseBackup(new Cluster(this.cluster.connectionOptions()), listener(progress))
-				.replaceExisting(this.replace)
+			result = new DatabaseBackup(new Cluster(options), listener(progress)).replaceExisting(this.replace)
 				.acceptUnconfirmedLeader(this.unconfirmed)
 				.run(this.file);
 		}
 		finally {
 			progress.clear();
+		}
+		if (!BranchesRestore.isWhole(options)) {
+			this.output.err()
+				.println("Warning: The options branch and at have no effect on a backup. " + result.file()
+						+ " is the main branch as it is now, and the others are in the file next to it.");
 		}
 		Map<String, Object> row = new LinkedHashMap<>();
 		row.put("file", result.file().toString());
@@ -72,6 +78,7 @@ public final class BackupCommand implements Callable<Integer> {
 			row.put("pages_from_log", 0);
 		}
 		row.put("sequences", (result.sequences() != null) ? result.sequences().toString() : null);
+		row.put("branches", (result.branches() != null) ? result.branches().toString() : null);
 		row.put("node", result.node().toString());
 		row.put("checked", !this.unchecked);
 		this.output.row(row);

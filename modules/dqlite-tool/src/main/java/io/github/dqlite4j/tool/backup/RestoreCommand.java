@@ -1,6 +1,7 @@
 package io.github.dqlite4j.tool.backup;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -12,6 +13,8 @@ import java.util.concurrent.Callable;
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.OptionKey;
+import io.github.dqlite4j.client.backup.DatabaseBackup;
+import io.github.dqlite4j.client.backup.internal.VersionDatabases;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.internal.backup.FileCheck;
 import io.github.dqlite4j.tool.cli.ClusterOptions;
@@ -57,7 +60,7 @@ public final class RestoreCommand implements Callable<Integer> {
 	@Option(names = "--driver", paramLabel = "FILE", description = "Jar with the JDBC driver of the other database.")
 	private @Nullable Path driver;
 
-	@Option(names = "--force", description = "Delete everything in the database first.")
+	@Option(names = "--force", description = "Delete everything in the database first, with its branches and tags.")
 	private boolean force;
 
 	@Option(names = "--no-check",
@@ -72,9 +75,19 @@ public final class RestoreCommand implements Callable<Integer> {
 			description = "Restore sequences without FILE-sequences. Each must be restarted manually.")
 	private boolean withoutCounters;
 
+	@Option(names = "--without-branches",
+			description = "Restore only the main branch, without FILE-branches.zip: no other branches and no tags.")
+	private boolean withoutBranches;
+
 	@Override
 	public Integer call() throws IOException, SQLException {
+		if (!BranchesRestore.isWhole(this.cluster.connectionOptions())) {
+			throw new CommandFailure(ExitStatus.USAGE,
+					"a restore replaces the whole database with all its branches: remove the options branch and at",
+					null);
+		}
 		ConnectionOptions options = this.cluster.connectionOptions()
+			.withoutDataVersion()
 			.toBuilder()
 			.set(OptionKey.MAX_MESSAGE_SIZE, MAX_MESSAGE_SIZE)
 			.set(OptionKey.READ_TIMEOUT, READ_TIMEOUT)
@@ -98,6 +111,7 @@ public final class RestoreCommand implements Callable<Integer> {
 			throws IOException, SQLException {
 		Progress progress = new Progress(this.output.err(), this.output.isJson());
 		try (SourceFile source = SourceFile.open(file);
+				TemporaryDirectory unpacked = TemporaryDirectory.create();
 				RestoreTarget target = new RestoreTarget(new DqliteDataSource(options))) {
 			TargetEngines engines = new TargetEngines(new Cluster(options), this.cluster.timeout());
 			check(source, engines);
@@ -105,26 +119,74 @@ public final class RestoreCommand implements Callable<Integer> {
 				source.convertDates();
 			}
 			List<String> sequences = new ArrayList<>(newSequences);
-			sequences.addAll(this.withoutCounters ? List.of() : SequencesRestore.statements(source));
-			prepare(target, options);
+			sequences.addAll(restarts(source, source));
+			int counters = sequences.size();
+			BranchesRestore branches = new BranchesRestore(options);
+			if (BranchesRestore.hasVersions(source)) {
+				findBranches(source, branches, unpacked.path(), engines);
+				sequences.clear();
+			}
+			prepare(target, branches, options);
 			target.begin(name);
-			RestoreResult result = new DatabaseRestore(source, target, progress, (violation) -> {
-				engines.requireTolerant("The restore is not finished. " + violation);
-				progress.clear();
-				warn(violation + " They are restored as they are.");
-			}).run();
+			branches.run(name, (part, database) -> copy(part, database, progress, engines));
+			RestoreResult result = copy(source, target, progress, engines);
 			target.inTransaction((connection) -> {
 				for (String sequence : sequences) {
 					RestoreTarget.execute(connection, sequence);
 				}
 			});
+			BranchesRestore.Counts restored = branches.count();
 			target.finish();
 			progress.clear();
-			report(options, result, sequences.size());
+			report(options, result, counters, restored);
 			return ExitStatus.OK;
 		}
 		finally {
 			progress.clear();
+		}
+	}
+
+	private RestoreResult copy(SourceFile source, RestoreTarget target, Progress progress, TargetEngines engines)
+			throws SQLException {
+		return new DatabaseRestore(source, target, progress, (violation) -> {
+			engines.requireTolerant("The restore is not finished. " + violation);
+			progress.clear();
+			warn(violation + " They are restored as they are.");
+		}).run();
+	}
+
+	private List<String> restarts(SourceFile part, SourceFile backup) throws IOException, SQLException {
+		return this.withoutCounters ? List.of()
+				: SequencesRestore.statements(part, DatabaseBackup.sequencesOf(backup.path()));
+	}
+
+	/**
+	 * Find and check all other files of a backup with versions, before anything is
+	 * changed.
+	 */
+	private void findBranches(SourceFile source, BranchesRestore branches, Path directory, TargetEngines engines)
+			throws IOException, SQLException {
+		Path archive = DatabaseBackup.branchesOf(source.path());
+		if (!this.withoutBranches && Files.exists(archive)) {
+			branches.unpack(source, directory, this.unchecked);
+		}
+		else if (!this.withoutBranches && source.hasTable(VersionDatabases.FORMAT_TABLE)) {
+			throw new CommandFailure("Nothing was restored: " + source.path() + " has versions, but the file with its"
+					+ " branches and tags, " + archive + ", is missing. To restore only the main branch, use"
+					+ " --without-branches.");
+		}
+		else if (!this.withoutBranches) {
+			warn("There is no file " + archive + ", so only the main branch is restored, without tags."
+					+ " Backups of earlier releases do not have this file.");
+		}
+		if (!this.withoutCounters) {
+			branches.includeCounters(source);
+		}
+		for (Path file : branches.files()) {
+			try (SourceFile part = SourceFile.open(file)) {
+				check(part, engines);
+				restarts(part, source);
+			}
 		}
 	}
 
@@ -149,7 +211,8 @@ public final class RestoreCommand implements Callable<Integer> {
 		this.output.err().println("Warning: " + sentence);
 	}
 
-	private void prepare(RestoreTarget target, ConnectionOptions options) throws SQLException {
+	private void prepare(RestoreTarget target, BranchesRestore branches, ConnectionOptions options)
+			throws IOException, SQLException {
 		String unfinished = target.unfinished();
 		if (unfinished != null) {
 			this.output.say("A previous restore of " + unfinished + " was not finished: starting again.");
@@ -160,15 +223,23 @@ public final class RestoreCommand implements Callable<Integer> {
 			throw new CommandFailure("The database '" + options.database() + "' is not empty: it contains " + objects
 					+ " tables, indexes, views and triggers. Back it up, then use --force to delete them.");
 		}
+		BranchesRestore.Counts present = branches.count();
+		if (present.branches() + present.tags() > 0 && !this.force) {
+			throw new CommandFailure("The database '" + options.database() + "' is not empty: it has "
+					+ present.branches() + " branches and " + present.tags() + " tags. Use --force to delete them.");
+		}
 	}
 
-	private void report(ConnectionOptions options, RestoreResult result, int sequences) {
+	private void report(ConnectionOptions options, RestoreResult result, int sequences,
+			BranchesRestore.Counts versions) {
 		Map<String, Object> row = new LinkedHashMap<>();
 		row.put("database", options.database().value());
 		row.put("tables", result.tables());
 		row.put("rows", result.rows());
 		row.put("indexes_views_triggers", result.objects());
 		row.put("sequences", sequences);
+		row.put("branches", versions.branches());
+		row.put("tags", versions.tags());
 		row.put("foreign_key_violations", result.violations());
 		this.output.row(row);
 	}

@@ -132,6 +132,13 @@ final class RestoreTarget implements Closeable {
 		}
 	}
 
+	/**
+	 * Free the memory of a database that was cleared.
+	 */
+	void shrink() throws SQLException {
+		attempt(Deadline.within(PATIENCE), () -> execute(connect(), "VACUUM"));
+	}
+
 	private void attempt(Deadline deadline, Attempt attempt) throws SQLException {
 		try {
 			attempt.run();

@@ -12,7 +12,6 @@ import java.util.OptionalLong;
 
 import io.github.dqlite4j.client.SequenceDefinition;
 import io.github.dqlite4j.client.SequenceState;
-import io.github.dqlite4j.client.backup.DatabaseBackup;
 
 /**
  * Restores sequences so that they continue after their last value in the backup.
@@ -24,17 +23,17 @@ final class SequencesRestore {
 
 	/**
 	 * Return the statements that set the next value of each sequence.
-	 * @param source the backup
+	 * @param source the backup, or one of its branches
+	 * @param counters the file with the counters of the backup
 	 * @return the statements; empty if the backup contains no sequences
 	 * @throws IOException if the file with the counters of the sequences is missing or
 	 * incomplete
 	 */
-	static List<String> statements(SourceFile source) throws IOException, SQLException {
+	static List<String> statements(SourceFile source, Path counters) throws IOException, SQLException {
 		long count = source.hasTable("dqlite_sequence") ? source.number("SELECT count(*) FROM dqlite_sequence") : 0;
 		if (count == 0) {
 			return List.of();
 		}
-		Path counters = DatabaseBackup.sequencesOf(source.path());
 		if (!Files.exists(counters)) {
 			throw new IOException("The file " + source.path() + " has " + count
 					+ " sequences, but the file with their counters, " + counters + ", is missing."

@@ -76,6 +76,7 @@ final class BackupDirectory {
 		for (Path backup : (keep > 0) ? backups.subList(0, Math.max(0, backups.size() - keep)) : List.<Path>of()) {
 			// backups left by an earlier failure are found again
 			Files.deleteIfExists(DatabaseBackup.sequencesOf(backup));
+			Files.deleteIfExists(DatabaseBackup.branchesOf(backup));
 			Files.deleteIfExists(backup);
 			deleted.add(backup);
 		}

@@ -1,0 +1,52 @@
+package io.github.dqlite4j.client.backup.internal;
+
+import io.github.dqlite4j.protocol.DatabaseName;
+
+/**
+ * All that backup and restore know about versions: which databases they use besides that
+ * of the main branch. Their content is copied as it is.
+ *
+ * @param main the database of the main branch
+ */
+public record VersionDatabases(DatabaseName main) {
+
+	/**
+	 * Returns a row if the database of the main branch has versions.
+	 */
+	public static final String HAS_VERSIONS = "SELECT name FROM sqlite_schema WHERE name = 'dolt_log'";
+
+	/**
+	 * A table that the versions only have since backups include the branches.
+	 */
+	public static final String FORMAT_TABLE = "vc_format";
+
+	/**
+	 * Returns the hash of the last commit.
+	 */
+	public static final String LAST_COMMIT = "SELECT commit_hash FROM dolt_log LIMIT 1";
+
+	/**
+	 * Returns a row if the registry has the table that {@link #NUMBERS} reads.
+	 */
+	public static final String HAS_NUMBERS = "SELECT name FROM sqlite_schema WHERE name = 'branch'";
+
+	/**
+	 * Returns the numbers of the databases of branches, including those of deleted ones.
+	 */
+	public static final String NUMBERS = "SELECT CAST(number AS TEXT) FROM branch ORDER BY number";
+
+	/**
+	 * Return the database that lists the branches and tags.
+	 */
+	public DatabaseName registry() {
+		return new DatabaseName(".versions-" + this.main);
+	}
+
+	/**
+	 * Return the database of a branch.
+	 */
+	public DatabaseName branch(int number) {
+		return new DatabaseName(".branch-" + number + "-" + this.main);
+	}
+
+}
