@@ -67,10 +67,13 @@ class ArchitectureTests {
 			Map.entry("jdbc.internal.hook", "client jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.definitions",
 					"jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.internal.schema"),
+			Map.entry("jdbc.internal.alter",
+					"jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.columns jdbc.internal.schema "
+							+ "jdbc.internal.definitions"),
 			Map.entry("jdbc.execution",
 					"protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.nesting"),
 			Map.entry("jdbc",
-					"protocol client.tls client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution "
+					"protocol client.tls client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution jdbc.internal.alter "
 							+ "jdbc.internal.hook jdbc.internal.columns jdbc.internal.translation jdbc.internal.schema "
 							+ "jdbc.internal.definitions jdbc.internal.nesting"));
 

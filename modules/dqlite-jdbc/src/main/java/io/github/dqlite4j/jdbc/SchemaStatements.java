@@ -8,6 +8,7 @@ import java.util.Set;
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.alter.TableRules;
 import io.github.dqlite4j.jdbc.internal.definitions.ForeignDefinitions;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaRule;
@@ -29,7 +30,7 @@ final class SchemaStatements implements SchemaSession {
 	/**
 	 * The first rule that is concerned gets the statement.
 	 */
-	private static final List<SchemaRule> RULES = List.of(ForeignDefinitions::plan);
+	private static final List<SchemaRule> RULES = List.of(TableRules::plan, ForeignDefinitions::plan);
 
 	private static final Object[] NO_ARGUMENTS = {};
 

@@ -179,7 +179,21 @@ public final class OwnedSequences {
 		}
 	}
 
-	private static List<String> ownedBy(SchemaSession session, String table) throws SQLException {
+	/**
+	 * Drop the sequence of a column that no longer uses it, if its table owns it and no
+	 * other column uses it.
+	 */
+	public static void columnDropped(SchemaSession session, String table, String sequence) throws SQLException {
+		if (ownedBy(session, table).stream().anyMatch(sequence::equalsIgnoreCase)
+				&& uses(session, sequence).isEmpty()) {
+			drop(session, sequence, true);
+		}
+	}
+
+	/**
+	 * Return the names of the sequences of a table.
+	 */
+	public static List<String> ownedBy(SchemaSession session, String table) throws SQLException {
 		return owners(session).all()
 			.stream()
 			.map(Owner::of)

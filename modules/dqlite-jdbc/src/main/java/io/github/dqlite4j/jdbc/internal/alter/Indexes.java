@@ -1,0 +1,238 @@
+package io.github.dqlite4j.jdbc.internal.alter;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Drops and renames indexes. In other databases, a key is also an index of its name.
+ */
+final class Indexes {
+
+	private Indexes() {
+	}
+
+	/**
+	 * Read the rest of a DROP INDEX.
+	 */
+	static @Nullable SchemaChange drop(SqlTokens tokens) {
+		int start = tokens.position();
+		if (tokens.skip("CONCURRENTLY") && tokens.isAtEnd()) {
+			tokens.returnTo(start);
+		}
+		boolean ifExists = tokens.skip("IF", "EXISTS");
+		List<Name> names = new ArrayList<>();
+		do {
+			names.add(Name.take(tokens));
+		}
+		while (tokens.skip(','));
+		Name table = tokens.skip("ON") ? Name.take(tokens) : null;
+		boolean cascade = tokens.skip("CASCADE");
+		tokens.skip("RESTRICT");
+		while (tokens.skip("ALGORITHM") || tokens.skip("LOCK")) {
+			tokens.skip('=');
+			tokens.next();
+		}
+		return !tokens.isAtEnd() ? null : (session) -> {
+			for (Name name : names) {
+				drop(new Catalog(session), name, table, ifExists, cascade);
+			}
+		};
+	}
+
+	private static void drop(Catalog catalog, Name name, @Nullable Name table, boolean ifExists, boolean cascade)
+			throws SQLException {
+		SchemaObject index = catalog.named(name);
+		if (table == null && index != null && index.is("index") && !cascade && !catalog.session().isStrict()) {
+			// also if a foreign key needs it, because the script may create it again
+			catalog.session().executeStored(List.of(index.drop()));
+			return;
+		}
+		StoredTable owner = (table != null) ? catalog.find(table) : owner(catalog, name, false);
+		if (owner != null) {
+			Alteration alteration = new Alteration(catalog, owner);
+			if (cascade) {
+				alteration.cascade();
+			}
+			drop(alteration, name.text(), ifExists);
+			alteration.finish();
+		}
+		else if (!ifExists) {
+			throw missing(name.toString());
+		}
+	}
+
+	/**
+	 * Drop an index or a key of a table.
+	 */
+	static void drop(Alteration alteration, String name, boolean ifExists) throws SQLException {
+		SchemaObject index = findAsInMySql(alteration, name);
+		Clause key = findKey(alteration.draft(), name);
+		if (index != null) {
+			alteration.indexes().remove(index);
+		}
+		else if (key != null) {
+			ConstraintActions.drop(alteration, key);
+		}
+		else if (!ifExists && !isOfForeignKey(alteration.draft(), name)) {
+			throw missing(name + " on " + alteration.name());
+		}
+	}
+
+	/**
+	 * MySQL creates an index for a foreign key, which is dropped separately.
+	 */
+	private static boolean isOfForeignKey(Draft draft, String name) {
+		return draft.references()
+			.stream()
+			.anyMatch(
+					(key) -> key.clause().name().equalsIgnoreCase(name) || key.columns().get(0).equalsIgnoreCase(name));
+	}
+
+	/**
+	 * Find an index of a table. It has the name of the table before its own if another
+	 * table had an index of that name.
+	 */
+	static @Nullable SchemaObject find(Alteration alteration, String name) throws SQLException {
+		return alteration.indexes().stream().filter((index) -> isNamed(index, name)).findFirst().orElse(null);
+	}
+
+	private static boolean isNamed(SchemaObject index, String name) {
+		return index.name().equalsIgnoreCase(name)
+				|| index.name().toLowerCase(Locale.ROOT).endsWith("." + name.toLowerCase(Locale.ROOT));
+	}
+
+	/**
+	 * In MySQL, an index without a name has that of its first column.
+	 */
+	private static @Nullable SchemaObject findAsInMySql(Alteration alteration, String name) throws SQLException {
+		SchemaObject named = find(alteration, name);
+		if (named != null || ConstraintNames.find(alteration.draft(), name) != null) {
+			return named;
+		}
+		for (SchemaObject index : alteration.indexes()) {
+			List<String> columns = new SqlTokens(index.terms()).takeNames();
+			String implicit = ConstraintNames.shortened(alteration.name(), String.join("_", columns),
+					index.isUniqueIndex() ? "key" : "idx");
+			if (index.name().equalsIgnoreCase(implicit) && columns.get(0).equalsIgnoreCase(name)) {
+				return index;
+			}
+		}
+		return null;
+	}
+
+	private static @Nullable Clause findKey(Draft draft, String name) {
+		Clause named = name.equalsIgnoreCase("PRIMARY") ? draft.primaryKey() : ConstraintNames.find(draft, name);
+		if (named != null) {
+			return named.isKey() ? named : null;
+		}
+		return draft.clauses()
+			.stream()
+			.filter((key) -> key.is(Clause.UNIQUE) && key.name().isEmpty()
+					&& key.columns().get(0).equalsIgnoreCase(name))
+			.findFirst()
+			.orElse(null);
+	}
+
+	/**
+	 * Find the table that has an index or key of some name.
+	 */
+	private static @Nullable StoredTable owner(Catalog catalog, Name name, boolean anyKey) throws SQLException {
+		List<SchemaObject> indexes = catalog.all("index").stream().filter((each) -> name.isIn(each.schema())).toList();
+		SchemaObject owned = Stream
+			.concat(indexes.stream().filter((index) -> index.name().equalsIgnoreCase(name.text())),
+					indexes.stream().filter((index) -> isNamed(index, name.text())))
+			.findFirst()
+			.orElse(null);
+		if (owned != null) {
+			return catalog.find(new Name(owned.schema(), owned.table()));
+		}
+		for (SchemaObject table : catalog.all("table")) {
+			Clause key = (table.isPlainTable() && name.isIn(table.schema()))
+					? ConstraintNames.find(new Draft(table), name.text()) : null;
+			if (key != null && key.isKey()) {
+				if (!anyKey) {
+					throw SqlExceptions.state("The index " + name + " belongs to a constraint: use ALTER TABLE "
+							+ table.name() + " DROP CONSTRAINT " + name.text(), "2BP01");
+				}
+				return catalog.find(new Name(table.schema(), table.name()));
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * Read the rest of an ALTER INDEX.
+	 */
+	static @Nullable SchemaChange alter(SqlTokens tokens) {
+		boolean ifExists = tokens.skip("IF", "EXISTS");
+		Name name = Name.take(tokens);
+		if (tokens.skip("SET") || tokens.skip("RESET") || tokens.skip("OWNER", "TO")) {
+			return SchemaChange.NOTHING;
+		}
+		String newName = tokens.skip("RENAME", "TO") ? tokens.takeQualifiedName() : "";
+		return (newName.isEmpty() || !tokens.isAtEnd()) ? null : (session) -> {
+			Catalog catalog = new Catalog(session);
+			StoredTable owner = owner(catalog, name, true);
+			if (owner != null) {
+				Alteration alteration = new Alteration(catalog, owner);
+				rename(alteration, name.text(), newName);
+				alteration.finish();
+			}
+			else if (!ifExists && !isRenamedPrimaryKey(catalog, name, newName)) {
+				throw missing(name.toString());
+			}
+		};
+	}
+
+	/**
+	 * A script that has renamed a table often gives its primary key the name that it has
+	 * here already.
+	 */
+	private static boolean isRenamedPrimaryKey(Catalog catalog, Name name, String newName) throws SQLException {
+		return Stream.of(name.text(), newName).allMatch((each) -> each.toLowerCase(Locale.ROOT).endsWith("_pkey"))
+				&& owner(catalog, new Name(name.schema(), newName), true) != null;
+	}
+
+	/**
+	 * Rename an index or a key of a table.
+	 */
+	static void rename(Alteration alteration, String name, String newName) throws SQLException {
+		SchemaObject index = findAsInMySql(alteration, name);
+		Clause key = findKey(alteration.draft(), name);
+		if (index != null) {
+			rename(alteration, index, newName);
+		}
+		else if (key != null) {
+			ConstraintActions.rename(alteration, ConstraintNames.of(alteration.draft()).getOrDefault(key, name),
+					newName);
+		}
+		else {
+			throw missing(name + " on " + alteration.name());
+		}
+	}
+
+	static void rename(Alteration alteration, SchemaObject index, String newName) throws SQLException {
+		SchemaObject other = alteration.catalog().named(new Name(index.schema(), newName));
+		boolean ofOtherTable = other != null && !other.table().equalsIgnoreCase(index.table());
+		String stored = ofOtherTable ? index.table() + "." + newName : newName;
+		alteration.indexes().remove(index);
+		alteration.indexes()
+			.add(new SchemaObject(index.schema(), "index", stored, index.table(),
+					(index.isUniqueIndex() ? "CREATE UNIQUE INDEX " : "CREATE INDEX ") + Quoting.name(stored) + " ON "
+							+ Quoting.name(index.table()) + " " + index.terms()));
+	}
+
+	private static SQLException missing(String name) {
+		return SqlExceptions.syntax("no such index: " + name, "42704");
+	}
+
+}

@@ -1,0 +1,98 @@
+package io.github.dqlite4j.jdbc.internal.alter;
+
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A TRUNCATE. As in other databases, it fires no trigger for rows and performs no ON
+ * DELETE. Only the triggers that keep the history of versions see it.
+ *
+ * @param names the tables
+ * @param restarts whether their ids start again
+ * @param cascade whether the tables that refer to them are emptied too
+ */
+record Truncate(List<Name> names, boolean restarts, boolean cascade) implements SchemaChange, Family.Removal {
+
+	/**
+	 * Read the rest of the statement.
+	 * @return the statement, or {@code null} if it is malformed
+	 */
+	static @Nullable Truncate read(SqlTokens tokens) {
+		tokens.skip("TABLE");
+		List<Name> names = new ArrayList<>();
+		do {
+			names.add(Name.takeTable(tokens));
+		}
+		while (tokens.skip(','));
+		boolean restarts = tokens.skip("RESTART", "IDENTITY");
+		tokens.skip("CONTINUE", "IDENTITY");
+		boolean cascade = tokens.skip("CASCADE");
+		tokens.skip("RESTRICT");
+		return tokens.isAtEnd() ? new Truncate(names, restarts, cascade) : null;
+	}
+
+	@Override
+	public void run(SchemaSession session) throws SQLException {
+		Family family = family(new Catalog(session));
+		List<String> silence = new ArrayList<>();
+		List<String> restore = new ArrayList<>();
+		for (StoredTable table : family.tables()) {
+			List<SchemaObject> kept = table.triggers().stream().filter(SchemaObject::isOfVersions).toList();
+			if (kept.size() < table.triggers().size()) {
+				table.triggers()
+					.stream()
+					.filter((trigger) -> !kept.contains(trigger))
+					.forEach((trigger) -> silence.add(trigger.drop()));
+				// they fire in the order of their creation
+				kept.forEach((trigger) -> restore.add(trigger.drop()));
+				table.triggers().forEach((trigger) -> restore.add(trigger.create()));
+			}
+		}
+		session.executeStored(silence);
+		family.remove(this);
+		session.executeStored(restore);
+		for (StoredTable table : this.restarts ? family.tables() : List.<StoredTable>of()) {
+			Identities.reset(session, table);
+		}
+	}
+
+	private Family family(Catalog catalog) throws SQLException {
+		List<StoredTable> tables = new ArrayList<>();
+		for (Name name : this.names) {
+			tables.add(catalog.get(name));
+		}
+		Family family = new Family(catalog, tables);
+		while (!family.outsideKeys().isEmpty()) {
+			Reference key = family.outsideKeys().get(0);
+			if (!this.cascade && KeyChecks.of(catalog.session()).enforced()) {
+				throw new SQLFeatureNotSupportedException("The table " + key.parent() + " can't be truncated, because "
+						+ "the foreign key " + key + " refers to it. Name " + key.child().name()
+						+ " in the same statement, add CASCADE, or use DELETE", "0A000");
+			}
+			if (!this.cascade) {
+				break;
+			}
+			tables.add(catalog.get(key.childName()));
+			family = new Family(catalog, tables);
+		}
+		return family;
+	}
+
+	@Override
+	public List<String> of(StoredTable table) {
+		return List.of("DELETE FROM " + table.qualified());
+	}
+
+	@Override
+	public List<String> silence(StoredTable table) {
+		return List.of();
+	}
+
+}
