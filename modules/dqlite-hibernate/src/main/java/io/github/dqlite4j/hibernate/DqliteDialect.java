@@ -34,7 +34,6 @@ import org.hibernate.sql.ast.SqlAstTranslatorFactory;
 import org.hibernate.sql.ast.spi.SqlAppender;
 import org.hibernate.tool.schema.extract.spi.SequenceInformationExtractor;
 import org.hibernate.tool.schema.spi.Exporter;
-import org.hibernate.tool.schema.spi.TableMigrator;
 import org.hibernate.type.SqlTypes;
 import org.hibernate.type.descriptor.jdbc.JdbcType;
 import org.hibernate.type.descriptor.jdbc.spi.JdbcTypeRegistry;
@@ -53,8 +52,6 @@ public class DqliteDialect extends TextTemporalDialect {
 	private final UniqueDelegate uniqueDelegate = new UniqueIndexDelegate(this);
 
 	private final Exporter<Table> tableExporter = new DqliteTableExporter(this);
-
-	private final TableMigrator tableMigrator = new DqliteTableMigrator(this);
 
 	/**
 	 * Create a dialect for the oldest supported version of SQLite.
@@ -228,9 +225,13 @@ public class DqliteDialect extends TextTemporalDialect {
 		return this.tableExporter;
 	}
 
+	/**
+	 * Name the referenced columns, whose order in the primary key can be another one.
+	 */
 	@Override
-	public TableMigrator getTableMigrator() {
-		return this.tableMigrator;
+	public String getAddForeignKeyConstraintString(String constraintName, String[] foreignKey, String referencedTable,
+			String[] primaryKey, boolean referencesPrimaryKey) {
+		return super.getAddForeignKeyConstraintString(constraintName, foreignKey, referencedTable, primaryKey, false);
 	}
 
 }

@@ -14,8 +14,7 @@ import org.hibernate.tool.schema.internal.StandardTableExporter;
 /**
  * Creates and drops tables.
  * <p>
- * Foreign keys are part of {@code create table}, because SQLite cannot add them later,
- * and an identity column contains its primary key clause.
+ * An identity column contains its primary key clause.
  */
 final class DqliteTableExporter extends StandardTableExporter {
 
@@ -23,11 +22,8 @@ final class DqliteTableExporter extends StandardTableExporter {
 
 	static final String FOREIGN_KEYS_ON = "PRAGMA foreign_keys=on";
 
-	private final ForeignKeyClauses foreignKeys;
-
 	DqliteTableExporter(Dialect dialect) {
 		super(dialect);
-		this.foreignKeys = new ForeignKeyClauses(dialect);
 	}
 
 	@Override
@@ -51,12 +47,6 @@ final class DqliteTableExporter extends StandardTableExporter {
 				Matcher.quoteReplacement(key + " " + ColumnTypes.INTEGER));
 	}
 
-	@Override
-	protected void applyTableCheck(Table table, StringBuilder buf) {
-		super.applyTableCheck(table, buf);
-		buf.append(this.foreignKeys.tableConstraints(table));
-	}
-
 	/**
 	 * {@inheritDoc}
 	 * <p>
@@ -78,7 +68,8 @@ final class DqliteTableExporter extends StandardTableExporter {
 		return metadata.collectTableMappings()
 			.stream()
 			.filter((other) -> other != table)
-			.flatMap(ForeignKeyClauses::physicalKeys)
+			.flatMap((other) -> other.getForeignKeyCollection().stream())
+			.filter((key) -> key.isPhysicalConstraint() && key.isCreationEnabled())
 			.anyMatch((key) -> key.getReferencedTable() == table);
 	}
 

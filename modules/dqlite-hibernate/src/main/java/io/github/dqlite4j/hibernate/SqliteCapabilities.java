@@ -207,7 +207,7 @@ abstract class SqliteCapabilities extends Dialect {
 
 	@Override
 	public boolean hasAlterTable() {
-		return false;
+		return true;
 	}
 
 	@Override

@@ -13,9 +13,8 @@ import org.hibernate.mapping.UniqueKey;
 /**
  * Creates a named unique index for every unique key.
  * <p>
- * SQLite cannot add a constraint to an existing table, and constraints in
- * {@code create table} lose their names. A unique index has the same effect, keeps its
- * name, and also works for foreign keys and {@code on conflict}.
+ * It has the effect of a constraint, also for foreign keys and {@code on conflict}, and
+ * is added and dropped without rebuilding the table.
  */
 final class UniqueIndexDelegate implements UniqueDelegate {
 

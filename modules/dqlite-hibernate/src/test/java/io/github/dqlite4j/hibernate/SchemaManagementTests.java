@@ -82,6 +82,19 @@ class SchemaManagementTests {
 	}
 
 	@Test
+	void addsTheForeignKeyOfAnExistingColumn(TestDatabase database) {
+		database.execute("create table customer (id integer primary key autoincrement, name varchar(255) not null)");
+		database.execute("create table orders (id integer primary key autoincrement, version integer not null, "
+				+ "paid boolean not null, customer_id bigint)");
+		database.execute("insert into customer values (1, 'Ann')");
+		database.execute("insert into orders values (5, 0, false, 1)");
+		database.build("update", Map.of(), Order.class, Customer.class);
+		assertThat(database.query("select \"table\" from pragma_foreign_key_list('orders')"))
+			.containsExactly("customer");
+		assertThat(database.query("select customer_id from orders")).containsExactly("1");
+	}
+
+	@Test
 	void doesNotChangeACurrentSchema(TestDatabase database) {
 		database.create(Order.class, Customer.class);
 		String dump = "select coalesce(sql, name) from sqlite_schema order by name";

@@ -51,13 +51,12 @@ class SchemaScriptTests {
 	}
 
 	@Test
-	void declaresForeignKeysInTheTable() {
+	void addsForeignKeysAfterTheTables() {
 		assertThat(SchemaScript.create(Parent.class, Child.class))
-			.anySatisfy((line) -> assertThat(line)
-				.matches("create table child \\(.*, constraint FK\\w+ foreign key \\(parent_id\\) "
-						+ "references parent \\(id\\) on delete cascade\\)"))
-			.anySatisfy((line) -> assertThat(line).matches("create table parent \\(.*, constraint FK\\w+ "
-					+ "foreign key \\(favourite_id\\) references child \\(id\\)\\)"));
+			.anySatisfy((line) -> assertThat(line).matches("alter table child add constraint FK\\w+ "
+					+ "foreign key \\(parent_id\\) references parent \\(id\\) on delete cascade"))
+			.anySatisfy((line) -> assertThat(line).matches(
+					"alter table parent add constraint FK\\w+ foreign key \\(favourite_id\\) references child \\(id\\)"));
 	}
 
 	@Test

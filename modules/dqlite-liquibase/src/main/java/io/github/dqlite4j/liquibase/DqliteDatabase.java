@@ -139,7 +139,7 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 
 	@Override
 	public boolean supportsDropTableCascadeConstraints() {
-		return false;
+		return true;
 	}
 
 	@Override
@@ -318,7 +318,8 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 	}
 
 	/**
-	 * Check the foreign keys after a table was rebuilt, as the end of a transaction does.
+	 * Check the foreign keys that a change set has deferred, as the end of a transaction
+	 * does.
 	 */
 	private void checkForeignKeys() throws DatabaseException {
 		try (Statement statement = connection().createStatement()) {

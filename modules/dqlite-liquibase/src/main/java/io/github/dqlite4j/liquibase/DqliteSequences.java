@@ -1,6 +1,8 @@
 package io.github.dqlite4j.liquibase;
 
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import liquibase.database.Database;
@@ -18,6 +20,8 @@ import liquibase.structure.core.Schema;
  */
 @SuppressWarnings({ "rawtypes", "unchecked" })
 public class DqliteSequences extends SequenceSnapshotGenerator {
+
+	private static final String TABLE = "SELECT 1 FROM sqlite_schema WHERE name = 'dqlite_sequence'";
 
 	private static final String SELECT = """
 			SELECT name AS SEQUENCE_NAME, start_value AS START_VALUE, increment_by AS INCREMENT_BY,
@@ -37,9 +41,9 @@ public class DqliteSequences extends SequenceSnapshotGenerator {
 
 	@Override
 	protected SqlStatement getSelectSequenceStatement(Schema schema, Database database) {
-		try {
-			boolean any = new TableRebuild(((DqliteDatabase) database).connection(), "dqlite_sequence")
-				.definition() != null;
+		try (Statement statement = ((DqliteDatabase) database).connection().createStatement();
+				ResultSet table = statement.executeQuery(SqlParser.verbatim(TABLE))) {
+			boolean any = table.next();
 			return new RawParameterizedSqlStatement(
 					any ? SqlParser.verbatim(SELECT) : "SELECT NULL AS SEQUENCE_NAME WHERE 0");
 		}

@@ -16,18 +16,10 @@ import liquibase.sqlgenerator.SqlGeneratorChain;
 import liquibase.statement.SqlStatement;
 import liquibase.statement.core.AddAutoIncrementStatement;
 import liquibase.statement.core.AddColumnStatement;
-import liquibase.statement.core.AddDefaultValueStatement;
-import liquibase.statement.core.AddForeignKeyConstraintStatement;
-import liquibase.statement.core.AddPrimaryKeyStatement;
 import liquibase.statement.core.AddUniqueConstraintStatement;
 import liquibase.statement.core.CreateTableStatement;
 import liquibase.statement.core.CreateViewStatement;
-import liquibase.statement.core.DropColumnStatement;
 import liquibase.statement.core.DropDefaultValueStatement;
-import liquibase.statement.core.DropForeignKeyConstraintStatement;
-import liquibase.statement.core.DropPrimaryKeyStatement;
-import liquibase.statement.core.DropTableStatement;
-import liquibase.statement.core.DropUniqueConstraintStatement;
 import liquibase.statement.core.InsertOrUpdateStatement;
 import liquibase.statement.core.ModifyDataTypeStatement;
 import liquibase.statement.core.RenameTableStatement;
@@ -49,7 +41,7 @@ public class DqliteSqlGenerator implements SqlGenerator {
 	private static final Map<Class<?>, Translation> TRANSLATIONS = new HashMap<>();
 
 	static {
-		translate(CreateTableStatement.class, Statements::createTable);
+		translate(CreateTableStatement.class, TableChanges::createTable);
 		translate(RenameTableStatement.class, Statements::renameTable);
 		translate(CreateViewStatement.class, Statements::createView);
 		translate(SetNullableStatement.class, Statements::setNullable);
@@ -60,17 +52,9 @@ public class DqliteSqlGenerator implements SqlGenerator {
 		translate(SetTableRemarksStatement.class, (statement, standard, database) -> List.of());
 		translate(SetColumnRemarksStatement.class, (statement, standard, database) -> List.of());
 		translate(AddColumnStatement.class, TableChanges::addColumn);
-		translate(DropColumnStatement.class, TableChanges::dropColumn);
-		translate(DropTableStatement.class, TableChanges::dropTable);
 		translate(ModifyDataTypeStatement.class, TableChanges::modifyDataType);
 		translate(AddAutoIncrementStatement.class, TableChanges::addAutoIncrement);
-		translate(AddDefaultValueStatement.class, TableChanges::addDefaultValue);
 		translate(DropDefaultValueStatement.class, TableChanges::dropDefaultValue);
-		translate(AddPrimaryKeyStatement.class, TableChanges::addPrimaryKey);
-		translate(DropPrimaryKeyStatement.class, TableChanges::dropPrimaryKey);
-		translate(AddForeignKeyConstraintStatement.class, TableChanges::addForeignKey);
-		translate(DropForeignKeyConstraintStatement.class, TableChanges::dropForeignKey);
-		translate(DropUniqueConstraintStatement.class, TableChanges::dropUniqueConstraint);
 	}
 
 	private static <T extends SqlStatement> void translate(Class<T> type, Translation<T> translation) {

@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 
 import liquibase.sqlgenerator.core.InsertGenerator;
 import liquibase.statement.core.AddUniqueConstraintStatement;
-import liquibase.statement.core.CreateTableStatement;
 import liquibase.statement.core.CreateViewStatement;
 import liquibase.statement.core.InsertOrUpdateStatement;
 import liquibase.statement.core.RenameTableStatement;
@@ -22,12 +21,6 @@ import liquibase.statement.core.TagDatabaseStatement;
 final class Statements {
 
 	private Statements() {
-	}
-
-	static List<String> createTable(CreateTableStatement statement, List<String> standard, DqliteDatabase database) {
-		CreateTable table = new CreateTable(standard.get(0));
-		table.normalize();
-		return List.of(table.toString());
 	}
 
 	static List<String> renameTable(RenameTableStatement statement, List<String> standard, DqliteDatabase database) {
@@ -43,9 +36,8 @@ final class Statements {
 	}
 
 	static List<String> setNullable(SetNullableStatement statement, List<String> standard, DqliteDatabase database) {
-		return List.of("ALTER TABLE " + database.escapeTableName(null, null, statement.getTableName())
-				+ " ALTER COLUMN " + database.escapeColumnName(null, null, null, statement.getColumnName())
-				+ (statement.isNullable() ? " DROP NOT NULL" : " SET NOT NULL"));
+		return List.of(TableChanges.alterColumn(statement.getTableName(), statement.getColumnName(), database)
+				+ (statement.isNullable() ? "DROP NOT NULL" : "SET NOT NULL"));
 	}
 
 	/**

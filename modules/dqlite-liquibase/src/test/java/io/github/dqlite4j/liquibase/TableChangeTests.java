@@ -75,7 +75,7 @@ class TableChangeTests {
 		assertThat(this.database.query("select id, customer_id from note")).containsExactly("1|7");
 		assertThat(this.database.query("select upper_name from rich")).containsExactly("BOB");
 		assertThat(this.database.query("select entry from log")).isEmpty();
-		assertThat(this.database.query("select name from sqlite_schema where name like 'liquibase%'")).isEmpty();
+		assertThat(this.database.query("select name from sqlite_schema where name like 'dqlite%'")).isEmpty();
 		assertThat(
 				this.database.query("select partial from pragma_index_list('customer') where name = 'customer_credit'"))
 			.containsExactly("1");
@@ -162,11 +162,12 @@ class TableChangeTests {
 	}
 
 	@Test
-	void requiresATransactionToRecreateATable() throws Exception {
+	void recreatesATableOutsideOfATransaction() throws Exception {
 		this.database.changeSet("id: 1\nrunInTransaction: false",
 				"- dropDefaultValue: {tableName: customer, columnName: credit}\n");
-		assertThatExceptionOfType(LiquibaseException.class).isThrownBy(this.database::update)
-			.withMessageContaining("Remove runInTransaction");
+		this.database.update();
+		assertThat(this.database.query("select dflt_value from pragma_table_info('customer') where name = 'credit'"))
+			.containsExactly("null");
 		assertThat(this.database.query("select count(*) from customer")).containsExactly("2");
 	}
 
