@@ -3,7 +3,9 @@ package io.github.dqlite4j.jdbc;
 import java.sql.BatchUpdateException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -182,8 +184,10 @@ final class HookedStatements {
 		}
 
 		@Override
-		public void returnRows(List<String> columns, List<@Nullable Object[]> rows) throws SQLException {
-			this.result = StatementResult.of(this.owner.open(null, RowStream.of(RowsEncoder.encode(columns, rows)),
+		public void returnRows(List<String> columns, List<? extends Collection<?>> rows) throws SQLException {
+			List<@Nullable Object[]> values = new ArrayList<>();
+			rows.forEach((row) -> values.add(row.toArray()));
+			this.result = StatementResult.of(this.owner.open(null, RowStream.of(RowsEncoder.encode(columns, values)),
 					this.owner.getLargeMaxRows()));
 		}
 

@@ -2,9 +2,12 @@ package io.github.dqlite4j.versions;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.versions.internal.text.RowText;
 
 /**
- * Thrown when a merge has conflicts. Nothing was changed.
+ * Thrown when a merge, revert or cherry-pick has conflicts. Nothing was changed.
  */
 public class MergeConflictException extends SQLException {
 
@@ -19,10 +22,26 @@ public class MergeConflictException extends SQLException {
 	 * @param conflicts the conflicts
 	 */
 	public MergeConflictException(List<Conflict> conflicts) {
-		super("Nothing was changed: both sides have changed " + conflicts.size() + " row(s) differently, for example "
-				+ conflicts.stream().limit(MAX_SHOWN).map(Object::toString).toList()
-				+ ". Merge with --ours, --theirs or a ConflictResolver, or resolve each row in the tables "
-				+ "dolt_conflicts_… that CALL dolt_merge creates", "23000");
+		this("both sides have changed " + conflicts.size() + " row(s) differently",
+				"Merge with --ours, --theirs or a ConflictResolver, or resolve each row in "
+						+ "the tables dolt_conflicts_… that CALL dolt_merge creates",
+				conflicts);
+	}
+
+	/**
+	 * Create an instance for a revert or cherry-pick.
+	 * @param reason why there are conflicts
+	 * @param remedy what the caller can do
+	 * @param conflicts the conflicts
+	 */
+	public MergeConflictException(String reason, String remedy, List<Conflict> conflicts) {
+		super("Nothing was changed: " + reason + ": "
+				+ conflicts.stream()
+					.limit(MAX_SHOWN)
+					.map((conflict) -> RowText.ofConflict(conflict.table(), conflict.columns(), conflict.ours(),
+							conflict.theirs()))
+					.collect(Collectors.joining("; "))
+				+ ((conflicts.size() > MAX_SHOWN) ? "; …. " : ". ") + remedy, "23000");
 		this.conflicts = List.copyOf(conflicts);
 	}
 

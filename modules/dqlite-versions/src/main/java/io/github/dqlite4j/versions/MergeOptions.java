@@ -13,9 +13,12 @@ import org.jspecify.annotations.Nullable;
  * the commits of the branch
  * @param dryRun whether to only report conflicts and change nothing
  * @param resolver resolves conflicts, or {@code null} to report them
+ * @param fastForwardOnly whether to fail if a merge commit would be needed
+ * @param commits whether to make the merge commit; otherwise, the merged rows are
+ * uncommitted changes
  */
 public record MergeOptions(@Nullable Author author, @Nullable String message, boolean fastForward, boolean squash,
-		boolean dryRun, @Nullable ConflictResolver resolver) {
+		boolean dryRun, @Nullable ConflictResolver resolver, boolean fastForwardOnly, boolean commits) {
 
 	/**
 	 * The default options: fast-forward if possible, and report conflicts.
@@ -23,12 +26,27 @@ public record MergeOptions(@Nullable Author author, @Nullable String message, bo
 	public static final MergeOptions DEFAULT = new MergeOptions(null, null, true, false, false, null);
 
 	/**
+	 * Create options for a merge that makes a commit if it needs one.
+	 * @param author the author, or {@code null} for the user of the connection
+	 * @param message the commit message, or {@code null} for the default
+	 * @param fastForward whether to fast-forward if possible
+	 * @param squash whether the merge is an ordinary commit
+	 * @param dryRun whether to only report conflicts and change nothing
+	 * @param resolver resolves conflicts, or {@code null} to report them
+	 */
+	public MergeOptions(@Nullable Author author, @Nullable String message, boolean fastForward, boolean squash,
+			boolean dryRun, @Nullable ConflictResolver resolver) {
+		this(author, message, fastForward, squash, dryRun, resolver, false, true);
+	}
+
+	/**
 	 * Return these options with an author.
 	 * @param author the author
 	 * @return the options
 	 */
 	public MergeOptions withAuthor(Author author) {
-		return new MergeOptions(author, this.message, this.fastForward, this.squash, this.dryRun, this.resolver);
+		return new MergeOptions(author, this.message, this.fastForward, this.squash, this.dryRun, this.resolver,
+				this.fastForwardOnly, this.commits);
 	}
 
 	/**
@@ -37,7 +55,8 @@ public record MergeOptions(@Nullable Author author, @Nullable String message, bo
 	 * @return the options
 	 */
 	public MergeOptions withMessage(String message) {
-		return new MergeOptions(this.author, message, this.fastForward, this.squash, this.dryRun, this.resolver);
+		return new MergeOptions(this.author, message, this.fastForward, this.squash, this.dryRun, this.resolver,
+				this.fastForwardOnly, this.commits);
 	}
 
 	/**
@@ -45,7 +64,8 @@ public record MergeOptions(@Nullable Author author, @Nullable String message, bo
 	 * @return the options
 	 */
 	public MergeOptions withoutFastForward() {
-		return new MergeOptions(this.author, this.message, false, this.squash, this.dryRun, this.resolver);
+		return new MergeOptions(this.author, this.message, false, this.squash, this.dryRun, this.resolver,
+				this.fastForwardOnly, this.commits);
 	}
 
 	/**
@@ -54,7 +74,8 @@ public record MergeOptions(@Nullable Author author, @Nullable String message, bo
 	 * @return the options
 	 */
 	public MergeOptions asSquash() {
-		return new MergeOptions(this.author, this.message, false, true, this.dryRun, this.resolver);
+		return new MergeOptions(this.author, this.message, false, true, this.dryRun, this.resolver,
+				this.fastForwardOnly, this.commits);
 	}
 
 	/**
@@ -62,7 +83,8 @@ public record MergeOptions(@Nullable Author author, @Nullable String message, bo
 	 * @return the options
 	 */
 	public MergeOptions asDryRun() {
-		return new MergeOptions(this.author, this.message, this.fastForward, this.squash, true, this.resolver);
+		return new MergeOptions(this.author, this.message, this.fastForward, this.squash, true, this.resolver,
+				this.fastForwardOnly, this.commits);
 	}
 
 	/**
@@ -71,7 +93,27 @@ public record MergeOptions(@Nullable Author author, @Nullable String message, bo
 	 * @return the options
 	 */
 	public MergeOptions withResolver(ConflictResolver resolver) {
-		return new MergeOptions(this.author, this.message, this.fastForward, this.squash, this.dryRun, resolver);
+		return new MergeOptions(this.author, this.message, this.fastForward, this.squash, this.dryRun, resolver,
+				this.fastForwardOnly, this.commits);
+	}
+
+	/**
+	 * Return these options for a merge that fails unless it is a fast-forward.
+	 * @return the options
+	 */
+	public MergeOptions asFastForwardOnly() {
+		return new MergeOptions(this.author, this.message, true, false, this.dryRun, this.resolver, true, this.commits);
+	}
+
+	/**
+	 * Return these options for a merge that leaves its rows uncommitted, until
+	 * {@link Versions#continueMerge} or {@link Versions#abortMerge}. As in Git, a
+	 * fast-forward still takes place unless it is switched off.
+	 * @return the options
+	 */
+	public MergeOptions withoutCommit() {
+		return new MergeOptions(this.author, this.message, this.fastForward, this.squash, this.dryRun, this.resolver,
+				this.fastForwardOnly, false);
 	}
 
 }

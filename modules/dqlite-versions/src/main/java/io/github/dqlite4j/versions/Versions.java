@@ -2,6 +2,7 @@ package io.github.dqlite4j.versions;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -79,12 +80,67 @@ public interface Versions {
 	/**
 	 * Return the rows that differ between two commits.
 	 * @param from a reference to the first commit
-	 * @param to a reference to the second commit, or {@code WORKING} for the uncommitted
-	 * changes
+	 * @param to a reference to the second commit; each of the two can also be
+	 * {@code WORKING} for the current rows, or {@code STAGED} for those of staged tables
 	 * @return the changes, grouped by table
 	 * @throws SQLException if it fails
 	 */
 	List<RowChange> diff(String from, String to) throws SQLException;
+
+	/**
+	 * Return the rows that differ in a range.
+	 * @param range {@code main...feature} for what {@code feature} has changed since the
+	 * merge base, which is what a merge brings; or {@code a..b} for the difference of two
+	 * commits
+	 * @return the changes, grouped by table
+	 * @throws SQLException if it fails
+	 */
+	default List<RowChange> diff(String range) throws SQLException {
+		throw unsupported("diff");
+	}
+
+	/**
+	 * Return the tables that differ between two commits.
+	 * @param from as for {@link #diff(String, String)}
+	 * @param to as for {@link #diff(String, String)}
+	 * @return the tables, ordered by name
+	 * @throws SQLException if it fails
+	 */
+	default List<TableDiff> diffSummary(String from, String to) throws SQLException {
+		throw unsupported("diffSummary");
+	}
+
+	/**
+	 * Return the tables that differ in a range.
+	 * @param range as for {@link #diff(String)}
+	 * @return the tables, ordered by name
+	 * @throws SQLException if it fails
+	 */
+	default List<TableDiff> diffSummary(String range) throws SQLException {
+		throw unsupported("diffSummary");
+	}
+
+	/**
+	 * Return the commits of a range.
+	 * @param range {@code main..feature} for the commits that only {@code feature} has,
+	 * {@code a...b} for those that only one of the two has, or a reference for its whole
+	 * history
+	 * @return the commits, newest first
+	 * @throws SQLException if it fails
+	 */
+	default List<Commit> log(String range) throws SQLException {
+		throw unsupported("log");
+	}
+
+	/**
+	 * Move the branch to a commit, and keep all rows. What differs from that commit
+	 * becomes uncommitted changes, of which those that were committed are staged.
+	 * @param ref a reference to the commit
+	 * @throws SQLException if it fails, in which case nothing is changed
+	 */
+	default void resetSoft(String ref) throws SQLException {
+		throw unsupported("resetSoft");
+	}
 
 	/**
 	 * Reset all tables to a commit, and discard uncommitted changes. Tables that were
@@ -102,6 +158,37 @@ public interface Versions {
 	 * @throws SQLException if it fails, in which case nothing is changed
 	 */
 	Commit revert(Author author, String ref) throws SQLException;
+
+	/**
+	 * Undo the changes of a commit with a new commit, also in rows that have changed
+	 * since. In a conflict, {@code base} is the row after that commit, {@code ours} the
+	 * current one, and {@code theirs} the row before that commit.
+	 * @param author the author
+	 * @param ref a reference to the commit
+	 * @param resolver resolves conflicts, or {@code null} to report them
+	 * @return the new commit
+	 * @throws MergeConflictException if there are conflicts
+	 * @throws SQLException if it fails for another reason, in which case nothing is
+	 * changed
+	 */
+	default Commit revert(Author author, String ref, @Nullable ConflictResolver resolver) throws SQLException {
+		throw unsupported("revert");
+	}
+
+	/**
+	 * Apply the changes of a commit from another branch, also to rows that differ here.
+	 * @param author the author, or {@code null} to keep that of the commit
+	 * @param ref a reference to the commit
+	 * @param resolver resolves conflicts, or {@code null} to report them
+	 * @return the new commit
+	 * @throws MergeConflictException if there are conflicts
+	 * @throws SQLException if it fails for another reason, in which case nothing is
+	 * changed
+	 */
+	default Commit cherryPick(@Nullable Author author, String ref, @Nullable ConflictResolver resolver)
+			throws SQLException {
+		throw unsupported("cherryPick");
+	}
 
 	/**
 	 * Apply the changes of a commit from another branch.
@@ -123,14 +210,45 @@ public interface Versions {
 
 	/**
 	 * Merge another branch into this one.
-	 * @param branch the other branch
+	 * @param branch the other branch, or another reference to a commit
 	 * @param options the options
 	 * @return the result
 	 * @throws MergeConflictException if there are conflicts
+	 * @throws ConstraintViolationException if rows would violate a constraint
 	 * @throws SQLException if it fails for another reason, in which case nothing is
 	 * changed
 	 */
 	MergeResult merge(String branch, MergeOptions options) throws SQLException;
+
+	/**
+	 * Return what a merge would do, without changing anything.
+	 * @param ref the other branch, or another reference to a commit
+	 * @return the changes, conflicts and violations
+	 * @throws SQLException if it fails
+	 */
+	default MergePreview previewMerge(String ref) throws SQLException {
+		throw unsupported("previewMerge");
+	}
+
+	/**
+	 * Complete a merge {@link MergeOptions#withoutCommit() without a commit}, or a merge,
+	 * revert or cherry-pick whose stored conflicts are resolved. {@link #commit}
+	 * completes none of them.
+	 * @param author the author
+	 * @return the new commit
+	 * @throws SQLException if none is pending, or conflicts are open
+	 */
+	default Commit continueMerge(Author author) throws SQLException {
+		throw unsupported("continueMerge");
+	}
+
+	/**
+	 * Discard the pending merge, revert or cherry-pick, if there is one.
+	 * @throws SQLException if uncommitted merged tables have been changed since
+	 */
+	default void abortMerge() throws SQLException {
+		throw unsupported("abortMerge");
+	}
 
 	/**
 	 * Return all branches.
@@ -178,5 +296,9 @@ public interface Versions {
 	 * @throws SQLException if there is none
 	 */
 	void deleteTag(String name) throws SQLException;
+
+	private SQLException unsupported(String method) {
+		return new SQLFeatureNotSupportedException(getClass().getName() + " does not implement " + method, "0A000");
+	}
 
 }

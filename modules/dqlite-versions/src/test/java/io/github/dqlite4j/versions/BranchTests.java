@@ -150,7 +150,8 @@ class BranchTests {
 		run(this.branch, "UPDATE person SET name = 'Bea' WHERE id = 2");
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run(this.branch, "CALL dolt_revert('HEAD~1')"))
 			.withMessageContainingAll("1 row(s) have other values now", "Bea", "Correct the rows yourself");
-		assertThat(query(this.branch, "SELECT table_name FROM dolt_status")).containsExactly("person");
+		assertThat(query(this.branch, "SELECT status FROM dolt_status")).containsExactlyInAnyOrder("conflict",
+				"modified");
 	}
 
 	@Test

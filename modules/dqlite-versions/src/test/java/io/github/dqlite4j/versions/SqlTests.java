@@ -104,13 +104,12 @@ class SqlTests {
 		assertRejected("CALL dolt_commit('-x', 'x')", "The option -x is unknown: the options are");
 		assertRejected("CALL dolt_explode()", "There is no procedure dolt_explode");
 		assertRejected("CALL dolt_checkout('x')", "There is no branch 'x': the branches are [main]");
-		assertRejected("CALL dolt_merge('main~7')", "There is no branch 'main~7'");
+		assertRejected("CALL dolt_merge('main~7')", "There is no commit 'main~7'");
 		assertRejected("CALL dolt_reset('--hard', 'x')", "There is no commit 'x'");
 		assertRejected("CALL dolt_branch('-D', 'main')", "can't be deleted");
 		assertRejected("CALL dolt_branch('-m', 'main', 'x')", "The main branch can't be renamed");
 		assertRejected("CALL dolt_branch('-m', 'x', 'main')", "The branch 'main' already exists");
 		assertRejected("CALL dolt_branch('')", "The name '' is invalid");
-		assertRejected("DELETE FROM person; CALL dolt_commit('-am', 'x')", "by a statement of its own");
 		assertRejected("CREATE VIEW old AS SELECT * FROM person AS OF 'HEAD'", "can't contain AS OF");
 		assertRejected("CALL dolt_tag('v1~1')", "The name 'v1~1' is invalid");
 		assertRejected("SELECT * FROM nowhere AS OF 'HEAD'", "There was no table 'nowhere' at HEAD");
@@ -129,7 +128,7 @@ class SqlTests {
 				PreparedStatement call = this.connection.prepareStatement("CALL dolt_checkout(?)")) {
 			statement.execute("CALL Dolt_Branch('other')");
 			assertThatExceptionOfType(SQLException.class).isThrownBy(call::execute)
-				.withMessageContaining("Only 0 of 1 parameters");
+				.withMessageContaining("The parameter 1 of 1 has no value");
 			call.setString(1, "other");
 			call.execute();
 			statement.execute("DROP /* old */ TABLE \"main\".\"person\"");

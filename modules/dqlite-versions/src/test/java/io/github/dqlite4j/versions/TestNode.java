@@ -10,6 +10,9 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.jdbc.DqliteDataSource;
+import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.testing.TemporaryDirectory;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -79,6 +82,15 @@ public final class TestNode implements BeforeEachCallback, AfterEachCallback {
 		Connection connection = DriverManager.getConnection(this.url + options);
 		this.connections.add(connection);
 		return connection;
+	}
+
+	/**
+	 * Connect to the database that lists the branches and tags.
+	 */
+	public Connection connectToRegistry() throws SQLException {
+		ConnectionOptions options = DqliteUrl.parse(this.url);
+		return new DqliteDataSource(options.toBuilder().database(".versions-" + options.database()).build())
+			.getConnection();
 	}
 
 	/**

@@ -3,7 +3,6 @@ package io.github.dqlite4j.versions.history;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -18,18 +17,25 @@ import io.github.dqlite4j.jdbc.ConnectionExtension.Databases;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Branch;
 import io.github.dqlite4j.versions.Commit;
-import io.github.dqlite4j.versions.MergeConflictException;
+import io.github.dqlite4j.versions.ConflictResolver;
 import io.github.dqlite4j.versions.MergeOptions;
+import io.github.dqlite4j.versions.MergePreview;
 import io.github.dqlite4j.versions.MergeResult;
 import io.github.dqlite4j.versions.RowChange;
+import io.github.dqlite4j.versions.TableDiff;
 import io.github.dqlite4j.versions.TableStatus;
 import io.github.dqlite4j.versions.Tag;
 import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.internal.branches.BranchChanges;
+import io.github.dqlite4j.versions.internal.branches.BranchList;
 import io.github.dqlite4j.versions.internal.branches.Branches;
 import io.github.dqlite4j.versions.internal.branches.EarlierTables;
+import io.github.dqlite4j.versions.internal.branches.Merges;
 import io.github.dqlite4j.versions.internal.branches.References;
-import io.github.dqlite4j.versions.internal.merging.StoredConflicts;
+import io.github.dqlite4j.versions.internal.branches.Review;
+import io.github.dqlite4j.versions.internal.merging.MergeState;
+import io.github.dqlite4j.versions.internal.merging.PendingMerge;
+import io.github.dqlite4j.versions.internal.merging.PendingMerge.Operation;
 import io.github.dqlite4j.versions.internal.storage.CommitGraph;
 import io.github.dqlite4j.versions.internal.storage.CommitLog;
 import io.github.dqlite4j.versions.internal.storage.Database;
@@ -46,7 +52,7 @@ public final class BranchVersions implements Versions {
 
 	private final Branches branches;
 
-	private final String branch;
+	private volatile String branch;
 
 	private final Connector connector;
 
@@ -78,6 +84,40 @@ public final class BranchVersions implements Versions {
 		return this.branch;
 	}
 
+	/**
+	 * Follow the connection to another branch.
+	 * @param other the name of the branch
+	 */
+	public void movedTo(String other) {
+		this.branch = other;
+	}
+
+	/**
+	 * Return what compares states.
+	 * @throws SQLException if it fails
+	 */
+	public Review review() throws SQLException {
+		return new Review(present(), this.branch, this.branches);
+	}
+
+	/**
+	 * Return what merges, reverts and picks commits.
+	 * @throws SQLException if the connection is read-only
+	 */
+	public Merges merges() throws SQLException {
+		BranchChanges changes = changes();
+		return new Merges(present(), changes, user());
+	}
+
+	/**
+	 * Return what creates and deletes branches.
+	 * @throws SQLException if the connection is read-only
+	 */
+	public BranchList branchList() throws SQLException {
+		Branches all = changeableBranches();
+		return new BranchList(present(), this.branch, all);
+	}
+
 	private BranchChanges changes() throws SQLException {
 		return new BranchChanges(changeableBranches(), this.branch);
 	}
@@ -98,7 +138,11 @@ public final class BranchVersions implements Versions {
 		return new References(present(), this.branch, this.branches).resolve(ref);
 	}
 
-	private Repository present() throws SQLException {
+	/**
+	 * Return the branch as the connection sees it.
+	 * @throws SQLException if it fails
+	 */
+	public Repository present() throws SQLException {
 		if (this.connection.isReadOnly() && !this.initialized) {
 			// another connection creates the tables before a transaction begins here
 			this.branches.read(this.branch, (repository) -> repository.log().head());
@@ -212,13 +256,30 @@ public final class BranchVersions implements Versions {
 			return false;
 		}
 		for (String table : tables) {
-			if (!present().database()
-				.exists("SELECT 1 FROM vc_schema WHERE gone IS NULL AND tbl_name = ? COLLATE NOCASE", table)) {
+			if (!isCommitted(table)) {
 				return false;
 			}
 		}
 		changes().restore(tables);
 		return true;
+	}
+
+	/**
+	 * Discard the uncommitted changes of some tables.
+	 * @throws SQLException if the last commit lacks one of them
+	 */
+	public void restoreTables(List<String> tables) throws SQLException {
+		for (String table : tables) {
+			if (!isCommitted(table)) {
+				throw new SQLException("Nothing was changed: the last commit has no table '" + table + "'", "55000");
+			}
+		}
+		changes().restore(tables);
+	}
+
+	private boolean isCommitted(String table) throws SQLException {
+		return present().database()
+			.exists("SELECT 1 FROM vc_schema WHERE gone IS NULL AND tbl_name = ? COLLATE NOCASE", table);
 	}
 
 	/**
@@ -235,12 +296,11 @@ public final class BranchVersions implements Versions {
 	}
 
 	/**
-	 * Return the branch whose merge has stored conflicts.
-	 * @return the name of the branch, or {@code null} if there are no conflicts
+	 * Return the pending merge, revert or cherry-pick, or {@code null} if there is none.
 	 * @throws SQLException if it fails
 	 */
-	public @Nullable String conflictingBranch() throws SQLException {
-		return new StoredConflicts(present().database()).branch();
+	public @Nullable PendingMerge pendingMerge() throws SQLException {
+		return new MergeState(present().database()).pending();
 	}
 
 	@Override
@@ -325,19 +385,27 @@ public final class BranchVersions implements Versions {
 
 	@Override
 	public List<RowChange> diff(String from, String to) throws SQLException {
-		List<RowChange> changes = new ArrayList<>();
-		Repository present = present();
-		if (to.equals("WORKING")) {
-			if (!resolve(from).equals(present.log().head())) {
-				throw new SQLException("WORKING can only be compared with HEAD: commit first", "55000");
-			}
-			present.uncommitted().forEach((rows) -> changes.addAll(rows.rows().values()));
-			return changes;
-		}
-		new BranchChanges(this.branches, this.branch).difference(present, resolve(from).hash(), resolve(to).hash())
-			.rows()
-			.forEach((table, rows) -> changes.addAll(rows.rows().values()));
-		return changes;
+		return review().compare(from, to).rows();
+	}
+
+	@Override
+	public List<RowChange> diff(String range) throws SQLException {
+		return review().compare(range).rows();
+	}
+
+	@Override
+	public List<TableDiff> diffSummary(String from, String to) throws SQLException {
+		return review().compare(from, to).tables();
+	}
+
+	@Override
+	public List<TableDiff> diffSummary(String range) throws SQLException {
+		return review().compare(range).tables();
+	}
+
+	@Override
+	public List<Commit> log(String range) throws SQLException {
+		return review().log(List.of(range));
 	}
 
 	@Override
@@ -346,22 +414,29 @@ public final class BranchVersions implements Versions {
 	}
 
 	@Override
+	public void resetSoft(String ref) throws SQLException {
+		changes().resetSoft(resolve(ref).hash());
+	}
+
+	@Override
 	public Commit revert(Author author, String ref) throws SQLException {
-		Commit commit = resolve(ref);
-		return changes().apply(Draft.of(author, "Revert \"" + commit.message() + "\""), commit, parent(commit));
+		return revert(author, ref, null);
+	}
+
+	@Override
+	public Commit revert(Author author, String ref, @Nullable ConflictResolver resolver) throws SQLException {
+		return merges().apply(Operation.REVERT, List.of(ref), author, resolver, false);
 	}
 
 	@Override
 	public Commit cherryPick(Author author, String ref) throws SQLException {
-		Commit commit = resolve(ref);
-		return changes().apply(Draft.of(author, commit.message()), parent(commit), commit);
+		return cherryPick(author, ref, null);
 	}
 
-	private Commit parent(Commit commit) throws SQLException {
-		if (commit.parents().isEmpty()) {
-			throw new SQLException("The commit " + commit.hash() + " is the first one and has no changes", "55000");
-		}
-		return resolve(commit.parents().get(0));
+	@Override
+	public Commit cherryPick(@Nullable Author author, String ref, @Nullable ConflictResolver resolver)
+			throws SQLException {
+		return merges().apply(Operation.CHERRY_PICK, List.of(ref), author, resolver, false);
 	}
 
 	@Override
@@ -385,69 +460,22 @@ public final class BranchVersions implements Versions {
 
 	@Override
 	public MergeResult merge(String other, MergeOptions options) throws SQLException {
-		return changes().merge(other, options, draft(other, options));
+		return merges().merge(other, options, false);
 	}
 
-	private Draft draft(String other, MergeOptions options) throws SQLException {
-		return Draft.of((options.author() != null) ? options.author() : user(),
-				(options.message() != null) ? options.message() : "Merge branch '" + other + "' into " + this.branch);
+	@Override
+	public MergePreview previewMerge(String ref) throws SQLException {
+		return new Merges(present(), new BranchChanges(this.branches, this.branch), user()).preview(ref);
 	}
 
-	/**
-	 * Merge another branch. If there are conflicts, store them in tables, where they can
-	 * be resolved.
-	 * @param other the other branch
-	 * @param options the options
-	 * @return the result
-	 * @throws MergeConflictException if there are conflicts
-	 * @throws SQLException if it fails for another reason
-	 */
-	public MergeResult mergeOrKeepConflicts(String other, MergeOptions options) throws SQLException {
-		try {
-			return merge(other, options);
-		}
-		catch (MergeConflictException ex) {
-			changes().change((repository) -> {
-				new StoredConflicts(repository.database()).keep(other, ex.conflicts());
-				return true;
-			});
-			throw ex;
-		}
+	@Override
+	public Commit continueMerge(Author author) throws SQLException {
+		return merges().proceed(null, author);
 	}
 
-	/**
-	 * Resolve the stored conflicts of some tables. When all conflicts are resolved,
-	 * merge.
-	 * @param tables the tables, or an empty collection for all
-	 * @param theirs whether to use the rows of the other branch instead of the columns
-	 * {@code our_…}
-	 * @param options the options for the merge
-	 * @throws MergeConflictException if there are new conflicts
-	 * @throws SQLException if it fails for another reason
-	 */
-	public void resolveConflicts(Collection<String> tables, boolean theirs, MergeOptions options) throws SQLException {
-		String other = conflictingBranch();
-		if (other == null) {
-			throw new SQLException("There are no conflicts to resolve: call dolt_merge", "55000");
-		}
-		try {
-			changes().resolve(tables, theirs, options, draft(other, options));
-		}
-		catch (MergeConflictException ex) {
-			// a branch has changed in the meantime, so store the current conflicts
-			mergeOrKeepConflicts(other, options);
-		}
-	}
-
-	/**
-	 * Discard the stored conflicts.
-	 * @throws SQLException if it fails
-	 */
-	public void discardConflicts() throws SQLException {
-		changes().change((repository) -> {
-			new StoredConflicts(repository.database()).clear(null);
-			return true;
-		});
+	@Override
+	public void abortMerge() throws SQLException {
+		merges().abort();
 	}
 
 	/**
@@ -484,56 +512,14 @@ public final class BranchVersions implements Versions {
 			.toList();
 	}
 
-	/**
-	 * Return the hash of a commit that is not part of an open transaction.
-	 */
-	private String committed(String ref) throws SQLException {
-		String hash = resolve(ref).hash();
-		if (!this.connection.getAutoCommit() && present().log().find(hash) != null
-				&& this.branches.read(this.branch, (repository) -> repository.log().find(hash)) == null) {
-			throw new SQLException("The commit " + hash + " is part of the open transaction: commit it first", "25001");
-		}
-		return hash;
-	}
-
 	@Override
 	public void createBranch(String name, String ref) throws SQLException {
-		changeableBranches().create(name, committed(ref));
+		branchList().create(Map.of(name, ref));
 	}
 
 	@Override
 	public void deleteBranch(String name) throws SQLException {
-		if (name.equals(MAIN) || name.equals(this.branch)) {
-			throw new SQLException("The branch '" + name + "' can't be deleted: it is "
-					+ (name.equals(MAIN) ? "the main branch" : "the branch of this connection"), "55000");
-		}
-		changeableBranches().withSharedRegistry((branches) -> {
-			branches.delete(name);
-			return true;
-		});
-	}
-
-	/**
-	 * Check that all changes on a branch are merged into this one.
-	 * @param name the name of the branch
-	 * @throws SQLException if there are uncommitted or unmerged changes
-	 */
-	public void requireMerged(String name) throws SQLException {
-		this.branches.read(name, (other) -> {
-			if (!other.status().isEmpty() || !present().log().contains(other.log().head())) {
-				throw new SQLException(
-						"The branch '" + name + "' has changes that are not committed or not merged into '"
-								+ this.branch + "': commit and merge them, or delete it with the option -D",
-						"55000");
-			}
-			for (Tag tag : tags()) {
-				if (other.log().point(tag.hash()) != null && present().log().point(tag.hash()) == null) {
-					throw new SQLException("The branch '" + name + "' contains the state of the tag '" + tag.name()
-							+ "': keep it, or delete it with the option -D", "55000");
-				}
-			}
-			return true;
-		});
+		branchList().delete(List.of(name), true);
 	}
 
 	/**
@@ -544,6 +530,9 @@ public final class BranchVersions implements Versions {
 	 */
 	public void renameBranch(String name, String other) throws SQLException {
 		changeableBranches().rename(name, other);
+		if (name.equals(this.branch)) {
+			movedTo(other);
+		}
 	}
 
 	@Override
@@ -554,7 +543,7 @@ public final class BranchVersions implements Versions {
 	@Override
 	public Tag tag(Author author, String name, String ref, String message) throws SQLException {
 		Branches branches = changeableBranches();
-		Tag tag = new Tag(name, committed(ref), author, Instant.now(), message);
+		Tag tag = new Tag(name, branchList().committed(ref), author, Instant.now(), message);
 		branches.add(tag);
 		return tag;
 	}

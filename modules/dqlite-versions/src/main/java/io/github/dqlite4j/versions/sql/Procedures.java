@@ -2,33 +2,62 @@ package io.github.dqlite4j.versions.sql;
 
 import java.sql.SQLException;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
+import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Commit;
-import io.github.dqlite4j.versions.ConflictResolver;
-import io.github.dqlite4j.versions.MergeOptions;
-import io.github.dqlite4j.versions.MergeResult;
+import io.github.dqlite4j.versions.Tag;
+import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.history.BranchVersions;
+import io.github.dqlite4j.versions.internal.branches.References;
+import io.github.dqlite4j.versions.internal.merging.PendingMerge;
+import io.github.dqlite4j.versions.internal.merging.PendingMerge.Operation;
 import io.github.dqlite4j.versions.internal.storage.Draft;
+import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Staging;
 
 /**
- * Implements Dolt's procedures and functions, with the same arguments and results.
+ * Implements Dolt's procedures and functions, with the same arguments and results. Each
+ * checks all its arguments before it changes anything.
  */
 final class Procedures {
 
+	private static final Set<String> FUNCTIONS = Set.of("active_branch", "dolt_hashof", "hashof", "dolt_merge_base",
+			"dolt_version");
+
+	private static final Set<String> PROCEDURES = Set.of("dolt_add", "dolt_commit", "dolt_branch", "dolt_checkout",
+			"dolt_merge", "dolt_conflicts_resolve", "dolt_clean", "dolt_reset", "dolt_revert", "dolt_cherry_pick",
+			"dolt_gc", "dolt_tag");
+
 	private final VersionedConnection connection;
 
-	Procedures(VersionedConnection connection) {
+	private final MergeProcedures merges;
+
+	/**
+	 * Whether the application had a transaction before the statement.
+	 */
+	private final boolean inTransaction;
+
+	Procedures(VersionedConnection connection) throws SQLException {
 		this.connection = connection;
+		this.merges = new MergeProcedures(connection);
+		this.inTransaction = connection.transaction() != TransactionState.NONE;
+	}
+
+	static boolean exists(String name) {
+		return FUNCTIONS.contains(name) || changes(name);
+	}
+
+	static boolean changes(String name) {
+		return PROCEDURES.contains(name);
 	}
 
 	private BranchVersions versions() {
@@ -36,72 +65,67 @@ final class Procedures {
 	}
 
 	/**
+	 * Call a procedure or function, and return the first column of its result.
+	 */
+	@Nullable Object value(String name, List<@Nullable String> arguments) throws SQLException {
+		return call(name, arguments).values().iterator().next();
+	}
+
+	/**
 	 * Call a procedure or function.
 	 * @param name the name in lower case
 	 * @param arguments the arguments
-	 * @return the only row of the result, whose first column is the value of a function,
-	 * or {@code null} if there is no such procedure
+	 * @return the only row of the result, whose first column is the value of a function
 	 */
-	@Nullable Map<String, @Nullable Object> call(String name, List<@Nullable Object> arguments) throws SQLException {
+	Map<String, @Nullable Object> call(String name, List<@Nullable String> arguments) throws SQLException {
+		if (!changes(name)) {
+			return row(name, arguments.contains(null) ? null : function(name, Arguments.parse(name, arguments)));
+		}
 		return switch (name) {
-			case "dolt_add" -> add(Arguments.parse(arguments, "A", "all"));
-			case "dolt_commit" -> commit(Arguments.parse(arguments, "m=", "message=", "a", "all", "A", "ALL", "author=",
-					"date=", "allow-empty", "skip-empty"));
-			case "dolt_branch" -> branch(Arguments.parse(arguments, "c", "copy", "m", "move", "d", "delete", "D", "f"));
-			case "dolt_checkout" -> checkout(Arguments.parse(arguments, "b"));
-			case "dolt_merge" -> merge(Arguments.parse(arguments, "m=", "message=", "author=", "no-ff", "squash",
-					"ours", "theirs", "abort"));
-			case "dolt_conflicts_resolve" -> {
-				Arguments parsed = Arguments.parse(arguments, "author=", "ours", "theirs");
-				if (!parsed.has("ours", "theirs")) {
-					throw new SQLException("dolt_conflicts_resolve needs the option --ours or --theirs", "42000");
-				}
-				versions().resolveConflicts(parsed.names(), parsed.has("theirs"),
-						MergeOptions.DEFAULT.withAuthor(author(parsed)));
-				yield status();
-			}
+			case "dolt_add" -> add(Arguments.parse(name, arguments, "A", "all"));
+			case "dolt_commit" -> commit(Arguments.parse(name, arguments, "m=", "message=", "a", "all", "A", "ALL",
+					"author=", "date=", "allow-empty", "skip-empty", "f", "force"));
+			case "dolt_branch" ->
+				branch(Arguments.parse(name, arguments, "c", "copy", "m", "move", "d", "delete", "D", "f", "force"));
+			case "dolt_checkout" -> checkout(Arguments.parse(name, arguments, "b"));
+			case "dolt_merge" ->
+				this.merges.merge(Arguments.parse(name, arguments, "m=", "message=", "author=", "no-ff", "ff-only",
+						"squash", "commit", "no-commit", "no-edit", "ours", "theirs", "abort", "continue"));
+			case "dolt_conflicts_resolve" ->
+				this.merges.resolve(Arguments.parse(name, arguments, "author=", "ours", "theirs"));
+			case "dolt_revert", "dolt_cherry_pick" ->
+				this.merges.apply(name.equals("dolt_revert") ? Operation.REVERT : Operation.CHERRY_PICK,
+						Arguments.parse(name, arguments, "author=", "ours", "theirs", "abort", "continue"));
 			case "dolt_clean" -> {
-				versions().dropNew(Arguments.parse(arguments).names());
+				versions().dropNew(Arguments.parse(name, arguments).names());
 				yield status();
 			}
-			case "dolt_version" -> row(name, this.connection.connection().getMetaData().getDriverVersion());
-			case "dolt_reset" -> reset(Arguments.parse(arguments, "hard", "soft"));
-			case "dolt_revert" -> {
-				Arguments parsed = Arguments.parse(arguments, "author=");
-				List<String> hashes = new ArrayList<>(List.of(versions().resolve(parsed.name(0, "the commit")).hash()));
-				for (String ref : parsed.names().subList(1, parsed.names().size())) {
-					hashes.add(versions().resolve(ref).hash());
-				}
-				for (String hash : hashes) {
-					versions().revert(author(parsed), hash);
-				}
-				yield status();
-			}
-			case "dolt_cherry_pick" -> {
-				Arguments parsed = Arguments.parse(arguments);
-				Commit made = versions().cherryPick(author(parsed), parsed.name(0, "the commit"));
-				yield row("hash", made.hash(), "data_conflicts", 0, "schema_conflicts", 0, "constraint_violations", 0);
-			}
+			case "dolt_reset" -> reset(Arguments.parse(name, arguments, "hard", "soft"));
 			case "dolt_gc" -> {
-				versions().forget(instant(Arguments.parse(arguments).name(0, "the instant")));
+				versions().forget(instant(Arguments.parse(name, arguments).atMost(1).name(0, "the instant")));
 				yield status();
 			}
-			case "dolt_tag" -> tag(Arguments.parse(arguments, "m=", "message=", "author=", "d", "delete"));
-			case "active_branch" -> row(name, versions().branch());
-			case "dolt_hashof" ->
-				row(name, versions().resolve(Arguments.parse(arguments).name(0, "the reference")).hash());
-			case "dolt_merge_base" -> {
-				Arguments parsed = Arguments.parse(arguments);
-				yield row(name, versions().mergeBase(parsed.name(0, "a commit"), parsed.name(1, "the other commit")));
+			default -> tag(Arguments.parse(name, arguments, "m=", "message=", "author=", "d", "delete"));
+		};
+	}
+
+	private String function(String name, Arguments arguments) throws SQLException {
+		return switch (name) {
+			case "dolt_hashof", "hashof" -> versions().resolve(arguments.atMost(1).name(0, "the reference")).hash();
+			case "dolt_merge_base" ->
+				versions().mergeBase(arguments.atMost(2).name(0, "a commit"), arguments.name(1, "the other commit"));
+			default -> {
+				arguments.atMost(0);
+				yield name.equals("active_branch") ? versions().branch()
+						: this.connection.connection().getMetaData().getDriverVersion();
 			}
-			default -> null;
 		};
 	}
 
 	/**
 	 * Create a row from alternating names and values.
 	 */
-	private static Map<String, @Nullable Object> row(Object... cells) {
+	static Map<String, @Nullable Object> row(@Nullable Object... cells) {
 		Map<String, @Nullable Object> row = new LinkedHashMap<>();
 		for (int i = 0; i < cells.length; i += 2) {
 			row.put((String) cells[i], cells[i + 1]);
@@ -109,23 +133,20 @@ final class Procedures {
 		return row;
 	}
 
-	private static Map<String, @Nullable Object> status() {
-		return row("status", 0);
+	static Map<String, @Nullable Object> status() {
+		return row("status", 0L);
 	}
 
 	private Author author(Arguments arguments) throws SQLException {
-		String author = arguments.value("author");
-		return (author != null) ? Author.parse(author) : versions().user();
+		return Objects.requireNonNullElse(arguments.author(), versions().user());
 	}
 
 	private static Instant instant(String text) throws SQLException {
-		try {
-			return Instant.parse(text);
+		Instant instant = References.instant(text);
+		if (instant == null) {
+			throw new SQLException("'" + text + "' is not an instant: use the format 2026-03-01T00:00:00Z", "22007");
 		}
-		catch (DateTimeParseException ex) {
-			throw new SQLException("'" + text + "' is not an instant: use the format 2026-03-01T00:00:00Z", "22007",
-					ex);
-		}
+		return instant;
 	}
 
 	private Map<String, @Nullable Object> add(Arguments arguments) throws SQLException {
@@ -133,14 +154,24 @@ final class Procedures {
 			versions().add(Staging.ALL);
 		}
 		else {
-			for (String table : arguments.names()) {
-				versions().add(table);
-			}
+			arguments.name(0, "a table, or the option -A");
+			allOrNone(arguments.names(), versions()::add);
 		}
 		return status();
 	}
 
+	private void allOrNone(List<String> tables, TableAction action) throws SQLException {
+		Repository present = versions().present();
+		present.database().atomically(() -> present.database().undoneOnFailure(() -> {
+			for (String table : tables) {
+				action.run(table);
+			}
+			return true;
+		}));
+	}
+
 	private Map<String, @Nullable Object> commit(Arguments arguments) throws SQLException {
+		arguments.atMost(0).exclusive("allow-empty", "skip-empty");
 		String message = arguments.value("m", "message");
 		if (message == null) {
 			throw new SQLException("The commit has no message: use dolt_commit('-m', 'message')", "42000");
@@ -150,11 +181,15 @@ final class Procedures {
 		if (date != null) {
 			draft = draft.at(instant(date));
 		}
-		if (arguments.has("allow-empty")) {
-			draft = draft.allowingEmpty();
-		}
 		Staging staging = arguments.has("A", "ALL") ? Staging.ALL
 				: arguments.has("a", "all") ? Staging.KNOWN : Staging.ADDED;
+		PendingMerge merge = versions().pendingMerge();
+		if (merge != null && (merge.isApplied() || !arguments.has("f", "force"))) {
+			return row("hash", versions().merges().commit(merge, staging, draft).hash());
+		}
+		if (arguments.has("allow-empty") || this.merges.hasJustResolved() && !arguments.has("skip-empty")) {
+			draft = draft.allowingEmpty();
+		}
 		Optional<Commit> made = versions().commit(staging, draft);
 		if (made.isEmpty() && !arguments.has("skip-empty")) {
 			throw new SQLException("Nothing to commit: stage changed tables with dolt_add or the option -A", "55000");
@@ -163,18 +198,13 @@ final class Procedures {
 	}
 
 	private Map<String, @Nullable Object> branch(Arguments arguments) throws SQLException {
+		arguments.exclusive("d delete D", "m move", "c copy");
 		String name = arguments.name(0, "the branch");
 		if (arguments.has("d", "delete", "D")) {
-			boolean force = arguments.has("D", "f");
-			for (String branch : arguments.names()) {
-				if (!force) {
-					versions().requireMerged(branch);
-				}
-				versions().deleteBranch(branch);
-			}
+			versions().branchList().delete(arguments.names(), arguments.has("D", "f", "force"));
 		}
-		else if (arguments.has("m", "move")) {
-			this.connection.rename(name, arguments.name(1, "the new branch"));
+		else if (arguments.atMost(2).has("m", "move")) {
+			versions().renameBranch(name, arguments.name(1, "the new branch"));
 		}
 		else if (arguments.has("c", "copy")) {
 			versions().createBranch(arguments.name(1, "the new branch"), name);
@@ -187,67 +217,102 @@ final class Procedures {
 
 	private Map<String, @Nullable Object> checkout(Arguments arguments) throws SQLException {
 		String name = arguments.name(0, "the branch or table");
-		if (!arguments.has("b") && versions().restore(arguments.names())) {
-			return row("status", 0, "message", "");
+		if (!arguments.has("b") && restore(arguments)) {
+			return row("status", 0L, "message", "");
 		}
+		arguments.atMost(2);
 		this.connection.requireCheckoutAllowed();
+		if (this.inTransaction && !name.equals(versions().branch())) {
+			throw new SQLException(
+					"Can't check out '" + name + "' in an open transaction: commit or roll it back first", "25001");
+		}
 		if (arguments.has("b")) {
 			versions().createBranch(name, arguments.nameOr(1, "HEAD"));
 		}
+		if (!this.inTransaction && this.connection.transaction() != TransactionState.NONE) {
+			// it was begun by the queries for this call
+			this.connection.connection().commit();
+		}
 		this.connection.use(name);
-		return row("status", 0, "message", "Switched to branch '" + name + "'");
+		return row("status", 0L, "message", "Switched to branch '" + name + "'");
 	}
 
-	private Map<String, @Nullable Object> merge(Arguments arguments) throws SQLException {
-		if (arguments.has("abort")) {
-			versions().discardConflicts();
-			return row("hash", "", "fast_forward", 0, "conflicts", 0, "message", "merge aborted");
+	/**
+	 * Discard the uncommitted changes of tables.
+	 * @return {@code false} if the only argument is meant as a branch
+	 */
+	private boolean restore(Arguments arguments) throws SQLException {
+		List<String> names = arguments.names();
+		boolean fromHead = names.size() > 1
+				&& (names.get(0).equals("HEAD") || names.get(0).equals(versions().branch()));
+		List<String> tables = fromHead ? names.subList(1, names.size()) : names;
+		if (tables.equals(List.of("."))) {
+			tables = List.copyOf(versions().present().schema().committedTables(Set.of()));
 		}
-		MergeOptions options = MergeOptions.DEFAULT.withAuthor(author(arguments));
-		String message = arguments.value("m", "message");
-		if (message != null) {
-			options = options.withMessage(message);
+		else if (!fromHead && !arguments.has("--") && names.size() == 1) {
+			return versions().restore(names);
 		}
-		if (arguments.has("no-ff")) {
-			options = options.withoutFastForward();
+		else if (!fromHead && !arguments.has("--")
+				&& versions().branchList().branches().names().contains(names.get(0))) {
+			throw new SQLException("Nothing was changed: dolt_checkout can't take tables from the branch '"
+					+ names.get(0) + "'. Use dolt_cherry_pick, or INSERT … SELECT with AS OF", "0A000");
 		}
-		if (arguments.has("squash")) {
-			options = options.asSquash();
-		}
-		if (arguments.has("ours", "theirs")) {
-			options = options.withResolver(arguments.has("ours") ? ConflictResolver.OURS : ConflictResolver.THEIRS);
-		}
-		MergeResult result = versions().mergeOrKeepConflicts(arguments.name(0, "the branch"), options);
-		String text = (result.kind() == MergeResult.Kind.UP_TO_DATE) ? "Everything up-to-date" : "merge successful";
-		return row("hash", result.head().hash(), "fast_forward",
-				(result.kind() == MergeResult.Kind.FAST_FORWARD) ? 1 : 0, "conflicts", 0, "message", text);
+		versions().restoreTables(tables);
+		return true;
 	}
 
 	private Map<String, @Nullable Object> reset(Arguments arguments) throws SQLException {
+		arguments.exclusive("hard", "soft");
+		List<String> names = arguments.names();
 		if (arguments.has("hard")) {
-			versions().reset(arguments.nameOr(0, "HEAD"));
+			versions().reset(arguments.atMost(1).nameOr(0, "HEAD"));
 		}
-		else if (arguments.names().isEmpty()) {
+		else if (names.isEmpty() || names.equals(List.of("."))) {
 			versions().unstage();
 		}
+		else if (arguments.has("soft") && names.size() == 1 && !isStaged(names.get(0))) {
+			versions().resetSoft(names.get(0));
+		}
 		else {
-			for (String table : arguments.names()) {
-				versions().unstage(table);
-			}
+			allOrNone(names, versions()::unstage);
 		}
 		return status();
 	}
 
+	private boolean isStaged(String table) throws SQLException {
+		return versions().present().tables(Staging.ADDED).stream().anyMatch(table::equalsIgnoreCase);
+	}
+
 	private Map<String, @Nullable Object> tag(Arguments arguments) throws SQLException {
+		arguments.exclusive("d delete", "m message author");
 		String name = arguments.name(0, "the tag");
+		Versions versions = versions();
 		if (arguments.has("d", "delete")) {
-			versions().deleteTag(name);
+			List<String> tags = versions.tags().stream().map(Tag::name).toList();
+			for (String tag : arguments.names()) {
+				if (!tags.contains(tag)) {
+					throw new SQLException("There is no tag '" + tag + "'", "55000");
+				}
+			}
+			for (String tag : Set.copyOf(arguments.names())) {
+				versions.deleteTag(tag);
+			}
 		}
 		else {
-			String message = arguments.value("m", "message");
-			versions().tag(author(arguments), name, arguments.nameOr(1, "HEAD"), (message != null) ? message : "");
+			versions.tag(author(arguments), name, arguments.atMost(2).nameOr(1, "HEAD"),
+					Objects.requireNonNullElse(arguments.value("m", "message"), ""));
 		}
 		return status();
+	}
+
+	/**
+	 * Does something with a table.
+	 */
+	@FunctionalInterface
+	private interface TableAction {
+
+		void run(String table) throws SQLException;
+
 	}
 
 }

@@ -1,163 +1,122 @@
 package io.github.dqlite4j.versions.sql;
 
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions.Column;
+import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions.View;
 import io.github.dqlite4j.versions.Branch;
-import io.github.dqlite4j.versions.Conflict;
-import io.github.dqlite4j.versions.MergeConflictException;
-import io.github.dqlite4j.versions.MergeOptions;
-import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.Tag;
-import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.history.BranchVersions;
+import io.github.dqlite4j.versions.internal.merging.MergeState;
+import io.github.dqlite4j.versions.internal.merging.PendingMerge;
+import io.github.dqlite4j.versions.internal.merging.StoredConflicts;
+import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Literals;
 
 /**
- * The system tables that cover several branches. No database contains them, so their rows
- * become part of the query.
+ * The system tables that no database contains. Their rows become part of the query.
+ *
+ * @param versions the versions of the connection
  */
-final class SystemTables {
+record SystemTables(BranchVersions versions) {
 
-	private final VersionedConnection connection;
+	static final String BRANCHES = "dolt_branches";
 
-	SystemTables(VersionedConnection connection) {
-		this.connection = connection;
+	static final List<View> VIEWS = List.of(
+			view(BRANCHES, "name", "hash", "latest_committer", "latest_committer_email",
+					"latest_commit_date TIMESTAMP(9)", "latest_commit_message", "remote", "branch"),
+			view("dolt_tags", "tag_name", "tag_hash", "tagger", "email", "date TIMESTAMP(9)", "message"),
+			view("dolt_merge_status", "is_merging BOOLEAN", "source", "source_commit", "target", "unmerged_tables",
+					"operation"),
+			view("dolt_schema_conflicts", "table_name", "base_schema", "our_schema", "their_schema", "description"),
+			view("dolt_constraint_violations", "table", "num_violations INTEGER"));
+
+	/**
+	 * Describe a table.
+	 * @param columns the names, followed by the type unless it is {@code TEXT}
+	 */
+	private static View view(String name, String... columns) {
+		return new View(name,
+				Stream.of(columns)
+					.map((column) -> column.split(" "))
+					.map((parts) -> new Column(parts[0], (parts.length > 1) ? parts[1] : "TEXT"))
+					.toList());
+	}
+
+	static boolean isTable(String name) {
+		return !columns(name).isEmpty();
+	}
+
+	static List<String> columns(String table) {
+		return VIEWS.stream()
+			.filter((view) -> view.name().equals(table))
+			.flatMap((view) -> view.columns().stream())
+			.map(Column::name)
+			.toList();
 	}
 
 	/**
 	 * Return the query for the rows of a table.
 	 * @param name the name in lower case
-	 * @param arguments the arguments in parentheses
-	 * @return the query, or {@code null} if there is no such table
 	 */
-	@Nullable String query(String name, List<@Nullable Object> arguments) throws SQLException {
-		List<String> texts = arguments.stream().map(String::valueOf).toList();
-		return switch (name + "/" + texts.size()) {
-			case "dolt_branches/0" -> branches();
-			case "dolt_tags/0" -> tags();
-			case "dolt_merge_status/0" -> mergeStatus();
-			case "dolt_schema_conflicts/0" -> Literals
-				.query(List.of("table_name", "base_schema", "our_schema", "their_schema", "description"), List.of());
-			case "dolt_constraint_violations/0" -> Literals.query(List.of("table", "num_violations"), List.of());
-			case "dolt_diff/3" -> diff(texts.get(0), texts.get(1), texts.get(2));
-			case "dolt_preview_merge_conflicts/3" -> conflicts(texts.get(0), texts.get(1), texts.get(2));
-			default -> null;
-		};
+	String query(String name) throws SQLException {
+		return Literals.query(columns(name), switch (name) {
+			case BRANCHES -> branches();
+			case "dolt_tags" -> tags();
+			case "dolt_merge_status" -> List.of(mergeStatus());
+			case "dolt_constraint_violations" -> violations();
+			default -> List.<List<Object>>of();
+		});
 	}
 
-	private String branches() throws SQLException {
+	private List<List<Object>> branches() throws SQLException {
 		List<List<Object>> rows = new ArrayList<>();
-		for (Branch branch : this.connection.versions().branches()) {
+		for (Branch branch : this.versions.branches()) {
 			rows.add(List.of(branch.name(), branch.head().hash(), branch.head().author().name(),
 					branch.head().author().email(), branch.head().date(), branch.head().message(), "", ""));
 		}
-		return Literals.query(List.of("name", "hash", "latest_committer", "latest_committer_email",
-				"latest_commit_date", "latest_commit_message", "remote", "branch"), rows);
+		return rows;
 	}
 
-	private String mergeStatus() throws SQLException {
-		BranchVersions versions = this.connection.versions();
-		String source = versions.conflictingBranch();
-		String commit = (source != null) ? versions.resolve(source).hash() : null;
-		return "SELECT " + ((source != null) ? 1 : 0) + " AS is_merging, " + Literals.of(source) + " AS source, "
-				+ Literals.of(commit) + " AS source_commit, " + Literals.of((source != null) ? versions.branch() : null)
-				+ " AS target, (SELECT group_concat(\"table\", ', ') FROM main.dolt_conflicts) AS unmerged_tables";
-	}
-
-	private String tags() throws SQLException {
+	private List<List<Object>> tags() throws SQLException {
 		List<List<Object>> rows = new ArrayList<>();
-		for (Tag tag : this.connection.versions().tags()) {
+		for (Tag tag : this.versions.tags()) {
 			rows.add(List.of(tag.name(), tag.hash(), tag.author().name(), tag.author().email(), tag.date(),
 					tag.message()));
 		}
-		return Literals.query(List.of("tag_name", "tag_hash", "tagger", "email", "date", "message"), rows);
+		return rows;
 	}
 
-	private String diff(String from, String to, String table) throws SQLException {
-		Rows rows = new Rows(table, "to_", "from_");
-		for (RowChange change : this.connection.versions().diff(from, to)) {
-			if (change.table().equalsIgnoreCase(table)) {
-				rows.add(change.type(), change.to(), change.from());
-			}
+	private List<@Nullable Object> mergeStatus() throws SQLException {
+		PendingMerge merge = this.versions.pendingMerge();
+		List<@Nullable Object> row = new ArrayList<>(List.of((merge != null) ? 1 : 0));
+		if (merge != null) {
+			List<String> open = new StoredConflicts(this.versions.present().database()).open();
+			row.add(merge.source());
+			row.add((merge.commit() != null) ? merge.commit() : this.versions.resolve(merge.source()).hash());
+			row.add(this.versions.branch());
+			row.add(open.isEmpty() ? null : String.join(", ", open));
+			row.add(merge.operation().noun());
 		}
-		return rows.query("diff_type");
+		while (row.size() < columns("dolt_merge_status").size()) {
+			row.add(null);
+		}
+		return row;
 	}
 
-	/**
-	 * Return the conflicts that a merge would have.
-	 */
-	private String conflicts(String ours, String theirs, String table) throws SQLException {
-		Rows rows = new Rows(table, "base_", "our_", "their_");
-		try (Connection branch = this.connection.versions().connect(ours, null)) {
-			branch.unwrap(Versions.class).merge(theirs, MergeOptions.DEFAULT.asDryRun());
+	private List<List<Object>> violations() throws SQLException {
+		Database database = this.versions.present().database();
+		List<List<Object>> rows = new ArrayList<>();
+		for (String table : new MergeState(database).tablesWithViolations()) {
+			database.forEach((count) -> rows.add(List.of(table, count.getLong(1))),
+					"SELECT count(*) FROM " + Database.quote(MergeState.VIOLATIONS + table));
 		}
-		catch (MergeConflictException ex) {
-			for (Conflict conflict : ex.conflicts()) {
-				if (conflict.table().equalsIgnoreCase(table)) {
-					rows.add(new RowChange(table, conflict.base(), conflict.theirs()).type(), conflict.base(),
-							conflict.ours(), conflict.theirs());
-				}
-			}
-		}
-		return rows.query("their_diff_type");
-	}
-
-	/**
-	 * Rows with several states side by side.
-	 */
-	private final class Rows {
-
-		private final String table;
-
-		private final List<String> prefixes;
-
-		private final Set<String> columns = new LinkedHashSet<>();
-
-		private final List<List<Map<String, @Nullable Object>>> rows = new ArrayList<>();
-
-		private final List<String> types = new ArrayList<>();
-
-		Rows(String table, String... prefixes) {
-			this.table = table;
-			this.prefixes = List.of(prefixes);
-		}
-
-		@SafeVarargs
-		final void add(String type, @Nullable Map<String, @Nullable Object>... states) {
-			List<Map<String, @Nullable Object>> row = new ArrayList<>();
-			for (Map<String, @Nullable Object> state : states) {
-				row.add((state != null) ? state : Map.of());
-			}
-			row.forEach((state) -> this.columns.addAll(state.keySet()));
-			this.rows.add(row);
-			this.types.add(type);
-		}
-
-		String query(String type) throws SQLException {
-			if (this.rows.isEmpty()) {
-				this.columns.addAll(SystemTables.this.connection.versions().columns(this.table));
-			}
-			List<String> names = new ArrayList<>();
-			this.prefixes.forEach((prefix) -> this.columns.forEach((column) -> names.add(prefix + column)));
-			names.add(type);
-			List<List<@Nullable Object>> values = new ArrayList<>();
-			for (List<Map<String, @Nullable Object>> row : this.rows) {
-				List<@Nullable Object> cells = new ArrayList<>();
-				row.forEach((state) -> this.columns.forEach((column) -> cells.add(state.get(column))));
-				cells.add(this.types.get(values.size()));
-				values.add(cells);
-			}
-			return Literals.query(names, values);
-		}
-
+		return rows;
 	}
 
 }

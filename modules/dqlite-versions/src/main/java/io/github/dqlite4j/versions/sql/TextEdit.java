@@ -20,9 +20,15 @@ final class TextEdit {
 	/**
 	 * The tokens that can follow a table and are not an alias.
 	 */
-	private static final Set<String> CLAUSES = Set.of("where", "join", "inner", "left", "right", "full", "cross",
-			"natural", "on", "using", "group", "order", "limit", "union", "except", "intersect", "having", "window",
-			",", ")", ";");
+	static final Set<String> CLAUSES = Set.of("where", "join", "inner", "left", "right", "full", "cross", "natural",
+			"on", "using", "group", "order", "limit", "union", "except", "intersect", "having", "window", "offset",
+			"fetch", "returning", ",", ")", ";");
+
+	/**
+	 * The words that end the condition of a query.
+	 */
+	static final Set<String> AFTER_CONDITION = Set.of("group", "having", "window", "order", "limit", "offset", "fetch",
+			"union", "except", "intersect");
 
 	private final SqlText text;
 
@@ -31,8 +37,6 @@ final class TextEdit {
 	private final StringBuilder edited = new StringBuilder();
 
 	private int done;
-
-	private int parameters;
 
 	TextEdit(SqlText text) {
 		this.text = text;
@@ -46,15 +50,6 @@ final class TextEdit {
 	void replace(int first, int last, String replacement) throws SQLException {
 		this.edited.append(this.text.sql(), this.done, this.text.token(first).start()).append(replacement);
 		this.done = this.text.token(last).end();
-	}
-
-	/**
-	 * Keep the number of a parameter, even if others before it are replaced.
-	 */
-	void keepParameter(int index) throws SQLException {
-		int number = this.text.parameter(index);
-		replace(index, index, "?" + number);
-		this.parameters = Math.max(this.parameters, number);
 	}
 
 	/**
@@ -80,7 +75,7 @@ final class TextEdit {
 		replace(first, last, named ? Quoting.name(name) : Quoting.name(name) + " AS " + Quoting.name(table));
 	}
 
-	Interpretation result() throws SQLException {
+	String result() throws SQLException {
 		String sql = this.edited + this.text.sql().substring(this.done);
 		if (!this.tables.isEmpty()) {
 			int query = query();
@@ -94,7 +89,7 @@ final class TextEdit {
 			sql = sql.substring(0, begin) + (with ? " " : "WITH ") + expressions + (with ? ", " : " ")
 					+ sql.substring(begin);
 		}
-		return new Interpretation(sql, this.parameters, false);
+		return sql;
 	}
 
 	/**

@@ -14,7 +14,7 @@ public final class VersionsExtension implements ConnectionExtension {
 
 	@Override
 	public Connection connect(ConnectionOptions options, Databases databases) throws SQLException {
-		return VersionedConnection.open(databases, options.database().value(),
+		return VersionedConnection.open(databases, options.withoutDataVersion(),
 				Objects.requireNonNull(options.dataVersion()));
 	}
 

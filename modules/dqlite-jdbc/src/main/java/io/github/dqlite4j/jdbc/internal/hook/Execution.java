@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc.internal.hook;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Collection;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -50,7 +51,7 @@ public interface Execution {
 	 * Let rows be the result, without asking the engine.
 	 * @param rows their values: {@code String}, {@code Long} or {@code null}
 	 */
-	void returnRows(List<String> columns, List<@Nullable Object[]> rows) throws SQLException;
+	void returnRows(List<String> columns, List<? extends Collection<?>> rows) throws SQLException;
 
 	/**
 	 * Let a number of changed rows be the result.

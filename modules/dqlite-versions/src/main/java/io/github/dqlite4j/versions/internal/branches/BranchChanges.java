@@ -2,24 +2,37 @@ package io.github.dqlite4j.versions.internal.branches;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.TreeSet;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.FailureOutcome;
 import io.github.dqlite4j.versions.Commit;
+import io.github.dqlite4j.versions.Conflict;
+import io.github.dqlite4j.versions.ConflictResolver;
+import io.github.dqlite4j.versions.ConstraintViolationException;
 import io.github.dqlite4j.versions.MergeConflictException;
 import io.github.dqlite4j.versions.MergeOptions;
+import io.github.dqlite4j.versions.MergePreview;
 import io.github.dqlite4j.versions.MergeResult;
-import io.github.dqlite4j.versions.Versions;
+import io.github.dqlite4j.versions.RowChange;
+import io.github.dqlite4j.versions.internal.merging.DefinitionConflictException;
 import io.github.dqlite4j.versions.internal.merging.Difference;
 import io.github.dqlite4j.versions.internal.merging.Merge;
-import io.github.dqlite4j.versions.internal.merging.StoredConflicts;
+import io.github.dqlite4j.versions.internal.merging.MergeState;
+import io.github.dqlite4j.versions.internal.merging.PendingMerge;
+import io.github.dqlite4j.versions.internal.merging.PendingMerge.Operation;
+import io.github.dqlite4j.versions.internal.storage.CommitLog;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.Repository;
+import io.github.dqlite4j.versions.internal.storage.Staging;
 
 /**
  * Merges into a branch, resets it and applies commits to it. Each change runs in its own
@@ -31,8 +44,6 @@ import io.github.dqlite4j.versions.internal.storage.Repository;
 public record BranchChanges(Branches branches, String branch) {
 
 	private static final int ATTEMPTS = 3;
-
-	private static final int MAX_SHOWN = 10;
 
 	/**
 	 * The result code of the engine if another client has the write lock.
@@ -85,6 +96,7 @@ public record BranchChanges(Branches branches, String branch) {
 	 */
 	public void reset(String hash) throws SQLException {
 		change((repository) -> {
+			new MergeState(repository.database()).clear();
 			repository.reset(hash);
 			requireForeignKeys(repository);
 			return true;
@@ -105,111 +117,237 @@ public record BranchChanges(Branches branches, String branch) {
 	}
 
 	/**
-	 * Commit the difference between two commits.
+	 * Move the branch to a commit, and keep its rows as uncommitted changes.
 	 */
-	public Commit apply(Draft draft, Commit from, Commit to) throws SQLException {
+	public void resetSoft(String hash) throws SQLException {
+		change((repository) -> {
+			PendingMerge merge = new MergeState(repository.database()).pending();
+			if (merge != null) {
+				throw new SQLException("Nothing was changed: the " + merge.operation().noun() + " of '" + merge.source()
+						+ "' is pending: " + merge.remedy(), "55000");
+			}
+			repository.log().requirePoint(hash);
+			Set<String> staged = new TreeSet<>(repository.tables(Staging.ADDED));
+			Set<String> unstaged = new TreeSet<>(repository.tables(Staging.ALL));
+			repository.unstage();
+			Difference committed = difference(repository, hash, repository.log().head().hash());
+			Difference rows = WorkingStates.byCommitting(this.branches, repository, hash, WorkingStates.WORKING,
+					Staging.KNOWN);
+			repository.reset(hash);
+			Merge.applyUncommitted(repository, rows, null);
+			for (String table : repository.tables(Staging.ALL)) {
+				if (staged.contains(table) || !unstaged.contains(table) || committed.changes(table)) {
+					repository.add(table);
+				}
+			}
+			return true;
+		});
+	}
+
+	/**
+	 * Revert or pick commits, all or none.
+	 * @return the last new commit
+	 */
+	Commit apply(List<Step> steps, @Nullable ConflictResolver resolver) throws SQLException {
 		return change((repository) -> {
-			Commit made = repository.log().find(draft.hash());
+			Commit made = repository.log().find(steps.get(steps.size() - 1).draft().hash());
 			if (made != null) {
 				return made;
 			}
-			Difference difference = difference(repository, from.hash(), to.hash());
-			repository.commitBefore(draft, difference::affects);
-			try {
-				if (Merge.apply(repository, difference, null)) {
-					requireForeignKeys(repository);
-					return repository.add(draft);
+			for (Step step : steps) {
+				new MergeState(repository.database()).begin(step.merge());
+				if (!apply(repository, step, resolver, steps.size() > 1)) {
+					throw new SQLException("Nothing to commit: the branch already has these changes", "55000");
 				}
 			}
-			catch (MergeConflictException ex) {
-				throw new SQLException("Nothing was changed, because " + ex.conflicts().size()
-						+ " row(s) have other values now, for example " + ex.conflicts().get(0)
-						+ ". Correct the rows yourself and commit them", "23000", ex);
-			}
-			throw new SQLException("Nothing to commit: the branch already has these changes", "55000");
+			return repository.log().head();
 		});
+	}
+
+	/**
+	 * Commit the difference between two commits.
+	 * @return whether anything has changed
+	 */
+	private boolean apply(Repository repository, Step step, @Nullable ConflictResolver resolver, boolean withOthers)
+			throws SQLException {
+		Difference difference = difference(repository, step.from(), step.to());
+		repository.commitBefore(step.draft(), difference::affects);
+		try {
+			if (!Merge.apply(repository, difference, resolver)) {
+				return false;
+			}
+		}
+		catch (MergeConflictException ex) {
+			Operation operation = step.merge().operation();
+			String remedy = withOthers ? "Call " + operation.procedure() + " for one commit at a time to resolve them"
+					: "Correct the rows yourself, choose a side with --ours, --theirs or a ConflictResolver, or resolve each row "
+							+ "in the tables dolt_conflicts_… that CALL " + operation.procedure() + " creates";
+			throw new MergeConflictException(ex.conflicts().size() + " row(s) have other values now than the "
+					+ operation.noun() + " of " + step.merge().source() + " expects", remedy, ex.conflicts());
+		}
+		requireForeignKeys(repository);
+		repository.add(step.draft());
+		return true;
+	}
+
+	/**
+	 * Run a merge, revert or cherry-pick again, in the open transaction.
+	 * @return the last commit of the branch
+	 */
+	Commit finish(Repository repository, Step step, ConflictResolver resolver) throws SQLException {
+		PendingMerge merge = step.merge();
+		if (merge.operation() == Operation.MERGE) {
+			merge(repository, merge.with(merge.options().withResolver(resolver)), step.draft());
+		}
+		else {
+			apply(repository, step, resolver, false);
+		}
+		return repository.log().head();
 	}
 
 	/**
 	 * Compare two commits, whose states may be on different branches.
 	 */
-	public Difference difference(Repository present, String from, String to) throws SQLException {
+	private Difference difference(Repository present, String from, String to) throws SQLException {
 		try (States states = new States(this.branches, present)) {
 			return states.difference(from, to);
 		}
 	}
 
 	/**
-	 * Merge another branch.
+	 * Merge the commit of a merge, or the last one of its source if it has none.
 	 */
-	public MergeResult merge(String other, MergeOptions options, Draft draft) throws SQLException {
+	MergeResult merge(PendingMerge merge, Draft draft) throws SQLException {
 		return change((ours) -> {
-			if (!options.dryRun()) {
-				return merge(ours, other, options, draft);
+			if (!merge.options().dryRun()) {
+				return merge(ours, merge, draft);
 			}
-			ours.database().run("SAVEPOINT merge");
-			MergeResult result = merge(ours, other, options, draft);
-			ours.database().run("ROLLBACK TO merge");
+			MergeResult result = WorkingStates.rolledBack(ours.database(), () -> merge(ours, merge, draft));
 			return new MergeResult(ours.log().head(), result.kind());
 		});
 	}
 
-	/**
-	 * Resolve stored conflicts, and merge if there are no others. This takes a second
-	 * transaction, so that a failed merge keeps the decisions.
-	 */
-	public void resolve(Collection<String> tables, boolean theirs, MergeOptions options, Draft draft)
-			throws SQLException {
-		Optional<String> other = change((ours) -> {
-			StoredConflicts conflicts = new StoredConflicts(ours.database());
-			return conflicts.resolve(tables, theirs) ? Optional.ofNullable(conflicts.branch()) : Optional.empty();
-		});
-		if (other.isPresent()) {
-			change((ours) -> merge(ours, other.get(),
-					options.withResolver(new StoredConflicts(ours.database()).resolver()), draft));
-		}
-	}
-
-	private MergeResult merge(Repository ours, String other, MergeOptions options, Draft draft) throws SQLException {
+	private MergeResult merge(Repository ours, PendingMerge merge, Draft draft) throws SQLException {
 		Commit made = ours.log().find(draft.hash());
 		if (made != null) {
 			return new MergeResult(made, MergeResult.Kind.MERGED);
 		}
+		MergeState state = new MergeState(ours.database());
+		state.begin(merge);
+		return withSource(ours, merge, (prepared) -> {
+			MergeResult result = prepared.run(merge.source(), merge.options(), draft);
+			requireForeignKeys(ours);
+			if (!merge.options().commits() && result.kind() == MergeResult.Kind.MERGED) {
+				state.keepApplied(new PendingMerge(Operation.MERGE, merge.source(), prepared.commit(), merge.options(),
+						fingerprint(ours, prepared.uncommitted())), prepared.uncommitted());
+			}
+			return result;
+		});
+	}
+
+	private <T> T withSource(Repository ours, PendingMerge merge, Database.SqlFunction<BranchMerge, T> use)
+			throws SQLException {
+		String commit = merge.commit();
+		String other = merge.source().equals(commit) ? branchWith(merge.source()) : merge.source();
 		return this.branches.read(other, (theirs) -> {
 			try (States states = new States(this.branches, theirs, ours)) {
-				MergeResult result = new BranchMerge(ours, theirs, states).run(other, options, draft);
-				requireForeignKeys(ours);
-				return result;
+				return use.apply(new BranchMerge(ours, theirs, states, commit));
 			}
 		});
 	}
 
 	/**
-	 * Reject a result that violates foreign keys more often than before. On branches,
-	 * references to tables without versions do not count, because these are empty.
+	 * Return a branch that knows a commit, if possible one that has had its state.
 	 */
-	private void requireForeignKeys(Repository result) throws SQLException {
-		Map<String, Long> broken = brokenForeignKeys(result);
-		if (!broken.isEmpty()) {
-			this.branches.read(this.branch, this::brokenForeignKeys)
-				.forEach((reference, count) -> broken.computeIfPresent(reference,
-						(same, present) -> (present > count) ? present : null));
+	private String branchWith(String hash) throws SQLException {
+		Map<String, Integer> knowledge = this.branches
+			.readAll((other) -> (other.log().point(hash) != null) ? 2 : (other.log().find(hash) != null) ? 1 : 0);
+		Map.Entry<String, Integer> best = Collections.max(knowledge.entrySet(), Map.Entry.comparingByValue());
+		if (best.getValue() == 0) {
+			throw CommitLog.noState(hash);
 		}
-		if (!broken.isEmpty()) {
-			throw new SQLException("Nothing was changed, because rows would be missing that others refer to: "
-					+ broken.keySet().stream().limit(MAX_SHOWN).collect(Collectors.joining(", "))
-					+ ". Correct these rows, and try again", "23000", 787);
-		}
+		return best.getKey();
 	}
 
-	private Map<String, Long> brokenForeignKeys(Repository repository) throws SQLException {
-		String empty = this.branch.equals(Versions.MAIN) ? "" : Repository.UNVERSIONED_TABLES;
-		Map<String, Long> broken = new TreeMap<>();
-		repository.database()
-			.query((row) -> broken.put(row.getString(1), row.getLong(2)),
-					"SELECT \"table\" || coalesce(' ' || rowid, '') || ' refers to ' || parent, count(*) FROM pragma_foreign_key_check "
-							+ "WHERE parent COLLATE NOCASE NOT IN (" + empty + ") GROUP BY 1");
-		return broken;
+	/**
+	 * Run a merge and roll it back.
+	 * @param theirChanges what to report as changes if the merge does not get to its end
+	 */
+	MergePreview preview(PendingMerge merge, Draft draft, Database.Work<List<RowChange>> theirChanges)
+			throws SQLException {
+		return change((ours) -> WorkingStates.rolledBack(ours.database(), () -> withSource(ours, merge, (prepared) -> {
+			List<Conflict> conflicts = new ArrayList<>();
+			MergeOptions options = merge.options().withResolver((conflict) -> {
+				conflicts.add(conflict);
+				return conflict.ours();
+			});
+			try {
+				String before = ours.log().head().hash();
+				MergeResult result = prepared.run(merge.source(), options, draft);
+				requireForeignKeys(ours);
+				String from = (result.kind() == MergeResult.Kind.MERGED) ? result.head().parents().get(0) : before;
+				return new MergePreview(result.kind(), difference(ours, from, result.head().hash()).changes(),
+						conflicts, List.of(), List.of());
+			}
+			catch (ConstraintViolationException ex) {
+				return new MergePreview(prepared.kind(), theirChanges.run(), conflicts, ex.violations(), List.of());
+			}
+			catch (DefinitionConflictException ex) {
+				return new MergePreview(prepared.kind(), theirChanges.run(), List.of(), List.of(), ex.names());
+			}
+		})));
+	}
+
+	/**
+	 * Discard the pending merge. Merged rows are only discarded if nothing else would be.
+	 */
+	void abort() throws SQLException {
+		change((ours) -> {
+			MergeState state = new MergeState(ours.database());
+			PendingMerge merge = state.pending();
+			if (merge != null && merge.isApplied()) {
+				List<String> tables = state.appliedTables();
+				if (!fingerprint(ours, tables).equals(merge.fingerprint())) {
+					throw new SQLException("Nothing was changed: " + tables
+							+ " have been changed or committed since the " + "merge of '" + merge.source()
+							+ "'. Commit the merge and revert it, or discard all "
+							+ "uncommitted changes with dolt_reset('--hard')", "55000");
+				}
+				for (String table : tables) {
+					ours.restore(table);
+				}
+				if (!tables.isEmpty()) {
+					ours.dropNew(tables);
+				}
+				requireForeignKeys(ours);
+			}
+			state.clear();
+			return true;
+		});
+	}
+
+	/**
+	 * Return a digest of the uncommitted changes of some tables.
+	 */
+	private String fingerprint(Repository repository, Collection<String> tables) throws SQLException {
+		Difference working = WorkingStates.byCommitting(this.branches, repository, repository.log().head().hash(),
+				WorkingStates.WORKING, Staging.ALL);
+		return working.digest(tables);
+	}
+
+	private void requireForeignKeys(Repository result) throws SQLException {
+		new ForeignKeys(this.branches, this.branch).require(result);
+	}
+
+	/**
+	 * A commit to make.
+	 *
+	 * @param merge what it is made for
+	 * @param draft its draft
+	 * @param from the hash of the state before the changes to apply
+	 * @param to the hash of the state after them
+	 */
+	record Step(PendingMerge merge, Draft draft, String from, String to) {
 	}
 
 }

@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.versions.MergeOptions;
 import io.github.dqlite4j.versions.MergeResult;
 import io.github.dqlite4j.versions.internal.merging.Difference;
 import io.github.dqlite4j.versions.internal.merging.Merge;
-import io.github.dqlite4j.versions.internal.merging.StoredConflicts;
 import io.github.dqlite4j.versions.internal.storage.CommitGraph;
 import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.Repository;
@@ -42,43 +43,81 @@ final class BranchMerge {
 
 	private final Set<String> bases;
 
-	BranchMerge(Repository ours, Repository theirs, States states) throws SQLException {
+	private final String commit;
+
+	private Set<String> uncommitted = Set.of();
+
+	/**
+	 * Prepare a merge.
+	 * @param commit the commit to merge, or {@code null} for the last one of theirs
+	 */
+	BranchMerge(Repository ours, Repository theirs, States states, @Nullable String commit) throws SQLException {
 		this.ours = ours;
 		this.theirs = theirs;
 		this.states = states;
 		CommitGraph ourRecent = ours.log().recentGraph(RECENT_COMMITS);
 		CommitGraph theirRecent = theirs.log().recentGraph(RECENT_COMMITS);
-		boolean sufficient = ourRecent.with(theirRecent).isSufficient(ourRecent.head(), theirRecent.head());
+		this.commit = (commit != null) ? commit : theirRecent.head();
+		boolean sufficient = ourRecent.with(theirRecent).isSufficient(ourRecent.head(), this.commit);
 		this.ourGraph = sufficient ? ourRecent : ours.log().graph();
 		this.theirGraph = sufficient ? theirRecent : theirs.log().graph();
 		this.graph = this.ourGraph.with(this.theirGraph);
-		this.bases = this.graph.bases(this.ourGraph.head(), this.theirGraph.head());
+		this.bases = this.graph.bases(this.ourGraph.head(), this.commit);
+	}
+
+	String commit() {
+		return this.commit;
+	}
+
+	/**
+	 * Return the tables that a merge without a commit has changed.
+	 */
+	Set<String> uncommitted() {
+		return this.uncommitted;
+	}
+
+	/**
+	 * Return the kind of the merge, unless uncommitted changes prevent a fast-forward.
+	 */
+	MergeResult.Kind kind() {
+		return this.bases.contains(this.commit) ? MergeResult.Kind.UP_TO_DATE
+				: this.bases.contains(this.ourGraph.head()) ? MergeResult.Kind.FAST_FORWARD : MergeResult.Kind.MERGED;
 	}
 
 	MergeResult run(String name, MergeOptions options, Draft draft) throws SQLException {
 		if (this.bases.isEmpty()) {
 			throw new SQLException("The branch '" + name + "' has no common commit with this one", "55000");
 		}
-		if (this.bases.contains(this.theirGraph.head())) {
+		if (kind() == MergeResult.Kind.UP_TO_DATE) {
 			return new MergeResult(this.ours.log().head(), MergeResult.Kind.UP_TO_DATE);
 		}
-		Difference difference = difference(this.bases, this.theirGraph.head());
+		Difference difference = since(this.states, this.graph, this.bases, this.commit);
 		boolean changed = this.ours.commitBefore(draft, difference::affects);
-		new StoredConflicts(this.ours.database()).clear(name);
-		Set<String> missing = this.graph.ancestors(this.theirGraph.head());
+		boolean fastForward = !changed && options.fastForward() && kind() == MergeResult.Kind.FAST_FORWARD;
+		if (options.fastForwardOnly() && !fastForward) {
+			throw new SQLException(
+					"Nothing was changed: a fast-forward to '" + name + "' is not possible, because this "
+							+ "branch has commits or uncommitted changes of its own. Allow a merge commit",
+					"55000");
+		}
+		Set<String> missing = this.graph.ancestors(this.commit);
 		missing.removeAll(this.graph.ancestors(this.ourGraph.head()));
 		if (!options.squash()) {
 			this.ours.log().addAll(this.theirs.log(), missing);
 		}
-		if (!changed && options.fastForward() && this.bases.contains(this.ourGraph.head())) {
+		if (fastForward) {
 			for (Map.Entry<String, Difference> step : steps(difference, missing).entrySet()) {
 				Merge.apply(this.ours, step.getValue(), null);
 				this.ours.log().addPoint(step.getKey(), draft.date());
 			}
 			return new MergeResult(this.ours.log().head(), MergeResult.Kind.FAST_FORWARD);
 		}
+		if (!options.commits()) {
+			this.uncommitted = Merge.applyUncommitted(this.ours, difference, options.resolver());
+			return new MergeResult(this.ours.log().head(), MergeResult.Kind.MERGED);
+		}
 		Merge.apply(this.ours, difference, options.resolver());
-		Draft merge = options.squash() ? draft : draft.merging(this.theirGraph.head());
+		Draft merge = options.squash() ? draft : draft.merging(this.commit);
 		return new MergeResult(this.ours.add(merge), MergeResult.Kind.MERGED);
 	}
 
@@ -86,13 +125,13 @@ final class BranchMerge {
 	 * Return the changes since some merge bases. Several bases are merged first, which
 	 * can have several merge bases again.
 	 */
-	private Difference difference(Set<String> from, String to) throws SQLException {
+	static Difference since(States states, CommitGraph graph, Set<String> from, String to) throws SQLException {
 		List<String> bases = List.copyOf(from);
-		Difference difference = this.states.difference(bases.get(0), to);
+		Difference difference = states.difference(bases.get(0), to);
 		for (int i = 1; i < bases.size(); i++) {
 			String base = bases.get(i);
-			difference = difference.fromMergeWith(this.states.difference(base, to),
-					difference(this.graph.bases(bases.subList(0, i), base), base));
+			difference = difference.fromMergeWith(states.difference(base, to),
+					since(states, graph, graph.bases(bases.subList(0, i), base), base));
 		}
 		return difference;
 	}
@@ -106,11 +145,14 @@ final class BranchMerge {
 		Map<String, Difference> steps = new LinkedHashMap<>();
 		List<String> written = this.ours.tables(Staging.KNOWN);
 		List<String> commits = this.theirGraph.statesAfter(this.ourGraph.head(), missing);
+		if (commits.isEmpty() || !commits.get(commits.size() - 1).equals(this.commit)) {
+			return Map.of(this.commit, difference);
+		}
 		String last = this.ourGraph.head();
 		for (String commit : commits.subList(Math.max(0, commits.size() - MAX_STEPS), commits.size())) {
 			Difference step = (commits.size() == 1) ? difference : this.states.difference(last, commit);
 			if (written.stream().anyMatch(step::affects)) {
-				return Map.of(this.theirGraph.head(), difference);
+				return Map.of(this.commit, difference);
 			}
 			steps.put(commit, step);
 			last = commit;

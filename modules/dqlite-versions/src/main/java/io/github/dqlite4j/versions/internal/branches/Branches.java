@@ -17,7 +17,7 @@ import io.github.dqlite4j.jdbc.ConnectionExtension.Databases;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Tag;
 import io.github.dqlite4j.versions.Versions;
-import io.github.dqlite4j.versions.internal.merging.StoredConflicts;
+import io.github.dqlite4j.versions.internal.merging.MergeState;
 import io.github.dqlite4j.versions.internal.storage.Capacity;
 import io.github.dqlite4j.versions.internal.storage.CommitGraph;
 import io.github.dqlite4j.versions.internal.storage.CommitLog;
@@ -232,7 +232,7 @@ public final class Branches {
 		this.databases.copy(database(source), database(number));
 		try (Connection connection = this.databases.open(database(number))) {
 			Database copy = new Database(connection);
-			new StoredConflicts(copy).clear(null);
+			new MergeState(copy).clear();
 			new Repository(copy).startFrom(hash);
 			GeneratedIds.separate(this, name, copy, Map.of());
 		}

@@ -25,6 +25,8 @@ public record References(Repository present, String branch, Branches branches) {
 
 	private static final Pattern HASH = Pattern.compile("[0-9a-f]{32}");
 
+	private static final Pattern DATE = Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}");
+
 	private static final Pattern OFFSET = Pattern.compile("(Z|:[0-9.]+[-+][0-9:]+)$");
 
 	private static final Pattern ANCESTOR = Pattern.compile("(.+?)([~^])([0-9]{0,9})");
@@ -38,7 +40,7 @@ public record References(Repository present, String branch, Branches branches) {
 			int number = ancestor.group(3).isEmpty() ? 1 : Integer.parseInt(ancestor.group(3));
 			Commit commit = resolve(ancestor.group(1));
 			boolean generations = ancestor.group(2).equals("~");
-			for (int i = 0; i < (generations ? number : 1); i++) {
+			for (int i = 0; i < (generations ? number : Math.min(number, 1)); i++) {
 				int parent = generations ? 0 : number - 1;
 				if (parent >= commit.parents().size()) {
 					throw new SQLException("There is no commit '" + ref + "': " + commit.hash() + " has "
@@ -61,27 +63,41 @@ public record References(Repository present, String branch, Branches branches) {
 		return found;
 	}
 
-	private @Nullable Commit find(String ref) throws SQLException {
-		if (ref.equalsIgnoreCase("HEAD") || ref.equals(this.branch)) {
-			return this.present.log().head();
-		}
-		Commit known = this.present.log().find(ref);
-		if (known != null) {
-			return known;
-		}
-		Instant instant = instant(ref);
-		return (instant != null) ? this.present.log().find(instant)
-				: this.branches.withSharedRegistry((all) -> Optional.ofNullable(findElsewhere(ref, all))).orElse(null);
+	/**
+	 * Return whether a reference ends with {@code ~} or {@code ^} and their number.
+	 */
+	static boolean hasAncestor(String ref) {
+		return ANCESTOR.matcher(ref).matches();
 	}
 
-	private @Nullable Commit findElsewhere(String ref, Branches all) throws SQLException {
+	/**
+	 * Find the commit for a reference without an ancestor. The name of a branch always
+	 * means the branch, and that of a tag the tag, also if it could be read otherwise.
+	 */
+	@Nullable Commit find(String ref) throws SQLException {
+		if (ref.equals("HEAD") || ref.equals(this.branch)) {
+			return this.present.log().head();
+		}
+		Commit known = HASH.matcher(ref).matches() ? this.present.log().find(ref) : null;
+		return (known != null) ? known
+				: this.branches.withSharedRegistry((all) -> findElsewhere(ref, all)).orElse(null);
+	}
+
+	private Optional<Commit> findElsewhere(String ref, Branches all) throws SQLException {
+		if (all.names().contains(ref)) {
+			return Optional.of(all.read(ref, (repository) -> repository.log().head()));
+		}
 		for (Tag tag : all.tags()) {
 			if (tag.name().equals(ref)) {
-				return resolve(tag.hash());
+				return Optional.of(resolve(tag.hash()));
 			}
 		}
-		if (all.names().contains(ref)) {
-			return all.read(ref, (repository) -> repository.log().head());
+		if (ref.equalsIgnoreCase("HEAD")) {
+			return Optional.of(this.present.log().head());
+		}
+		Instant instant = instant(ref);
+		if (instant != null) {
+			return Optional.ofNullable(this.present.log().find(instant));
 		}
 		return HASH.matcher(ref).matches()
 				? all.readAll((repository) -> Optional.ofNullable(repository.log().find(ref)))
@@ -89,14 +105,18 @@ public record References(Repository present, String branch, Branches branches) {
 					.stream()
 					.flatMap(Optional::stream)
 					.findFirst()
-					.orElse(null)
-				: null;
+				: Optional.empty();
 	}
 
-	private static @Nullable Instant instant(String text) {
+	/**
+	 * Parse an instant. It is in UTC unless it has an offset, and a date is its
+	 * beginning.
+	 * @return the instant, or {@code null} if the text is none
+	 */
+	public static @Nullable Instant instant(String text) {
 		try {
-			boolean hasOffset = OFFSET.matcher(text).find();
-			return OffsetDateTime.parse(text.replace(' ', 'T') + (hasOffset ? "" : "Z")).toInstant();
+			String time = DATE.matcher(text).matches() ? text + "T00:00" : text.replace(' ', 'T');
+			return OffsetDateTime.parse(time + (OFFSET.matcher(time).find() ? "" : "Z")).toInstant();
 		}
 		catch (DateTimeException ex) {
 			return null;

@@ -11,7 +11,9 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
+import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.internal.storage.History;
+import io.github.dqlite4j.versions.internal.storage.Literals;
 import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
@@ -42,6 +44,50 @@ public record Difference(Set<SchemaObject> before, Set<SchemaObject> after, bool
 		Set<SchemaObject> before = history.schema(from);
 		Set<SchemaObject> after = history.schema(to);
 		return of(before, after, history.changes(History.tables(before), from, History.tables(after), to), repository);
+	}
+
+	/**
+	 * Return the rows that differ, grouped by table.
+	 */
+	public List<RowChange> changes() {
+		return this.rows.values().stream().flatMap((table) -> table.rows().values().stream()).toList();
+	}
+
+	/**
+	 * Return whether the rows or definitions of a table differ.
+	 */
+	public boolean changes(String table) {
+		RowChanges changes = this.rows.get(table);
+		return changes != null && !changes.rows().isEmpty()
+				|| !definitions(this.before, table).equals(definitions(this.after, table));
+	}
+
+	/**
+	 * Return the definitions of a table with its indexes and triggers, or of a view.
+	 */
+	public static Set<String> definitions(Set<SchemaObject> schema, String table) {
+		return schema.stream()
+			.filter((object) -> object.table().equalsIgnoreCase(table))
+			.map(SchemaObject::sql)
+			.collect(Collectors.toCollection(TreeSet::new));
+	}
+
+	/**
+	 * Return a short text that is the same as long as what differs in some tables is.
+	 */
+	public String digest(Collection<String> tables) {
+		Set<String> lines = new TreeSet<>();
+		tables.forEach((table) -> lines.add(table + definitions(this.before, table) + definitions(this.after, table)));
+		for (RowChange change : changes()) {
+			if (tables.contains(change.table())) {
+				lines.add(change.table() + cells(change.from()) + cells(change.to()));
+			}
+		}
+		return Decisions.digest(lines.toString());
+	}
+
+	private static List<String> cells(@Nullable Map<String, @Nullable Object> row) {
+		return Decisions.orEmpty(row).values().stream().map(Literals::of).toList();
 	}
 
 	/**

@@ -47,11 +47,14 @@ public final class Merge {
 
 	private final List<Conflict> conflicts = new ArrayList<>();
 
+	private final Violations violations;
+
 	private Merge(Repository ours, @Nullable ConflictResolver resolver) throws SQLException {
 		this.ours = ours;
 		this.database = ours.database();
 		this.last = ours.log().lastPoint();
 		this.resolver = resolver;
+		this.violations = new Violations(this.database);
 	}
 
 	/**
@@ -66,14 +69,34 @@ public final class Merge {
 	 */
 	public static boolean apply(Repository ours, Difference difference, @Nullable ConflictResolver resolver)
 			throws SQLException {
+		return !apply(ours, difference, resolver, true).isEmpty();
+	}
+
+	/**
+	 * Apply changes as {@link #apply}, but leave them uncommitted.
+	 * @return the tables that have changed
+	 */
+	public static Set<String> applyUncommitted(Repository ours, Difference difference,
+			@Nullable ConflictResolver resolver) throws SQLException {
+		return apply(ours, difference, resolver, false);
+	}
+
+	private static Set<String> apply(Repository ours, Difference difference, @Nullable ConflictResolver resolver,
+			boolean record) throws SQLException {
+		Merge merge = new Merge(ours, resolver);
 		try {
-			return new Merge(ours, resolver).apply(difference);
+			Set<String> redefined = merge.apply(difference);
+			if (record) {
+				ours.schema().record(merge.last + 1, merge.changed, redefined);
+			}
+			return merge.changed;
 		}
 		catch (SQLException ex) {
 			if (!INVALID.matcher(String.valueOf(ex.getSQLState())).matches() || ex instanceof MergeConflictException
 					|| String.valueOf(ex.getMessage()).startsWith("Nothing was changed")) {
 				throw ex;
 			}
+			merge.nameDuplicates(difference, ex);
 			throw new SQLException(
 					"Nothing was changed, because the result would be invalid: " + ex.getMessage()
 							+ ". Correct this on one of the branches, commit, and try again",
@@ -81,15 +104,35 @@ public final class Merge {
 		}
 	}
 
-	private boolean apply(Difference difference) throws SQLException {
+	/**
+	 * Report the rows, if a new unique index of the other side does not fit ours.
+	 */
+	private void nameDuplicates(Difference difference, SQLException failure) throws SQLException {
+		for (SchemaObject index : difference.after()) {
+			if ("23505".equals(failure.getSQLState()) && index.sql().startsWith("CREATE UNIQUE INDEX")
+					&& !difference.before().contains(index)
+					&& !this.database.exists("SELECT 1 FROM sqlite_schema WHERE name = ?", index.name())
+					&& this.database.exists("SELECT 1 FROM sqlite_schema WHERE name = ?", index.table())) {
+				this.violations.findDuplicates(index, failure);
+			}
+		}
+		this.violations.requireNone();
+	}
+
+	/**
+	 * Change the tables.
+	 * @return the tables whose definition has changed
+	 */
+	private Set<String> apply(Difference difference) throws SQLException {
 		new RenamedColumns(this.database).addAll(difference.renamed());
 		Set<SchemaObject> present = this.ours.history().schema(this.last);
 		Set<String> conflicting = new TreeSet<>();
 		Set<SchemaObject> target = SchemaMerge.merge(difference, present, conflicting);
 		if (!conflicting.isEmpty()) {
-			throw new SQLException("Nothing was changed: both sides have changed the definition of "
-					+ String.join(", ", conflicting) + ". Use the same definition on both, commit, and try again",
-					"23000");
+			throw new DefinitionConflictException(
+					"Nothing was changed: both sides have changed the definition of " + String.join(", ", conflicting)
+							+ ". Use the same definition on both, commit, and try again",
+					conflicting.stream().map((object) -> object.substring(object.indexOf(' ') + 1)).toList());
 		}
 		requireNoConflict(difference, History.tables(present), History.tables(target));
 		requireAvailableNames(present, target);
@@ -111,21 +154,21 @@ public final class Merge {
 			}
 		}
 		this.changed.addAll(redefined);
-		this.ours.schema().record(this.last + 1, this.changed, redefined);
-		return !this.changed.isEmpty();
+		return redefined;
 	}
 
 	private void mergeRows(Set<SchemaObject> target, Difference difference) throws SQLException {
 		for (String table : History.tables(target).keySet()) {
 			RowChanges theirs = difference.rows().get(table);
-			if (theirs != null && !theirs.rows().isEmpty()
-					&& new TableMerge(this.ours, table, this.last).apply(theirs, this.resolver, this.conflicts)) {
+			if (theirs != null && !theirs.rows().isEmpty() && new TableMerge(this.ours, table, this.last).apply(theirs,
+					this.resolver, this.conflicts, this.violations)) {
 				this.changed.add(table);
 			}
 		}
 		if (!this.conflicts.isEmpty()) {
 			throw new MergeConflictException(this.conflicts);
 		}
+		this.violations.requireNone();
 	}
 
 	/**
@@ -146,10 +189,10 @@ public final class Merge {
 			}
 		}
 		if (!conflicting.isEmpty()) {
-			throw new SQLException(
+			throw new DefinitionConflictException(
 					"Nothing was changed: one branch has dropped or renamed " + conflicting
 							+ " and the other has changed its rows. Drop or keep it on both, commit, and merge again",
-					"23000");
+					conflicting);
 		}
 	}
 

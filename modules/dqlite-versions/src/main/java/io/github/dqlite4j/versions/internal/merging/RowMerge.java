@@ -70,6 +70,30 @@ record RowMerge(@Nullable Map<String, @Nullable Object> row, @Nullable Conflict 
 	}
 
 	/**
+	 * Return this merge with a conflict wherever the sides differ in what was in conflict
+	 * before, even if our side looks unchanged now.
+	 * @param contested the columns, or none for the whole row
+	 */
+	RowMerge contesting(List<String> contested, RowChange change, @Nullable Map<String, @Nullable Object> ours) {
+		Map<String, @Nullable Object> theirs = change.to();
+		if (ours == null || theirs == null) {
+			return new RowMerge(ours, (ours == null && theirs == null) ? null : conflict(change, ours));
+		}
+		Map<String, @Nullable Object> own = Row
+			.copy(Objects.requireNonNull((this.conflict != null) ? this.conflict.ours() : this.row));
+		Map<String, @Nullable Object> other = Row
+			.copy(Objects.requireNonNull((this.conflict != null) ? this.conflict.theirs() : this.row));
+		for (String column : contested.isEmpty() ? theirs.keySet() : contested) {
+			if (ours.containsKey(column) && theirs.containsKey(column)) {
+				own.put(column, ours.get(column));
+				other.put(column, theirs.get(column));
+			}
+		}
+		return RowChanges.areEqual(own, other) ? new RowMerge(own, null)
+				: new RowMerge(ours, new Conflict(change.table(), change.from(), own, other));
+	}
+
+	/**
 	 * Return whether two rows have the same values in the columns that both have.
 	 */
 	private static boolean agree(Collection<String> columns, Map<String, @Nullable Object> one,

@@ -1,6 +1,5 @@
 package io.github.dqlite4j.versions.internal.merging;
 
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,25 +9,24 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.versions.Conflict;
-import io.github.dqlite4j.versions.ConflictResolver;
 import io.github.dqlite4j.versions.RowChange;
+import io.github.dqlite4j.versions.internal.merging.Decisions.Contested;
+import io.github.dqlite4j.versions.internal.merging.Decisions.Decision;
 import io.github.dqlite4j.versions.internal.storage.Database;
-import io.github.dqlite4j.versions.internal.storage.Literals;
 import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
 
 /**
  * The conflicts of a failed merge, in tables where they can be resolved: the columns
- * {@code our_…} become the merged row. Nothing is merged until all conflicts are
- * resolved.
+ * {@code our_…} become the merged row, and a deleted conflict leaves the row as the table
+ * has it. Nothing is merged until all conflicts are resolved.
  *
  * @param database the database of the current branch
  */
@@ -39,53 +37,99 @@ public record StoredConflicts(Database database) {
 	private static final List<String> SIDES = List.of("base_", "our_", "their_");
 
 	/**
-	 * Store the conflicts with a branch. Rows that have been edited stay as they are if
-	 * their conflict is still the same.
-	 * @throws SQLException if conflicts with another branch are not resolved yet
+	 * Store conflicts. Rows that have been edited stay as they are if their conflict is
+	 * still the same.
+	 * @param label what is merged
 	 */
-	public void keep(String branch, List<Conflict> conflicts) throws SQLException {
-		String former = branch();
-		if (former != null && !former.equals(branch)) {
-			throw new SQLException(
-					"The merge of '" + branch + "' has conflicts, but those with '" + former
-							+ "' are not resolved yet: resolve them, or discard them with dolt_merge('--abort')",
-					"55000");
-		}
-		Map<String, Decision> decisions = decisions();
-		clear(branch);
+	void keep(String label, List<Conflict> conflicts) throws SQLException {
+		Map<String, Decision> decisions = storedRows();
+		clear();
+		this.database.run("CREATE TABLE vc_contested (id TEXT NOT NULL, row_id TEXT NOT NULL, name TEXT)");
 		Map<String, List<Conflict>> tables = conflicts.stream()
 			.collect(Collectors.groupingBy(Conflict::table, LinkedHashMap::new, Collectors.toList()));
 		for (Map.Entry<String, List<Conflict>> table : tables.entrySet()) {
-			Set<String> names = new LinkedHashSet<>();
-			table.getValue().forEach((conflict) -> rows(conflict).forEach((row) -> names.addAll(row.keySet())));
-			List<String> columns = new ArrayList<>(List.of("dolt_conflict_id", "from_root_ish"));
-			boolean typed = !names.contains("diff_type");
-			if (typed) {
-				columns.addAll(List.of("our_diff_type", "their_diff_type"));
-			}
-			SIDES.forEach((side) -> names.forEach((name) -> columns.add(side + name)));
-			List<List<@Nullable Object>> rows = new ArrayList<>();
-			Set<String> key = key(table.getKey());
-			for (Conflict conflict : table.getValue()) {
-				String id = id(conflict, key);
-				List<@Nullable Object> values = new ArrayList<>(List.of(id, branch));
-				if (typed) {
-					values.add(new RowChange(conflict.table(), conflict.base(), conflict.ours()).type());
-					values.add(new RowChange(conflict.table(), conflict.base(), conflict.theirs()).type());
-				}
-				List<Map<String, @Nullable Object>> sides = new ArrayList<>(rows(conflict));
-				if (decisions.containsKey(id)) {
-					sides.set(1, Objects.requireNonNullElse(decisions.get(id).row(conflict), Map.of()));
-				}
-				sides.forEach((row) -> names.forEach((name) -> values.add(row.get(name))));
-				rows.add(values);
-			}
-			this.database.run("CREATE TABLE " + name(table.getKey()) + " (" + Database.quote(columns) + ")");
-			this.database.insert(name(table.getKey()), columns, rows);
-			this.database.insert("vc_conflict", List.of("id", "branch"),
-					rows.stream().map((row) -> row.subList(0, 2)).toList());
-			this.database.update("INSERT INTO dolt_conflicts VALUES (?, ?)", table.getKey(), rows.size());
+			keep(label, table.getKey(), table.getValue(), decisions);
+			keepContested(table.getKey(), table.getValue());
 		}
+	}
+
+	private void keep(String label, String table, List<Conflict> conflicts, Map<String, Decision> decisions)
+			throws SQLException {
+		Set<String> names = new LinkedHashSet<>();
+		conflicts.forEach((conflict) -> rows(conflict).forEach((row) -> names.addAll(row.keySet())));
+		List<String> columns = new ArrayList<>(List.of("dolt_conflict_id", "from_root_ish"));
+		boolean typed = !names.contains("diff_type");
+		if (typed) {
+			columns.addAll(List.of("our_diff_type", "their_diff_type"));
+		}
+		SIDES.forEach((side) -> names.forEach((name) -> columns.add(side + name)));
+		List<List<@Nullable Object>> rows = new ArrayList<>();
+		Set<String> key = key(table);
+		for (Conflict conflict : conflicts) {
+			String id = Decisions.id(conflict, key);
+			List<@Nullable Object> values = new ArrayList<>(List.of(id, label));
+			if (typed) {
+				values.add(new RowChange(table, conflict.base(), conflict.ours()).type());
+				values.add(new RowChange(table, conflict.base(), conflict.theirs()).type());
+			}
+			List<Map<String, @Nullable Object>> sides = new ArrayList<>(rows(conflict));
+			Decision decision = decisions.get(id);
+			if (decision != null) {
+				sides.set(1, Decisions.orEmpty(decision.row(conflict)));
+			}
+			sides.forEach((row) -> names.forEach((name) -> values.add(row.get(name))));
+			rows.add(values);
+		}
+		this.database.run("CREATE TABLE " + name(table) + " (" + Database.quote(columns) + ")");
+		this.database.insert(name(table), columns, rows);
+		this.database.insert("vc_conflict", List.of("id", "branch"),
+				rows.stream().map((row) -> row.subList(0, 2)).toList());
+		this.database.update("INSERT INTO dolt_conflicts VALUES (?, ?)", table, rows.size());
+		columns.removeIf((column) -> column.startsWith("our_") && names.contains(column.substring("our_".length())));
+		this.database.define(triggers(table, columns));
+	}
+
+	/**
+	 * Return the triggers that count the open conflicts, and reject changes that would
+	 * have no effect on the merge.
+	 */
+	private static List<String> triggers(String table, List<String> fixed) {
+		String refusal = " BEGIN SELECT RAISE(ABORT, " + Quoting.literal("In " + PREFIX + table
+				+ ", only the columns our_… can be changed, and rows can be deleted: they mark a conflict as resolved")
+				+ "); END";
+		String differs = fixed.stream()
+			.map(Database::quote)
+			.map((column) -> "new." + column)
+			.collect(Collectors.joining(", ", "(", ")"));
+		String same = fixed.stream()
+			.map(Database::quote)
+			.map((column) -> "old." + column)
+			.collect(Collectors.joining(", ", "(", ")"));
+		String row = " WHERE \"table\" = " + Quoting.literal(table);
+		return List.of(
+				"CREATE TRIGGER " + Database.quote("dolt_no_update_" + table) + " BEFORE UPDATE ON " + name(table)
+						+ " WHEN " + differs + " IS NOT " + same + refusal,
+				"CREATE TRIGGER " + Database.quote("dolt_no_insert_" + table) + " BEFORE INSERT ON " + name(table)
+						+ refusal,
+				"CREATE TRIGGER " + Database.quote("dolt_resolved_" + table) + " AFTER DELETE ON " + name(table)
+						+ " BEGIN UPDATE dolt_conflicts SET num_conflicts = num_conflicts - 1" + row
+						+ "; DELETE FROM dolt_conflicts" + row + " AND num_conflicts = 0; END");
+	}
+
+	private void keepContested(String table, List<Conflict> conflicts) throws SQLException {
+		Set<String> key = key(table);
+		List<List<@Nullable Object>> rows = new ArrayList<>();
+		for (Conflict conflict : conflicts) {
+			String id = Decisions.id(conflict, key);
+			String rowId = Decisions.rowId(table, Decisions.anyRow(conflict), key);
+			List<String> columns = conflict.columns();
+			for (int i = 0; i < Math.max(1, columns.size()) && !rowId.isEmpty(); i++) {
+				List<@Nullable Object> row = new ArrayList<>(List.of(id, rowId));
+				row.add(columns.isEmpty() ? null : columns.get(i));
+				rows.add(row);
+			}
+		}
+		this.database.insert("vc_contested", List.of("id", "row_id", "name"), rows);
 	}
 
 	private static String name(String table) {
@@ -93,37 +137,31 @@ public record StoredConflicts(Database database) {
 	}
 
 	private static List<Map<String, @Nullable Object>> rows(Conflict conflict) {
-		return List.of(orEmpty(conflict.base()), orEmpty(conflict.ours()), orEmpty(conflict.theirs()));
-	}
-
-	private static Map<String, @Nullable Object> orEmpty(@Nullable Map<String, @Nullable Object> row) {
-		return (row != null) ? row : Map.<String, @Nullable Object>of();
+		return List.of(Decisions.orEmpty(conflict.base()), Decisions.orEmpty(conflict.ours()),
+				Decisions.orEmpty(conflict.theirs()));
 	}
 
 	private Set<String> key(String table) throws SQLException {
 		return TableShape.of(this.database, table).key().keySet();
 	}
 
-	/**
-	 * Return an ID of the conflict that depends on the key and the conflicting columns,
-	 * or on all columns if one branch has deleted the row. If one of them changes, the
-	 * conflict has to be resolved again.
-	 */
-	private static String id(Conflict conflict, Set<String> key) {
-		StringBuilder text = new StringBuilder(conflict.table());
-		for (Map<String, @Nullable Object> row : rows(conflict).subList(1, SIDES.size())) {
-			Map<String, @Nullable Object> cells = new LinkedHashMap<>(row);
-			if (!conflict.columns().isEmpty() && row.keySet().containsAll(key)) {
-				cells.keySet().removeIf((column) -> !key.contains(column) && !conflict.columns().contains(column));
-			}
-			text.append(';').append(Literals.query(cells.keySet(), List.of(cells.values())));
-		}
-		return UUID.nameUUIDFromBytes(text.toString().getBytes(StandardCharsets.UTF_8)).toString();
-	}
-
 	private List<String> tables() throws SQLException {
 		return this.database.strings(
 				"SELECT substr(name, 16) FROM sqlite_schema WHERE type = 'table' AND name GLOB 'dolt_conflicts_*'");
+	}
+
+	/**
+	 * Return the tables whose conflicts are not all resolved.
+	 */
+	public List<String> open() throws SQLException {
+		List<String> open = new ArrayList<>();
+		// the tables of an earlier release do not count their rows
+		for (String table : this.database.strings("SELECT \"table\" FROM dolt_conflicts")) {
+			if (this.database.exists("SELECT 1 FROM " + name(table))) {
+				open.add(table);
+			}
+		}
+		return open;
 	}
 
 	/**
@@ -133,20 +171,20 @@ public record StoredConflicts(Database database) {
 	 * @return whether all conflicts are resolved
 	 */
 	public boolean resolve(Collection<String> tables, boolean theirs) throws SQLException {
-		Collection<String> chosen = !tables.isEmpty() ? tables
-				: this.database.strings("SELECT \"table\" FROM dolt_conflicts");
-		for (String table : chosen) {
-			if (this.database.update("DELETE FROM dolt_conflicts WHERE \"table\" = ? COLLATE NOCASE", table) == 0) {
+		List<String> known = tables();
+		for (String table : !tables.isEmpty() ? tables : open()) {
+			if (known.stream().noneMatch(table::equalsIgnoreCase)) {
 				throw new SQLException("Table '" + table + "' has no unresolved conflicts: see dolt_conflicts",
 						"55000");
 			}
+			this.database.update("DELETE FROM dolt_conflicts WHERE \"table\" = ? COLLATE NOCASE", table);
 			if (theirs) {
 				this.database.run("UPDATE " + name(table) + " SET " + columns(table).stream()
 					.map((column) -> Database.quote("our_" + column) + " = " + Database.quote("their_" + column))
 					.collect(Collectors.joining(", ")));
 			}
 		}
-		return !this.database.exists("SELECT 1 FROM dolt_conflicts");
+		return open().isEmpty();
 	}
 
 	/**
@@ -160,23 +198,19 @@ public record StoredConflicts(Database database) {
 	}
 
 	/**
-	 * Return the other branch of the failed merge, or {@code null} if there are no
-	 * conflicts.
+	 * Return what is merged, or {@code null} if there are no conflicts.
 	 */
-	public @Nullable String branch() throws SQLException {
+	@Nullable String label() throws SQLException {
 		return this.database.value(String.class, "SELECT branch FROM vc_conflict LIMIT 1");
 	}
 
-	/**
-	 * Return the stored rows by the ID of the conflict.
-	 */
-	private Map<String, Decision> decisions() throws SQLException {
+	private Map<String, Decision> storedRows() throws SQLException {
 		Map<String, Decision> decisions = new HashMap<>();
 		for (String table : tables()) {
 			List<String> columns = columns(table);
 			List<String> cells = new ArrayList<>(List.of("dolt_conflict_id"));
 			List.of("our_", "their_").forEach((side) -> columns.forEach((column) -> cells.add(side + column)));
-			this.database.query(
+			this.database.forEach(
 					(row) -> decisions.put(row.getString(1),
 							new Decision(Row.read(row, columns, 2), Row.read(row, columns, 2 + columns.size()))),
 					"SELECT " + Database.quote(cells) + " FROM " + name(table));
@@ -185,76 +219,38 @@ public record StoredConflicts(Database database) {
 	}
 
 	/**
-	 * Return a resolver that uses the stored rows, and the row of the current branch if
-	 * the user has deleted the stored ones.
+	 * Return what the user has decided.
+	 * @param sameSource whether the other side is still at the commit of the conflicts
 	 */
-	public ConflictResolver resolver() throws SQLException {
-		Map<String, Decision> decisions = decisions();
-		Set<String> known = new HashSet<>(this.database.strings("SELECT id FROM vc_conflict"));
+	public Decisions decisions(boolean sameSource) throws SQLException {
 		Map<String, Set<String>> keys = new HashMap<>();
 		for (String table : tables()) {
 			keys.put(table, key(table));
 		}
-		return new ConflictResolver() {
-
-			private String idOf(Conflict conflict) {
-				return id(conflict, keys.getOrDefault(conflict.table(), Set.of()));
-			}
-
-			@Override
-			public boolean supports(Conflict conflict) {
-				return known.contains(idOf(conflict));
-			}
-
-			@Override
-			public @Nullable Map<String, @Nullable Object> resolve(Conflict conflict) {
-				Decision decision = decisions.get(idOf(conflict));
-				return (decision != null) ? decision.row(conflict) : conflict.ours();
-			}
-
-		};
-	}
-
-	/**
-	 * Discard the conflicts with a branch.
-	 * @param branch the name of the branch, or {@code null} for any
-	 */
-	public void clear(@Nullable String branch) throws SQLException {
-		String former = branch();
-		if (former != null && (branch == null || former.equals(branch))) {
-			this.database.run("DELETE FROM dolt_conflicts", "DELETE FROM vc_conflict");
-			this.database.define(tables().stream().map((table) -> "DROP TABLE " + name(table)).toList());
-		}
-	}
-
-	/**
-	 * The stored rows of a conflict.
-	 *
-	 * @param ours the row that the merge uses
-	 * @param theirs the row of the other branch
-	 */
-	private record Decision(Row ours, Row theirs) {
-
-		/**
-		 * Return the merged row, or {@code null} to delete it. Columns without a conflict
-		 * have their current values, unless they were edited.
-		 */
-		@Nullable Map<String, @Nullable Object> row(Conflict conflict) {
-			if (this.ours.values().stream().allMatch(Objects::isNull)) {
-				return null;
-			}
-			Map<String, @Nullable Object> present = (conflict.ours() != null) ? conflict.ours() : conflict.theirs();
-			Map<String, @Nullable Object> row = new LinkedHashMap<>(present);
-			boolean deleted = conflict.columns().isEmpty();
-			this.ours.forEach((column, value) -> {
-				boolean edited = !Objects.deepEquals(value, this.theirs.get(column));
-				if (deleted ? row.containsKey(column) : edited || conflict.columns().contains(column)) {
-					row.put(column, value);
+		Map<String, Contested> contested = new HashMap<>();
+		if (this.database.exists("SELECT 1 FROM sqlite_schema WHERE name = 'vc_contested'")) {
+			this.database.forEach((row) -> {
+				Contested first = new Contested(row.getString(1), new ArrayList<>());
+				List<String> columns = contested.computeIfAbsent(row.getString(2), (rowId) -> first).columns();
+				if (row.getString(3) != null) {
+					columns.add(row.getString(3));
 				}
-			});
-			return row;
+			}, "SELECT id, row_id, name FROM vc_contested WHERE id IN (SELECT id FROM vc_conflict)");
 		}
+		return new Decisions(keys, new HashSet<>(this.database.strings("SELECT id FROM vc_conflict")), storedRows(),
+				contested, sameSource);
+	}
 
+	/**
+	 * Discard the conflicts.
+	 */
+	void clear() throws SQLException {
+		List<String> tables = this.database.strings("SELECT name FROM sqlite_schema WHERE type = 'table' "
+				+ "AND (name GLOB 'dolt_conflicts_*' OR name = 'vc_contested')");
+		if (!tables.isEmpty()) {
+			this.database.run("DELETE FROM dolt_conflicts", "DELETE FROM vc_conflict");
+			this.database.define(tables.stream().map((table) -> "DROP TABLE " + Database.quote(table)).toList());
+		}
 	}
 
 }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.ConflictResolver;
+import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
 import io.github.dqlite4j.versions.internal.storage.Repository;
@@ -64,20 +65,22 @@ final class TableMerge {
 	 * @param changes the changes of the other branch
 	 * @param resolver resolves conflicts, or {@code null}
 	 * @param conflicts receives the conflicts that are not resolved
+	 * @param violations receives the rows that violate a constraint
 	 * @return whether anything has changed
 	 */
-	boolean apply(RowChanges changes, @Nullable ConflictResolver resolver, List<Conflict> conflicts)
-			throws SQLException {
+	boolean apply(RowChanges changes, @Nullable ConflictResolver resolver, List<Conflict> conflicts,
+			Violations violations) throws SQLException {
 		RowChanges theirs = changes.renamed(this.names);
 		TableRows rows = new TableRows(this.database, this.table, this.shape);
 		if (this.shape.isKeyless()) {
-			return rows.applyByValue(theirs);
+			return rows.applyByValue(theirs, violations);
 		}
 		theirs = theirs.by(List.copyOf(this.shape.key().keySet()));
 		if (this.shape.key().containsKey(AppliedMigrations.RANK)) {
 			new AppliedMigrations(this.database, this.table).arrange(theirs);
 		}
-		int updated = this.unknown.isEmpty() ? rows.updateUnchanged(theirs.rows().values()) : 0;
+		int updated = (this.unknown.isEmpty() && !(resolver instanceof Decisions))
+				? rows.updateUnchanged(theirs.rows().values()) : 0;
 		if (updated == theirs.rows().size()) {
 			return updated > 0;
 		}
@@ -87,8 +90,7 @@ final class TableMerge {
 			Map<List<@Nullable Object>, @Nullable Map<String, @Nullable Object>> merged = new HashMap<>();
 			for (List<@Nullable Object> key : some) {
 				Row own = present.get(key);
-				RowMerge result = RowMerge.of(Objects.requireNonNull(theirs.rows().get(key)), own, this.shape.columns(),
-						this.unknown);
+				RowMerge result = merge(Objects.requireNonNull(theirs.rows().get(key)), own, resolver);
 				Conflict conflict = result.conflict();
 				if (conflict != null && (resolver == null || !resolver.supports(conflict))) {
 					conflicts.add(conflict);
@@ -103,8 +105,15 @@ final class TableMerge {
 			rows.replace(merged, present);
 			changed |= !merged.isEmpty();
 		}
-		rows.finish();
+		rows.finish(violations);
 		return changed;
+	}
+
+	private RowMerge merge(RowChange change, @Nullable Row own, @Nullable ConflictResolver resolver) {
+		RowMerge result = RowMerge.of(change, own, this.shape.columns(), this.unknown);
+		Decisions.Contested contested = (resolver instanceof Decisions decisions) ? decisions.contested(this.table,
+				Decisions.orEmpty((change.to() != null) ? change.to() : change.from())) : null;
+		return (contested != null) ? result.contesting(contested.columns(), change, own) : result;
 	}
 
 	/**

@@ -32,6 +32,8 @@ final class TableRows {
 
 	private final Database database;
 
+	private final String name;
+
 	private final String table;
 
 	private final TableShape shape;
@@ -49,6 +51,7 @@ final class TableRows {
 
 	TableRows(Database database, String table, TableShape shape) {
 		this.database = database;
+		this.name = table;
 		this.table = Database.quote(table);
 		this.shape = shape;
 		this.key = List.copyOf(shape.key().keySet());
@@ -163,12 +166,12 @@ final class TableRows {
 	 * Delete and insert rows. All are deleted first, so that they can exchange the values
 	 * of unique columns.
 	 */
-	void finish() throws SQLException {
+	void finish(Violations violations) throws SQLException {
 		for (List<List<@Nullable Object>> some : parts(this.removed)) {
 			this.database.update("DELETE FROM " + this.table + " WHERE " + isAmong(some), values(some));
 		}
 		for (Map.Entry<List<String>, List<Collection<@Nullable Object>>> some : this.inserted.entrySet()) {
-			this.database.insert(this.table, some.getKey(), some.getValue());
+			violations.insert(this.name, some.getKey(), some.getValue());
 		}
 	}
 
@@ -203,7 +206,7 @@ final class TableRows {
 	 * Apply changes to a table without a key. Only the number of equal rows counts.
 	 * @return whether anything has changed
 	 */
-	boolean applyByValue(RowChanges changes) throws SQLException {
+	boolean applyByValue(RowChanges changes, Violations violations) throws SQLException {
 		Map<List<String>, List<List<@Nullable Object>>> deleted = new LinkedHashMap<>();
 		Map<List<String>, List<List<@Nullable Object>>> added = new LinkedHashMap<>();
 		new RowCounts(changes).forEach((row, count) -> {
@@ -224,7 +227,7 @@ final class TableRows {
 			changed += delete(rows.getKey(), rows.getValue());
 		}
 		for (Map.Entry<List<String>, List<List<@Nullable Object>>> rows : added.entrySet()) {
-			this.database.insert(this.table, rows.getKey(), rows.getValue());
+			violations.insert(this.name, rows.getKey(), rows.getValue());
 			changed += rows.getValue().size();
 		}
 		return changed > 0;

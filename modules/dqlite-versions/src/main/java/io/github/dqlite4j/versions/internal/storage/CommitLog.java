@@ -176,6 +176,17 @@ public final class CommitLog {
 				COMMIT + "vc_commit WHERE hash IN (SELECT commit_hash FROM dolt_log) ORDER BY height DESC, date DESC");
 	}
 
+	/**
+	 * Return those of some commits that this database knows, each with the length of the
+	 * longest way to it from the first commit.
+	 */
+	public Map<Commit, Long> heights(Set<String> hashes) throws SQLException {
+		Map<Commit, Long> heights = new HashMap<>();
+		this.database.forEach((row) -> heights.put(commit(row), row.getLong("height")),
+				"SELECT * FROM vc_commit WHERE hash IN (SELECT value FROM json_each(?))", json(hashes));
+		return heights;
+	}
+
 	private static Commit commit(ResultSet row) throws SQLException {
 		List<String> parents = Stream.of(row.getString("parent"), row.getString("parent2"))
 			.filter(Objects::nonNull)

@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
+import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
+import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 
@@ -21,8 +23,6 @@ import io.github.dqlite4j.jdbc.sql.SqlParser;
  * stored.
  */
 public final class Database {
-
-	private static final String TRANSACTION_IS_OPEN = "25001";
 
 	/**
 	 * The maximum number of parameters of a statement with a list of rows.
@@ -228,26 +228,40 @@ public final class Database {
 	 * @return {@code false} if a transaction was already open
 	 */
 	public boolean begin() throws SQLException {
-		try {
-			run("BEGIN IMMEDIATE");
-			return true;
+		if (transaction() != TransactionState.NONE) {
+			return false;
 		}
-		catch (SQLException ex) {
-			if (TRANSACTION_IS_OPEN.equals(ex.getSQLState()) && isInTransaction()) {
-				return false;
-			}
-			throw ex;
-		}
+		run("BEGIN IMMEDIATE");
+		return true;
 	}
 
-	private boolean isInTransaction() {
+	/**
+	 * Return the state of the connection's transaction.
+	 */
+	public TransactionState transaction() throws SQLException {
+		return this.connection.unwrap(HookableConnection.class).transactionState();
+	}
+
+	/**
+	 * Run an action in the open transaction, and undo it if it fails.
+	 */
+	public <T> T undoneOnFailure(Work<T> work) throws SQLException {
+		run("SAVEPOINT vc_step");
 		try {
-			run("SAVEPOINT vc_open", "RELEASE vc_open");
-			return true;
+			T result = work.run();
+			run("RELEASE vc_step");
+			return result;
 		}
 		catch (SQLException ex) {
-			// a savepoint needs a transaction
-			return false;
+			try {
+				run("ROLLBACK TO vc_step", "RELEASE vc_step");
+			}
+			catch (SQLException lost) {
+				// the first failure has ended the transaction, and says whether to repeat
+				// it
+				ex.addSuppressed(lost);
+			}
+			throw ex;
 		}
 	}
 

@@ -30,7 +30,7 @@ public enum Staging {
 	 * Return the query for the names of the tables.
 	 */
 	public String query() {
-		return "SELECT table_name FROM dolt_status WHERE " + this.condition;
+		return "SELECT table_name FROM dolt_status WHERE status <> 'conflict' AND (" + this.condition + ")";
 	}
 
 }

@@ -95,7 +95,8 @@ final class VersionTables {
 							status FROM (
 							SELECT r.name, CASE WHEN NOT EXISTS (SELECT 1 FROM vc_schema h WHERE h.gone IS NULL AND h.name = r.name COLLATE NOCASE)
 								THEN 'new table' WHEN EXISTS (SELECT 1 FROM vc_live l WHERE l.name = r.name COLLATE NOCASE)
-								THEN 'modified' ELSE 'deleted' END AS status FROM vc_redefined r"""
+								THEN 'modified' ELSE 'deleted' END AS status FROM vc_redefined r
+							UNION ALL SELECT "table", 'conflict' FROM dolt_conflicts"""
 						+ unionAll(histories, "SELECT %2$s, 'modified' WHERE EXISTS (SELECT 1 FROM vc_w_%1$d)")
 						+ ") t ORDER BY name",
 				"""

@@ -1,0 +1,166 @@
+package io.github.dqlite4j.versions.internal.merging;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.versions.ConstraintViolation;
+import io.github.dqlite4j.versions.ConstraintViolationException;
+import io.github.dqlite4j.versions.internal.storage.Database;
+import io.github.dqlite4j.versions.internal.storage.Row;
+import io.github.dqlite4j.versions.internal.storage.SchemaObject;
+import io.github.dqlite4j.versions.internal.storage.TableShape;
+import io.github.dqlite4j.versions.internal.text.RowText;
+
+/**
+ * Finds the rows for which the engine rejects a merge. The transaction must be rolled
+ * back if there are any.
+ */
+public final class Violations {
+
+	/**
+	 * How many rows are reported.
+	 */
+	public static final int MOST = 1000;
+
+	private static final int MAX_SHOWN = 4;
+
+	/**
+	 * The parameters that {@link Database#insert} puts into one statement.
+	 */
+	private static final int PARAMETERS = 8000;
+
+	private static final String UNIQUE = "23505";
+
+	private final Database database;
+
+	private final List<ConstraintViolation> found = new ArrayList<>();
+
+	private @Nullable SQLException first;
+
+	Violations(Database database) {
+		this.database = database;
+	}
+
+	/**
+	 * Insert rows, except for those that violate a constraint.
+	 */
+	void insert(String table, List<String> columns, List<? extends Collection<@Nullable Object>> rows)
+			throws SQLException {
+		int most = Math.max(1, PARAMETERS / columns.size());
+		for (int i = 0; i < rows.size(); i += most) {
+			insertOrSplit(table, columns, rows.subList(i, Math.min(i + most, rows.size())));
+		}
+	}
+
+	private void insertOrSplit(String table, List<String> columns, List<? extends Collection<@Nullable Object>> rows)
+			throws SQLException {
+		if (this.found.size() >= MOST) {
+			return;
+		}
+		try {
+			this.database.insert(Database.quote(table), columns, rows);
+		}
+		catch (SQLException ex) {
+			if (!String.valueOf(ex.getSQLState()).startsWith("23")) {
+				throw ex;
+			}
+			if (rows.size() == 1) {
+				rejected(table, columns, rows.get(0), ex);
+				return;
+			}
+			insertOrSplit(table, columns, rows.subList(0, rows.size() / 2));
+			insertOrSplit(table, columns, rows.subList(rows.size() / 2, rows.size()));
+		}
+	}
+
+	private void rejected(String table, List<String> columns, Collection<@Nullable Object> values, SQLException failure)
+			throws SQLException {
+		Map<String, @Nullable Object> row = new LinkedHashMap<>();
+		Iterator<@Nullable Object> each = values.iterator();
+		columns.forEach((column) -> row.put(column, each.next()));
+		if (UNIQUE.equals(failure.getSQLState())) {
+			// the engine knows which row is in the way, also for an index on an
+			// expression
+			List<String> all = columns(table);
+			String cell = Database.quote(columns.get(0));
+			this.database.forEach((other) -> add(table, Row.read(other, all, 1), failure),
+					"INSERT INTO " + Database.quote(table) + " (" + Database.quote(columns) + ") VALUES ("
+							+ String.join(", ", Collections.nCopies(columns.size(), "?"))
+							+ ") ON CONFLICT DO UPDATE SET " + cell + " = " + cell + " RETURNING "
+							+ Database.quote(all),
+					values.toArray());
+		}
+		add(table, row, failure);
+	}
+
+	private List<String> columns(String table) throws SQLException {
+		return TableShape.of(this.database, table)
+			.columns()
+			.stream()
+			.filter((column) -> !column.equals(TableShape.ROWID))
+			.toList();
+	}
+
+	/**
+	 * Find the rows for which a unique index could not be created.
+	 */
+	void findDuplicates(SchemaObject index, SQLException failure) throws SQLException {
+		SqlTokens tokens = new SqlTokens(index.sql());
+		while (!tokens.isAtEnd() && !tokens.skip('(')) {
+			tokens.next();
+		}
+		StringBuilder key = new StringBuilder();
+		for (int depth = 0; !tokens.isAtEnd() && (depth > 0 || !tokens.is(')')); tokens.next()) {
+			depth += tokens.is('(') ? 1 : tokens.is(')') ? -1 : 0;
+			if (!tokens.text().equalsIgnoreCase("ASC") && !tokens.text().equalsIgnoreCase("DESC")) {
+				key.append(index.sql(), tokens.previousEnd(), tokens.start()).append(tokens.text());
+			}
+		}
+		tokens.next();
+		String condition = tokens.skip("WHERE") ? index.sql().substring(tokens.start()) : "1";
+		String rows = " FROM " + Database.quote(index.table()) + " WHERE (" + condition + "\n)";
+		List<String> all = columns(index.table());
+		this.database.forEach((row) -> add(index.table(), Row.read(row, all, 1), failure),
+				"SELECT " + Database.quote(all) + rows + " AND (" + key + ") IN (SELECT " + key + rows + " GROUP BY "
+						+ key + " HAVING count(*) > 1) ORDER BY " + key + " LIMIT " + MOST);
+	}
+
+	private void add(String table, Map<String, @Nullable Object> row, SQLException failure) {
+		String type = switch (String.valueOf(failure.getSQLState())) {
+			case UNIQUE -> "unique index";
+			case "23502" -> "not null";
+			default -> "check constraint";
+		};
+		ConstraintViolation violation = new ConstraintViolation(table, type, row, String.valueOf(failure.getMessage()));
+		if (!this.found.contains(violation)) {
+			this.found.add(violation);
+		}
+		this.first = (this.first != null) ? this.first : failure;
+	}
+
+	void requireNone() throws ConstraintViolationException {
+		SQLException failure = this.first;
+		if (failure != null) {
+			String rows = this.found.stream()
+				.limit(MAX_SHOWN)
+				.map((violation) -> violation.table() + " " + RowText.of(violation.row()))
+				.collect(Collectors.joining(" and "));
+			throw new ConstraintViolationException(
+					"Nothing was changed, because the result would be invalid: " + failure.getMessage()
+							+ ". The rows are " + rows + ((this.found.size() > MAX_SHOWN) ? " and others" : "")
+							+ ". Correct this on one of the branches, commit, and try again",
+					String.valueOf(failure.getSQLState()), failure.getErrorCode(), this.found);
+		}
+	}
+
+}

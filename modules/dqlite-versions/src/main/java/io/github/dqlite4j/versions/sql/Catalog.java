@@ -1,0 +1,78 @@
+package io.github.dqlite4j.versions.sql;
+
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
+import java.util.List;
+import java.util.Locale;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
+import io.github.dqlite4j.jdbc.internal.hook.Execution;
+import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
+import io.github.dqlite4j.jdbc.metadata.CatalogQuery;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+
+/**
+ * Tells the user's tables from those of the versions, for {@code SHOW TABLES} and the
+ * metadata.
+ *
+ * @param connection the connection
+ */
+record Catalog(VersionedConnection connection) {
+
+	/**
+	 * The views {@code dolt_…} are not among them, so that entities can be validated
+	 * against them.
+	 */
+	private static final List<String> SYSTEM_OBJECTS = List.of("vc_*", "dolt_ignore", "dolt_conflicts",
+			"dolt_conflicts_*", "dolt_constraint_violations_*");
+
+	CatalogAdditions additions(@Nullable String tablePattern) throws SQLException {
+		if (tablePattern != null && tablePattern.toLowerCase(Locale.ROOT).startsWith("dolt")) {
+			boolean outside = this.connection.transaction() == TransactionState.NONE;
+			this.connection.versions().prepare();
+			if (outside && this.connection.transaction() != TransactionState.NONE) {
+				// metadata begins no transaction
+				this.connection.connection().commit();
+			}
+		}
+		return new CatalogAdditions(SystemTables.VIEWS, SYSTEM_OBJECTS);
+	}
+
+	/**
+	 * Return whether the user has a table or view.
+	 */
+	boolean has(String name) throws SQLException {
+		try (PreparedStatement query = this.connection.connection()
+			.unwrap(CatalogConnection.class)
+			.prepareCatalogQuery("SELECT 1 FROM pragma_table_list(?)", 1)) {
+			query.setString(1, name);
+			try (ResultSet rows = query.executeQuery()) {
+				return rows.next();
+			}
+		}
+	}
+
+	/**
+	 * Run {@code SHOW [FULL] TABLES [LIKE pattern]}.
+	 */
+	void show(SqlText text, Execution execution) throws SQLException {
+		boolean full = text.has(1, "full");
+		int end = full ? 3 : 2;
+		if (!text.has(end - 1, "tables") || end < text.size() && !(text.has(end, "like") && end + 2 == text.size())) {
+			throw new SQLSyntaxErrorException("Of the statements SHOW, only SHOW [FULL] TABLES [LIKE pattern] exists: "
+					+ "query sqlite_schema or pragma_table_info(table) instead of " + text.sql(), "42000");
+		}
+		String type = full ? ", iif(type = 'VIEW', type, 'BASE TABLE') AS Table_type" : "";
+		String like = (end < text.size()) ? " AND name " + text.from(end).sql() + " ESCAPE '\\'" : "";
+		execution.proceed(SqlParser.verbatim(CatalogQuery.OBJECTS + "SELECT name AS "
+				+ Quoting.name("Tables_in_" + this.connection.database()) + type + " FROM objects WHERE type IN "
+				+ "('TABLE', 'VIEW') AND name NOT GLOB 'vc_*' AND name NOT GLOB 'dolt_*'" + like + " ORDER BY name"));
+	}
+
+}

@@ -1,0 +1,153 @@
+package io.github.dqlite4j.versions;
+
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.List;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that a call is evaluated as SQL, or refused before it changes anything.
+ */
+class CallTests {
+
+	private static final String STATE = """
+			SELECT active_branch() UNION ALL SELECT name || hash FROM dolt_branches UNION ALL SELECT tag_name FROM dolt_tags
+			UNION ALL SELECT table_name || staged || status FROM dolt_status UNION ALL SELECT id || a || b FROM t""";
+
+	/**
+	 * Statements, each with a part of its error.
+	 */
+	private static final String REFUSED = """
+			SELECT CASE WHEN 0 THEN dolt_reset('--hard') END | can't be a part
+			EXPLAIN SELECT dolt_reset('--hard') | can't be a part
+			EXPLAIN CALL dolt_reset('--hard') | can't be a part
+			SELECT dolt_reset('--hard') LIMIT 0 | can't be a part
+			SELECT dolt_reset('--hard') WHERE 1 LIMIT 0 | can't be a part
+			SELECT dolt_reset('--hard') FROM t | can't be a part
+			SELECT dolt_merge('f') FROM nowhere | can't be a part
+			SELECT dolt_checkout('f'), absent | can't be a part
+			SELECT dolt_reset('--hard') WHERE absent | no such column
+			SELECT 1 FROM t WHERE 0 AND dolt_reset('--hard') | can't be a part
+			UPDATE t SET a = dolt_reset('--hard') WHERE 0 | can't be a part
+			CREATE VIEW v AS SELECT dolt_reset('--hard') | can't be a part
+			CREATE VIEW v AS SELECT active_branch() | can't contain active_branch
+			CREATE VIEW v AS SELECT * FROM dolt_branches | can't contain dolt_branches
+			CALL dolt_reset('--hard') WHERE 0 | a CALL ends after its arguments
+			CALL dolt_branch('x', dolt_reset('--hard')) | can't be a part
+			CALL dolt_branch(NULL) | Argument 1 of dolt_branch is NULL
+			CALL dolt_commit('-am', NULL) | Argument 2 of dolt_commit is NULL
+			CALL dolt_branch(absent) | no such column
+			CALL dolt_branch('x' 'y') | Argument 1
+			CALL dolt_branch('x', ) | incomplete
+			CALL dolt_branch(?) | has no value
+			CALL dolt_branch('x', 'HEAD', 'y') | no use for the argument 'y'
+			CALL dolt_branch('-D', 'job' || 7) | There is no branch 'job7'
+			CALL dolt_branch('-D', 'job', 'nothing') | There is no branch 'nothing'
+			CALL dolt_branch('-D', 'job', 'main') | can't be deleted
+			CALL dolt_branch('-d', '-m', 'job', 'x') | exclude each other
+			CALL dolt_tag('-d', 'v1', 'nothing') | There is no tag 'nothing'
+			CALL dolt_add('t', 'nothing') | There is no table 'nothing'
+			CALL dolt_commit('-am', 'x', 't') | no use for the argument 't'
+			CALL dolt_commit('-a', '-m', 'x', '-m', 'y') | has two values
+			CALL dolt_checkout('f', 't') | can't take tables from the branch 'f'
+			CALL dolt_checkout('t', 'nothing') | no table 'nothing'
+			CALL dolt_merge('f', 'job') | no use for the argument 'job'
+			CALL dolt_merge('f', '--ours', '--theirs') | exclude each other
+			CALL dolt_merge('f', '--abort') | no use for the argument 'f'
+			CALL dolt_reset('--hard', 'HEAD', 't') | no use for the argument 't'
+			CALL dolt_reset('--hard', '--soft') | exclude each other
+			SELECT dolt_hashof(b) FROM t | one value for the whole statement
+			SELECT dolt_hashof('HEAD^2') | has 1 parent
+			SELECT * FROM t AS OF 'v1' || 'x' | There is no commit 'v1x'
+			UPDATE dolt_branches SET name = 'x' | can't be changed
+			DELETE FROM dolt_tags | can't be changed
+			DELETE FROM dolt_branches WHERE name <> 'main' | not merged
+			INSERT INTO dolt_branches (name) VALUES ('x'), ('f') | 'f' already exists
+			INSERT INTO dolt_branches (name) VALUES ('x'), ('a:b') | is invalid
+			INSERT INTO dolt_branches (name, remote) VALUES ('x', 'origin') | set only name and hash
+			""";
+
+	@RegisterExtension
+	static final TestNode node = new TestNode();
+
+	@Test
+	void refusedStatementChangesNothing() throws SQLException {
+		Shop shop = Shop.create(node);
+		shop.commitOnBranch("UPDATE t SET b = 'f' WHERE id = 2");
+		shop.run("CALL dolt_branch('job')", "CALL dolt_tag('v1')", "UPDATE t SET a = 7 WHERE id = 1");
+		List<String> state = shop.query(STATE);
+		for (String line : REFUSED.lines().toList()) {
+			String[] parts = line.split(" \\| ");
+			shop.assertRefused(parts[0], parts[1]);
+			assertThat(shop.query(STATE)).as(parts[0]).isEqualTo(state);
+		}
+		assertThat(shop.query("SELECT dolt_reset('--hard') WHERE 0")).isEmpty();
+		assertThat(shop.query(STATE)).isEqualTo(state);
+	}
+
+	@Test
+	void argumentsAreEvaluated() throws SQLException {
+		Shop shop = Shop.create(node);
+		shop.run("UPDATE t SET a = 7", "CALL dolt_commit('-am', concat('a', 'b'))", "CALL dolt_branch('job' || 7)",
+				"CALL dolt_branch('y', dolt_hashof('HEAD' || '~1'))",
+				"CALL dolt_tag((SELECT b FROM t WHERE id = 2), '--message=' || active_branch())");
+		try (PreparedStatement call = shop.main().prepareStatement("CALL dolt_branch(upper(?) || ?, ?)")) {
+			call.setString(1, "z");
+			call.setInt(2, -1);
+			call.setString(3, "two^0");
+			call.execute();
+		}
+		assertThat(shop.query("SELECT name, latest_commit_message FROM dolt_branches")).containsExactly("main ab",
+				"Z-1 ab", "f first", "job7 ab", "y first");
+		assertThat(shop.query("SELECT tag_name, message FROM dolt_tags")).containsExactly("two main");
+		assertThat(shop.query("SELECT dolt_hashof('HEAD^0') = dolt_hashof('HEAD'), dolt_hashof(NULL)"))
+			.containsExactly("1 null");
+		assertThat(shop.query("SELECT a FROM t AS OF dolt_hashof('y') WHERE id = 1")).containsExactly("1");
+		assertThat(shop.query("SELECT a FROM t AS OF '2100-03-01' WHERE id = 1")).containsExactly("7");
+	}
+
+	@Test
+	void proceduresRunInASelect() throws SQLException {
+		Shop shop = Shop.create(node);
+		shop.commitOnBranch("UPDATE t SET b = 'f'");
+		assertThat(shop.query("SELECT dolt_merge(\"f\") AS hash FROM DUAL"))
+			.isEqualTo(shop.query("SELECT hashof('f') FROM dual"));
+		shop.run("UPDATE t SET a = 7",
+				"SELECT dolt_add('t'), dolt_commit('-m', 'seven') WHERE EXISTS (SELECT 1 FROM dolt_status)");
+		assertThat(shop.query("SELECT message FROM dolt_log LIMIT 1")).containsExactly("seven");
+		shop.run("UPDATE t SET a = 8", "CALL dolt_checkout('HEAD', '--', 't')");
+		assertThat(shop.rows()).containsExactly("1 7 f", "2 7 f");
+		assertThat(shop.query("SELECT 1 + 1 FROM dual")).containsExactly("2");
+		shop.run("CREATE TABLE dual (x)");
+		assertThat(shop.query("SELECT 1 FROM dual")).isEmpty();
+	}
+
+	@Test
+	void branchesAreSavedAsARepositoryDoes() throws SQLException {
+		Shop shop = Shop.create(node);
+		shop.main().setAutoCommit(false);
+		try (PreparedStatement insert = shop.main()
+			.prepareStatement("insert into dolt_branches (hash, latest_committer, name) values (?, ?, ?)")) {
+			for (String name : List.of("x", "y")) {
+				insert.setString(1, name.equals("x") ? null : "HEAD~1");
+				insert.setNull(2, Types.VARCHAR);
+				insert.setString(3, name);
+				insert.addBatch();
+			}
+			assertThat(insert.executeBatch()).containsExactly(1, 1);
+		}
+		try (PreparedStatement delete = shop.main().prepareStatement("delete from dolt_branches b where b.name = ?")) {
+			delete.setString(1, "f");
+			assertThat(delete.executeUpdate()).isOne();
+		}
+		shop.main().commit();
+		assertThat(shop.query("SELECT name, latest_commit_message FROM dolt_branches")).containsExactly("main first",
+				"x first", "y Initialize data repository");
+	}
+
+}
