@@ -69,6 +69,8 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 
 	private @Nullable Savepoint lastCommit;
 
+	private boolean ownsChangeLog;
+
 	/**
 	 * Create a database without a connection.
 	 */
@@ -254,6 +256,17 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 	 */
 	boolean isLocked() {
 		return this.lastCommit != null;
+	}
+
+	/**
+	 * Return whether this connection has set the row of the lock table.
+	 */
+	boolean ownsChangeLog() {
+		return this.ownsChangeLog;
+	}
+
+	void ownsChangeLog(boolean owns) {
+		this.ownsChangeLog = owns;
 	}
 
 	/**

@@ -38,6 +38,15 @@ public class DqliteLockService extends StandardLockService {
 		return (DqliteDatabase) this.database;
 	}
 
+	/**
+	 * Ask the database. Any update that ends in this JVM discards all lock services, and
+	 * Liquibase would not release a lock that the next service knows nothing of.
+	 */
+	@Override
+	public boolean hasChangeLogLock() {
+		return dqlite().ownsChangeLog();
+	}
+
 	@Override
 	public void waitForLock() throws LockException {
 		long end = System.nanoTime() + Duration.ofMinutes(getChangeLogLockWaitTime()).toNanos();
@@ -101,9 +110,10 @@ public class DqliteLockService extends StandardLockService {
 
 	@Override
 	public boolean acquireLock() throws LockException {
-		if (this.hasChangeLogLock) {
+		if (hasChangeLogLock()) {
 			return true;
 		}
+		this.hasChangeLogLock = false;
 		try {
 			if (!dqlite().lock()) {
 				return false;
@@ -113,6 +123,7 @@ public class DqliteLockService extends StandardLockService {
 				return super.acquireLock();
 			}
 			finally {
+				dqlite().ownsChangeLog(this.hasChangeLogLock);
 				if (!this.hasChangeLogLock) {
 					dqlite().mayIdle(false);
 					dqlite().unlock();
@@ -136,6 +147,7 @@ public class DqliteLockService extends StandardLockService {
 			commitAndRelease();
 		}
 		finally {
+			dqlite().ownsChangeLog(false);
 			endIdling();
 		}
 	}

@@ -11,7 +11,9 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.testing.JavaProcess;
 import liquibase.Scope;
+import liquibase.database.Database;
 import liquibase.exception.LiquibaseException;
+import liquibase.lockservice.LockServiceFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -73,6 +75,14 @@ class ChangeLogLockTests {
 	}
 
 	@Test
+	void lockIsReleasedAfterAnotherThreadHasEndedItsUpdate() throws Exception {
+		this.database.changeSet("id: 1", "- customChange: {class: " + EndOfOtherUpdate.class.getName() + "}\n")
+			.update();
+		assertThat(this.database.query("select LOCKED from DATABASECHANGELOGLOCK")).containsExactly("0");
+		assertThat(this.database.query("select id from DATABASECHANGELOG")).containsExactly("1");
+	}
+
+	@Test
 	void failureRollsBackOnlyItsChangeSet() throws Exception {
 		this.database.changeSet("id: 1", "- sql: {sql: 'create table one (id int)'}\n")
 			.changeSet("id: 2",
@@ -124,6 +134,18 @@ class ChangeLogLockTests {
 		try (PrintWriter output = new PrintWriter(new FileOutputStream(FileDescriptor.out))) {
 			output.println(line);
 		}
+	}
+
+	/**
+	 * Does what Liquibase does at the end of every update.
+	 */
+	public static class EndOfOtherUpdate extends Interruption {
+
+		@Override
+		public void execute(Database database) {
+			LockServiceFactory.getInstance().resetAll();
+		}
+
 	}
 
 }
