@@ -80,6 +80,7 @@
 		<!-- the newest that runs on Java 17 -->
 		<jooq.version>3.19.40</jooq.version>
 		<jobrunr.version>8.7.0</jobrunr.version>
+		<shedlock.version>7.10.1</shedlock.version>
 		<archunit.version>1.5.1</archunit.version>
 		<!-- the newest that runs on Java 17 -->
 		<checkstyle.version>12.3.1</checkstyle.version>

@@ -105,6 +105,18 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
+			<groupId>net.javacrumbs.shedlock</groupId>
+			<artifactId>shedlock-provider-jdbc-template</artifactId>
+			<version>${shedlock.version}</version>
+			<optional>true</optional>
+			<exclusions>
+				<exclusion>
+					<groupId>net.javacrumbs.shedlock</groupId>
+					<artifactId>shedlock-test-support-jdbc</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
 			<groupId>org.jobrunr</groupId>
 			<artifactId>jobrunr-spring-boot-4-starter</artifactId>
 			<optional>true</optional>

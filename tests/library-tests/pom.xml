@@ -24,7 +24,6 @@
 		<spring-ai.version>2.0.2</spring-ai.version>
 		<spring-modulith.version>2.1.1</spring-modulith.version>
 		<db-scheduler.version>16.12.0</db-scheduler.version>
-		<shedlock.version>7.10.1</shedlock.version>
 	</properties>
 
 	<dependencies>
@@ -140,6 +139,12 @@
 		<dependency>
 			<groupId>org.hibernate.orm</groupId>
 			<artifactId>hibernate-envers</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.modulith</groupId>
+			<artifactId>spring-modulith-events-jdbc</artifactId>
+			<version>${spring-modulith.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

@@ -23,7 +23,8 @@ import static org.awaitility.Awaitility.await;
 /**
  * Spring Modulith with JPA: an event whose listener has failed is not lost.
  */
-@LibraryTest({ "libraries=org.springframework.modulith,hibernate,jackson", "spring.jpa.hibernate.ddl-auto=create" })
+@LibraryTest({ "libraries=org.springframework.modulith,hibernate,jackson", "spring.jpa.hibernate.ddl-auto=create",
+		"spring.autoconfigure.exclude=org.springframework.modulith.events.jdbc.JdbcEventPublicationAutoConfiguration" })
 class ModulithJpaTests {
 
 	private static final List<String> attempts = new CopyOnWriteArrayList<>();
