@@ -1,18 +1,25 @@
 package io.github.dqlite4j.tool.backup;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 
+import io.github.dqlite4j.client.backup.DatabaseBackup;
+import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.testing.Fixtures;
 import io.github.dqlite4j.testing.ReleasedData;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.testing.Content;
 import io.github.dqlite4j.tool.testing.TestNode;
 import io.github.dqlite4j.tool.testing.Tool;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that the backups of all releases are restored whole.
@@ -34,6 +41,36 @@ class ReleasedBackupTests {
 		if (release.equals(Fixtures.FIRST_RELEASE)) {
 			ReleasedData.verifyBoundedSequences(node.url(release));
 		}
+	}
+
+	@ParameterizedTest
+	@MethodSource("io.github.dqlite4j.testing.Fixtures#laterReleases")
+	@Tag("slow")
+	void backsUpAndRestoresTheVersionsOfARelease(String release, @TempDir Path data) throws Exception {
+		Path file = this.directory.resolve("shop.db");
+		try (DqliteNode old = DqliteNode.builder(Fixtures.unpack(release, "versions", data)).diskReserve(0).start()) {
+			Tool.run("backup", "-n", old.address(), "-d", "shop", file.toString()).ok();
+		}
+		String url = node.url("shop" + release);
+		Tool.run("restore", "--url", url, file.toString()).ok();
+		verifyShop(new VersionedContent(url));
+
+		// what the release itself would have written
+		Files.delete(DatabaseBackup.branchesOf(file));
+		assertThat(Tool.run("restore", "--url", url, file.toString(), "--force").ok().err())
+			.contains("only the main branch is restored");
+		VersionedContent shop = new VersionedContent(url);
+		assertThat(shop.branches()).containsExactly("main");
+		assertThat(shop.query("main", "SELECT message FROM dolt_log")).startsWith("Dearer", "First");
+	}
+
+	private static void verifyShop(VersionedContent shop) throws SQLException {
+		assertThat(shop.branches()).containsExactly("draft", "main", "spring");
+		assertThat(shop.tags()).containsExactly("offer", "v1");
+		assertThat(shop.query("draft", "SELECT * FROM product")).containsExactly("1 tea 10", "2 brown rice 20");
+		assertThat(shop.query("main", "SELECT * FROM product AS OF 'v1'")).containsOnly("1 tea 10", "2 rice 20");
+		shop.run("main", "CALL dolt_conflicts_resolve('--theirs', 'product')");
+		assertThat(shop.query("main", "SELECT * FROM product")).containsExactly("1 tea 9", "2 rice 20", "3 salt 5");
 	}
 
 	@Test

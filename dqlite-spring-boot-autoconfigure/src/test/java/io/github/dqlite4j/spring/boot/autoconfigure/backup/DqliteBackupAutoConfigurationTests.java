@@ -10,6 +10,8 @@ import java.util.Objects;
 
 import javax.sql.DataSource;
 
+import io.github.dqlite4j.client.backup.DatabaseBackup;
+import io.github.dqlite4j.client.backup.internal.BranchArchive;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException;
@@ -17,6 +19,8 @@ import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfigur
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -98,6 +102,29 @@ class DqliteBackupAutoConfigurationTests {
 					assertThat(health.getDetails()).containsEntry("taken", 1L).containsKeys("newest", "file", "size");
 				});
 		});
+	}
+
+	@Test
+	@Tag("slow")
+	void scheduledBackupHasBranchesAndTags() throws Exception {
+		try (DqliteNode node = DqliteNode.builder(this.directory.resolve("data")).start();
+				Connection connection = DriverManager
+					.getConnection("jdbc:dqlite://" + node.address() + "/app?versions=true")) {
+			Sql.execute(connection, "CREATE TABLE note (text TEXT)", "CALL dolt_commit('-Am', 'first')",
+					"CALL dolt_tag('v1')", "CALL dolt_checkout('-b', 'draft')", "INSERT INTO note VALUES ('draft')");
+		}
+		embedded()
+			.withPropertyValues("spring.datasource.dqlite.backup.schedule=1h",
+					"spring.datasource.dqlite.versions.enabled=true")
+			.run((context) -> {
+				ScheduledBackup backup = context.getBean(ScheduledBackup.class);
+				await().atMost(DEADLINE).until(() -> backup.status().successes() == 1);
+				BranchArchive archive = BranchArchive.unpack(
+						DatabaseBackup.branchesOf(Objects.requireNonNull(backup.status().lastFile())), this.directory);
+				assertThat(Sql.rows("jdbc:sqlite:" + archive.registry(), "SELECT name FROM tag")).containsExactly("v1");
+				assertThat(Sql.rows("jdbc:sqlite:" + archive.branches().get(1), "SELECT text FROM note"))
+					.containsExactly("draft");
+			});
 	}
 
 	@Test

@@ -81,8 +81,8 @@ class ScheduledBackupTests {
 	@Test
 	void keepsTheNewestBackupsAndOtherFiles() throws IOException {
 		for (String name : List.of("app-20261118T030000Z.db", "app-20261118T030000Z.db-sequences",
-				"app-20261119T030000Z.db", "app-20261120T030000Z.db", "other-20261101T030000Z.db", "app-old.db",
-				"app-20261101T030000Z.db.bak", "notes.txt")) {
+				"app-20261118T030000Z.db-branches.zip", "app-20261119T030000Z.db", "app-20261120T030000Z.db",
+				"other-20261101T030000Z.db", "app-old.db", "app-20261101T030000Z.db.bak", "notes.txt")) {
 			Files.createFile(this.directory.resolve(name));
 		}
 		backup("1h", 2).tick();
