@@ -1,5 +1,8 @@
 package io.github.dqlite4j.sample;
 
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.test.web.servlet.client.RestTestClient;
@@ -211,7 +215,44 @@ class VersionsApiTests {
 	}
 
 	@Test
+	void headerIsReadInAllUsualEncodings(@LocalServerPort int port) throws IOException {
+		String name = "grün+" + this.id;
+		String percent = "a%20b" + this.id;
+		for (String each : List.of(name, percent)) {
+			post(MAIN, "branches", Map.of("name", each)).expectStatus().isCreated();
+			change(each, "Tim", "Sample", "Tester");
+		}
+		for (byte[] header : List.of(name.getBytes(StandardCharsets.UTF_8), name.getBytes(StandardCharsets.ISO_8859_1),
+				name.replace("ü", "%C3%BC").getBytes(StandardCharsets.US_ASCII),
+				percent.getBytes(StandardCharsets.US_ASCII))) {
+			assertThat(send(port, header)).startsWith("HTTP/1.1 200")
+				.containsOnlyOnce("Vary: X-Branch")
+				.endsWith("Tim");
+		}
+		for (String unknown : List.of("a%00b", "100%", "%FF")) {
+			assertThat(send(port, unknown.getBytes(StandardCharsets.US_ASCII))).startsWith("HTTP/1.1 404")
+				.contains("Vary: X-Branch");
+		}
+		this.api.get("/api/employees/{id}", this.id).expectHeader().valueEquals("Vary", "X-Branch");
+	}
+
+	/**
+	 * Uses a socket, because clients would encode the header themselves.
+	 */
+	private String send(int port, byte[] header) throws IOException {
+		try (Socket socket = new Socket("127.0.0.1", port)) {
+			OutputStream out = socket.getOutputStream();
+			out.write(
+					("GET /test/callable/" + this.id + " HTTP/1.0\r\nX-Branch: ").getBytes(StandardCharsets.US_ASCII));
+			out.write(header);
+			out.write("\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+			return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+		}
+	}
+
+	@Test
 	void unknownBranchIsNotFound() {
+		this.api.get("/api/employees?branch={branch}", "a\0b").expectStatus().isNotFound();
 		this.api.get("/api/employees?branch={branch}", "autumn")
 			.expectStatus()
 			.isNotFound()

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.versions;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
@@ -17,9 +18,9 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.json.JsonWriter;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.InvalidDataAccessApiUsageException;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
-import org.springframework.util.StringUtils;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.context.request.async.CallableProcessingInterceptor;
 import org.springframework.web.context.request.async.WebAsyncUtils;
@@ -29,6 +30,8 @@ import org.springframework.web.filter.OncePerRequestFilter;
  * Selects the branch for a request by a header or parameter.
  */
 final class BranchFilter extends OncePerRequestFilter {
+
+	private static final String SELECTED = BranchFilter.class.getName() + ".branch";
 
 	private final ObjectProvider<VersionsTemplate> versions;
 
@@ -54,16 +57,22 @@ final class BranchFilter extends OncePerRequestFilter {
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
-		String branch = branch(request);
-		if (branch == null) {
+		if (this.header != null && !isAsyncDispatch(request)) {
+			// also without the header: a cache must not use this response for a branch
+			response.addHeader(HttpHeaders.VARY, this.header);
+		}
+		List<String> names = names(request);
+		String branch = names.isEmpty() ? null : find(names, request);
+		if (names.isEmpty()) {
 			chain.doFilter(request, response);
 		}
-		else if (!isAsyncDispatch(request) && !exists(branch)) {
+		else if (branch == null) {
+			String detail = "There is no branch '" + names.get(names.size() - 1) + "'";
 			response.setStatus(HttpStatus.NOT_FOUND.value());
 			response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
 			response.getOutputStream()
 				.write(JsonWriter.standard()
-					.write(Map.of("status", 404, "title", "Not Found", "detail", "There is no branch '" + branch + "'"))
+					.write(Map.of("status", 404, "title", "Not Found", "detail", detail))
 					.toByteArray());
 		}
 		else {
@@ -79,15 +88,36 @@ final class BranchFilter extends OncePerRequestFilter {
 		}
 	}
 
-	private @Nullable String branch(HttpServletRequest request) {
-		String branch = (this.header != null) ? request.getHeader(this.header) : null;
-		if (branch == null && this.parameter != null) {
-			branch = request.getParameter(this.parameter);
+	/**
+	 * Return the names that a request can mean, or none for the main branch.
+	 */
+	private List<String> names(HttpServletRequest request) {
+		String value = (this.header != null) ? request.getHeader(this.header) : null;
+		if (value != null) {
+			return selectsAnother(value) ? HeaderText.readings(value) : List.of();
 		}
-		return (StringUtils.hasLength(branch) && !branch.equals(Versions.MAIN)) ? branch : null;
+		String name = (this.parameter != null) ? request.getParameter(this.parameter) : null;
+		return (name != null && selectsAnother(name)) ? List.of(name) : List.of();
+	}
+
+	private static boolean selectsAnother(String branch) {
+		return !branch.isEmpty() && !branch.equals(Versions.MAIN);
+	}
+
+	private @Nullable String find(List<String> names, HttpServletRequest request) {
+		if (isAsyncDispatch(request)) {
+			return (request.getAttribute(SELECTED) instanceof String selected) ? selected : names.get(0);
+		}
+		String branch = names.stream().filter(this::exists).findFirst().orElse(null);
+		request.setAttribute(SELECTED, branch);
+		return branch;
 	}
 
 	private boolean exists(String branch) {
+		if (branch.indexOf('\0') >= 0) {
+			// the database can't store this character, and would refuse the query
+			return false;
+		}
 		try {
 			return this.versions.getObject().execute((current) -> {
 				current.connect(branch, null).close();
