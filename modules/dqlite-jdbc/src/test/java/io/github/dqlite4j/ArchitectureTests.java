@@ -60,8 +60,9 @@ class ArchitectureTests {
 			Map.entry("jdbc.internal.syntax", "jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.columns",
 					"jdbc.type jdbc.sql jdbc.metadata jdbc.internal.values jdbc.internal.syntax"),
+			Map.entry("jdbc.internal.functions", "jdbc.type jdbc.internal.text jdbc.internal.syntax"),
 			Map.entry("jdbc.internal.translation",
-					"jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.values jdbc.internal.syntax "
+					"jdbc.internal.functions jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.values jdbc.internal.syntax "
 							+ "jdbc.internal.columns"),
 			Map.entry("jdbc.internal.schema", "jdbc.sql"),
 			Map.entry("jdbc.internal.hook", "client jdbc.type jdbc.sql jdbc.internal.text"),

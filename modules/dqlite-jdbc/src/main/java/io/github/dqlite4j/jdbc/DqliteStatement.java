@@ -18,6 +18,7 @@ import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.translation.Generation;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.sql.ForeignSql;
@@ -140,7 +141,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 					Translations.Translated translated = null;
 					try {
 						translated = this.connection.translations().of(statement, arguments, deadline);
-						this.results.add(runOne(translated, translated.bind(arguments), deadline));
+						this.results.add(runOne(translated, arguments, deadline));
 					}
 					catch (SQLException ex) {
 						this.connection.translations().recover(ex, translated, attempts);
@@ -191,7 +192,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	private boolean defineTogether(List<SqlStatement> statements, Deadline deadline) throws SQLException {
 		List<SqlStatement> translated = new ArrayList<>();
 		for (SqlStatement statement : statements) {
-			if (statement.kind() != StatementKind.DEFINITION || Translator.definesByQuery(statement)
+			if (statement.kind() != StatementKind.DEFINITION || Translator.needsTables(statement)
 					|| !this.connection.executor().transaction().isBegun() || SchemaStatements.concerns(statement)
 					|| this.connection.hookFor(statement) != null) {
 				return false;
@@ -256,6 +257,16 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 		}
 	}
 
+	private StatementResult runOne(Translations.Translated translated, @Nullable Object[] arguments, Deadline deadline)
+			throws SQLException {
+		if (translated.translation().generation().steps().isEmpty()) {
+			return runOne(translated, translated.bind(arguments), deadline);
+		}
+		return this.connection.sequences()
+			.values()
+			.run(translated, arguments, deadline, (parameters) -> runOne(translated, parameters, deadline));
+	}
+
 	private StatementResult runOne(Translations.Translated translated, Parameters parameters, Deadline deadline)
 			throws SQLException {
 		SqlStatement statement = translated.statement();
@@ -270,10 +281,14 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 				return StatementResult.of(0);
 			}
 			case SEQUENCE_QUERY -> {
-				return StatementResult.of(open(null, this.connection.sequences().query(statement, parameters, deadline),
-						getLargeMaxRows()));
+				return StatementResult
+					.of(open(null, this.connection.sequences().values().query(statement, parameters, deadline),
+							getLargeMaxRows()));
 			}
 			default -> {
+				Generation generation = translated.translation().generation();
+				this.connection.sequences().values().inserted(generation, null);
+				this.generatedKeys.useByDefault(generation.keys());
 				if (statement.kind().returnsRows()
 						&& !(this.generatedKeys.areReturned() && statement.kind().writes())) {
 					Translation query = statement.kind().readsTables() ? translated.translation() : null;
@@ -292,6 +307,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 				if (statement.kind() == StatementKind.DEFINITION) {
 					this.connection.origins().clear();
 				}
+				this.connection.sequences().values().inserted(generation, result);
 				this.generatedKeys.add(result);
 				executor.keysRead(this.generatedKeys.areRequested() ? 1 : 0);
 				return StatementResult.of(statement.kind().countsRows() ? result.rowsAffected() : 0);

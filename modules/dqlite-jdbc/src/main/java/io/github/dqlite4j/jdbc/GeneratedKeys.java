@@ -116,6 +116,16 @@ final class GeneratedKeys {
 	}
 
 	/**
+	 * Return some columns instead of the rowid, unless others were requested.
+	 * @param columns the columns whose values a sequence or a default generates
+	 */
+	void useByDefault(List<String> columns) {
+		if (this.requested && this.columnNames.isEmpty() && this.columnIndexes.isEmpty()) {
+			this.columnNames = columns;
+		}
+	}
+
+	/**
 	 * Return the statement to run instead, so that it returns the keys.
 	 * @param statement the original statement
 	 * @param connection the connection that runs it

@@ -14,6 +14,7 @@ import io.github.dqlite4j.jdbc.execution.RewrittenBatch;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.columns.TypedText;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.translation.Generation;
 import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.MultiRowInsert;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -70,11 +71,21 @@ final class PreparedBatch {
 			Translations.Translated translated = null;
 			try {
 				translated = translations.of(original, typical, deadline);
+				SequenceValues sequences = this.connection.sequences().values();
+				Generation generation = translated.translation().generation();
+				if (generation.asksDatabase() && executions.size() > 1) {
+					return runInTurn(original, executions, deadline);
+				}
+				if (generation.asksDatabase()) {
+					this.executor.prepareContext(translated.statement(), deadline);
+				}
 				List<Parameters> values = new ArrayList<>(executions.size());
 				for (@Nullable
 				Object[] arguments : executions) {
-					values.add(translated.bind(arguments));
+					values.add(sequences.bind(translated, arguments, deadline));
 				}
+				sequences.inserted(generation, null);
+				this.keys.useByDefault(generation.keys());
 				this.statement = translated.statement();
 				return run(values, deadline);
 			}
@@ -86,6 +97,25 @@ final class PreparedBatch {
 				translations.recover(ex, translated, attempts);
 			}
 		}
+	}
+
+	/**
+	 * Run executions that count their rows for a sequence, each after the one before it.
+	 */
+	private long[] runInTurn(SqlStatement original, List<@Nullable Object[]> executions, Deadline deadline)
+			throws SQLException {
+		long[] counts = new long[executions.size()];
+		Arrays.fill(counts, Statement.EXECUTE_FAILED);
+		for (int i = 0; i < counts.length; i++) {
+			try {
+				counts[i] = new PreparedBatch(this.connection, original, this.keys)
+					.translateAndRun(executions.subList(i, i + 1), deadline)[0];
+			}
+			catch (SQLException ex) {
+				throw RewrittenBatch.failed(counts, ex);
+			}
+		}
+		return counts;
 	}
 
 	/**

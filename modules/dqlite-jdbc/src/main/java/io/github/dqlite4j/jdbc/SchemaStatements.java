@@ -175,7 +175,8 @@ final class SchemaStatements implements SchemaSession {
 			try {
 				translated = strict ? translations.strictly(statement, this.deadline)
 						: translations.of(statement, NO_ARGUMENTS, this.deadline);
-				send(translated.statement(), translated.bind(NO_ARGUMENTS));
+				send(translated.statement(),
+						this.connection.sequences().values().bind(translated, NO_ARGUMENTS, this.deadline));
 				return;
 			}
 			catch (SQLException ex) {

@@ -129,19 +129,28 @@ final class SequenceCounters {
 	}
 
 	/**
-	 * Take the next value.
+	 * Take the next values. Several do not cycle.
 	 * @param sequence the definition
+	 * @param count their number
 	 * @param deadline when to give up
-	 * @return a value that the counter returns only once, unless the sequence cycles
+	 * @return the last one. The counter returns each only once, unless the sequence
+	 * cycles
 	 * @throws SQLException if no value can be taken; 2200H at the end of the sequence
 	 */
-	long next(SequenceDefinition sequence, Deadline deadline) throws SQLException {
-		long increment = sequence.increment();
+	long next(SequenceDefinition sequence, long count, Deadline deadline) throws SQLException {
+		BigInteger all = BigInteger.valueOf(sequence.increment()).multiply(BigInteger.valueOf(count));
+		if (all.bitLength() >= Long.SIZE) {
+			throw SqlExceptions.data("The sequence \"" + sequence.name() + "\" does not have " + count
+					+ " values: use ALTER SEQUENCE with a smaller INCREMENT", "2200H");
+		}
+		long increment = all.longValue();
 		boolean up = increment > 0;
 		long end = up ? sequence.maximum() : sequence.minimum();
+		Long first = stepBefore(sequence.firstValue(), sequence.increment() - increment);
+		boolean fits = count == 1 || first != null && (up ? first <= end : first >= end);
 		Response.Result result = execute((up ? ASCEND : DESCEND).replace("#", sequence.generation()),
-				Parameters.of(sequence.firstValue(), increment, up ? sequence.minimum() : sequence.maximum(), end,
-						stepBefore(end, increment), sequence.cycles() ? 1L : 0L,
+				Parameters.of(fits ? first : null, increment, up ? sequence.minimum() : sequence.maximum(), end,
+						stepBefore(end, increment), (sequence.cycles() && count == 1) ? 1L : 0L,
 						stepBefore(up ? Long.MAX_VALUE : Long.MIN_VALUE, increment)),
 				deadline);
 		if (result.rowsAffected() == 0) {

@@ -5,26 +5,21 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.SequenceDefinition;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.SequenceCommand.Clause;
 import io.github.dqlite4j.jdbc.SequenceCommand.Verb;
+import io.github.dqlite4j.jdbc.execution.IdentityCounters;
 import io.github.dqlite4j.jdbc.sql.GeneratedIds;
-import io.github.dqlite4j.jdbc.sql.NextValue;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
-import io.github.dqlite4j.protocol.RowsEncoder;
 import io.github.dqlite4j.protocol.ValueType;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,62 +40,25 @@ final class SequenceStatements {
 
 	private final DqliteConnection connection;
 
-	/**
-	 * The values that this connection took last, by generation.
-	 */
-	private final Map<String, Long> taken = new HashMap<>();
+	private final SequenceValues values;
 
 	private @Nullable SequenceCounters counters;
 
 	SequenceStatements(DqliteConnection connection) {
 		this.connection = connection;
+		this.values = new SequenceValues(connection, this);
+	}
+
+	SequenceValues values() {
+		return this.values;
 	}
 
 	/**
-	 * Take the next value of a sequence, or repeat the one that this connection took
-	 * last.
-	 * @param statement a statement of the kind {@link StatementKind#SEQUENCE_QUERY}
-	 * @param parameters the parameter values
-	 * @param deadline when to give up
-	 * @return a result with one row
-	 * @throws SQLException if the sequence does not exist (42P01), has reached its end
-	 * (2200H), or has no counter or no value to repeat (55000)
+	 * Take several values, and return the last one.
 	 */
-	RowStream query(SqlStatement statement, Parameters parameters, Deadline deadline) throws SQLException {
-		NextValue query = NextValue.parse(statement.sql());
-		if (query == null) {
-			throw new IllegalStateException(statement.sql());
-		}
-		String text = (query.sequence() != null) ? query.sequence() : String.valueOf(parameters.value(0));
-		SqlTokens tokens = new SqlTokens(text);
-		String name = tokens.takeQualifiedName();
-		if (name.isEmpty() || !tokens.isAtEnd()) {
-			throw SqlExceptions.syntax("'" + text + "' is not the name of a sequence: put it in double quotes if it "
-					+ "has other characters than letters, digits and underscores", "42602");
-		}
-		SequenceDefinition sequence = find(name, deadline);
-		if (sequence == null) {
-			throw missing(name);
-		}
-		List<@Nullable Object[]> rows = new ArrayList<>();
-		rows.add(new Object[] { query.repeats() ? current(sequence) : next(sequence, deadline) });
-		return RowStream.of(RowsEncoder.encode(List.of(query.label()), rows));
-	}
-
-	private long current(SequenceDefinition sequence) throws SQLException {
-		Long value = this.taken.get(sequence.generation());
-		if (value == null) {
-			throw SqlExceptions.state("This connection has not taken a value of the sequence \"" + sequence.name()
-					+ "\" yet: call nextval before currval, on the same connection", "55000");
-		}
-		return value;
-	}
-
-	private long next(SequenceDefinition sequence, Deadline deadline) throws SQLException {
+	long take(SequenceDefinition sequence, long count, Deadline deadline) throws SQLException {
 		try {
-			long value = counters().next(sequence, deadline);
-			this.taken.put(sequence.generation(), value);
-			return value;
+			return counters().next(sequence, count, deadline);
 		}
 		catch (SQLSyntaxErrorException ex) {
 			throw SqlExceptions.state(
@@ -311,7 +269,7 @@ final class SequenceStatements {
 		this.connection.executor().execute(SqlParser.parse(SqlParser.verbatim(sql)).get(0), parameters, deadline);
 	}
 
-	private @Nullable SequenceDefinition find(String name, Deadline deadline) throws SQLException {
+	@Nullable SequenceDefinition find(String name, Deadline deadline) throws SQLException {
 		try {
 			return this.connection.executor().first(FIND, Parameters.of(name), deadline, SequenceDefinition::read);
 		}
@@ -325,7 +283,7 @@ final class SequenceStatements {
 		return SqlExceptions.syntax("The sequence \"" + name + "\" already exists", "42P07");
 	}
 
-	private static SQLException missing(String name) {
+	static SQLException missing(String name) {
 		return SqlExceptions.syntax("There is no sequence \"" + name + "\": create it with CREATE SEQUENCE " + name
 				+ ", for JPA with INCREMENT BY 50", "42P01");
 	}

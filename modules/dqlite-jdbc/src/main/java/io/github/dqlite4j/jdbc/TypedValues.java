@@ -111,6 +111,7 @@ final class TypedValues {
 			return origin;
 		}
 		CatalogType declared = switch (type.kind()) {
+			case BOOLEAN -> CatalogType.BOOLEAN;
 			case DATE -> CatalogType.DATE;
 			case TIME -> CatalogType.TIME;
 			case TIMESTAMP -> CatalogType.TIMESTAMP;

@@ -84,7 +84,7 @@ class AnswerTests {
 
 	static List<Arguments> cases() throws IOException {
 		List<Arguments> cases = new ArrayList<>();
-		for (String file : List.of("decimals", "times", "texts", "statements", "differences")) {
+		for (String file : List.of("decimals", "times", "texts", "functions", "statements", "differences")) {
 			try (InputStream in = AnswerTests.class.getResourceAsStream("/answers/" + file + ".txt")) {
 				for (String text : new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\\R\\R")) {
 					List<String> lines = text.lines().toList();

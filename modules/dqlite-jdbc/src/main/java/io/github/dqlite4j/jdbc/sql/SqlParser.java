@@ -254,7 +254,7 @@ public final class SqlParser {
 				return;
 			}
 			switch (word) {
-				case "SELECT", "VALUES", "INSERT", "REPLACE", "UPDATE", "DELETE" -> {
+				case "SELECT", "VALUES", "INSERT", "REPLACE", "MERGE", "UPDATE", "DELETE" -> {
 					if (this.mainVerb == null && mayBeVerb()) {
 						this.mainVerb = word;
 					}
@@ -336,7 +336,7 @@ public final class SqlParser {
 			return switch (first) {
 				case "SELECT", "VALUES" -> isSequenceQuery() ? StatementKind.SEQUENCE_QUERY : StatementKind.QUERY;
 				case "EXPLAIN" -> StatementKind.QUERY;
-				case "INSERT", "REPLACE", "UPDATE", "DELETE", "WITH" -> manipulation();
+				case "INSERT", "REPLACE", "MERGE", "UPDATE", "DELETE", "WITH" -> manipulation();
 				case "CREATE", "ALTER", "DROP", "ANALYZE", "REINDEX", "VACUUM" ->
 					SEQUENCE.matcher(String.join(" ", this.words)).lookingAt() ? StatementKind.SEQUENCE_DEFINITION
 							: StatementKind.DEFINITION;
@@ -362,7 +362,8 @@ public final class SqlParser {
 			if (this.returning) {
 				return StatementKind.RETURNING;
 			}
-			return (verb.equals("INSERT") || verb.equals("REPLACE")) ? StatementKind.INSERT : StatementKind.UPDATE;
+			return (verb.equals("INSERT") || verb.equals("REPLACE") || verb.equals("MERGE")) ? StatementKind.INSERT
+					: StatementKind.UPDATE;
 		}
 
 	}

@@ -44,7 +44,7 @@ public record SqlToken(String sql, Type type, int start, int end) {
 		PARAMETER,
 
 		/**
-		 * Any other character.
+		 * Any other character, or PostgreSQL's {@code ARRAY[}.
 		 */
 		SYMBOL
 

@@ -14,6 +14,11 @@ public final class SqlTokenizer {
 
 	private static final char BYTE_ORDER_MARK = '\uFEFF';
 
+	/**
+	 * One symbol, because its bracket would otherwise begin a quoted name.
+	 */
+	private static final String ARRAY = "ARRAY[";
+
 	private final String sql;
 
 	private int position;
@@ -151,6 +156,10 @@ public final class SqlTokenizer {
 				this.position++;
 			}
 			return SqlToken.Type.NUMBER;
+		}
+		if ((c == 'a' || c == 'A') && this.sql.regionMatches(true, this.position, ARRAY, 0, ARRAY.length())) {
+			this.position += ARRAY.length();
+			return SqlToken.Type.SYMBOL;
 		}
 		if (isWordPart(c)) {
 			skipWord();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class StandardSql {
 
 	private static final Set<String> BEHIND_TARGET = Set.of("SET", "WHERE", "INDEXED", "NOT", "FROM", "ORDER", "LIMIT",
-			"RETURNING");
+			"RETURNING", "USING");
 
 	private static final Set<String> SELECT = Set.of("SELECT");
 
@@ -96,7 +96,7 @@ final class StandardSql {
 				&& (this.tokens.isAtEnd() || this.tokens.isAny(BEHIND_TARGET))) {
 			replace(end, end, " AS");
 		}
-		while (this.tokens.skip("SET") || this.tokens.skip(',')) {
+		for (boolean more = this.tokens.skip("SET"); more; more = this.tokens.skip(',')) {
 			int start = this.tokens.start();
 			this.tokens.takeName();
 			if (this.tokens.skip('.')) {

@@ -5,14 +5,20 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
 import io.github.dqlite4j.jdbc.sql.EnumColumn;
+import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.sql.StoredDefault;
 import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import io.github.dqlite4j.jdbc.sql.TimeTrigger;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +40,15 @@ public final class Table {
 
 	private final boolean hasRowid;
 
+	/**
+	 * The columns of the unique keys by their names, also by those that PostgreSQL gives.
+	 */
+	private final Map<String, List<String>> namedKeys = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+	private List<String> primaryKey = List.of();
+
+	private @Nullable Column counted;
+
 	private final List<TimeTrigger> timeTriggers = new ArrayList<>();
 
 	/**
@@ -44,12 +59,14 @@ public final class Table {
 	 * @throws SQLException if one exceeds the limits of the parser
 	 */
 	public Table(String definition, List<String> indexDefinitions) throws SQLException {
-		this.view = (StatementParser.parse(definition) instanceof Statement.Derived derived) ? derived : null;
+		this.view = (StatementParser.parse(definition) instanceof Statement.Derived derived)
+				? WrittenView.restore(definition, derived) : null;
 		TableDefinition table = TableDefinition.parse(definition);
 		this.name = table.name();
 		this.hasRowid = !table.withoutRowid();
 		List<List<String>> keys = new ArrayList<>();
 		table.keys().forEach((key) -> keys.add(key.columns()));
+		table.keys().forEach(this::noteKey);
 		for (String sql : indexDefinitions) {
 			TimeTrigger trigger = TimeTrigger.parse(sql);
 			if (trigger != null) {
@@ -57,13 +74,45 @@ public final class Table {
 			}
 			else if (StatementParser.parse(sql) instanceof Statement.Index index) {
 				this.indexes.add(index);
-				keys.add(index.terms().stream().map(this::noteTerm).toList());
+				List<String> terms = index.terms().stream().map(this::noteTerm).toList();
+				keys.add(terms);
+				if (index.unique() && index.where() == null && !terms.contains("")) {
+					this.namedKeys.put(index.name(), terms);
+				}
 			}
 		}
 		SqlTokens start = new SqlTokens(definition);
 		if (!start.skip("CREATE", "VIRTUAL") && !start.skip("CREATE", "VIEW")) {
 			table.columns().forEach((column) -> this.columns.add(column(definition, table, column, keys)));
+			table.columns()
+				.stream()
+				.filter((column) -> table.isRowid(column) && GeneratedIds.hasCounter(definition))
+				.forEach((column) -> this.counted = column(column.name()));
 		}
+	}
+
+	private void noteKey(TableDefinition.Key key) {
+		this.primaryKey = key.primary() ? key.columns() : this.primaryKey;
+		this.namedKeys.putIfAbsent(
+				this.name + (key.primary() ? "_pkey" : "_" + String.join("_", key.columns()) + "_key"), key.columns());
+		if (key.name() != null) {
+			this.namedKeys.put(key.name(), key.columns());
+		}
+	}
+
+	/**
+	 * Return the columns of a unique key; none if there is no such key.
+	 * @param keyName its name, or {@code null} for the primary key
+	 */
+	public List<String> key(@Nullable String keyName) {
+		return (keyName != null) ? this.namedKeys.getOrDefault(keyName, List.of()) : this.primaryKey;
+	}
+
+	/**
+	 * Return the serial or identity column, for which the engine keeps a counter.
+	 */
+	public @Nullable Column counted() {
+		return this.counted;
 	}
 
 	/**
@@ -96,8 +145,10 @@ public final class Table {
 			.anyMatch((each) -> each.primary() && each.columns().stream().anyMatch(column.name()::equalsIgnoreCase));
 		TableDefinition.Span value = column.defaultValue();
 		return new Column(this.name, column.name(), SqlType.declared(rowid ? "BIGINT" : column.declaredType()),
-				(value != null) ? value.of(sql) : null, column.generated() != null, key && !rowid && !column.notNull(),
-				use, leads, EnumColumn.labels(sql, column), EnumColumn.name(column.declaredType()) != null);
+				(value != null) ? Objects.requireNonNullElse(StoredDefault.original(value.of(sql)), value.of(sql))
+						: null,
+				column.generated() != null, key && !rowid && !column.notNull(), use, leads,
+				EnumColumn.labels(sql, column), EnumColumn.name(column.declaredType()) != null);
 	}
 
 	/**

@@ -8,6 +8,8 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
@@ -28,6 +30,22 @@ public record TimeValue(Object value) {
 	public static final int TIME_LENGTH = 18;
 
 	public static final int TIMESTAMP_LENGTH = 29;
+
+	private static final Pattern END_OF_DAY = Pattern
+		.compile("(?:(\\d{4}-\\d\\d-\\d\\d)[ T])?24:00(?::00(?:\\.0*+)?)?((?:Z|[-+][\\d:]++)?)");
+
+	/**
+	 * Read 24:00 as the next day. Without a date, it is what PostgreSQL's driver makes of
+	 * it.
+	 */
+	public TimeValue {
+		Matcher end = (value instanceof String text && text.contains("24:00")) ? END_OF_DAY.matcher(text) : null;
+		if (end != null && end.matches()) {
+			TemporalText.Parts day = (end.group(1) != null) ? parse(end.group(1)) : null;
+			value = (day != null) ? day.requireDate().plusDays(1) + " 00:00" + end.group(2)
+					: (end.group(1) == null) ? "23:59:59.999999999" + end.group(2) : value;
+		}
+	}
 
 	/**
 	 * Return whether a zone never has an offset.

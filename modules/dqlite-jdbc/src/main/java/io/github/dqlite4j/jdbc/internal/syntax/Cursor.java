@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Cursor {
 
 	private static final List<String> LONG_OPERATORS = List.of("->>", "->", "||", "<=", ">=", "<>", "!=", "==", "<<",
-			">>");
+			">>", "::", "!~~*", "!~~", "!~*", "!~", "~~*", "~~", "~*");
 
 	/**
 	 * Words that are never a name.
@@ -39,12 +39,20 @@ final class Cursor {
 
 	private final ParameterNumbers numbers = new ParameterNumbers();
 
+	private final @Nullable Respelling respelling;
+
 	private int position;
 
 	private int depth;
 
-	Cursor(String sql) {
+	/**
+	 * Start at the beginning of a text.
+	 * @param respelling receives what other databases spell differently; without one,
+	 * that is not understood
+	 */
+	Cursor(String sql, @Nullable Respelling respelling) {
 		this.sql = sql;
+		this.respelling = respelling;
 		this.tokens = SqlTokens.all(sql);
 	}
 
@@ -142,7 +150,7 @@ final class Cursor {
 	}
 
 	void skipOperator(String operator) {
-		this.position += (token().type() == SqlToken.Type.SYMBOL) ? operator.length() : 1;
+		this.position += token().text().equalsIgnoreCase(operator) ? 1 : operator.length();
 	}
 
 	boolean isAtName() {
@@ -176,7 +184,8 @@ final class Cursor {
 
 	@Nullable String alias() {
 		boolean isWindow = is(0, "WINDOW") && is(2, "AS");
-		return (skip("AS") || isAtName() && !NO_ALIAS.contains(operator()) && !isWindow) ? name() : null;
+		return (skip("AS") || isAtName() && !NO_ALIAS.contains(operator()) && !isWindow && !isAtOffset()) ? name()
+				: null;
 	}
 
 	boolean isAtQuery(int ahead) {
@@ -191,6 +200,69 @@ final class Cursor {
 
 	void ascend() {
 		this.depth--;
+	}
+
+	boolean isAtOffset() {
+		return is(0, "OFFSET") && (is(1, SqlToken.Type.NUMBER) || is(1, SqlToken.Type.PARAMETER));
+	}
+
+	boolean is(int ahead, SqlToken.Type type) {
+		SqlToken token = peek(ahead);
+		return token != null && token.type() == type;
+	}
+
+	boolean isText(int ahead) {
+		SqlToken token = peek(ahead);
+		return token != null && token.type() == SqlToken.Type.LITERAL && token.text().startsWith("'");
+	}
+
+	/**
+	 * Return what receives the spelling of another database, which has been met.
+	 */
+	Respelling respelling() {
+		if (this.respelling == null) {
+			throw new NotUnderstoodException();
+		}
+		return this.respelling;
+	}
+
+	boolean hasRespelled(Place place) {
+		return this.respelling != null && this.respelling.changes(place);
+	}
+
+	/**
+	 * Return the text of a place, with its respelled parts.
+	 */
+	String text(Place place) throws SQLException {
+		return respelling().text(place);
+	}
+
+	String text(Expression expression) throws SQLException {
+		return text(expression.place());
+	}
+
+	/**
+	 * Replace the text from an index to the end of the previous token.
+	 */
+	Place respell(int start, String text) {
+		Place place = since(start);
+		respelling().put(place, text);
+		return place;
+	}
+
+	/**
+	 * Add a text behind the previous token.
+	 */
+	void append(String text) {
+		respelling().append(since(this.tokens.get(this.position - 1).start()), text);
+	}
+
+	/**
+	 * Return the refusal of a construct of another database.
+	 */
+	SQLException unsupported(String construct, String remedy) {
+		respelling();
+		return Unsupported.of(construct, remedy);
 	}
 
 }

@@ -24,12 +24,15 @@ final class ExpressionParser {
 
 	private final QueryParser queries;
 
+	private final ForeignExpressions foreign;
+
 	ExpressionParser(Cursor cursor, QueryParser queries) {
 		this.cursor = cursor;
 		this.queries = queries;
+		this.foreign = new ForeignExpressions(cursor, this, queries);
 	}
 
-	private static int precedence(String operator) {
+	private int precedence(String operator) {
 		return switch (operator) {
 			case "OR" -> 1;
 			case "AND" -> 2;
@@ -43,6 +46,10 @@ final class ExpressionParser {
 			case "*", "/", "%" -> 9;
 			case "->", "->>" -> 10;
 			case "COLLATE" -> 11;
+			case "AT" -> (this.cursor.is(1, "TIME") && this.cursor.is(2, "ZONE")) ? 11 : 0;
+			case "SIMILAR" -> this.cursor.is(1, "TO") ? EQUALITY : 0;
+			case "~", "~*", "!~", "!~*", "~~", "~~*", "!~~", "!~~*" -> 6;
+			case "::" -> SIGN + 1;
 			default -> 0;
 		};
 	}
@@ -91,20 +98,49 @@ final class ExpressionParser {
 	private Expression above(int least) throws SQLException {
 		this.cursor.descend();
 		Expression left = operand();
+		int calls = 0;
 		for (String next = this.cursor.operator(); precedence(next) > least; next = this.cursor.operator()) {
+			int precedence = precedence(next);
 			this.cursor.skipOperator(next);
-			left = (precedence(next) == EQUALITY) ? test(left, next) : operation(left, next);
+			left = (precedence == EQUALITY) ? test(left, next) : operation(left, next, precedence);
+			if (left instanceof Expression.Name) {
+				// a respelled operation has become a call around its operand
+				this.cursor.descend();
+				calls++;
+			}
 		}
-		this.cursor.ascend();
+		for (int level = 0; level <= calls; level++) {
+			this.cursor.ascend();
+		}
 		return left;
 	}
 
-	private Expression operation(Expression left, String operator) throws SQLException {
+	/**
+	 * Read an expression that ends before a test such as IN.
+	 */
+	Expression operandOfTest() throws SQLException {
+		return above(EQUALITY);
+	}
+
+	private Expression operation(Expression left, String operator, int precedence) throws SQLException {
+		if (operator.equals("::")) {
+			return this.foreign.cast(left);
+		}
+		if (operator.equals("AT")) {
+			this.cursor.expect("TIME", "ZONE");
+			return this.foreign.inZone(left, above(precedence));
+		}
+		if (operator.contains("~")) {
+			return this.foreign.match(left, operator, above(precedence));
+		}
+		if (this.foreign.isAtQuantifier()) {
+			return this.foreign.quantified(left, operator);
+		}
 		if (operator.equals("COLLATE")) {
 			this.cursor.name();
 			return new Expression.Unary(from(left), operator, left);
 		}
-		Expression right = above(precedence(operator));
+		Expression right = above(precedence);
 		// both engines take the whole concatenation as the document
 		Cursor.require(!(operator.equals("||") && right instanceof Expression.Binary binary
 				&& binary.operator().startsWith("->")));
@@ -127,7 +163,14 @@ final class ExpressionParser {
 				Expression high = above(EQUALITY);
 				yield new Expression.Between(from(left), left, negated, low, high);
 			}
+			case "SIMILAR" -> {
+				this.cursor.expect("TO");
+				yield this.foreign.similar(left, negated, above(EQUALITY));
+			}
 			case "LIKE", "ILIKE", "GLOB", "MATCH", "REGEXP" -> {
+				if (this.foreign.isAtQuantifier()) {
+					yield this.foreign.quantified(left, (negated ? "NOT " : "") + operator);
+				}
 				Expression pattern = above(EQUALITY);
 				Expression escape = this.cursor.skip("ESCAPE") ? above(EQUALITY) : null;
 				yield new Expression.Like(from(left), left, negated, operator, pattern, escape);
@@ -135,6 +178,9 @@ final class ExpressionParser {
 			default -> {
 				Cursor.require(!negated);
 				String spelling = equality(operator);
+				if (this.foreign.isAtQuantifier()) {
+					yield this.foreign.quantified(left, spelling);
+				}
 				Expression right = above(EQUALITY);
 				yield new Expression.Binary(from(left), left, spelling, right);
 			}
@@ -172,7 +218,14 @@ final class ExpressionParser {
 			case "CASE" -> {
 				return choice();
 			}
+			case "DEFAULT" -> {
+				return new Expression.Name(this.cursor.since(this.cursor.take().start()), null, word);
+			}
 			default -> {
+				Expression respelled = this.foreign.operand(word);
+				if (respelled != null) {
+					return respelled;
+				}
 				return (word.equals("CAST") && this.cursor.is(1, '(')) ? cast() : simple(token);
 			}
 		}
@@ -267,8 +320,15 @@ final class ExpressionParser {
 	}
 
 	private Expression call(int start, String name) throws SQLException {
+		Expression respelled = this.foreign.call(start, name);
+		if (respelled != null) {
+			return respelled;
+		}
 		boolean distinct = !this.cursor.skip("ALL") && this.cursor.skip("DISTINCT");
 		List<Expression> arguments = (this.cursor.skip('*') || this.cursor.is(0, ')')) ? List.of() : expressions();
+		if (arguments.size() == 1 && (this.cursor.is(0, "FROM") || this.cursor.is(0, "FOR"))) {
+			return this.foreign.callWithWords(start, name, arguments.get(0));
+		}
 		List<Expression> order = order();
 		this.cursor.expect(')');
 		int argumentsEnd = this.cursor.since(start).end();

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.syntax;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Query.Source;
@@ -19,8 +20,11 @@ final class QueryParser {
 
 	private final ExpressionParser expressions;
 
+	private final ForeignQueries foreign;
+
 	QueryParser(Cursor cursor) {
 		this.cursor = cursor;
+		this.foreign = new ForeignQueries(cursor);
 		this.expressions = new ExpressionParser(cursor, this);
 	}
 
@@ -38,11 +42,11 @@ final class QueryParser {
 	 */
 	Query query(int start, List<Query.CommonTable> with) throws SQLException {
 		this.cursor.descend();
-		List<Query.Part> parts = new ArrayList<>(List.of(part()));
+		List<Query.Part> parts = new ArrayList<>(List.of(part(with.isEmpty())));
 		boolean comparesRows = false;
 		while (this.cursor.skip("UNION") || this.cursor.skip("INTERSECT") || this.cursor.skip("EXCEPT")) {
 			comparesRows |= !this.cursor.skip("ALL");
-			parts.add(part());
+			parts.add(part(false));
 		}
 		List<Expression> order = this.expressions.order();
 		List<Expression> limit = limit();
@@ -51,6 +55,13 @@ final class QueryParser {
 	}
 
 	List<Expression> limit() throws SQLException {
+		if (this.cursor.isAtOffset()) {
+			int start = this.cursor.take().start();
+			Expression offset = this.expressions.expression();
+			String count = this.cursor.skip("LIMIT") ? this.cursor.text(this.expressions.expression()) : "-1";
+			this.cursor.respell(start, "LIMIT " + count + " OFFSET " + this.cursor.text(offset));
+			return List.of(offset);
+		}
 		List<Expression> limit = this.cursor.skip("LIMIT") ? this.expressions.expressions() : List.of();
 		return (!limit.isEmpty() && this.cursor.skip("OFFSET")) ? List.of(limit.get(0), this.expressions.expression())
 				: limit;
@@ -68,6 +79,10 @@ final class QueryParser {
 				this.cursor.skip("NOT");
 				this.cursor.skip("MATERIALIZED");
 				this.cursor.expect('(');
+				if (Set.of("INSERT", "UPDATE", "DELETE").contains(this.cursor.operator())) {
+					throw this.cursor.unsupported(this.cursor.operator() + " inside WITH",
+							"Run it as a statement of its own, and find its rows again by a unique column or currval");
+				}
 				tables.add(new Query.CommonTable(name, columns, query()));
 				this.cursor.expect(')');
 			}
@@ -77,7 +92,19 @@ final class QueryParser {
 		return tables;
 	}
 
-	private Query.Part part() throws SQLException {
+	private Query.Part part(boolean first) throws SQLException {
+		if (this.cursor.is(0, '(')) {
+			int start = this.cursor.take().start();
+			Query query = query();
+			this.cursor.expect(')');
+			boolean last = !Set.of("UNION", "INTERSECT", "EXCEPT", "ORDER", "LIMIT").contains(this.cursor.operator());
+			return this.foreign.unwrap(start, query, first && last);
+		}
+		if (this.cursor.is(0, "VALUE") && this.cursor.is(1, '(')) {
+			this.cursor.respell(this.cursor.take().start(), "VALUES");
+			this.expressions.expressions();
+			return new Query.Values(List.of());
+		}
 		if (this.cursor.skip("VALUES")) {
 			List<Expression.Group> rows = new ArrayList<>();
 			do {
@@ -89,6 +116,9 @@ final class QueryParser {
 		this.cursor.expect("SELECT");
 		boolean distinct = !this.cursor.skip("ALL") && this.cursor.skip("DISTINCT");
 		List<Query.Item> items = items();
+		if (items.size() == 1 && !this.cursor.is(0, "FROM") && !this.cursor.is(0, "WHERE")) {
+			this.foreign.series(items.get(0));
+		}
 		Query.From from = from();
 		Expression where = condition("WHERE");
 		List<Expression> groups = this.cursor.skip("GROUP", "BY") ? this.expressions.expressions() : List.of();
@@ -124,6 +154,9 @@ final class QueryParser {
 			}
 			Expression expression = this.cursor.skip('*') ? null : this.expressions.expression();
 			String name = (expression != null) ? this.cursor.alias() : table;
+			if (expression != null && name == null) {
+				this.foreign.label(expression);
+			}
 			items.add(new Query.Item(this.cursor.since(start), expression, name));
 		}
 		while (this.cursor.skip(','));
@@ -131,9 +164,13 @@ final class QueryParser {
 	}
 
 	Query.From from() throws SQLException {
-		if (!this.cursor.skip("FROM")) {
-			return Query.From.NONE;
-		}
+		return this.cursor.skip("FROM") ? tables() : Query.From.NONE;
+	}
+
+	/**
+	 * Read tables and their joins.
+	 */
+	Query.From tables() throws SQLException {
 		Query.From from = new Query.From(new ArrayList<>(), new ArrayList<>());
 		joins(from);
 		return from;
@@ -152,7 +189,7 @@ final class QueryParser {
 				from.sources().add(source());
 				Cursor.require(from.sources().size() <= Limits.TABLES);
 			}
-			if (!this.cursor.is(1, "CONFLICT") && this.cursor.skip("ON")) {
+			if (!this.cursor.is(1, "CONFLICT") && !this.cursor.is(1, "DUPLICATE") && this.cursor.skip("ON")) {
 				from.conditions().add(this.expressions.expression());
 			}
 			List<String> using = this.cursor.skip("USING") ? this.cursor.names() : List.of();
@@ -169,14 +206,19 @@ final class QueryParser {
 		this.cursor.ascend();
 	}
 
-	private Source source() throws SQLException {
+	Source source() throws SQLException {
 		if (!this.cursor.is(0, '(')) {
 			return table(true);
 		}
 		int start = this.cursor.take().start();
 		Query query = query();
 		this.cursor.expect(')');
-		return new Source(this.cursor.since(start), null, "", this.cursor.alias(), null, query, false, List.of());
+		Place place = this.cursor.since(start);
+		String alias = this.cursor.alias();
+		if (alias != null && this.cursor.is(0, '(')) {
+			this.foreign.nameColumns(start, query, alias);
+		}
+		return new Source(place, null, "", alias, null, query, false, List.of());
 	}
 
 	/**
@@ -198,6 +240,9 @@ final class QueryParser {
 		}
 		Place place = this.cursor.since(start);
 		String alias = (mayBeFunction || this.cursor.is(0, "AS")) ? this.cursor.alias() : null;
+		if (arguments != null && name.equalsIgnoreCase("generate_series")) {
+			this.foreign.series(start, arguments, Objects.requireNonNullElse(alias, name));
+		}
 		if (!this.cursor.skip("NOT", "INDEXED") && this.cursor.skip("INDEXED", "BY")) {
 			this.cursor.name();
 		}

@@ -51,17 +51,27 @@ public final class Splice {
 	 * Return the text with all replacements.
 	 */
 	public String text() throws SQLException {
+		return text(this.whole);
+	}
+
+	/**
+	 * Return a part of the text with the replacements in it.
+	 */
+	public String text(Place part) throws SQLException {
 		this.replacements.sort(Comparator.comparingInt((replacement) -> replacement.getKey().start()));
 		StringBuilder text = new StringBuilder();
-		int copied = this.whole.start();
+		int copied = part.start();
 		for (Map.Entry<Place, String> replacement : this.replacements) {
 			Place place = replacement.getKey();
+			if (place.start() < part.start() || place.end() > part.end()) {
+				continue;
+			}
 			text.append(this.whole.sql(), copied, place.start());
 			append(text, place, replacement.getValue());
 			copied = place.end();
 			Limits.requireProportion(text.length(), this.whole.sql());
 		}
-		return text.append(this.whole.sql(), copied, this.whole.end()).toString();
+		return text.append(this.whole.sql(), copied, part.end()).toString();
 	}
 
 	/**

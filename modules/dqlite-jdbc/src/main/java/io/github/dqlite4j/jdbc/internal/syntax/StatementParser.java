@@ -18,10 +18,17 @@ public final class StatementParser {
 
 	private final ExpressionParser expressions;
 
+	private final ForeignWrites foreign;
+
 	private StatementParser(String sql) {
-		this.cursor = new Cursor(sql);
+		this(sql, null, null);
+	}
+
+	private StatementParser(String sql, @Nullable Respelling respelling, @Nullable TableKeys keys) {
+		this.cursor = new Cursor(sql, respelling);
 		this.queries = new QueryParser(this.cursor);
 		this.expressions = this.queries.expressions();
+		this.foreign = new ForeignWrites(this.cursor, this.queries, keys);
 	}
 
 	/**
@@ -59,7 +66,44 @@ public final class StatementParser {
 		}
 	}
 
-	private Statement statement() throws SQLException {
+	/**
+	 * Return a statement of another database in a spelling that {@link #parse} reads.
+	 * @param keys tells what the statement leaves to its table
+	 * @return the new text, or the same one if it has no such spelling or a mistake
+	 * @throws SQLException if it has a construct that is known and not supported
+	 */
+	public static String respell(String sql, @Nullable TableKeys keys) throws SQLException {
+		return respell(sql, keys, false);
+	}
+
+	/**
+	 * Like {@link #respell(String, TableKeys)}, for an {@link #expression}.
+	 */
+	public static String respellExpression(String sql) throws SQLException {
+		return respell(sql, null, true);
+	}
+
+	private static String respell(String sql, @Nullable TableKeys keys, boolean expression) throws SQLException {
+		try {
+			Respelling respelling = new Respelling();
+			StatementParser parser = new StatementParser(sql, respelling, keys);
+			if (expression) {
+				parser.expressions.expression();
+			}
+			else {
+				parser.statement();
+			}
+			return parser.cursor.isAtEnd() ? respelling.text(new Place(sql, 0, sql.length())) : sql;
+		}
+		catch (NotUnderstoodException ex) {
+			return sql;
+		}
+	}
+
+	/**
+	 * Read a statement. What is respelled has no tree.
+	 */
+	private @Nullable Statement statement() throws SQLException {
 		if (this.cursor.skip("EXPLAIN")) {
 			this.cursor.skip("QUERY", "PLAN");
 		}
@@ -72,14 +116,32 @@ public final class StatementParser {
 			return this.queries.query(start, with);
 		}
 		if (this.cursor.skip("DELETE", "FROM")) {
-			return change(with, this.queries.table(false), List.of());
+			Query.Source target = this.queries.table(false);
+			if (this.cursor.is(0, "USING")) {
+				this.foreign.deleteUsing();
+			}
+			return change(with, target, List.of());
+		}
+		if (this.cursor.skip("MERGE", "INTO")) {
+			this.foreign.merge(start);
+			return null;
 		}
 		boolean updates = this.cursor.skip("UPDATE");
 		Cursor.require(updates || this.cursor.skip("INSERT") || this.cursor.skip("REPLACE"));
 		if (this.cursor.skip("OR")) {
 			this.cursor.take();
 		}
-		return updates ? change(with, this.queries.table(false), assignments()) : insert(with);
+		return updates ? update(with) : insert(with);
+	}
+
+	private @Nullable Statement update(List<Query.CommonTable> with) throws SQLException {
+		Query.Source target = this.queries.table(false);
+		if (this.foreign.isAtJoin()) {
+			this.foreign.updateJoined(target);
+			return null;
+		}
+		this.cursor.expect("SET");
+		return change(with, target, assignments());
 	}
 
 	private Statement definition() throws SQLException {
@@ -121,7 +183,6 @@ public final class StatementParser {
 	}
 
 	private List<Statement.Assignment> assignments() throws SQLException {
-		this.cursor.expect("SET");
 		List<Statement.Assignment> assignments = new ArrayList<>();
 		do {
 			List<String> columns = this.cursor.is(0, '(') ? this.cursor.names() : List.of(this.cursor.name());
@@ -133,6 +194,10 @@ public final class StatementParser {
 	}
 
 	private Statement insert(List<Query.CommonTable> with) throws SQLException {
+		boolean ignores = this.cursor.is(0, "IGNORE");
+		if (ignores) {
+			this.cursor.respell(this.cursor.take().start(), "");
+		}
 		this.cursor.expect("INTO");
 		Query.Source target = this.queries.table(false);
 		int start = this.cursor.start();
@@ -140,15 +205,39 @@ public final class StatementParser {
 			return new Statement.Insert(with, target, List.of(), this.cursor.since(start), null, List.of(),
 					returning());
 		}
-		List<String> columns = this.cursor.names();
+		List<String> columns = this.cursor.isAtQuery(1) ? List.of() : this.cursor.names();
 		Place list = this.cursor.since(start);
 		Place names = columns.isEmpty() ? null : new Place(list.sql(), list.start() + 1, list.end() - 1);
-		Query query = this.queries.query();
+		this.foreign.beforeRows();
+		Query query = null;
+		if (this.cursor.skip("SET")) {
+			this.foreign.rowOfAssignments(start, assignments());
+		}
+		else {
+			query = this.queries.query();
+			if (ignores || this.cursor.is(0, "ON")) {
+				this.foreign.endJoins(query);
+			}
+		}
+		if (ignores && !this.cursor.is(0, "ON")) {
+			this.cursor.append(" ON CONFLICT DO NOTHING");
+		}
+		return new Statement.Insert(with, target, columns, names, query, upserts(target), returning());
+	}
+
+	private List<Statement.Upsert> upserts(Query.Source target) throws SQLException {
 		List<Statement.Upsert> upserts = new ArrayList<>();
 		while (this.cursor.skip("ON", "CONFLICT")) {
+			this.foreign.constraint(target);
 			upserts.add(upsert());
 		}
-		return new Statement.Insert(with, target, columns, names, query, upserts, returning());
+		if (this.cursor.is(0, "AS") || this.cursor.is(0, "ON")) {
+			int start = this.cursor.start();
+			String alias = this.cursor.alias();
+			this.cursor.expect("ON", "DUPLICATE", "KEY", "UPDATE");
+			this.foreign.duplicateKey(start, alias, assignments());
+		}
+		return upserts;
 	}
 
 	/**
@@ -163,7 +252,7 @@ public final class StatementParser {
 		if (this.cursor.skip("DO", "NOTHING")) {
 			return new Statement.Upsert(List.of(), null);
 		}
-		this.cursor.expect("DO", "UPDATE");
+		this.cursor.expect("DO", "UPDATE", "SET");
 		return new Statement.Upsert(assignments(), this.queries.condition("WHERE"));
 	}
 

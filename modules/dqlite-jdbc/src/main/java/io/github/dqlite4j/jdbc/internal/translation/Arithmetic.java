@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.TimeValue;
 import io.github.dqlite4j.jdbc.internal.columns.TypedText;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
@@ -27,6 +28,13 @@ final class Arithmetic {
 	 * @param plain writes it with other operands
 	 */
 	static Value of(Context context, Value left, String operator, Value right, Operation plain) throws SQLException {
+		Value withInterval = Intervals.calculate(context, left, operator, right);
+		if (withInterval != null) {
+			return withInterval;
+		}
+		if (left.is(Kind.JSON) && operator.equals("-") && right.is(Kind.TEXT)) {
+			throw Unsupported.of("The operator - on JSON", "Use json_remove(document, '$.key')");
+		}
 		if (isTime(left) || isTime(right)) {
 			return withTime(context, left, operator, right, plain);
 		}
@@ -85,7 +93,16 @@ final class Arithmetic {
 			return Value.of(unlessNumber(date, "date(" + day(date) + ", (" + days + ") || ' days')",
 					plain.with(left.sql(), right.sql())), Kind.DATE);
 		}
+		if (subtracts && isTime(left) && isTime(right) && left.is(Kind.TIME) == right.is(Kind.TIME)) {
+			boolean mayBeNumbers = !isInHand(left) && !isInHand(right);
+			return Intervals.between(context, right, left,
+					mayBeNumbers ? plain.with(asNumber(context, left), asNumber(context, right)) : null);
+		}
 		return Value.of(plain.with(asNumber(context, left), asNumber(context, right)), Kind.UNKNOWN);
+	}
+
+	private static boolean isInHand(Value time) {
+		return time.known() != null || time.is(Form.NOW);
 	}
 
 	private static boolean isDate(Value value) {
@@ -115,11 +132,9 @@ final class Arithmetic {
 		if (!isTime(value)) {
 			return DecimalSql.number(context, value);
 		}
-		if (value.known() != null || value.is(Form.NOW)) {
-			throw SqlExceptions.syntax(
-					"A time can't be calculated with as a number. Only whole days can be added to "
-							+ "a date or subtracted from it. Calculate in the application, and bind the result",
-					"42883");
+		if (isInHand(value) || context.isStored() && value.column() == null) {
+			throw SqlExceptions.syntax("A time can't be calculated with as a number. Add an interval, as in "
+					+ "now() + interval '1 day', or whole days to a date", "42883");
 		}
 		String name = (value.column() != null) ? value.column().fullName() : "a time";
 		return context.hasFunctions()
@@ -127,6 +142,9 @@ final class Arithmetic {
 	}
 
 	static Value negated(Context context, Value value, String plain) throws SQLException {
+		if (value.interval() != null) {
+			return Intervals.negated(value.interval());
+		}
 		Object literal = (value.known() != null) ? value.known().literal() : null;
 		if (literal != null && (value.is(Kind.INTEGER) || value.is(Kind.DECIMAL))) {
 			return Literals.number(plain, Decimals.of(TypedText.plain(literal)).negate().toPlainString());

@@ -15,6 +15,7 @@ import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,9 @@ final class Assignments {
 	 * bound, so that one translation serves values of all types.
 	 */
 	String sql(Table.@Nullable Column column, Expression expression, Expressions expressions) throws SQLException {
+		if (column != null && isDefault(expression)) {
+			return defaultSql(column);
+		}
 		if (!(expression instanceof Expression.Parameter parameter)) {
 			return sql(column, expressions.of(expression));
 		}
@@ -63,6 +67,25 @@ final class Assignments {
 		}
 		return !this.context.hasFunctions() ? sql : "coalesce(" + sql + ", dqlite_fail('23502', "
 				+ Quoting.literal(Slot.nullMessage(column.fullName())) + "))";
+	}
+
+	static boolean isDefault(Expression expression) {
+		return expression instanceof Expression.Name name && name.isWord("DEFAULT");
+	}
+
+	/**
+	 * Return the value of a column's default, or {@code null} if the parser can't read
+	 * it.
+	 */
+	@Nullable Value defaultValue(Table.Column column) throws SQLException {
+		String sql = Objects.requireNonNullElse(column.defaultValue(), "NULL");
+		Expression expression = StatementParser.expression(StatementParser.respellExpression(sql));
+		return (expression != null) ? new Expressions(this.context, new Scope()).of(expression) : null;
+	}
+
+	String defaultSql(Table.Column column) throws SQLException {
+		Value value = defaultValue(column);
+		return (value != null) ? sql(column, value) : String.valueOf(column.defaultValue());
 	}
 
 	boolean needsValue(Table.Column column) {

@@ -6,14 +6,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.columns.SqlType;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.StoredValues;
 import io.github.dqlite4j.jdbc.internal.columns.TypedText;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +28,11 @@ final class Coercions {
 	private static final String CAST = "the cast";
 
 	private static final long EXACT_IN_A_DOUBLE = 1L << 53;
+
+	private static final Pattern OF_NUMBERS = Pattern.compile("(?i)(UN)?SIGNED.*|(DOUBLE|BIT|DECFLOAT|NONE|ANY)\\b.*");
+
+	private static final Pattern WITH_OWN_OPERATORS = Pattern.compile(
+			"(?i)(TSVECTOR|TSQUERY|(INT[48]|NUM|TS|TSTZ|DATE)RANGE|GEOMETRY|GEOGRAPHY|POINT|VECTOR|HSTORE|MONEY|INTERVAL)\\b.*");
 
 	private Coercions() {
 	}
@@ -52,7 +61,8 @@ final class Coercions {
 	/**
 	 * Return the SQL that stores a value in a column.
 	 */
-	static String stored(Context context, Value value, SqlType type, String name) throws SQLException {
+	static String stored(Context context, Value given, SqlType type, String name) throws SQLException {
+		Value value = withoutTimeWord(context, given, type);
 		if (value.known() != null) {
 			return known(context, value, type, name);
 		}
@@ -74,6 +84,20 @@ final class Coercions {
 			case DOUBLE -> checked(context, value.sql(), "double", -1, name);
 			default -> DecimalSql.loose(context, value);
 		};
+	}
+
+	/**
+	 * PostgreSQL reads some words as times, which could not be read again here.
+	 */
+	private static Value withoutTimeWord(Context context, Value value, SqlType type) throws SQLException {
+		String text = type.kind().isTemporal() ? value.text() : null;
+		String word = (text != null) ? text.strip().toLowerCase(Locale.ROOT) : "";
+		if (Set.of("infinity", "-infinity", "epoch", "today", "tomorrow", "yesterday").contains(word)) {
+			throw SqlExceptions.data(
+					"The time '" + word + "' is not supported. Use current_date, or a date in the years 0000 to 9999",
+					"22007");
+		}
+		return (word.equals("now") || word.equals("now()")) ? TimeSql.instantNow(context) : value;
 	}
 
 	private static String decimal(Context context, Value value, SqlType type, String name) throws SQLException {
@@ -131,7 +155,8 @@ final class Coercions {
 	 * Translate a cast.
 	 * @param plain writes the engine's cast of another operand
 	 */
-	static Value cast(Context context, Value value, SqlType type, Cast plain) throws SQLException {
+	static Value cast(Context context, Value given, SqlType type, Cast plain) throws SQLException {
+		Value value = withoutTimeWord(context, given, type);
 		return switch (type.kind()) {
 			case DECIMAL -> castToDecimal(context, value, type, plain);
 			case INTEGER -> Value.of(plain.of(whole(context, value, type)), Kind.INTEGER);
@@ -154,6 +179,59 @@ final class Coercions {
 			case BYTEA -> Value.of("CAST(" + stored(context, value, type, CAST) + " AS BLOB)", Kind.BYTEA);
 			default -> Value.of(plain.of(value.sql()), type.kind());
 		};
+	}
+
+	/**
+	 * Translate a cast that is written with {@code ::}, which refuses invalid values.
+	 */
+	static Value exactCast(Context context, Value given, String declared) throws SQLException {
+		SqlType type = SqlType.declared(declared);
+		Value value = TimeCalls.precise(context, textOf(context, given));
+		if (isOfOtherDatabase(declared, type)) {
+			return unchanged(value, declared);
+		}
+		if (type.kind() == Kind.TEXT && type.size() < 0 && !declared.matches("(?i)char(acter)?")
+				&& (value.text() != null || value.is(Kind.TEXT) && value.column() != null)) {
+			// an index on the column or on lower(column) still fits
+			return value;
+		}
+		return context.strictly(() -> {
+			boolean number = value.is(Kind.INTEGER) || value.is(Kind.DECIMAL) || value.is(Kind.BOOLEAN);
+			if (type.kind() == Kind.DOUBLE || type.kind() == Kind.INTEGER && !value.is(Kind.DECIMAL)) {
+				String sql = (value.known() != null && !number) ? known(context, value, type, CAST)
+						: (type.kind() == Kind.DOUBLE && (number || value.is(Kind.DOUBLE))) ? value.sql()
+								: stored(context, value.like(value.sql()), type, CAST);
+				boolean rounds = type.kind() == Kind.INTEGER && value.is(Kind.DOUBLE) && !context.hasFunctions();
+				return Value.of("CAST(" + (rounds ? "round(" + sql + ")" : sql)
+						+ ((type.kind() == Kind.DOUBLE) ? " AS REAL)" : " AS INTEGER)"), type.kind());
+			}
+			String name = (type.kind() == Kind.TEXT) ? "TEXT" : declared;
+			return cast(context, value, declared.matches("(?i)char(acter)?") ? SqlType.declared("char(1)") : type,
+					(operand) -> "CAST(" + operand + " AS " + name + ")");
+		});
+	}
+
+	/**
+	 * Return whether a type is an enum, a domain or another one that the engine would
+	 * take for a number.
+	 */
+	static boolean isOfOtherDatabase(String declared, SqlType type) {
+		return declared.endsWith("]") || type.kind() == Kind.UNKNOWN && !OF_NUMBERS.matcher(declared).matches();
+	}
+
+	/**
+	 * Translate a cast to such a type. Its values are checked by the column that gets
+	 * them.
+	 */
+	static Value unchanged(Value value, String declared) throws SQLException {
+		if (declared.endsWith("]")) {
+			throw Unsupported.array();
+		}
+		if (WITH_OWN_OPERATORS.matcher(declared).matches()) {
+			throw Unsupported.of("The type " + declared,
+					"Keep such values as TEXT or JSON, and calculate in the application");
+		}
+		return (value.known() != null || value.column() != null) ? value : value.at("(" + value.sql() + ")");
 	}
 
 	private static Value textOf(Context context, Value value) throws SQLException {

@@ -55,6 +55,10 @@ final class Comparisons {
 		if (labels != null) {
 			return operands.stream().map((value) -> labels.position(value.sql())).toList();
 		}
+		List<String> lengths = Intervals.forms(operands);
+		if (lengths != null) {
+			return lengths;
+		}
 		TimeComparisons times = TimeComparisons.of(context, operands);
 		if (times != null) {
 			return times.forms(operands);
@@ -192,7 +196,8 @@ final class Comparisons {
 			throws SQLException {
 		String indexed = rows.indexed();
 		if (indexed == null) {
-			TimeComparisons times = rows.isIndexedColumn() ? TimeComparisons.of(context, List.of(rows, value)) : null;
+			TimeComparisons times = (rows.isIndexedColumn() && !context.isStored())
+					? TimeComparisons.of(context, List.of(rows, value)) : null;
 			return (times != null) ? times.range(rows, operator, value) : null;
 		}
 		if (indexed.equals(rows.sql()) && !rows.is(Form.JSON_PART)) {

@@ -49,19 +49,93 @@ final class Context {
 
 	private @Nullable String offsetSlot;
 
+	private final SequenceCalls sequences;
+
+	private @Nullable String storedClock;
+
+	private boolean exact;
+
+	private boolean foreign;
+
+	private int randomValues;
+
 	private int depth;
 
 	Context(Translator translator, Kind[] kinds) {
 		this.translator = translator;
 		this.kinds = kinds;
+		this.sequences = new SequenceCalls(this, kinds.length);
 		this.usedKinds = new Kind[kinds.length];
 		for (int number = 1; number <= kinds.length; number++) {
 			this.slots.add(new Slot(number, null, null));
 		}
 	}
 
+	/**
+	 * Return the context of SQL that a schema keeps. It has neither parameters nor the
+	 * node's functions, and knows no zone.
+	 * @param clock the SQL for the current instant
+	 */
+	static Context stored(Translator.Catalog catalog, String clock) {
+		Context context = new Context(new Translator(catalog, false, false), new Kind[0]);
+		context.storedClock = clock;
+		return context;
+	}
+
+	@Nullable String storedClock() {
+		return this.storedClock;
+	}
+
+	boolean isStored() {
+		return this.storedClock != null;
+	}
+
+	SequenceCalls sequences() {
+		return this.sequences;
+	}
+
+	/**
+	 * Apply a rule as if the connection were strict. No older program depends on what
+	 * only another database parses.
+	 */
+	Value strictly(Rule rule) throws SQLException {
+		boolean before = this.exact;
+		this.exact = true;
+		try {
+			return rule.apply();
+		}
+		finally {
+			this.exact = before;
+		}
+	}
+
+	/**
+	 * Note an expression that SQLite lacks. No older program reads the results of such a
+	 * statement.
+	 */
+	Value foreign(Value value) {
+		this.foreign = true;
+		return value;
+	}
+
+	boolean isForeign() {
+		return this.foreign;
+	}
+
+	/**
+	 * Note a value that differs each time the engine calculates it.
+	 */
+	Value random(Value value) {
+		this.randomValues++;
+		return value;
+	}
+
+	int randomValues() {
+		return this.randomValues;
+	}
+
 	boolean isStrict() {
-		return this.translator.strict();
+		return this.translator.strict() || this.exact;
 	}
 
 	/**
@@ -82,7 +156,7 @@ final class Context {
 		String lower = name.toLowerCase(Locale.ROOT);
 		boolean builtIn = lower.startsWith("sqlite_") || lower.startsWith("pragma_");
 		Table table = builtIn ? null : this.translator.catalog().table(schema, name);
-		if (table != null) {
+		if (table != null && !isStored()) {
 			this.indexedExpressions.addAll(table.indexedExpressions());
 		}
 		return table;
@@ -186,6 +260,13 @@ final class Context {
 
 	@Nullable ZoneId usedZone() {
 		return this.usedZone;
+	}
+
+	@FunctionalInterface
+	interface Rule {
+
+		Value apply() throws SQLException;
+
 	}
 
 }

@@ -8,6 +8,7 @@ import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Placeholders;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TextCasts;
@@ -24,7 +25,10 @@ final class Definitions {
 
 	private final boolean strict;
 
-	Definitions(boolean strict) {
+	private final Translator.Catalog catalog;
+
+	Definitions(boolean strict, Translator.Catalog catalog) {
+		this.catalog = catalog;
 		this.strict = strict;
 	}
 
@@ -35,6 +39,12 @@ final class Definitions {
 		if (table < 0 || table > 2) {
 			boolean checked = this.strict && statement.parameterCount() == 0 && words.get(0).equals("CREATE");
 			String named = checked ? Placeholders.numbered(sql, true) : sql;
+			if (statement.parameterCount() == 0 && words.get(0).equals("CREATE")) {
+				String plain = StoredSql.definition(named, this.catalog);
+				if (!plain.equals(named)) {
+					return plain;
+				}
+			}
 			return words.contains("VIEW") ? TextCasts.replace(named) : named;
 		}
 		if (words.contains("VIRTUAL") || statement.parameterCount() > 0) {
@@ -82,11 +92,16 @@ final class Definitions {
 					column.fullName());
 			text.put(place, sql);
 		}
+		else {
+			text.put(place, StoredSql.defaultValue(place.text(), column));
+		}
 	}
 
 	private void put(Splice text, Place place, Table table, Table.@Nullable Column column) throws SQLException {
 		String sql = Placeholders.numbered(place.text(), this.strict);
-		Expression expression = StatementParser.expression(sql);
+		String plain = StoredSql.expression(sql, table, column);
+		Expression expression = plain.equals(sql) ? StatementParser.expression(sql) : null;
+		sql = plain;
 		if (expression != null) {
 			Context context = context(false);
 			Scope scope = new Scope();

@@ -11,6 +11,7 @@ import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import org.jspecify.annotations.Nullable;
 
@@ -130,8 +131,7 @@ final class Expressions {
 			return unary(unary);
 		}
 		if (expression instanceof Expression.Cast cast) {
-			return Coercions.cast(this.context, of(cast.operand()), SqlType.declared(cast.type().text()),
-					(operand) -> new Splice(cast.place()).put(cast.operand(), operand).text());
+			return cast(cast);
 		}
 		if (expression instanceof Expression.Case choice) {
 			return choice(choice);
@@ -142,9 +142,23 @@ final class Expressions {
 		return Value.of(new Predicates(this.context, this.scope, this).translate(expression), Kind.BOOLEAN);
 	}
 
-	private Value name(Expression.Name name) {
+	private Value cast(Expression.Cast cast) throws SQLException {
+		String declared = cast.type().text();
+		if (declared.equalsIgnoreCase("interval")) {
+			return this.context.foreign(Intervals.cast(this.context, this, cast.operand()));
+		}
+		SqlType type = SqlType.declared(declared);
+		Value value = of(cast.operand());
+		return Coercions.isOfOtherDatabase(declared, type) ? Coercions.unchanged(value, declared) : Coercions
+			.cast(this.context, value, type, (operand) -> new Splice(cast.place()).put(cast.operand(), operand).text());
+	}
+
+	private Value name(Expression.Name name) throws SQLException {
 		Value value = TimeSql.word(this.context, name);
 		value = (value != null) ? value : this.scope.find(name);
+		if (value == null && name.qualifier() != null && name.name().equalsIgnoreCase("nextval")) {
+			return this.context.sequences().next(Literals.text(Quoting.name(name.qualifier())));
+		}
 		if (value == null || value.is(Kind.UNKNOWN) && value.column() == null) {
 			if (name.isWord("TRUE") || name.isWord("FALSE")) {
 				return Value.of(name.place().text(), Kind.BOOLEAN);
@@ -184,10 +198,15 @@ final class Expressions {
 		Value right = of(binary.right());
 		Arithmetic.Operation plain = (first,
 				second) -> new Splice(binary.place()).put(binary.left(), first).put(binary.right(), second).text();
+		if (operator.equals("*")) {
+			return Arithmetic.of(this.context, fraction(binary.left(), left), operator, fraction(binary.right(), right),
+					plain);
+		}
 		if (Arithmetic.isOperator(operator)) {
 			return Arithmetic.of(this.context, left, operator, right, plain);
 		}
 		if (operator.equals("||")) {
+			Texts.requireNoMerge(left, right);
 			return Value.of(plain.with(piece(binary.left(), left), piece(binary.right(), right)), Kind.TEXT);
 		}
 		String sql = plain.with(left.sql(), right.sql());
@@ -208,13 +227,37 @@ final class Expressions {
 	}
 
 	private Value call(Expression.Call call) throws SQLException {
+		if (call.name().equals("PG_CAST") && call.arguments().size() == 2
+				&& call.arguments().get(1) instanceof Expression.Literal type) {
+			Expression operand = call.arguments().get(0);
+			if (type.value().equalsIgnoreCase("interval")) {
+				return this.context.foreign(Intervals.cast(this.context, this, operand));
+			}
+			Value value = this.context
+				.foreign(Coercions.exactCast(this.context, fraction(operand, of(operand)), type.value()));
+			return value.sql().startsWith("-") ? value.at("(" + value.sql() + ")") : value;
+		}
 		Splice text = new Splice(call.place());
 		putOrder(text, call.order());
 		put(text, call.filter());
 		if (call.window() != null) {
 			put(text, call.window());
 		}
-		return new Calls(this.context, call, of(call.arguments()), text).translate();
+		List<Value> arguments = of(call.arguments());
+		Value foreign = new ForeignCalls(this.context, call, arguments, text).translate();
+		return (foreign != null) ? this.context.foreign(foreign)
+				: new Calls(this.context, call, arguments, text).translate();
+	}
+
+	/**
+	 * SQLite's {@code random()} is any integer, which is of no use as a factor.
+	 */
+	Value fraction(Expression expression, Value value) {
+		boolean random = expression instanceof Expression.Call call && call.name().equals("RANDOM")
+				&& call.arguments().isEmpty();
+		return random
+				? this.context.random(Value.of("((random() & 9007199254740991) / 9007199254740992.0)", Kind.DOUBLE))
+				: value;
 	}
 
 	private Value choice(Expression.Case choice) throws SQLException {

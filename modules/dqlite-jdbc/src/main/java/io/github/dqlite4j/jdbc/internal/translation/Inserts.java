@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Inserts {
 
+	private static final String FOR_EACH_ROW = "";
+
 	private final Context context;
 
 	private final Splice text;
@@ -45,7 +47,7 @@ final class Inserts {
 
 	private final List<String> names = new ArrayList<>();
 
-	private final Map<String, String> defaults = new LinkedHashMap<>();
+	private final Map<Table.Column, String> defaults = new LinkedHashMap<>();
 
 	Inserts(Context context, Splice text, Statement.Insert insert, @Nullable Table table, Scope scope) {
 		this.context = context;
@@ -70,62 +72,109 @@ final class Inserts {
 				addTime(column);
 			}
 		}
-		String added = this.defaults.keySet().stream().map(Quoting::identifier).collect(Collectors.joining(", "));
+		String added = this.defaults.keySet()
+			.stream()
+			.map((column) -> Quoting.identifier(column.name()))
+			.collect(Collectors.joining(", "));
 		Query query = this.insert.query();
+		this.context.sequences().number(SequenceCalls.ONCE);
 		if (list != null && !this.defaults.isEmpty()) {
 			this.text.put((query != null) ? list.behind() : list, (query != null) ? ", " + added
-					: "(" + added + ") VALUES (" + String.join(", ", this.defaults.values()) + ")");
+					: "(" + added + ") VALUES (" + String.join(", ", defaultValues()) + ")");
 		}
 		if (query != null && query.with().isEmpty() && query.parts().size() == 1
 				&& query.parts().get(0) instanceof Query.Values values) {
 			for (Expression.Group row : values.rows()) {
-				row(row.items());
+				row(row.items(), (list == null) ? values.rows().get(0).items().size() : -1);
 			}
 		}
 		else if (query != null) {
 			select(query);
 		}
+		this.context.sequences().number(null);
 	}
 
 	private void addDefault(Table.Column column) throws SQLException {
-		Expression expression = (column.defaultValue() != null) ? StatementParser.expression(column.defaultValue())
-				: null;
-		if (expression == null) {
-			if (column.defaultValue() == null && this.assignments.needsValue(column)) {
-				throw Slot.nullInKey(column.fullName());
-			}
+		String written = column.defaultValue();
+		if (written == null && this.assignments.needsValue(column)) {
+			throw Slot.nullInKey(column.fullName());
+		}
+		if (written == null || this.context.isStored()) {
+			generates(column, false);
 			return;
 		}
-		Value value = new Expressions(this.context, new Scope()).of(expression);
+		if (SequenceCalls.isIn(written)) {
+			this.defaults.put(column, FOR_EACH_ROW);
+			generates(column, true);
+			return;
+		}
+		Value value = this.assignments.defaultValue(column);
+		if (value == null) {
+			return;
+		}
+		generates(column, value.known() == null);
 		boolean clock = value.kind().isTemporal() && !value.is(Form.SPELLED) && column.type().kind().isTemporal();
-		if (value.known() != null || clock) {
+		if (value.known() != null || clock || ForeignCalls.occurIn(StatementParser.respellExpression(written))) {
 			String sql = this.assignments.sql(column, value);
-			if (!sql.equals(column.defaultValue())) {
-				this.defaults.put(column.name(), sql);
+			if (!sql.equals(written)) {
+				this.defaults.put(column, sql);
 			}
 		}
 	}
 
 	private void addTime(Table.Column column) throws SQLException {
-		String value = this.defaults.getOrDefault(column.name(), column.defaultValue());
+		String value = this.defaults.getOrDefault(column, column.defaultValue());
 		String sql = this.times.inserted(column.name(), value);
 		if (sql != null && !sql.equals(value)) {
-			this.defaults.put(column.name(), sql);
+			this.defaults.put(column, sql);
 		}
+	}
+
+	private void generates(Table.@Nullable Column column, boolean calculated) {
+		if (this.table != null && column != null && (calculated || column.equals(this.table.counted()))) {
+			this.context.sequences().generates(this.table, column, this.insert.upserts().isEmpty());
+		}
+	}
+
+	/**
+	 * Return the added defaults of one more row.
+	 */
+	private List<String> defaultValues() throws SQLException {
+		List<String> values = new ArrayList<>();
+		for (Map.Entry<Table.Column, String> added : this.defaults.entrySet()) {
+			values.add(added.getValue().equals(FOR_EACH_ROW) ? this.assignments.defaultSql(added.getKey())
+					: added.getValue());
+		}
+		return values;
 	}
 
 	private Table.@Nullable Column column(int index) {
 		return (index >= 0 && index < this.names.size()) ? this.assignments.column(this.names.get(index)) : null;
 	}
 
-	private void row(List<Expression> items) throws SQLException {
+	/**
+	 * Translate a row of VALUES.
+	 * @param width without a list of columns, the number of values after which the others
+	 * get their defaults
+	 */
+	private void row(List<Expression> items, int width) throws SQLException {
 		Expressions expressions = new Expressions(this.context, this.scope);
 		List<String> values = new ArrayList<>();
 		for (Expression item : items) {
-			values.add(this.assignments.sql(column(values.size()), item, expressions));
+			Table.Column column = column(values.size());
+			if (Assignments.isDefault(item) || item instanceof Expression.Call call && ForeignCalls.has(call.name())
+					&& (column == null || this.table == null || !column.equals(this.table.counted()))) {
+				generates(column, true);
+			}
+			values.add(this.assignments.sql(column, item, expressions));
 		}
 		this.text.put(items, guarded(values));
-		for (String value : this.defaults.values()) {
+		List<String> added = new ArrayList<>();
+		for (int i = items.size(); items.size() == width && i < this.names.size(); i++) {
+			added.add(this.assignments.defaultSql(Objects.requireNonNull(column(i))));
+		}
+		added.addAll(defaultValues());
+		for (String value : added) {
 			this.text.put(items.get(items.size() - 1).place().behind(), ", " + value);
 		}
 	}
@@ -150,13 +199,16 @@ final class Inserts {
 	 * they are, or if its columns can't be named.
 	 */
 	private void select(Query query) throws SQLException {
+		this.context.sequences().useMain(query, false);
 		Rows rows = Rows.of(this.context, query, this.scope);
 		Relation relation = rows.relation();
 		if (this.names.isEmpty() || relation.complete() && (relation.columns().size() != this.names.size()
 				|| this.defaults.isEmpty() && !rows.removesDuplicates() && !this.unique.applies()
 						&& !this.times.appliesToInserts() && query.order().isEmpty()
 						&& query.parts().get(0) instanceof Query.Select select && select.groups().isEmpty())) {
-			this.text.put(query.place(), rows.write((index, value) -> this.assignments.sql(column(index), value)));
+			String sql = rows.write((index, value) -> this.assignments.sql(column(index), value));
+			this.text.put(query.place(), sql);
+			count(sql);
 			return;
 		}
 		String inner = rows.write((index, value) -> (index < 0) ? DecimalSql.loose(this.context, value) : value.sql());
@@ -171,9 +223,15 @@ final class Inserts {
 			values.add(this.assignments.sql(column(i), value));
 		}
 		values = new ArrayList<>(guarded(values));
-		values.addAll(this.defaults.values());
+		this.context.sequences().number(() -> "row_number() OVER ()");
+		values.addAll(defaultValues());
+		count(inner);
 		this.text.put(query.place(), values.equals(columns) ? inner : "WITH dqlite_rows(" + String.join(", ", columns)
 				+ ") AS (" + inner + ") SELECT " + String.join(", ", values) + " FROM dqlite_rows WHERE 1");
+	}
+
+	private void count(String rows) throws SQLException {
+		this.context.sequences().count(Sources.clause(this.text, this.insert.with()), rows);
 	}
 
 }

@@ -36,6 +36,10 @@ final class Literals {
 		};
 	}
 
+	static Value text(String text) {
+		return Value.of(Quoting.literal(text), Kind.TEXT).knownAs(new Value.Known(0, text));
+	}
+
 	/**
 	 * Return the value of a number, which may have a minus sign.
 	 */

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
@@ -80,6 +81,9 @@ final class Predicates {
 				column.add(items(operand).get(i));
 			}
 			List<Value> values = this.expressions.of(column);
+			if (orders && values.size() == 2 && values.get(1).is(Kind.DECIMAL) && values.get(1).known() != null) {
+				values.set(0, this.expressions.fraction(column.get(0), values.get(0)));
+			}
 			text.put(column, Comparisons.forms(this.context, values, orders));
 			firsts = (i == 0) ? values : firsts;
 		}

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -54,6 +55,9 @@ final class Results {
 		Expression bare = expression;
 		while (bare instanceof Expression.Group group && group.items().size() == 1) {
 			bare = group.items().get(0);
+		}
+		if (bare instanceof Expression.Call call && ForeignCalls.has(call.name())) {
+			return call.name().toLowerCase(Locale.ROOT);
 		}
 		return (bare instanceof Expression.Name column) ? column.name() : expression.place().text();
 	}

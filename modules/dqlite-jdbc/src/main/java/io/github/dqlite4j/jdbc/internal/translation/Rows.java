@@ -9,8 +9,10 @@ import java.util.function.Consumer;
 
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,8 @@ final class Rows {
 
 	private static final Set<String> AGGREGATES = Set.of("COUNT", "SUM", "AVG", "MIN", "MAX");
 
+	private static final Set<String> DIRECTIONS = Set.of("ASC", "DESC", "NULLS", "FIRST", "LAST");
+
 	private final Context context;
 
 	private final Query query;
@@ -32,6 +36,8 @@ final class Rows {
 	private final List<Results> parts = new ArrayList<>();
 
 	private Relation relation = Relation.UNKNOWN;
+
+	private boolean random;
 
 	private Rows(Context context, Query query) {
 		this.context = context;
@@ -51,6 +57,8 @@ final class Rows {
 	static Rows of(Context context, Query query, Scope outer, Consumer<Relation> afterFirst) throws SQLException {
 		context.descend(LEVELS_OF_A_QUERY);
 		Rows rows = new Rows(context, query);
+		SequenceCalls.Numbering numbering = context.sequences().number(null);
+		int randomValues = context.randomValues();
 		Scope scope = new Sources(context, rows.text).with(query.with(), outer);
 		for (Query.Part part : query.parts()) {
 			if (part instanceof Query.Select select) {
@@ -67,12 +75,15 @@ final class Rows {
 		for (Expression limit : query.limit()) {
 			new Expressions(context, scope).put(rows.text, limit);
 		}
+		context.sequences().number(numbering);
+		rows.random = context.randomValues() > randomValues;
 		context.ascend(LEVELS_OF_A_QUERY);
 		return rows;
 	}
 
 	private void values(Query.Values values, Scope scope) throws SQLException {
 		Expressions expressions = new Expressions(this.context, scope);
+		this.context.sequences().number(scope.hasRows() ? null : SequenceCalls.ONCE);
 		for (Expression.Group row : values.rows()) {
 			List<Query.Item> items = new ArrayList<>();
 			for (Expression item : row.items()) {
@@ -80,13 +91,16 @@ final class Rows {
 			}
 			this.parts.add(new Results(expressions, scope, items, false));
 		}
+		this.context.sequences().number(null);
 	}
 
 	private void select(Query.Select select, Scope outer) throws SQLException {
 		Scope scope = outer.inner();
 		Expressions expressions = new Expressions(this.context, scope);
 		new Sources(this.context, this.text).from(select.from(), scope, outer);
+		this.context.sequences().number(numbering(select, outer, expressions));
 		Results results = new Results(expressions, scope, select.items(), true);
+		this.context.sequences().number(null);
 		results.declareAliases(scope);
 		expressions.put(this.text, select.where());
 		for (Expression term : select.groups()) {
@@ -107,6 +121,38 @@ final class Rows {
 			distinct(results);
 		}
 		this.parts.add(results);
+	}
+
+	private SequenceCalls.@Nullable Numbering numbering(Query.Select select, Scope outer, Expressions expressions) {
+		boolean main = this.context.sequences().isMain(this.query);
+		if (select.from().sources().isEmpty() && (select.where() == null || !main)) {
+			return outer.hasRows() ? null : SequenceCalls.ONCE;
+		}
+		return main ? () -> "row_number() OVER (" + windowOrder(select, expressions) + ")" : null;
+	}
+
+	/**
+	 * Return ORDER BY for a window, which knows neither aliases nor positions.
+	 */
+	private String windowOrder(Query.Select select, Expressions expressions) throws SQLException {
+		List<String> terms = new ArrayList<>();
+		for (Expression term : this.query.order()) {
+			Expression meant = term;
+			for (int i = 0; i < select.items().size(); i++) {
+				Query.Item item = select.items().get(i);
+				if (item.expression() != null && (position(term) == i || term instanceof Expression.Name name
+						&& name.qualifier() == null && name.name().equalsIgnoreCase(item.name()))) {
+					meant = item.expression();
+				}
+			}
+			SqlTokens direction = new SqlTokens(term.place().sql().substring(term.place().end()));
+			while (direction.isAny(DIRECTIONS)) {
+				direction.next();
+			}
+			terms.add(Comparisons.order(this.context, expressions.of(meant))
+					+ term.place().sql().substring(term.place().end(), term.place().end() + direction.previousEnd()));
+		}
+		return terms.isEmpty() ? "" : "ORDER BY " + String.join(", ", terms);
 	}
 
 	/**
@@ -238,6 +284,23 @@ final class Rows {
 			part.write(this.text, delivery);
 		}
 		return this.text.text();
+	}
+
+	/**
+	 * Like {@link #write}, for a query in FROM or WITH. The engine would merge it into
+	 * the outer one, and calculate a random value again wherever that uses it.
+	 */
+	String writeAsTable(Results.Delivery delivery) throws SQLException {
+		boolean mayMerge = this.query.limit().isEmpty()
+				&& this.query.parts().get(this.query.parts().size() - 1) instanceof Query.Select;
+		return write(delivery) + ((this.random && mayMerge) ? " LIMIT -1 OFFSET 0" : "");
+	}
+
+	/**
+	 * Return a part of the text that was written.
+	 */
+	String written(int start, int end) throws SQLException {
+		return this.text.text(new Place(this.query.place().sql(), start, end));
 	}
 
 }

@@ -101,6 +101,13 @@ final class Scope {
 		return this.aliases.get(name);
 	}
 
+	/**
+	 * Return whether an expression may be evaluated for each row of a table.
+	 */
+	boolean hasRows() {
+		return !this.sources.isEmpty() || this.outer != null && this.outer.hasRows() || this.user != null;
+	}
+
 	boolean hasColumn(String name) {
 		return this.sources.stream().anyMatch((source) -> source.relation.find(name) != null);
 	}

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
@@ -50,8 +51,8 @@ final class Sources {
 				}
 			});
 			boolean asNumbers = recursive || !rows.relation().complete() && !table.columns().isEmpty();
-			this.text.put(table.query().place(),
-					rows.write((index, value) -> asNumbers ? DecimalSql.number(this.context, value) : value.sql()));
+			this.text.put(table.query().place(), rows
+				.writeAsTable((index, value) -> asNumbers ? DecimalSql.number(this.context, value) : value.sql()));
 			scope.define(table.name(), (asNumbers ? numbers(rows.relation()) : rows.relation()).named(table.columns()));
 		}
 		return scope;
@@ -80,7 +81,7 @@ final class Sources {
 			Relation relation = Relation.UNKNOWN;
 			if (source.query() != null) {
 				Rows rows = Rows.of(this.context, source.query(), outer);
-				this.text.put(source.query().place(), rows.write((index, value) -> value.sql()));
+				this.text.put(source.query().place(), rows.writeAsTable((index, value) -> value.sql()));
 				relation = rows.relation();
 			}
 			else if (source.arguments() != null) {
@@ -99,6 +100,17 @@ final class Sources {
 		}
 	}
 
+	/**
+	 * Return the translated WITH at the beginning of a statement, or an empty text.
+	 */
+	static String clause(Splice text, List<Query.CommonTable> with) throws SQLException {
+		if (with.isEmpty()) {
+			return "";
+		}
+		Place last = with.get(with.size() - 1).query().place();
+		return text.text(new Place(last.sql(), 0, last.end())) + ")";
+	}
+
 	static String name(Query.Source source) {
 		return (source.alias() != null) ? source.alias() : source.name();
 	}
@@ -111,7 +123,7 @@ final class Sources {
 		Table table = this.context.table(source.schema(), source.name());
 		Statement.Derived view = (table != null) ? table.view() : null;
 		Relation relation = (view != null) ? view(source, view, scope) : null;
-		if (relation == null && source.schema() == null && scope.hides(source.name())) {
+		if (relation == null && source.schema() == null && !this.context.isStored() && scope.hides(source.name())) {
 			this.text.put(source.place(), "main." + source.place().text());
 		}
 		return (relation != null) ? relation : Relation.of(table);
@@ -130,6 +142,9 @@ final class Sources {
 		boolean asNumbers = !rows.relation().complete() && !view.columns().isEmpty();
 		String sql = rows.write((index, value) -> asNumbers ? DecimalSql.number(this.context, value) : value.sql());
 		this.context.ascend(LEVELS_OF_A_VIEW);
+		if (this.context.isStored()) {
+			return numbers(rows.relation()).named(view.columns());
+		}
 		if (!sql.equals(view.query().place().text())) {
 			if (!view.columns().isEmpty()) {
 				sql = "WITH dqlite_view("

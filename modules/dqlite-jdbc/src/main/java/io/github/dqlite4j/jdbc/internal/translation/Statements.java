@@ -7,9 +7,12 @@ import java.util.List;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +25,14 @@ final class Statements {
 
 	private final Splice text;
 
-	Statements(Context context, Splice text) {
+	private final Scope outermost;
+
+	/**
+	 * Create the translation.
+	 * @param outermost has the rows of a trigger, and is otherwise empty
+	 */
+	Statements(Context context, Splice text, Scope outermost) {
+		this.outermost = outermost;
 		this.context = context;
 		this.text = text;
 	}
@@ -34,16 +44,14 @@ final class Statements {
 	 */
 	List<@Nullable SqlType> translate(Statement statement) throws SQLException {
 		if (statement instanceof Query query) {
-			Rows rows = Rows.of(this.context, query, new Scope());
-			this.text.put(query.place(), rows.write(this::deliver));
-			return types(rows.firstValues(), rows.relation().complete());
+			return query(query);
 		}
 		if (statement instanceof Statement.Derived table && !table.view()) {
-			this.text.put(table.query().place(), Rows.of(this.context, table.query(), new Scope())
+			this.text.put(table.query().place(), Rows.of(this.context, table.query(), this.outermost)
 				.write((index, value) -> DecimalSql.loose(this.context, value)));
 		}
 		if (statement instanceof Statement.Insert insert) {
-			Scope outer = new Sources(this.context, this.text).with(insert.with(), new Scope());
+			Scope outer = new Sources(this.context, this.text).with(insert.with(), this.outermost);
 			Table table = this.context.table(insert.target().schema(), insert.target().name());
 			new Inserts(this.context, this.text, insert, table, outer).translate();
 			upserts(insert, table, outer);
@@ -53,6 +61,20 @@ final class Statements {
 			return change(change);
 		}
 		return new ArrayList<>();
+	}
+
+	private List<@Nullable SqlType> query(Query query) throws SQLException {
+		SequenceCalls sequences = this.context.sequences();
+		sequences.useMain(query, true);
+		Rows rows = Rows.of(this.context, query, this.outermost);
+		String sql = rows.write(this::deliver);
+		this.text.put(query.place(), sql);
+		if (sequences.needsQuery() && query.parts().get(0) instanceof Query.Select select) {
+			sequences.count("", sql);
+			sequences.surround(rows.written(query.place().start(), select.items().get(0).place().start()),
+					rows.written(select.items().get(select.items().size() - 1).place().end(), query.place().end()));
+		}
+		return types(rows.firstValues(), rows.relation().complete());
 	}
 
 	private String deliver(int index, Value value) throws SQLException {
@@ -74,7 +96,9 @@ final class Statements {
 		List<@Nullable SqlType> types = new ArrayList<>();
 		for (Value value : complete ? values : List.<Value>of()) {
 			boolean time = value.is(Kind.INSTANT) || value.kind().isTemporal() && value.column() != null;
-			types.add((isDecimal(value) || time) ? value.type() : null);
+			boolean calculated = this.context.isForeign() && value.known() == null
+					&& (value.kind().isTemporal() || value.is(Kind.BOOLEAN));
+			types.add((isDecimal(value) || time || calculated) ? value.type() : null);
 		}
 		return types;
 	}
@@ -97,16 +121,40 @@ final class Statements {
 
 	private List<@Nullable SqlType> change(Statement.Change change) throws SQLException {
 		Sources sources = new Sources(this.context, this.text);
-		Scope outer = sources.with(change.with(), new Scope());
+		Scope outer = sources.with(change.with(), this.outermost);
 		Table table = this.context.table(change.target().schema(), change.target().name());
 		String name = Sources.name(change.target());
 		Scope scope = scope(name, table, outer);
 		sources.from(change.from(), scope, outer);
+		boolean plain = change.from().sources().isEmpty() && change.order().isEmpty() && table != null
+				&& table.hasRowid() && table.view() == null;
+		this.context.sequences().number(plain ? () -> "dqlite_numbers.dqlite_number" : null);
 		new Assignments(this.context, table).put(this.text, change.assignments(), name, scope);
+		this.context.sequences().number(null);
 		Expressions expressions = new Expressions(this.context, scope);
-		expressions.put(this.text, change.where());
+		if (this.context.sequences().needsQuery()) {
+			joinNumbers(change, expressions);
+		}
+		else {
+			expressions.put(this.text, change.where());
+		}
 		expressions.putOrder(this.text, change.order());
 		return returning(change.returning(), change.target(), table, outer);
+	}
+
+	/**
+	 * Join the rows of an UPDATE with their numbers, for {@code nextval}.
+	 */
+	private void joinNumbers(Statement.Change change, Expressions expressions) throws SQLException {
+		Expression where = change.where();
+		String name = Quoting.identifier(Sources.name(change.target()));
+		String rows = "SELECT _rowid_ AS dqlite_row, row_number() OVER (ORDER BY _rowid_) AS dqlite_number FROM "
+				+ change.target().place().text() + " AS " + name
+				+ ((where != null) ? " WHERE " + expressions.of(where).sql() : "");
+		Place last = change.assignments().get(change.assignments().size() - 1).value().place();
+		this.text.put(new Place(last.sql(), last.end(), (where != null) ? where.place().end() : last.end()),
+				" FROM (" + rows + ") AS dqlite_numbers WHERE dqlite_numbers.dqlite_row = " + name + "._rowid_");
+		this.context.sequences().count(Sources.clause(this.text, change.with()), rows);
 	}
 
 	private List<@Nullable SqlType> returning(List<Query.Item> items, Query.Source target, @Nullable Table table,

@@ -6,6 +6,7 @@ import io.github.dqlite4j.jdbc.internal.columns.SqlType;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
@@ -37,6 +38,20 @@ final class Texts {
 		}
 		return (value.is(Kind.DECIMAL) && context.hasFunctions()) ? DecimalSql.digits(context, value).sql()
 				: value.sql();
+	}
+
+	/**
+	 * PostgreSQL merges documents with {@code ||}, and the engine would join their texts.
+	 */
+	static void requireNoMerge(Value left, Value right) throws SQLException {
+		if (left.is(Kind.JSON) && isDocument(right) || right.is(Kind.JSON) && isDocument(left)) {
+			throw Unsupported.of("The operator || on JSON", "Use json_set(document, '$.key', value) or json_patch");
+		}
+	}
+
+	private static boolean isDocument(Value value) {
+		String text = value.text();
+		return value.is(Kind.JSON) || text != null && text.strip().matches("(?s)\\{.*}|\\[.*]");
 	}
 
 	/**

@@ -38,7 +38,8 @@ final class TimeColumns {
 	}
 
 	private String time(TimeTrigger trigger) throws SQLException {
-		Expression expression = Objects.requireNonNull(StatementParser.expression(trigger.time()));
+		Expression expression = Objects
+			.requireNonNull(StatementParser.expression(StatementParser.respellExpression(trigger.time())));
 		Assignments assignments = new Assignments(this.context, this.table);
 		return assignments.sql(assignments.column(trigger.column()),
 				new Expressions(this.context, new Scope()).of(expression));

@@ -78,7 +78,7 @@ final class TimeComparisons {
 
 	private static boolean mayBeTime(Context context, Value value) {
 		if (value.known() != null && value.known().literal() instanceof String text) {
-			return context.isStrict() || TimeValue.parse(text) != null;
+			return context.isStrict() || TimeValue.parse(new TimeValue(text).value()) != null;
 		}
 		return value.indexed() == null
 				&& (value.kind().isTemporal() || value.is(Kind.NULL) || value.is(Kind.TEXT) && value.column() == null);

@@ -47,11 +47,25 @@ final class TimeSql {
 		return name.isWord("LOCALTIME") ? Value.of("substr(" + localNow(context) + ", 12)", Kind.TIME) : null;
 	}
 
+	/**
+	 * Return the value of {@code now()}, which is an instant like any other.
+	 */
+	static Value instantNow(Context context) {
+		return Value.of(now(context), Kind.INSTANT);
+	}
+
 	static String now(Context context) {
+		String stored = context.storedClock();
+		if (stored != null) {
+			return stored;
+		}
 		return context.hasFunctions() ? "dqlite_now()" : "(" + MILLISECONDS + ") || '000000Z')";
 	}
 
 	static String localNow(Context context) {
+		if (context.isStored()) {
+			return "substr(" + now(context) + ", 1, " + TimeValue.TIMESTAMP_LENGTH + ")";
+		}
 		return context.hasFunctions() ? "dqlite_shift(dqlite_now(), " + context.currentOffset() + ", 'local')"
 				: "(" + MILLISECONDS + ", " + context.currentOffsetModifier() + ") || '000000')";
 	}
@@ -68,6 +82,9 @@ final class TimeSql {
 	 * Return the local time of an instant, and any other time as it is.
 	 */
 	static String local(Context context, Value value) {
+		if (!context.hasFunctions() && value.sql().equals(now(context)) && !context.isStored()) {
+			return localNow(context);
+		}
 		if (value.is(Form.NOW)) {
 			return context.isStrict() ? localNow(context) : value.sql();
 		}

@@ -27,8 +27,11 @@ public final class Translation {
 
 	private final @Nullable ZoneId zone;
 
+	private final Generation generation;
+
 	Translation(SqlStatement statement, List<Slot> slots, List<@Nullable SqlType> resultTypes, @Nullable Kind[] kinds,
-			@Nullable ZoneId zone) {
+			@Nullable ZoneId zone, Generation generation) {
+		this.generation = generation;
 		this.statement = statement;
 		this.slots = slots.toArray(Slot[]::new);
 		this.resultTypes = resultTypes;
@@ -44,7 +47,7 @@ public final class Translation {
 	 */
 	public static Translation none(SqlStatement statement, int values) {
 		List<Slot> slots = IntStream.rangeClosed(1, values).mapToObj((number) -> new Slot(number, null, null)).toList();
-		return new Translation(statement, slots, List.of(), new Kind[0], null);
+		return new Translation(statement, slots, List.of(), new Kind[0], null, Generation.NONE);
 	}
 
 	/**
@@ -56,9 +59,16 @@ public final class Translation {
 	}
 
 	/**
+	 * Return what is generated for each execution.
+	 */
+	public Generation generation() {
+		return this.generation;
+	}
+
+	/**
 	 * Return the type that a result column is read as, if the engine can't tell it.
 	 * @param column the index, from 0
-	 * @return a decimal, a date or a time, or {@code null}
+	 * @return a decimal, a boolean, a date or a time, or {@code null}
 	 */
 	public @Nullable SqlType resultType(int column) {
 		return (column < this.resultTypes.size()) ? this.resultTypes.get(column) : null;

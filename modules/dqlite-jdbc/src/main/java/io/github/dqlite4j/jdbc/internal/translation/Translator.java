@@ -9,13 +9,17 @@ import io.github.dqlite4j.jdbc.internal.columns.SqlType;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Placeholders;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.TableKeys;
 import io.github.dqlite4j.jdbc.internal.syntax.TextCasts;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +48,7 @@ public record Translator(Catalog catalog, boolean functions, boolean strict) {
 	}
 
 	/**
-	 * Return whether a definition is {@code CREATE TABLE … AS}, the only one whose
-	 * translation depends on other tables.
+	 * Return whether a definition is {@code CREATE TABLE … AS}.
 	 * @param statement the definition
 	 * @return whether it is
 	 * @throws SQLException if it exceeds the {@link Limits}
@@ -53,7 +56,16 @@ public record Translator(Catalog catalog, boolean functions, boolean strict) {
 	public static boolean definesByQuery(SqlStatement statement) throws SQLException {
 		return statement.words().contains("TABLE") && !statement.words().contains("VIEW")
 				&& !statement.has(SqlStatement.Trait.VERBATIM)
-				&& StatementParser.parse(statement.sql()) instanceof Statement.Derived;
+				&& StatementParser.parse(StatementParser.respell(statement.sql(), null)) instanceof Statement.Derived;
+	}
+
+	/**
+	 * Return whether the translation of a definition needs the tables that exist before
+	 * it.
+	 */
+	public static boolean needsTables(SqlStatement statement) throws SQLException {
+		return definesByQuery(statement) || !statement.words().contains("TABLE")
+				&& !statement.has(SqlStatement.Trait.VERBATIM) && StoredSql.isForeign(statement.sql());
 	}
 
 	/**
@@ -71,23 +83,29 @@ public record Translator(Catalog catalog, boolean functions, boolean strict) {
 			return unchanged(statement, statement.sql(), arguments);
 		}
 		if (statement.kind() == StatementKind.DEFINITION && !definesByQuery(statement)) {
-			return Translation.none(statement.withSql(new Definitions(this.strict).translate(statement)),
+			return Translation.none(statement.withSql(new Definitions(this.strict, this.catalog).translate(statement)),
 					arguments.length);
 		}
 		String sql = Placeholders.numbered(statement.sql(), this.strict);
 		Statement tree = hasParameterZero(sql) ? null : StatementParser.parse(sql);
+		if (tree == null && !hasParameterZero(sql)) {
+			String respelled = StatementParser.respell(sql, new Keys(this.catalog));
+			tree = respelled.equals(sql) ? null : StatementParser.parse(respelled);
+			sql = (tree != null) ? respelled : sql;
+		}
 		if (tree == null) {
 			return unchanged(statement, this.strict ? sql : statement.sql(), arguments);
 		}
 		Context context = new Context(this, Translation.kinds(statement.parameterCount(), arguments, earlier));
 		Splice text = new Splice(new Place(sql, 0, sql.length()));
-		List<@Nullable SqlType> types = new Statements(context, text).translate(tree);
+		List<@Nullable SqlType> types = new Statements(context, text, new Scope()).translate(tree);
 		List<Slot> slots = new ArrayList<>();
 		String translated = Placeholders.renumbered(text.text(), context.slots(), slots);
+		Intervals.requireNoneLeft(translated);
 		return new Translation(
 				new SqlStatement(translated, statement.kind(), statement.words(), null, slots.size(),
 						statement.traits(), statement.lockTimeout()),
-				slots, types, context.usedKinds(), context.usedZone());
+				slots, types, context.usedKinds(), context.usedZone(), context.sequences().generation());
 	}
 
 	/**
@@ -116,6 +134,38 @@ public record Translator(Catalog catalog, boolean functions, boolean strict) {
 		 * @throws SQLException if the schema can't be read
 		 */
 		@Nullable Table table(@Nullable String schema, String name) throws SQLException;
+
+	}
+
+	private record Keys(Catalog catalog) implements TableKeys {
+
+		@Override
+		public List<String> columns(Query.Source source) throws SQLException {
+			return table(source).columns()
+				.stream()
+				.filter((column) -> !column.generated())
+				.map(Table.Column::name)
+				.toList();
+		}
+
+		@Override
+		public List<String> key(Query.Source source, @Nullable String name) throws SQLException {
+			List<String> key = table(source).key(name);
+			if (key.isEmpty()) {
+				throw SqlExceptions.syntax("The table " + source.name() + " has no "
+						+ ((name != null) ? "unique constraint " + name : "primary key")
+						+ ". Name the columns of the key", "42704");
+			}
+			return key;
+		}
+
+		private Table table(Query.Source source) throws SQLException {
+			Table table = this.catalog.table(source.schema(), source.name());
+			if (table == null) {
+				throw SqlExceptions.syntax("no such table: " + source.name(), "42P01");
+			}
+			return table;
+		}
 
 	}
 

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
+import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,21 +18,26 @@ import org.jspecify.annotations.Nullable;
  * @param inner the argument of {@code lower} and {@code upper}, or a part of JSON in its
  * other form
  * @param indexed the expression as it was written, if an index has it
+ * @param interval its parts, if it is an interval
  */
 record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable Column column, @Nullable Known known,
-		@Nullable Value inner, @Nullable String indexed) {
+		@Nullable Value inner, @Nullable String indexed, @Nullable Interval interval) {
 
 	static Value of(String sql, Kind kind) {
 		return of(sql, SqlType.of(kind), Form.STORED);
 	}
 
 	static Value of(String sql, SqlType type, Form form) {
-		return new Value(sql, type, form, false, null, null, null, null);
+		return new Value(sql, type, form, false, null, null, null, null, null);
 	}
 
 	static Value of(Table.Column column) {
 		boolean digits = column.type().kind() == Kind.DECIMAL && column.type().keepsText();
-		return new Value("", column.type(), digits ? Form.DIGITS : Form.STORED, false, column, null, null, null);
+		return new Value("", column.type(), digits ? Form.DIGITS : Form.STORED, false, column, null, null, null, null);
+	}
+
+	static Value of(String sql, Interval interval) {
+		return new Value(sql, SqlType.UNKNOWN, Form.STORED, false, null, null, null, null, interval);
 	}
 
 	Kind kind() {
@@ -54,7 +60,8 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 	 * Return the same value under another text.
 	 */
 	Value at(String text) {
-		return new Value(text, this.type, this.form, this.soft, this.column, this.known, this.inner, this.indexed);
+		return new Value(text, this.type, this.form, this.soft, this.column, this.known, this.inner, this.indexed,
+				this.interval);
 	}
 
 	/**
@@ -77,19 +84,28 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 	}
 
 	Value softIf(boolean isSoft) {
-		return new Value(this.sql, this.type, this.form, isSoft, this.column, this.known, this.inner, this.indexed);
+		return new Value(this.sql, this.type, this.form, isSoft, this.column, this.known, this.inner, this.indexed,
+				this.interval);
+	}
+
+	/**
+	 * Return the text if this is a literal that is one.
+	 */
+	@Nullable String text() {
+		return (this.known != null && this.known.literal() instanceof String text) ? text : null;
 	}
 
 	Value knownAs(Known source) {
-		return new Value(this.sql, this.type, this.form, this.soft, null, source, null, null);
+		return new Value(this.sql, this.type, this.form, this.soft, null, source, null, null, null);
 	}
 
 	Value around(Value argument) {
-		return new Value(this.sql, this.type, this.form, this.soft, null, null, argument, null);
+		return new Value(this.sql, this.type, this.form, this.soft, null, null, argument, null, null);
 	}
 
 	Value indexedAs(String text) {
-		return new Value(this.sql, this.type, this.form, this.soft, this.column, this.known, this.inner, text);
+		return new Value(this.sql, this.type, this.form, this.soft, this.column, this.known, this.inner, text,
+				this.interval);
 	}
 
 	/**

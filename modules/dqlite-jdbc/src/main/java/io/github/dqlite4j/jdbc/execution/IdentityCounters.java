@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc;
+package io.github.dqlite4j.jdbc.execution;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -7,7 +7,6 @@ import java.util.function.Function;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param executor runs the statements
  * @param deadline when to give up
  */
-record IdentityCounters(StatementExecutor executor, Deadline deadline) {
+public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 
 	/**
 	 * PostgreSQL shortens the name of a sequence to this length.
@@ -39,7 +38,7 @@ record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	 * Create a table, and let its ids start where it says. A table that exists keeps its
 	 * counter.
 	 */
-	void createTable(SqlStatement statement, Parameters parameters) throws SQLException {
+	public void createTable(SqlStatement statement, Parameters parameters) throws SQLException {
 		TableDefinition table = TableDefinition.parse(statement.sql());
 		String schema = table.isTemporary() ? "temp" : "main";
 		Long existing = number("SELECT 1 FROM " + schema + ".sqlite_schema WHERE type <> 'trigger' AND name = "
@@ -54,7 +53,7 @@ record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	 * Find the column to which PostgreSQL would give a sequence of some name.
 	 * @return its counter, or {@code null} if there is no such column
 	 */
-	@Nullable Counter find(String sequence) throws SQLException {
+	public @Nullable Counter find(String sequence) throws SQLException {
 		List<Counter> counters = new ArrayList<>();
 		for (String schema : List.of("temp", "main")) {
 			RowStream rows = this.executor.query(
@@ -85,7 +84,7 @@ record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	 * Set the next id.
 	 * @throws SQLException if the table has this id or a higher one (55000)
 	 */
-	void restart(Counter counter, long next) throws SQLException {
+	public void restart(Counter counter, long next) throws SQLException {
 		Long highest = number("SELECT " + Quoting.identifier(counter.column()) + " FROM " + counter.schema() + "."
 				+ Quoting.name(counter.table()) + " ORDER BY 1 DESC LIMIT 1");
 		if (highest != null && highest >= next) {
@@ -94,6 +93,16 @@ record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 					+ "the highest one. Restart with a higher value, or delete the rows first", "55000");
 		}
 		set(counter.schema(), counter.table(), next);
+	}
+
+	/**
+	 * Return the id after which a table continues.
+	 */
+	public long last(String schema, String table) throws SQLException {
+		Long last = number("SELECT max(ifnull((SELECT max(_rowid_) FROM " + schema + "." + Quoting.name(table)
+				+ "), 0), ifnull((SELECT seq FROM " + schema + ".sqlite_sequence WHERE name = " + Quoting.literal(table)
+				+ " COLLATE NOCASE), 0))");
+		return (last != null) ? last : 0;
 	}
 
 	private void set(String schema, String table, long next) throws SQLException {
@@ -118,7 +127,7 @@ record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	 * @param column the name of the column
 	 * @param firstId the start that the table declares
 	 */
-	record Counter(String schema, String table, String column, long firstId) {
+	public record Counter(String schema, String table, String column, long firstId) {
 
 		/**
 		 * Return whether a name is {@code table_column_seq}. If that is too long, the

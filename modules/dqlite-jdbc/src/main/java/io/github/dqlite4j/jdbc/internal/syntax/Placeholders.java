@@ -1,12 +1,8 @@
-package io.github.dqlite4j.jdbc.internal.translation;
+package io.github.dqlite4j.jdbc.internal.syntax;
 
 import java.sql.SQLException;
 import java.util.List;
 
-import io.github.dqlite4j.jdbc.internal.columns.Slot;
-import io.github.dqlite4j.jdbc.internal.syntax.Limits;
-import io.github.dqlite4j.jdbc.internal.syntax.Place;
-import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -15,7 +11,7 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
  * Numbers the parameters of a statement before it is translated, so that rules can repeat
  * and drop them, and again afterwards.
  */
-final class Placeholders {
+public final class Placeholders {
 
 	private Placeholders() {
 	}
@@ -25,7 +21,7 @@ final class Placeholders {
 	 * @param strict whether to replace double quotes too, because the engine takes an
 	 * unknown name in them for a text
 	 */
-	static String numbered(String sql, boolean strict) throws SQLException {
+	public static String numbered(String sql, boolean strict) throws SQLException {
 		Splice text = new Splice(new Place(sql, 0, sql.length()));
 		SqlTokens tokens = new SqlTokens(sql);
 		while (!tokens.isAtEnd()) {
@@ -55,10 +51,10 @@ final class Placeholders {
 
 	/**
 	 * Number the parameters in the order of their first use.
-	 * @param all the slots by their numbers in the text
+	 * @param all what each stands for, by their numbers in the text
 	 * @param used receives those that the text has, by their new numbers
 	 */
-	static String renumbered(String sql, List<Slot> all, List<Slot> used) {
+	public static <T> String renumbered(String sql, List<T> all, List<T> used) {
 		if (all.isEmpty()) {
 			return sql;
 		}

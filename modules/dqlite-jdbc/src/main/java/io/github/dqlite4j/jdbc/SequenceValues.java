@@ -1,0 +1,361 @@
+package io.github.dqlite4j.jdbc;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+
+import io.github.dqlite4j.client.RowStream;
+import io.github.dqlite4j.client.SequenceDefinition;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.execution.IdentityCounters;
+import io.github.dqlite4j.jdbc.execution.Transaction;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.Generation;
+import io.github.dqlite4j.jdbc.internal.translation.Translation;
+import io.github.dqlite4j.jdbc.sql.NextValue;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.type.ColumnReader;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import io.github.dqlite4j.protocol.Parameters;
+import io.github.dqlite4j.protocol.Response;
+import io.github.dqlite4j.protocol.RowsEncoder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes, repeats and sets the values of sequences for one connection. The name of a
+ * sequence may also be that which PostgreSQL gives the counter of a serial column.
+ */
+final class SequenceValues {
+
+	private static final SqlStatement WRITE = SqlParser
+		.parse(SqlParser.verbatim("UPDATE sqlite_sequence SET seq = seq"))
+		.get(0);
+
+	private final DqliteConnection connection;
+
+	private final SequenceStatements definitions;
+
+	/**
+	 * The values that this connection took last, by generation.
+	 */
+	private final Map<String, Long> taken = new HashMap<>();
+
+	/**
+	 * The ids that this connection was given last, by table; {@code null} if the engine
+	 * has not told it.
+	 */
+	private final Map<String, @Nullable Long> ids = new HashMap<>();
+
+	/**
+	 * What {@code lastval} repeats: the id of this table, or else the last value.
+	 */
+	private @Nullable String lastTable;
+
+	private @Nullable Long lastValue;
+
+	private @Nullable Long firstId;
+
+	SequenceValues(DqliteConnection connection, SequenceStatements definitions) {
+		this.connection = connection;
+		this.definitions = definitions;
+	}
+
+	/**
+	 * Take the next value of a sequence, or repeat the one that this connection took
+	 * last.
+	 * @param statement a statement of the kind {@link StatementKind#SEQUENCE_QUERY}
+	 * @return a result with one row
+	 * @throws SQLException if the sequence does not exist (42P01), has reached its end
+	 * (2200H), or has no counter or no value to repeat (55000)
+	 */
+	RowStream query(SqlStatement statement, Parameters parameters, Deadline deadline) throws SQLException {
+		NextValue query = Objects.requireNonNull(NextValue.parse(statement.sql()));
+		String name = name((query.sequence() != null) ? query.sequence() : String.valueOf(parameters.value(0)));
+		List<@Nullable Object[]> rows = new ArrayList<>();
+		rows.add(new Object[] { query.repeats() ? current(name, deadline) : next(name, 1, deadline).first() });
+		return RowStream.of(RowsEncoder.encode(List.of(query.label()), rows));
+	}
+
+	private static String name(String text) throws SQLException {
+		SqlTokens tokens = new SqlTokens(text);
+		String name = tokens.takeQualifiedName();
+		if (name.isEmpty() || !tokens.isAtEnd()) {
+			throw SqlExceptions.syntax("'" + text + "' is not the name of a sequence: put it in double quotes if it "
+					+ "has other characters than letters, digits and underscores", "42602");
+		}
+		return name;
+	}
+
+	/**
+	 * Run a statement that uses sequences. The rows of a write can't change between their
+	 * count and the write. Values that a failed execution has taken are skipped.
+	 */
+	<T> T run(Translations.Translated translated, @Nullable Object[] arguments, Deadline deadline,
+			Execution<T> execution) throws SQLException {
+		SqlStatement statement = translated.statement();
+		if (!statement.kind().writes() || !translated.translation().generation().asksDatabase()) {
+			return execution.run(bind(translated, arguments, deadline));
+		}
+		this.connection.executor().requireWritable(statement);
+		return this.connection.atomically(deadline, () -> {
+			this.connection.executor().prepareContext(statement, deadline);
+			return execution.run(bind(translated, arguments, deadline));
+		});
+	}
+
+	/**
+	 * Do what a statement asks of sequences, and return its parameters with the results.
+	 */
+	Parameters bind(Translations.Translated translated, @Nullable Object[] given, Deadline deadline)
+			throws SQLException {
+		Generation generation = translated.translation().generation();
+		List<Generation.Step> steps = generation.steps();
+		if (steps.isEmpty()) {
+			return translated.bind(given);
+		}
+		int results = steps.get(0).argument();
+		@Nullable Object[] arguments = Arrays.copyOf(given, results + steps.size() * Generation.Step.RESULTS);
+		for (Generation.Step step : steps) {
+			// what the rows are counted with
+			put(arguments, step, new Block(1, 1), Long.MAX_VALUE);
+		}
+		Set<String> forEachRow = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+		for (int i = 0; i < steps.size(); i++) {
+			Generation.Step step = steps.get(i);
+			Object name = step.name().value(arguments);
+			Translation query = step.query();
+			List<@Nullable Object[]> rows = (query != null) ? rows(query, translated, arguments, deadline) : List.of();
+			if (name == null) {
+				arguments[step.argument()] = null;
+			}
+			else if (step.action() == Generation.Action.SET) {
+				set(rows, deadline);
+			}
+			else if (step.action() != Generation.Action.NEXT) {
+				arguments[step.argument()] = repeat(step.action(), name.toString(), generation, forEachRow, deadline);
+			}
+			else if (query != null) {
+				long count = ((Number) Objects.requireNonNull(rows.get(0)[0])).longValue();
+				put(arguments, step, next(name(name.toString()), count, deadline), count);
+				forEachRow.add(name(name.toString()));
+			}
+			else {
+				i += nextForSteps(steps.subList(i, steps.size()), name, arguments, deadline) - 1;
+			}
+		}
+		return translated.bind(arguments);
+	}
+
+	private static void put(@Nullable Object[] arguments, Generation.Step step, Block values, long count) {
+		arguments[step.argument()] = values.first();
+		arguments[step.argument() + 1] = values.increment();
+		arguments[step.argument() + 2] = count;
+	}
+
+	/**
+	 * Take the values at once for the first steps that each ask one sequence for one.
+	 * @return their number
+	 */
+	private int nextForSteps(List<Generation.Step> steps, Object name, @Nullable Object[] arguments, Deadline deadline)
+			throws SQLException {
+		String sequence = name(name.toString());
+		SequenceDefinition definition = this.definitions.find(sequence, deadline);
+		int count = 1;
+		while (count < steps.size() && (definition == null || !definition.cycles())
+				&& steps.get(count).action() == Generation.Action.NEXT && steps.get(count).query() == null
+				&& name.equals(steps.get(count).name().value(arguments))) {
+			count++;
+		}
+		Block values = next(sequence, definition, count, deadline);
+		for (int i = 0; i < count; i++) {
+			arguments[steps.get(i).argument()] = values.first() + i * values.increment();
+		}
+		return count;
+	}
+
+	private List<@Nullable Object[]> rows(Translation query, Translations.Translated main, @Nullable Object[] arguments,
+			Deadline deadline) throws SQLException {
+		RowStream stream = this.connection.executor()
+			.query(query.statement(), Parameters.forSchema(main.schemaVersion(), query.bind(arguments)), deadline);
+		return this.connection.executor().reading(() -> {
+			List<@Nullable Object[]> rows = new ArrayList<>();
+			while (stream.next()) {
+				@Nullable Object[] row = new Object[stream.columnNames().size()];
+				for (int i = 0; i < row.length; i++) {
+					row[i] = ColumnReader.raw(stream.row(), i);
+				}
+				rows.add(row);
+			}
+			stream.close();
+			return rows;
+		});
+	}
+
+	private Block next(String name, long count, Deadline deadline) throws SQLException {
+		return next(name, this.definitions.find(name, deadline), count, deadline);
+	}
+
+	private Block next(String name, @Nullable SequenceDefinition sequence, long count, Deadline deadline)
+			throws SQLException {
+		if (sequence == null) {
+			return nextIds(name, count, deadline);
+		}
+		if (count == 0) {
+			return new Block(0, 0);
+		}
+		long last = this.definitions.take(sequence, count, deadline);
+		this.taken.put(sequence.generation(), last);
+		this.lastTable = null;
+		this.lastValue = last;
+		return new Block(last - (count - 1) * sequence.increment(), sequence.increment());
+	}
+
+	private Block nextIds(String name, long count, Deadline deadline) throws SQLException {
+		IdentityCounters identities = new IdentityCounters(this.connection.executor(), deadline);
+		IdentityCounters.Counter counter = counter(identities, name);
+		this.connection.executor().requireWritable(WRITE);
+		long first = this.connection.atomically(deadline, () -> {
+			this.connection.executor().prepareContext(WRITE, deadline);
+			long next = identities.last(counter.schema(), counter.table()) + 1;
+			identities.restart(counter, next + count);
+			return next;
+		});
+		if (count > 0) {
+			given(key(counter), first + count - 1);
+		}
+		return new Block(first, 1);
+	}
+
+	private static IdentityCounters.Counter counter(IdentityCounters identities, String name) throws SQLException {
+		IdentityCounters.Counter counter = identities.find(name);
+		if (counter == null) {
+			throw SequenceStatements.missing(name);
+		}
+		return counter;
+	}
+
+	private static String key(IdentityCounters.Counter counter) {
+		return counter.table().toLowerCase(Locale.ROOT);
+	}
+
+	private long repeat(Generation.Action action, String text, Generation statement, Set<String> forEachRow,
+			Deadline deadline) throws SQLException {
+		if (action == Generation.Action.CURRENT) {
+			String name = name(text);
+			String table = statement.countedTable();
+			IdentityCounters.Counter counter = (table != null && this.definitions.find(name, deadline) == null)
+					? new IdentityCounters(this.connection.executor(), deadline).find(name) : null;
+			if (forEachRow.contains(name) || counter != null && key(counter).equals(table)) {
+				throw SqlExceptions.state("currval of \"" + name
+						+ "\" can't repeat a value that the same statement takes for each row. Use a second statement",
+						"0A000");
+			}
+			return current(name, deadline);
+		}
+		Long value = (action == Generation.Action.FIRST_ID) ? this.firstId
+				: (this.lastTable != null) ? Long.valueOf(id("main", this.lastTable, deadline)) : this.lastValue;
+		if (value == null) {
+			throw SqlExceptions.state("This connection knows no generated value for "
+					+ ((action == Generation.Action.LAST) ? "lastval" : "LAST_INSERT_ID")
+					+ ": insert a row first, or use the generated keys", "55000");
+		}
+		return value;
+	}
+
+	private long current(String name, Deadline deadline) throws SQLException {
+		SequenceDefinition sequence = this.definitions.find(name, deadline);
+		if (sequence == null) {
+			IdentityCounters.Counter counter = counter(new IdentityCounters(this.connection.executor(), deadline),
+					name);
+			if (this.ids.containsKey(key(counter))) {
+				return id(counter.schema(), key(counter), deadline);
+			}
+		}
+		Long value = (sequence != null) ? this.taken.get(sequence.generation()) : null;
+		if (value == null) {
+			throw SqlExceptions.state("This connection has not taken a value of the sequence \"" + name
+					+ "\" yet: call nextval before currval, on the same connection", "55000");
+		}
+		return value;
+	}
+
+	/**
+	 * While this connection has the write lock, the counter has its id.
+	 */
+	private long id(String schema, String table, Deadline deadline) throws SQLException {
+		Long id = this.ids.get(table);
+		Transaction transaction = this.connection.executor().transaction();
+		if (id == null && (!transaction.isBegun() || transaction.hasOnlyRead())) {
+			throw SqlExceptions.state("The last id of this connection in " + table
+					+ " is only known in the transaction of its INSERT: use one transaction, or the generated keys",
+					"55000");
+		}
+		return (id != null) ? id : new IdentityCounters(this.connection.executor(), deadline).last(schema, table);
+	}
+
+	private void set(List<@Nullable Object[]> calls, Deadline deadline) throws SQLException {
+		for (@Nullable
+		Object[] call : calls) {
+			if (call[0] != null && call[1] instanceof Number number && call[2] != null) {
+				String name = name(call[0].toString());
+				boolean called = !call[2].toString().equals("0");
+				String sql = "ALTER SEQUENCE " + Quoting.name(name) + (called ? " RESTART AFTER " : " RESTART WITH ")
+						+ number;
+				this.definitions.define(SqlParser.parse(sql).get(0), Parameters.NONE, deadline);
+				SequenceDefinition sequence = called ? this.definitions.find(name, deadline) : null;
+				if (sequence != null) {
+					this.taken.put(sequence.generation(), number.longValue());
+				}
+				else if (called) {
+					this.ids.put(key(counter(new IdentityCounters(this.connection.executor(), deadline), name)),
+							number.longValue());
+				}
+			}
+		}
+	}
+
+	/**
+	 * Note an INSERT that may take ids from the counter of its table.
+	 * @param result its result, or {@code null} if that is not known
+	 */
+	void inserted(Generation statement, Response.@Nullable Result result) {
+		String table = statement.countedTable();
+		if (table != null) {
+			Response.Result known = (result != null && statement.onlyInserts() && result.rowsAffected() > 0) ? result
+					: null;
+			given(table, (known != null) ? Long.valueOf(known.lastInsertId()) : null);
+			this.firstId = (known != null) ? Long.valueOf(known.lastInsertId() - known.rowsAffected() + 1) : null;
+		}
+	}
+
+	private void given(String table, @Nullable Long id) {
+		this.ids.put(table, id);
+		this.lastTable = table;
+	}
+
+	/**
+	 * Runs a statement with its parameters.
+	 */
+	@FunctionalInterface
+	interface Execution<T> {
+
+		T run(Parameters parameters) throws SQLException;
+
+	}
+
+	/**
+	 * Values that follow each other.
+	 */
+	private record Block(long first, long increment) {
+	}
+
+}

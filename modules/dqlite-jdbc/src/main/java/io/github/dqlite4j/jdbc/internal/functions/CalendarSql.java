@@ -1,0 +1,169 @@
+package io.github.dqlite4j.jdbc.internal.functions;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calculates with times in the form {@code 2026-11-21 14:30:00.000000000}. SQLite's
+ * functions would round them to milliseconds, so they only get the whole seconds.
+ */
+public final class CalendarSql {
+
+	private static final String MIDNIGHT = " 00:00:00.000000000";
+
+	private static final Pattern FORMAT = Pattern
+		.compile("(?i:YYYY|YY|MM|DD(?!D)|HH24|MI|SS(?!S)|MS|US)|\"[^\"\\\\]*+\"|[^\\p{Alpha}\"\\\\]");
+
+	private CalendarSql() {
+	}
+
+	private static String part(String time, int start, int length) {
+		return "substr(" + time + ", " + start + ", " + length + ")";
+	}
+
+	private static String date(String time) {
+		return part(time, 1, 10);
+	}
+
+	private static String modifier(String amount, String unit) {
+		return Interval.isConstant(amount) ? "'" + amount + " " + unit + "'" : amount + " || ' " + unit + "'";
+	}
+
+	/**
+	 * Add the months and days of an interval.
+	 */
+	public static String plusDate(String time, Interval interval) {
+		String date = date(time);
+		if (interval.hasMonths()) {
+			// SQLite goes on from February 28 to March 3
+			String months = modifier(interval.months(), "months");
+			date = "min(date(" + date + ", " + months + "), date(" + date + ", 'start of month', " + months
+					+ ", '1 months', '-1 days'))";
+		}
+		if (!Interval.isNone(interval.days())) {
+			date = "date(" + date + ", " + modifier(interval.days(), "days") + ")";
+		}
+		return interval.hasDate() ? "(" + date + " || " + part(time, 11, 19) + ")" : time;
+	}
+
+	/**
+	 * Add the microseconds of an interval.
+	 */
+	public static String plusTime(String time, Interval interval) {
+		String amount = interval.microseconds();
+		if (Interval.isNone(amount)) {
+			return time;
+		}
+		if (Interval.isConstant(amount) && Long.parseLong(amount) % Interval.SECOND == 0) {
+			String seconds = Long.toString(Long.parseLong(amount) / Interval.SECOND);
+			return "(datetime(" + part(time, 1, 19) + ", " + modifier(seconds, "seconds") + ") || " + part(time, 20, 10)
+					+ ")";
+		}
+		// a second is borrowed, so that the fraction is never negative
+		String fraction = "(" + part(time, 21, 9) + " + " + amount + " % 1000000 * 1000 + 1000000000)";
+		return "(datetime(" + part(time, 1, 19) + ", "
+				+ modifier("(" + amount + " / 1000000 + " + fraction + " / 1000000000 - 1)", "seconds")
+				+ ") || printf('.%09d', " + fraction + " % 1000000000))";
+	}
+
+	/**
+	 * Return the microseconds since 1970.
+	 */
+	static String microseconds(String time) {
+		return "(strftime('%s', " + part(time, 1, 19) + ") * 1000000 + " + part(time, 21, 6) + ")";
+	}
+
+	/**
+	 * Return the time of a number of seconds since 1970.
+	 */
+	public static String ofEpoch(String seconds) {
+		return plusTime("'1970-01-01" + MIDNIGHT + "'",
+				new Interval("0", "0", "CAST(round((" + seconds + ") * 1000000) AS INTEGER)"));
+	}
+
+	/**
+	 * Return the beginning of the unit that has a time, or {@code null} for an unknown
+	 * unit.
+	 */
+	public static @Nullable String truncated(String time, String unit) {
+		return switch (unit) {
+			case "year" -> kept(time, 4);
+			case "quarter" -> "(" + part(time, 1, 5) + " || printf('%02d', (" + part(time, 6, 2)
+					+ " - 1) / 3 * 3 + 1) || '-01" + MIDNIGHT + "')";
+			case "month" -> kept(time, 7);
+			case "week" -> "(date(" + date(time) + ", '-6 days', 'weekday 1') || '" + MIDNIGHT + "')";
+			case "day" -> kept(time, 10);
+			case "hour" -> kept(time, 13);
+			case "minute" -> kept(time, 16);
+			case "second" -> kept(time, 19);
+			case "millisecond" -> kept(time, 23);
+			case "microsecond" -> kept(time, 26);
+			default -> null;
+		};
+	}
+
+	private static String kept(String time, int length) {
+		return "(" + part(time, 1, length) + " || '" + ("0000-01-01" + MIDNIGHT).substring(length) + "')";
+	}
+
+	/**
+	 * Return a field for {@code extract}, or {@code null} if it is unknown.
+	 */
+	public static @Nullable String field(String time, String name) {
+		String thursday = "date(" + date(time) + ", '-3 days', 'weekday 4')";
+		return switch (name) {
+			case "year" -> number(part(time, 1, 4));
+			case "quarter" -> "((" + part(time, 6, 2) + " + 2) / 3)";
+			case "month" -> number(part(time, 6, 2));
+			case "day" -> number(part(time, 9, 2));
+			case "hour" -> number(part(time, 12, 2));
+			case "minute" -> number(part(time, 15, 2));
+			case "second" -> "CAST(" + part(time, 18, 9) + " AS REAL)";
+			case "dow" -> number("strftime('%w', " + date(time) + ")");
+			case "isodow" -> "((strftime('%w', " + date(time) + ") + 6) % 7 + 1)";
+			case "doy" -> number("strftime('%j', " + date(time) + ")");
+			case "week" -> "((strftime('%j', " + thursday + ") + 6) / 7)";
+			case "isoyear" -> number(part(thursday, 1, 4));
+			case "epoch" -> "(" + microseconds(time) + " / 1e6)";
+			default -> null;
+		};
+	}
+
+	private static String number(String text) {
+		return "CAST(" + text + " AS INTEGER)";
+	}
+
+	/**
+	 * Format a time as {@code to_char} does, or return {@code null} if the format has
+	 * more than numbers and punctuation.
+	 */
+	public static @Nullable String formatted(String time, String format) {
+		List<String> parts = new ArrayList<>(List.of(part(time, 1, 0)));
+		Matcher matcher = FORMAT.matcher(format);
+		for (int at = 0; at < format.length(); at = matcher.end()) {
+			if (!matcher.region(at, format.length()).lookingAt()) {
+				return null;
+			}
+			parts.add(switch (matcher.group().toUpperCase(Locale.ROOT)) {
+				case "YYYY" -> part(time, 1, 4);
+				case "YY" -> part(time, 3, 2);
+				case "MM" -> part(time, 6, 2);
+				case "DD" -> part(time, 9, 2);
+				case "HH24" -> part(time, 12, 2);
+				case "MI" -> part(time, 15, 2);
+				case "SS" -> part(time, 18, 2);
+				case "MS" -> part(time, 21, 3);
+				case "US" -> part(time, 21, 6);
+				default -> Quoting.literal(matcher.group().replace("\"", ""));
+			});
+		}
+		return "(" + String.join(" || ", parts) + ")";
+	}
+
+}

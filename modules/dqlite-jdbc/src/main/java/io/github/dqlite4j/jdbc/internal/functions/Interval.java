@@ -1,0 +1,220 @@
+package io.github.dqlite4j.jdbc.internal.functions;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An interval in PostgreSQL's three parts, each as the SQL of an integer.
+ *
+ * @param months keep the day of the month, as far as it exists
+ * @param days keep the local time
+ * @param microseconds the time that passes
+ */
+public record Interval(String months, String days, String microseconds) {
+
+	static final long SECOND = 1_000_000;
+
+	static final long DAY = 86_400 * SECOND;
+
+	private static final int DAYS_OF_A_MONTH = 30;
+
+	private static final String NONE = "0";
+
+	private static final Pattern CONSTANT = Pattern.compile("-?\\d{1,18}");
+
+	private static final Pattern PART = Pattern.compile(
+			"\\s*+(?:([-+]?)(\\d{1,9}):(\\d\\d?)(?::(\\d\\d?(?:\\.\\d{1,9})?))?|([-+]?\\s?\\d{1,15}(?:\\.\\d{1,9})?)\\s*+([a-z]++)),?\\s*+");
+
+	private static final Pattern ISO = Pattern
+		.compile("p(?=.)(\\d++y)?(?:(\\d++)m)?((?:\\d++[wd]){0,2})(?:t((?:[\\d.]++[hms]){1,3}))?");
+
+	/**
+	 * Read a text such as {@code 1 year 2 days 03:00}, {@code 5 minutes ago} or
+	 * {@code P1D}.
+	 * @return the interval, or {@code null} for any other text
+	 */
+	public static @Nullable Interval parse(String given) {
+		String text = given.strip().toLowerCase(Locale.ROOT);
+		Matcher iso = ISO.matcher(text);
+		if (iso.matches()) {
+			text = Objects.toString(iso.group(1), "") + ((iso.group(2) != null) ? iso.group(2) + "mon" : "")
+					+ iso.group(3) + Objects.toString(iso.group(4), "");
+		}
+		boolean ago = text.endsWith(" ago");
+		Matcher part = PART.matcher(text).region(0, text.length() - (ago ? "ago".length() : 0));
+		Interval sum = new Interval(NONE, NONE, NONE);
+		do {
+			Interval next = !part.lookingAt() ? null : (part.group(2) != null) ? ofClock(part)
+					: of(new BigDecimal(part.group(5).replaceAll("\\s", "")), part.group(6));
+			if (next == null) {
+				return null;
+			}
+			sum = sum.plus(next);
+			part.region(part.end(), part.regionEnd());
+		}
+		while (part.regionStart() < part.regionEnd());
+		return !sum.isConstant() ? null : ago ? sum.times("-1") : sum;
+	}
+
+	private static @Nullable Interval ofClock(Matcher part) {
+		BigDecimal seconds = new BigDecimal(Objects.toString(part.group(4), NONE))
+			.add(BigDecimal.valueOf(Long.parseLong(part.group(2)) * 3600 + Long.parseLong(part.group(3)) * 60));
+		return of(part.group(1).equals("-") ? seconds.negate() : seconds, "second");
+	}
+
+	/**
+	 * Return a number of a unit, or {@code null} if the unit is unknown.
+	 */
+	public static @Nullable Interval of(BigDecimal amount, String unit) {
+		return switch (unit) {
+			case "decade", "decades" -> of(amount.movePointRight(1), "year");
+			case "year", "years", "yr", "yrs", "y" ->
+				of(times(amount, 12).setScale(0, RoundingMode.HALF_EVEN), "month");
+			case "quarter" -> of(times(amount, 3), "month");
+			case "month", "months", "mon", "mons" -> {
+				Interval rest = Objects
+					.requireNonNull(of(times(amount.remainder(BigDecimal.ONE), DAYS_OF_A_MONTH), "day"));
+				yield new Interval(amount.toBigInteger().toString(), rest.days, rest.microseconds);
+			}
+			case "week", "weeks", "w" -> of(times(amount, 7), "day");
+			case "day", "days", "d" -> new Interval(NONE, amount.toBigInteger().toString(),
+					ofTime(amount.remainder(BigDecimal.ONE), DAY).microseconds);
+			case "hour", "hours", "hr", "hrs", "h" -> ofTime(amount, 3600 * SECOND);
+			case "minute", "minutes", "min", "mins", "m" -> ofTime(amount, 60 * SECOND);
+			case "second", "seconds", "sec", "secs", "s" -> ofTime(amount, SECOND);
+			case "millisecond", "milliseconds", "ms" -> ofTime(amount, 1000);
+			case "microsecond", "microseconds", "us" -> ofTime(amount, 1);
+			default -> null;
+		};
+	}
+
+	private static Interval ofTime(BigDecimal amount, long unit) {
+		return new Interval(NONE, NONE, times(amount, unit).setScale(0, RoundingMode.HALF_EVEN).toPlainString());
+	}
+
+	private static BigDecimal times(BigDecimal amount, long factor) {
+		return amount.multiply(BigDecimal.valueOf(factor));
+	}
+
+	/**
+	 * Return the days and the time from one {@link CalendarSql time} to another.
+	 */
+	public static Interval between(String from, String to) {
+		String total = "(" + CalendarSql.microseconds(to) + " - " + CalendarSql.microseconds(from) + ")";
+		return new Interval(NONE, "(" + total + " / " + DAY + ")", "(" + total + " % " + DAY + ")");
+	}
+
+	/**
+	 * Return whether all parts are literals.
+	 */
+	public boolean isConstant() {
+		return isConstant(this.months) && isConstant(this.days) && isConstant(this.microseconds);
+	}
+
+	static boolean isConstant(String part) {
+		return CONSTANT.matcher(part).matches();
+	}
+
+	static boolean isNone(String part) {
+		return part.equals(NONE);
+	}
+
+	/**
+	 * Return whether it may have months.
+	 */
+	public boolean hasMonths() {
+		return !isNone(this.months);
+	}
+
+	/**
+	 * Return whether it may have months or days, which depend on the zone.
+	 */
+	public boolean hasDate() {
+		return hasMonths() || !isNone(this.days);
+	}
+
+	/**
+	 * Return whether it may have hours or less.
+	 */
+	public boolean hasTime() {
+		return !isNone(this.microseconds);
+	}
+
+	/**
+	 * Add another interval.
+	 */
+	public Interval plus(Interval other) {
+		return new Interval(sum(this.months, other.months), sum(this.days, other.days),
+				sum(this.microseconds, other.microseconds));
+	}
+
+	/**
+	 * Multiply with an integer.
+	 */
+	public Interval times(String factor) {
+		return new Interval(product(this.months, factor), product(this.days, factor),
+				product(this.microseconds, factor));
+	}
+
+	/**
+	 * Multiply an interval without months with any number. A part of a day becomes time.
+	 */
+	public Interval scaled(String factor) {
+		String ofDays = rounded(product(this.days, Long.toString(DAY)), factor);
+		Interval time = new Interval(NONE, NONE, rounded(this.microseconds, factor));
+		return isNone(ofDays) ? time
+				: time.plus(new Interval(NONE, "(" + ofDays + " / " + DAY + ")", "(" + ofDays + " % " + DAY + ")"));
+	}
+
+	private static String rounded(String part, String factor) {
+		return isNone(part) ? NONE : "CAST(round(" + part + " * (" + factor + ")) AS INTEGER)";
+	}
+
+	private static String sum(String left, String right) {
+		if (isConstant(left) && isConstant(right)) {
+			return Long.toString(Long.parseLong(left) + Long.parseLong(right));
+		}
+		return isNone(left) ? right : isNone(right) ? left : "(" + left + " + " + right + ")";
+	}
+
+	static String product(String part, String factor) {
+		if (isConstant(part) && isConstant(factor)) {
+			return new BigInteger(part).multiply(new BigInteger(factor)).toString();
+		}
+		return isNone(part) ? NONE : "(" + part + " * (" + factor + "))";
+	}
+
+	/**
+	 * Return the microseconds by which intervals are compared.
+	 */
+	public String length() {
+		return "(" + sum(
+				product(sum(product(this.months, Integer.toString(DAYS_OF_A_MONTH)), this.days), Long.toString(DAY)),
+				this.microseconds) + ")";
+	}
+
+	/**
+	 * Return a field for {@code extract}, or {@code null} if it is unknown.
+	 */
+	public @Nullable String field(String name) {
+		return switch (name) {
+			// a year has 365.25 days here
+			case "epoch" -> "((" + length() + " + " + this.months + " / 12 * " + DAY * 21 / 4 + ") / 1e6)";
+			case "year" -> "(" + this.months + " / 12)";
+			case "month" -> "(" + this.months + " % 12)";
+			case "day" -> "(" + this.days + " + 0)";
+			case "hour" -> "(" + this.microseconds + " / " + 3600 * SECOND + ")";
+			case "minute" -> "(" + this.microseconds + " / " + 60 * SECOND + " % 60)";
+			case "second" -> "(" + this.microseconds + " % " + 60 * SECOND + " / 1e6)";
+			default -> null;
+		};
+	}
+
+}

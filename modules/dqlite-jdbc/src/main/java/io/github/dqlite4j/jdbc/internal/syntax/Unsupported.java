@@ -1,0 +1,31 @@
+package io.github.dqlite4j.jdbc.internal.syntax;
+
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+
+/**
+ * The refusal of a construct that would not give the answer of its own database.
+ */
+public final class Unsupported {
+
+	private Unsupported() {
+	}
+
+	/**
+	 * Return the exception (0A000).
+	 * @param construct what the statement has, as the subject of a sentence
+	 * @param remedy what to do instead, as a sentence without its full stop
+	 */
+	public static SQLException of(String construct, String remedy) {
+		return new SQLFeatureNotSupportedException(construct + " is not supported. " + remedy, "0A000");
+	}
+
+	/**
+	 * Return the exception for an array.
+	 */
+	public static SQLException array() {
+		return of("An array outside of = ANY (ARRAY[…]) and <> ALL (ARRAY[…])",
+				"Keep a list as JSON: write json_array(1, 2), and read it with json_each");
+	}
+
+}

@@ -1,0 +1,47 @@
+package io.github.dqlite4j.jdbc.internal.syntax;
+
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32;
+
+/**
+ * Keeps the query of a view as it was meant, in a comment before the one that any SQLite
+ * runs. Only the former has the zone of the application and exact decimals. A checksum
+ * tells whether the engine has changed the latter since, as it does for a new name.
+ */
+public final class WrittenView {
+
+	private static final Pattern COMMENT = Pattern.compile("/\\* means \\((\\p{XDigit}{1,8})\\) (.*?) \\*/ $",
+			Pattern.DOTALL);
+
+	private WrittenView() {
+	}
+
+	/**
+	 * Return the query to store.
+	 */
+	public static String of(String meant, String portable) {
+		return "/* means (" + checksum(portable) + ") "
+				+ meant.replace("\\", "\\\\").replace("*/", "*\\/").replace("/*", "/\\*") + " */ " + portable;
+	}
+
+	/**
+	 * Return a view with the query that it was meant to have, if that still applies.
+	 */
+	public static Statement.Derived restore(String definition, Statement.Derived view) throws SQLException {
+		Place stored = view.query().place();
+		Matcher comment = COMMENT.matcher(definition).region(0, stored.start());
+		boolean applies = comment.find() && comment.group(1).equals(checksum(stored.text()));
+		return (applies && StatementParser.parse(comment.group(2).replaceAll("\\\\(.)", "$1")) instanceof Query meant)
+				? new Statement.Derived(true, view.columns(), meant) : view;
+	}
+
+	private static String checksum(String sql) {
+		CRC32 sum = new CRC32();
+		sum.update(sql.strip().getBytes(StandardCharsets.UTF_8));
+		return Long.toHexString(sum.getValue());
+	}
+
+}

@@ -1,0 +1,309 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.columns.TypedText;
+import io.github.dqlite4j.jdbc.internal.functions.RegexSql;
+import io.github.dqlite4j.jdbc.internal.functions.TextSql;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.values.Digests;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.type.ColumnReader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates one call of a function that SQLite lacks. With a wrong number of arguments,
+ * it goes to the engine, which names it.
+ */
+final class ForeignCalls {
+
+	private static final int MANY = 100;
+
+	private static final Pattern RANDOM_TEXT = Pattern.compile("(?i)(pg_)?cast\\(\\s*+random\\(\\)(,| AS)");
+
+	private static final Map<String, Rule> RULES = new HashMap<>();
+
+	static {
+		addTimes();
+		addTexts();
+		add("GEN_RANDOM_UUID UUID_GENERATE_V4 UUIDV4 RANDOM_UUID UUID UUID_GENERATE_V1 UUID_GENERATE_V1MC", 0, 0,
+				(call) -> call.context.random(Value.of(TextSql.RANDOM_UUID, Kind.UUID)));
+		add("GREATEST", 1, MANY, (call) -> call.extreme("max"));
+		add("LEAST", 1, MANY, (call) -> call.extreme("min"));
+		add("BOOL_AND EVERY", 1, 1, (call) -> call.renamed("min", Kind.BOOLEAN));
+		add("BOOL_OR", 1, 1, (call) -> call.renamed("max", Kind.BOOLEAN));
+		add("NUM_NONNULLS", 1, MANY, (call) -> call.count("NOTNULL"));
+		add("NUM_NULLS", 1, MANY, (call) -> call.count("ISNULL"));
+		add("JSON_BUILD_OBJECT JSONB_BUILD_OBJECT", 0, MANY, (call) -> call.json("json_object"));
+		add("JSON_BUILD_ARRAY JSONB_BUILD_ARRAY", 0, MANY, (call) -> call.json("json_array"));
+		add("JSONB_ARRAY_LENGTH", 1, 1, (call) -> call.renamed("json_array_length", Kind.INTEGER));
+		add("JSON_TYPEOF JSONB_TYPEOF", 1, 1, (call) -> Value
+			.of(("CASE json_type(%1$s) WHEN 'text' THEN 'string' WHEN 'integer' THEN 'number' WHEN 'real' THEN 'number' "
+					+ "WHEN 'true' THEN 'boolean' WHEN 'false' THEN 'boolean' ELSE json_type(%1$s) END")
+				.formatted(call.sql(0)), Kind.TEXT));
+		add("NEXTVAL", 1, 1, (call) -> call.context.sequences().next(call.arguments.get(0)));
+		add("CURRVAL", 1, 1, (call) -> call.context.sequences().current(call.arguments.get(0)));
+		add("LASTVAL", 0, 0, (call) -> call.context.sequences().last(Generation.Action.LAST));
+		add("LAST_INSERT_ID", 0, 0, (call) -> call.context.sequences().last(Generation.Action.FIRST_ID));
+		add("SETVAL", 2, 3, (call) -> call.context.sequences().set(call.call, call.arguments));
+		add("PG_GET_SERIAL_SEQUENCE", 2, 2,
+				(call) -> call.context.sequences().ofColumn(call.literal(0), call.literal(1)));
+	}
+
+	private final Context context;
+
+	private final Expression.Call call;
+
+	private final List<Value> arguments;
+
+	private final Splice text;
+
+	/**
+	 * Create the translation.
+	 * @param text the call, in which all but the name and the arguments is translated
+	 */
+	ForeignCalls(Context context, Expression.Call call, List<Value> arguments, Splice text) {
+		this.context = context;
+		this.call = call;
+		this.arguments = arguments;
+		this.text = text;
+	}
+
+	private static void addTimes() {
+		add("NOW CURRENT_TIMESTAMP TRANSACTION_TIMESTAMP STATEMENT_TIMESTAMP CLOCK_TIMESTAMP SYSDATE GETDATE LOCALTIMESTAMP UTC_TIMESTAMP "
+				+ "CURRENT_DATE CURDATE CURRENT_TIME CURTIME LOCALTIME", 0, 1, (call) -> call.times().clock());
+		add("EXTRACT DATE_PART", 2, 2, (call) -> call.times().extract());
+		add("YEAR QUARTER MONTH DAY HOUR MINUTE", 1, 1, (call) -> call.times().field());
+		add("DATE_TRUNC", 2, 2, (call) -> call.times().truncate());
+		add("TIMEZONE", 2, 2, (call) -> call.times().inZone());
+		add("TO_CHAR", 2, 2, (call) -> call.times().format());
+		add("TO_DATE", 2, 2, (call) -> call.times().parse());
+		add("TO_TIMESTAMP", 1, 2, (call) -> call.times().parse());
+		add("DATEADD TIMESTAMPADD", 3, 3, (call) -> call.times().addUnits());
+		add("DATE_ADD DATE_SUB", 2, 2, (call) -> call.times().addInterval());
+	}
+
+	private static void addTexts() {
+		add("BTRIM", 1, 2, (call) -> text("trim(" + call.text(0) + (call.has(1) ? ", " + call.text(1) : "") + ")"));
+		add("CHAR_LENGTH CHARACTER_LENGTH", 1, 1, (call) -> Value.of("length(" + call.text(0) + ")", Kind.INTEGER));
+		add("STRPOS", 2, 2, (call) -> Value.of("instr(" + call.text(0) + ", " + call.text(1) + ")", Kind.INTEGER));
+		add("LOCATE", 2, 2, (call) -> Value.of("instr(" + call.text(1) + ", " + call.text(0) + ")", Kind.INTEGER));
+		add("STARTS_WITH", 2, 2,
+				(call) -> Value.of("(instr(" + call.text(0) + ", " + call.text(1) + ") = 1)", Kind.BOOLEAN));
+		add("PG_SUBSTRING", 2, 3, ForeignCalls::substring);
+		add("LEFT", 2, 2, (call) -> text(TextSql.left(call.text(0), call.sql(1))));
+		add("RIGHT", 2, 2, (call) -> text(TextSql.right(call.text(0), call.sql(1))));
+		add("SPLIT_PART", 3, 3, (call) -> text(TextSql.splitPart(call.text(0), call.text(1), call.sql(2))));
+		add("REPEAT", 2, 2, (call) -> text(TextSql.repeat(call.text(0), call.sql(1))));
+		add("LPAD RPAD", 2, 3, (call) -> text(TextSql.pad(call.call.name().equals("LPAD"), call.text(0), call.sql(1),
+				call.has(2) ? call.text(2) : "' '")));
+		add("TRANSLATE", 3, 3, (call) -> text(TextSql.translate(call.text(0), call.literal(1), call.literal(2))));
+		add("REVERSE", 1, 1, (call) -> text(TextSql.reverse(call.text(0))));
+		add("INITCAP", 1, 1,
+				(call) -> text(
+						call.context.hasFunctions() ? TextSql.initcap(call.text(0), "dqlite_lower", "dqlite_upper")
+								: TextSql.initcap(call.text(0), "lower", "upper")));
+		add("CHR", 1, 1, (call) -> text("(char(" + call.sql(0) + ") || substr('', " + call.sql(0) + "))"));
+		add("MD5", 1, 1, ForeignCalls::md5);
+		add("REGEXP_LIKE", 2, 3, (call) -> Value
+			.of(RegexSql.matches(call.text(0), call.literal(1), call.hasFlag(2, "i")), Kind.BOOLEAN));
+		add("PG_SIMILAR", 2, 2, (call) -> Value
+			.of(RegexSql.matches(call.text(0), RegexSql.ofSimilar(call.literal(1)), false), Kind.BOOLEAN));
+		add("REGEXP_REPLACE", 3, 4, ForeignCalls::replace);
+	}
+
+	private static void add(String names, int least, int most, Body body) {
+		for (String name : names.split(" ")) {
+			RULES.put(name, new Rule(least, most, body));
+		}
+	}
+
+	static boolean has(String name) {
+		return RULES.containsKey(name);
+	}
+
+	/**
+	 * Return whether a text may have an expression that SQLite lacks, once it is
+	 * respelled.
+	 */
+	static boolean occurIn(String sql) {
+		List<SqlToken> tokens = SqlTokens.all(sql);
+		for (int i = 0; i < tokens.size(); i++) {
+			SqlToken token = tokens.get(i);
+			boolean called = i + 1 < tokens.size() && tokens.get(i + 1).is('(') && token.type() == SqlToken.Type.WORD;
+			if (called && (token.is("PG_CAST") || RULES.containsKey(token.text().toUpperCase(Locale.ROOT)))
+					|| token.is("ILIKE") || token.is("LOCALTIMESTAMP")) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	@Nullable Value translate() throws SQLException {
+		Rule rule = RULES.get(this.call.name());
+		int count = this.arguments.size();
+		if (this.call.name().equals("STRING_AGG") && this.call.distinct() && count == 2) {
+			return distinctTexts();
+		}
+		return (rule != null && count >= rule.least() && count <= rule.most()) ? rule.body().apply(this) : null;
+	}
+
+	private static Value text(String sql) {
+		return Value.of(sql, Kind.TEXT);
+	}
+
+	private TimeCalls times() {
+		return new TimeCalls(this.context, this.call.name(), this.arguments);
+	}
+
+	private boolean has(int index) {
+		return index < this.arguments.size();
+	}
+
+	private String text(int index) throws SQLException {
+		return Texts.text(this.context, this.arguments.get(index));
+	}
+
+	private String sql(int index) throws SQLException {
+		return DecimalSql.number(this.context, this.arguments.get(index));
+	}
+
+	private String name() {
+		return switch (this.call.name()) {
+			case "REGEXP_LIKE" -> "A regular expression";
+			case "PG_SIMILAR" -> "SIMILAR TO";
+			default -> this.call.name().toLowerCase(Locale.ROOT);
+		};
+	}
+
+	private String literal(int index) throws SQLException {
+		String literal = this.arguments.get(index).text();
+		if (literal == null) {
+			throw Unsupported.of(name() + " with "
+					+ ColumnReader.shorten(this.call.arguments().get(index).place().text()) + " instead of a literal",
+					"Write the text into the statement");
+		}
+		return literal;
+	}
+
+	private boolean hasFlag(int index, String flag) throws SQLException {
+		if (has(index) && !literal(index).equals(flag)) {
+			throw Unsupported.of(name() + " with the flags " + Quoting.literal(literal(index)),
+					"Use only '" + flag + "'");
+		}
+		return has(index);
+	}
+
+	/**
+	 * Call another function, with the FILTER and OVER of this one.
+	 */
+	private String renamed(String function, List<String> values) throws SQLException {
+		Place whole = this.call.place();
+		int end = this.arguments.isEmpty() ? this.call.argumentsEnd() - 1
+				: this.call.arguments().get(this.arguments.size() - 1).place().end();
+		return this.text.put(new Place(whole.sql(), whole.start(), end), function + "(" + String.join(", ", values))
+			.text();
+	}
+
+	private Value renamed(String function, Kind kind) throws SQLException {
+		return Value.of(renamed(function, List.of(sql(0))), kind);
+	}
+
+	private Value distinctTexts() throws SQLException {
+		return text(TextSql.withSeparator(renamed("group_concat", List.of("DISTINCT " + TextSql.marked(text(0)))),
+				text(1)));
+	}
+
+	/**
+	 * SQLite's functions return NULL if any argument is, and PostgreSQL's only if all
+	 * are.
+	 */
+	private Value extreme(String function) throws SQLException {
+		List<Value> values = Coercions.unify(this.context, this.arguments);
+		List<String> forms = new ArrayList<>();
+		Value first = Comparisons.distinct(this.context, values.get(0));
+		for (Value value : values) {
+			forms.add(Comparisons.distinct(this.context, value).sql());
+		}
+		if (forms.size() == 1) {
+			return first.like("(" + first.sql() + ")");
+		}
+		List<String> operands = new ArrayList<>();
+		for (int i = 0; i < forms.size(); i++) {
+			operands.add("coalesce(" + String.join(", ", forms) + ")");
+			Collections.rotate(forms, -1);
+		}
+		return first.like(function + "(" + String.join(", ", operands) + ")");
+	}
+
+	private Value count(String test) {
+		return Value.of(this.arguments.stream()
+			.map((value) -> "((" + value.sql() + ") " + test + ")")
+			.collect(Collectors.joining(" + ", "(", ")")), Kind.INTEGER);
+	}
+
+	private Value json(String function) throws SQLException {
+		List<String> values = new ArrayList<>();
+		for (Value value : this.arguments) {
+			if (value.kind().isTemporal() && !value.is(Kind.DATE)) {
+				throw Unsupported.of(name() + " with a time", "Format it with to_char");
+			}
+			boolean spelled = value.is(Kind.BOOLEAN) || value.is(Kind.DECIMAL) || value.is(Kind.JSON);
+			String sql = Texts.text(this.context, value);
+			values.add(spelled ? "json(" + sql + ")" : sql);
+		}
+		return Value.of(renamed(function, values), Kind.JSON);
+	}
+
+	private Value substring() throws SQLException {
+		if (this.arguments.get(1).is(Kind.TEXT)) {
+			throw Unsupported.of("substring with a regular expression", "Use split_part, or position with substring");
+		}
+		return text(TextSql.substring(text(0), sql(1), has(2) ? sql(2) : null));
+	}
+
+	private Value replace() throws SQLException {
+		if (!hasFlag(3, "g") && !literal(1).matches("\\^[^|]*+|[^|]*\\$")) {
+			throw Unsupported.of("regexp_replace of the first match",
+					"Add the flag 'g', or use position with substring");
+		}
+		return text(RegexSql.replaceAll(text(0), literal(1), literal(2)));
+	}
+
+	private Value md5() throws SQLException {
+		Value value = this.arguments.get(0);
+		if (value.known() != null) {
+			return text(this.context.derive(value, (given) -> Digests.md5(TypedText.plain(given))));
+		}
+		if (RANDOM_TEXT.matcher(this.call.arguments().get(0).place().text()).lookingAt()) {
+			// the digest of a random value is just as random
+			return this.context.random(text("lower(hex(randomblob(16)))"));
+		}
+		throw Unsupported.of("md5 of a stored or calculated value", "Calculate it in the application");
+	}
+
+	@FunctionalInterface
+	private interface Body {
+
+		@Nullable Value apply(ForeignCalls call) throws SQLException;
+
+	}
+
+	private record Rule(int least, int most, Body body) {
+	}
+
+}

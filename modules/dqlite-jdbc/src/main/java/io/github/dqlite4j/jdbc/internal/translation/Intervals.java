@@ -1,0 +1,201 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.math.BigDecimal;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Function;
+
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.columns.TypedText;
+import io.github.dqlite4j.jdbc.internal.functions.CalendarSql;
+import io.github.dqlite4j.jdbc.internal.functions.Interval;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.type.ColumnReader;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calculates with intervals. The engine has no such values, so one that is neither added
+ * to a time, compared nor taken apart is refused.
+ */
+final class Intervals {
+
+	/**
+	 * The SQL of an interval, which must not remain in a statement.
+	 */
+	private static final String LEFT_OVER = "dqlite_interval_as_a_value";
+
+	private Intervals() {
+	}
+
+	static void requireNoneLeft(String sql) throws SQLException {
+		if (sql.contains(LEFT_OVER) && SqlTokens.all(sql).stream().anyMatch((token) -> token.is(LEFT_OVER))) {
+			throw SqlExceptions.syntax(
+					"An interval is not a value here, and a time can't be calculated with as a number. Add the interval to a time, "
+							+ "compare it with another one, or take extract(epoch FROM …) of it",
+					"42883");
+		}
+	}
+
+	private static Value of(Interval interval) {
+		return Value.of(LEFT_OVER, interval);
+	}
+
+	/**
+	 * Translate the cast of an expression to an interval.
+	 */
+	static Value cast(Context context, Expressions expressions, Expression operand) throws SQLException {
+		Expression bare = (operand instanceof Expression.Group group && group.items().size() == 1)
+				? group.items().get(0) : operand;
+		List<Expression> parts = (bare instanceof Expression.Binary binary && binary.operator().equals("||"))
+				? List.of(binary.left(), binary.right())
+				: (bare instanceof Expression.Call call && call.name().equals("CONCAT")) ? call.arguments() : List.of();
+		if (parts.size() == 2 && parts.get(1) instanceof Expression.Literal unit) {
+			Interval one = Interval.of(BigDecimal.ONE, unit.value().strip().toLowerCase(Locale.ROOT));
+			if (one != null) {
+				return of(times(context, one, expressions.of(parts.get(0))));
+			}
+		}
+		Value value = expressions.of(bare);
+		if (value.interval() != null
+				|| value.is(Kind.NULL) && value.known() != null && value.known().parameter() == 0) {
+			return value;
+		}
+		if (value.known() == null) {
+			throw Unsupported.of("A cast of a calculated or stored text to an interval",
+					"Multiply instead: n * interval '1 day'");
+		}
+		String literal = value.text();
+		return of((literal != null) ? parse(literal) : new Interval(part(context, value, Interval::months),
+				part(context, value, Interval::days), part(context, value, Interval::microseconds)));
+	}
+
+	private static String part(Context context, Value parameter, Function<Interval, String> part) throws SQLException {
+		return context.derive(parameter, (given) -> Long.valueOf(part.apply(parse(TypedText.plain(given).toString()))));
+	}
+
+	private static Interval parse(String text) throws SQLException {
+		Interval interval = Interval.parse(text);
+		if (interval == null) {
+			throw SqlExceptions.data(
+					"The text '" + ColumnReader.shorten(text)
+							+ "' is not an interval that the driver reads. Write it like '1 year 2 days 03:00:00'",
+					"22007");
+		}
+		return interval;
+	}
+
+	/**
+	 * Return the interval that a value is, or that a literal spells.
+	 */
+	private static @Nullable Interval interval(Value value) {
+		String text = value.text();
+		return (text != null) ? Interval.parse(text) : value.interval();
+	}
+
+	/**
+	 * Translate an operation, if it has an interval.
+	 */
+	static @Nullable Value calculate(Context context, Value left, String operator, Value right) throws SQLException {
+		Interval first = left.interval();
+		Interval second = (first != null || left.kind().isTemporal() && !left.is(Kind.DATE)) ? interval(right)
+				: right.interval();
+		if (first == null && second == null) {
+			return null;
+		}
+		if (second != null && (operator.equals("+") || operator.equals("-"))) {
+			Interval signed = operator.equals("-") ? second.times("-1") : second;
+			return (first != null) ? of(first.plus(signed)) : add(context, left, signed);
+		}
+		if (first != null && second == null) {
+			return switch (operator) {
+				case "+" -> add(context, right, first);
+				case "*" -> of(times(context, first, right));
+				case "/" -> of(times(context, first, Value.of("1.0 / ("
+						+ Arithmetic.checked(context, left.at("1"), "/", right, DecimalSql.number(context, right))
+						+ ")", Kind.DOUBLE)));
+				default -> Value.of(LEFT_OVER, Kind.UNKNOWN);
+			};
+		}
+		return (second != null && first == null && operator.equals("*")) ? of(times(context, second, left))
+				: Value.of(LEFT_OVER, Kind.UNKNOWN);
+	}
+
+	static Value negated(Interval interval) {
+		return of(interval.times("-1"));
+	}
+
+	static Interval times(Context context, Interval interval, Value factor) throws SQLException {
+		if (factor.is(Kind.INTEGER) || factor.is(Kind.NULL)) {
+			boolean literal = factor.known() != null && factor.known().literal() instanceof Long;
+			return interval
+				.times(literal ? String.valueOf(Objects.requireNonNull(factor.known()).literal()) : factor.sql());
+		}
+		boolean whole = factor.is(Kind.DECIMAL) && factor.type().scale() == 0;
+		if (interval.hasMonths() && !whole && !factor.is(Kind.TEXT)) {
+			throw Unsupported.of("A number of months or years that may have a fraction",
+					"Cast the number to an integer");
+		}
+		String number = Coercions.exactCast(context, factor, interval.hasMonths() ? "integer" : "double precision")
+			.sql();
+		return interval.hasMonths() ? interval.times(number) : interval.scaled(number);
+	}
+
+	/**
+	 * Return the difference of two times.
+	 * @param sql what it is unless it is used as an interval, or {@code null} for a
+	 * refusal
+	 */
+	static Value between(Context context, Value from, Value to, @Nullable String sql) {
+		boolean instants = from.is(Kind.INSTANT) || to.is(Kind.INSTANT);
+		return Value.of((sql != null) ? sql : LEFT_OVER,
+				instants ? Interval.between(TimeCalls.utc(context, from), TimeCalls.utc(context, to))
+						: Interval.between(TimeCalls.wall(context, from), TimeCalls.wall(context, to)));
+	}
+
+	/**
+	 * Return the operands of a comparison, or {@code null} unless all are intervals.
+	 */
+	static @Nullable List<String> forms(List<Value> operands) {
+		if (operands.stream().allMatch((value) -> value.interval() == null)
+				|| operands.stream().anyMatch((value) -> interval(value) == null)) {
+			return null;
+		}
+		return operands.stream().map((value) -> Objects.requireNonNull(interval(value)).length()).toList();
+	}
+
+	static Value add(Context context, Value given, Interval interval) {
+		Value time = TimeCalls.precise(context, given);
+		Value sum;
+		if (time.is(Kind.TIME)) {
+			sum = Value.of("substr(" + CalendarSql.plusTime(TimeCalls.wall(context, time), interval) + ", 12)",
+					Kind.TIME);
+		}
+		else if (time.is(Kind.INSTANT)) {
+			// a day is not always 24 hours long
+			Value day = interval.hasDate()
+					? TimeCalls.instant(context, CalendarSql.plusDate(TimeCalls.wall(context, time), interval), time)
+					: time;
+			boolean done = !interval.hasTime() || !day.is(Kind.INSTANT);
+			sum = done ? day.like(CalendarSql.plusTime(day.sql(), interval)) : Value
+				.of("(" + CalendarSql.plusTime(TimeCalls.utc(context, day), interval) + " || 'Z')", Kind.INSTANT);
+		}
+		else {
+			String sql = CalendarSql.plusTime(CalendarSql.plusDate(TimeCalls.wall(context, time), interval), interval);
+			// Hibernate keeps instants in such columns too
+			boolean mayBeInstant = time.is(Kind.TIMESTAMP) && time.column() != null && context.hasFunctions();
+			sum = Value.of(mayBeInstant ? "(" + sql + " || iif(" + time.sql() + " GLOB '*Z', 'Z', ''))" : sql,
+					Kind.TIMESTAMP);
+		}
+		if (!context.hasFunctions() || !interval.isConstant() || time.column() == null) {
+			return sum;
+		}
+		return sum.like("iif(" + time.sql() + " IS NULL, NULL, coalesce(" + sum.sql()
+				+ ", dqlite_fail('22008', 'A time with its interval is beyond the year 9999. Use an earlier one')))");
+	}
+
+}
