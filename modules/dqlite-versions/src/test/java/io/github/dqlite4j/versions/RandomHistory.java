@@ -3,6 +3,7 @@ package io.github.dqlite4j.versions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,13 @@ final class RandomHistory {
 
 	private final Map<String, List<String>> parents = new HashMap<>();
 
+	/**
+	 * For each commit, the commits on which each row may be blamed.
+	 */
+	private final Map<String, Map<String, Set<String>>> origins = new HashMap<>();
+
+	private int created;
+
 	RandomHistory(Random random, Connector connector, Connection main) {
 		this.random = random;
 		this.connector = connector;
@@ -57,11 +66,22 @@ final class RandomHistory {
 				case 4, 5, 6 -> merge(branch, pick(List.copyOf(this.branches.keySet())));
 				case 7 -> reset(branch);
 				case 8 -> revert(branch);
+				case 9 -> deleteBranch(branch);
 				default -> edit(connection(branch));
+			}
+		}
+		for (String branch : List.copyOf(this.branches.keySet())) {
+			commit(branch);
+			compareAuthors(branch);
+		}
+		for (String branch : List.copyOf(this.branches.keySet())) {
+			if (this.random.nextBoolean()) {
+				deleteBranch(branch);
 			}
 		}
 		for (String branch : this.branches.keySet()) {
 			compareEarlierStates(branch);
+			compareViews(branch);
 		}
 	}
 
@@ -129,8 +149,86 @@ final class RandomHistory {
 	}
 
 	private void record(String branch, Snapshot state, String... parents) throws SQLException {
-		this.snapshots.put(head(branch), state);
-		this.parents.put(head(branch), List.of(parents));
+		remember(head(branch), state, List.of(parents));
+	}
+
+	/**
+	 * Remember a commit. A row comes from the first parent that has it. Otherwise, it
+	 * comes from the commit itself, or from the merged branch.
+	 */
+	private void remember(String commit, Snapshot state, List<String> parents) {
+		Snapshot before = this.snapshots.getOrDefault(parents.get(0), new Snapshot(Map.of()));
+		Map<String, Set<String>> origins = new HashMap<>();
+		state.rows().forEach((key, row) -> {
+			String parent = row.equals(before.rows().get(key)) ? parents.get(0)
+					: (parents.size() > 1) ? parents.get(1) : null;
+			origins.put(key, new HashSet<>((parent != null) ? this.origins.get(parent).get(key) : Set.of(commit)));
+		});
+		this.origins.put(commit, origins);
+		this.snapshots.put(commit, state);
+		this.parents.put(commit, parents);
+	}
+
+	/**
+	 * After a fast-forward, a row that has stayed the same may keep its origin.
+	 */
+	private void keepOrigins(String own, String their) {
+		Set<String> missing = ancestors(their);
+		missing.removeAll(ancestors(own));
+		for (String commit : missing) {
+			this.origins.get(commit).forEach((key, origins) -> {
+				if (snapshot(commit).rows().get(key).equals(snapshot(own).rows().get(key))) {
+					origins.addAll(this.origins.get(own).get(key));
+				}
+			});
+		}
+	}
+
+	private void compareAuthors(String branch) throws SQLException {
+		Map<String, Set<String>> expected = this.origins.get(head(branch));
+		List<String> blamed = TestNode.query(connection(branch), """
+				SELECT 'item ' || quote(id) || '|' || "commit" FROM dolt_blame_item
+				UNION ALL SELECT 'pair ' || quote(x) || ' ' || quote(y) || '|' || "commit" FROM dolt_blame_pair""");
+		assertThat(blamed).hasSameSizeAs(expected.keySet());
+		for (String row : blamed) {
+			String[] cells = row.split("\\|");
+			assertThat(cells[1]).as("The origin of %s on %s", cells[0], branch).isIn(expected.get(cells[0]));
+		}
+	}
+
+	/**
+	 * Compare the rows and the changes that the views show for each commit of the log.
+	 */
+	private void compareViews(String branch) throws SQLException {
+		List<String> rows = new ArrayList<>();
+		List<String> changes = new ArrayList<>();
+		for (Commit commit : versions(connection(branch)).log()) {
+			if (!commit.parents().isEmpty()) {
+				Map<String, List<String>> after = snapshot(commit.hash()).table("item");
+				Map<String, List<String>> before = this.snapshots
+					.getOrDefault(commit.parents().get(0), new Snapshot(Map.of()))
+					.table("item");
+				after.forEach((key, row) -> rows.add(commit.hash() + " " + key + " " + String.join(" ", row)));
+				Stream.concat(before.keySet().stream(), after.keySet().stream())
+					.distinct()
+					.filter((key) -> !Objects.equals(before.get(key), after.get(key)))
+					.forEach((key) -> changes
+						.add(commit.hash() + " " + key + " " + before.containsKey(key) + " " + after.containsKey(key)));
+			}
+		}
+		assertThat(TestNode.query(connection(branch),
+				"SELECT commit_hash, 'item', id, quote(code), quote(a), quote(b) FROM dolt_history_item"))
+			.containsExactlyInAnyOrderElementsOf(rows);
+		assertThat(TestNode.query(connection(branch), """
+				SELECT to_commit, 'item', id, iif(from_id IS NULL, 'false', 'true'), iif(to_id IS NULL, 'false', 'true')
+				FROM dolt_diff_item""")).containsExactlyInAnyOrderElementsOf(changes);
+	}
+
+	private void deleteBranch(String branch) throws SQLException {
+		if (!branch.equals("main")) {
+			this.branches.remove(branch).close();
+			versions(connection("main")).deleteBranch(branch);
+		}
 	}
 
 	private String head(String branch) throws SQLException {
@@ -139,7 +237,7 @@ final class RandomHistory {
 
 	private void createBranch(String source) throws SQLException {
 		if (this.branches.size() < 4) {
-			String name = "b" + this.branches.size();
+			String name = "b" + ++this.created;
 			versions(connection(source)).createBranch(name, "HEAD");
 			this.branches.put(name, this.connector.connect(name));
 			assertThat(Snapshot.read(connection(name), "")).isEqualTo(this.snapshots.get(head(source)));
@@ -150,14 +248,8 @@ final class RandomHistory {
 		List<Commit> log = versions(connection(branch)).log();
 		String target = this.random.nextBoolean() ? log.get(0).hash()
 				: pick(log.stream().filter((commit) -> !commit.parents().isEmpty()).toList()).hash();
-		try {
-			versions(connection(branch)).reset(target);
-		}
-		catch (SQLException ex) {
-			// this branch never had the state
-			assertThat(ex.getMessage()).contains("is not available");
-			return;
-		}
+		versions(connection(branch)).reset(target);
+		compareAuthors(branch);
 		assertThat(head(branch)).isEqualTo(target);
 		assertThat(Snapshot.read(connection(branch), "")).isEqualTo(this.snapshots.get(target));
 	}
@@ -199,9 +291,13 @@ final class RandomHistory {
 					assertThat(before).isEqualTo(snapshot(own).with(present, base, snapshot(their)));
 				}
 				assertThat(parent.equals(own)).isEqualTo(before.equals(snapshot(own)));
-				this.snapshots.put(parent, before);
-				this.parents.putIfAbsent(parent, List.of(own));
+				if (!parent.equals(own)) {
+					remember(parent, before, List.of(own));
+				}
 				record(ours, Snapshot.read(connection(ours), " AS OF 'HEAD'"), parent, their);
+			}
+			else if (result.kind() == MergeResult.Kind.FAST_FORWARD) {
+				keepOrigins(own, their);
 			}
 		}
 		catch (SQLException ex) {

@@ -90,7 +90,7 @@ record Snapshot(Map<String, List<String>> rows) {
 		return new Snapshot(mixed);
 	}
 
-	private Map<String, List<String>> table(String name) {
+	Map<String, List<String>> table(String name) {
 		Map<String, List<String>> table = new TreeMap<>(this.rows);
 		table.keySet().removeIf((key) -> !key.startsWith(name));
 		return table;

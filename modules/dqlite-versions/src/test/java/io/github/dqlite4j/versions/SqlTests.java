@@ -534,7 +534,7 @@ class SqlTests {
 	}
 
 	@Test
-	void blameNamesTheOldestAvailableCommitForOlderRows() throws SQLException {
+	void blameOutlastsTheDeletedHistory() throws SQLException {
 		run(this.connection, "INSERT INTO person VALUES (2, 'Bob')", "CALL dolt_commit('-am', 'second')",
 				"CALL dolt_branch('other')");
 		String blame = "SELECT id, message FROM dolt_blame_person ORDER BY id";
@@ -543,7 +543,7 @@ class SqlTests {
 		run(other, "UPDATE person SET name = 'Cy' WHERE id = 2", "CALL dolt_commit('-am', 'third')");
 		assertThat(query(other, blame)).containsExactly("1 first", "2 third");
 		run(this.connection, "CALL dolt_gc('" + Instant.now() + "')");
-		assertThat(query(this.connection, blame)).containsExactly("1 second", "2 second");
+		assertThat(query(this.connection, blame)).containsExactly("1 first", "2 second");
 	}
 
 	@Test

@@ -106,12 +106,12 @@ class WalkthroughTests {
 					"Daylon Wilkins Engineering");
 		assertThat(query(connection, """
 				select first_name from dolt_history_employees where id=0 order by commit_date desc limit 3"""))
-			.containsExactly("Timothy", "Tim", "Tim");
+			.containsExactly("Timothy", "Tim", "Timothy");
 		assertThat(query(connection,
 				"""
 						select to_first_name, from_first_name from dolt_diff_employees where (from_id=0 or to_id=0)
 						and (to_first_name <> from_first_name or from_first_name is null) order by to_commit_date desc limit 2"""))
-			.containsExactly("Timothy Tim", "Tim null");
+			.containsExactly("Timothy Tim", "Timothy Tim");
 	}
 
 	@Test

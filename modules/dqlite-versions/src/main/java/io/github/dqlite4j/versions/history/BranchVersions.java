@@ -320,8 +320,8 @@ public final class BranchVersions implements Versions {
 	 * @throws SQLException if no branch has the state
 	 */
 	public String branchWith(String hash) throws SQLException {
-		return (present().log().point(hash) != null) ? this.branch
-				: this.branches.readAll((repository) -> repository.log().point(hash) != null)
+		return present().hasState(hash) ? this.branch
+				: this.branches.readAll((repository) -> repository.hasState(hash))
 					.entrySet()
 					.stream()
 					.filter(Map.Entry::getValue)

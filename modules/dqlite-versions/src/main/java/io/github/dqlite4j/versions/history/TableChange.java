@@ -45,7 +45,7 @@ public final class TableChange implements AutoCloseable {
 	public static void saveRows(Connection connection, String table) throws SQLException {
 		Database database = new Database(connection);
 		if (Repository.isInitialized(database)) {
-			new Repository(database).detach(table);
+			Repository.open(database).detach(table);
 		}
 	}
 
@@ -95,9 +95,7 @@ public final class TableChange implements AutoCloseable {
 	 */
 	public void complete() throws SQLException {
 		if (Repository.isInitialized(this.database)) {
-			Repository repository = new Repository(this.database);
-			repository.detachIndexed();
-			repository.schema().renewInsertTriggers();
+			Repository.open(this.database).schema().followChanges();
 		}
 		this.complete = true;
 	}

@@ -45,8 +45,8 @@ record TableChanges(Connection connection) {
 	}
 
 	/**
-	 * Save the rows of a table before its definition changes. This is not needed if only
-	 * a column is added.
+	 * Save the rows of a table before its definition changes. This is not needed for a
+	 * new column or name.
 	 */
 	private void beforeAlter(SqlText text) throws SQLException {
 		int name = text.has(2, "if", "exists") ? 4 : 2;
@@ -54,7 +54,9 @@ record TableChanges(Connection connection) {
 		name += text.has(name + 1, ".") ? 2 : 0;
 		String table = text.token(name).name();
 		SqlText action = text.from(name + 1);
-		if (!action.has(0, "add") || action.isAny(1, CONSTRAINTS) || action.split().size() > 1) {
+		boolean keepsRows = action.has(0, "add") && !action.isAny(1, CONSTRAINTS)
+				|| action.has(0, "rename") && !action.has(1, "constraint");
+		if (!keepsRows || action.split().size() > 1) {
 			TableChange.saveRows(this.connection, table);
 		}
 		int column = action.has(1, "column") ? 2 : 1;

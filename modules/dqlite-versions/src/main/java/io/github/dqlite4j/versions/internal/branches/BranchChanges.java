@@ -97,7 +97,7 @@ public record BranchChanges(Branches branches, String branch) {
 	public void reset(String hash) throws SQLException {
 		change((repository) -> {
 			new MergeState(repository.database()).clear();
-			repository.reset(hash);
+			MergedHistory.reset(repository, hash);
 			requireForeignKeys(repository);
 			return true;
 		});
@@ -126,14 +126,14 @@ public record BranchChanges(Branches branches, String branch) {
 				throw new SQLException("Nothing was changed: the " + merge.operation().noun() + " of '" + merge.source()
 						+ "' is pending: " + merge.remedy(), "55000");
 			}
-			repository.log().requirePoint(hash);
+			State.require(repository, hash);
 			Set<String> staged = new TreeSet<>(repository.tables(Staging.ADDED));
 			Set<String> unstaged = new TreeSet<>(repository.tables(Staging.ALL));
 			repository.unstage();
 			Difference committed = difference(repository, hash, repository.log().head().hash());
 			Difference rows = WorkingStates.byCommitting(this.branches, repository, hash, WorkingStates.WORKING,
 					Staging.KNOWN);
-			repository.reset(hash);
+			MergedHistory.reset(repository, hash);
 			Merge.applyUncommitted(repository, rows, null);
 			for (String table : repository.tables(Staging.ALL)) {
 				if (staged.contains(table) || !unstaged.contains(table) || committed.changes(table)) {
@@ -187,6 +187,11 @@ public record BranchChanges(Branches branches, String branch) {
 		}
 		requireForeignKeys(repository);
 		repository.add(step.draft());
+		if (step.merge().operation() == Operation.CHERRY_PICK) {
+			try (States states = new States(this.branches, repository)) {
+				new MergedHistory(repository, states).afterPick(step.to(), difference);
+			}
+		}
 		return true;
 	}
 
@@ -261,7 +266,7 @@ public record BranchChanges(Branches branches, String branch) {
 	 */
 	private String branchWith(String hash) throws SQLException {
 		Map<String, Integer> knowledge = this.branches
-			.readAll((other) -> (other.log().point(hash) != null) ? 2 : (other.log().find(hash) != null) ? 1 : 0);
+			.readAll((other) -> other.hasState(hash) ? 2 : (other.log().find(hash) != null) ? 1 : 0);
 		Map.Entry<String, Integer> best = Collections.max(knowledge.entrySet(), Map.Entry.comparingByValue());
 		if (best.getValue() == 0) {
 			throw CommitLog.noState(hash);

@@ -101,7 +101,7 @@ public record BranchList(Repository present, String branch, Branches branches) {
 						"55000");
 			}
 			for (Tag tag : this.branches.tags()) {
-				if (other.log().point(tag.hash()) != null && this.present.log().point(tag.hash()) == null) {
+				if (other.hasState(tag.hash()) && !this.present.hasState(tag.hash())) {
 					throw new SQLException("The branch '" + name + "' contains the state of the tag '" + tag.name()
 							+ "': keep it, or delete it with the option -D", "55000");
 				}

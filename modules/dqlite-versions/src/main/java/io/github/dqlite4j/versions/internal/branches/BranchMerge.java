@@ -8,6 +8,7 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
+import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.MergeOptions;
 import io.github.dqlite4j.versions.MergeResult;
 import io.github.dqlite4j.versions.internal.merging.Difference;
@@ -106,10 +107,12 @@ final class BranchMerge {
 			this.ours.log().addAll(this.theirs.log(), missing);
 		}
 		if (fastForward) {
-			for (Map.Entry<String, Difference> step : steps(difference, missing).entrySet()) {
+			Map<String, Difference> steps = steps(difference, missing);
+			for (Map.Entry<String, Difference> step : steps.entrySet()) {
 				Merge.apply(this.ours, step.getValue(), null);
 				this.ours.log().addPoint(step.getKey(), draft.date());
 			}
+			new MergedHistory(this.ours, this.states).afterFastForward(steps, missing);
 			return new MergeResult(this.ours.log().head(), MergeResult.Kind.FAST_FORWARD);
 		}
 		if (!options.commits()) {
@@ -118,7 +121,11 @@ final class BranchMerge {
 		}
 		Merge.apply(this.ours, difference, options.resolver());
 		Draft merge = options.squash() ? draft : draft.merging(this.commit);
-		return new MergeResult(this.ours.add(merge), MergeResult.Kind.MERGED);
+		Commit made = this.ours.add(merge);
+		if (!options.squash()) {
+			new MergedHistory(this.ours, this.states).afterMerge(made.parents().get(1), missing, difference);
+		}
+		return new MergeResult(made, MergeResult.Kind.MERGED);
 	}
 
 	/**

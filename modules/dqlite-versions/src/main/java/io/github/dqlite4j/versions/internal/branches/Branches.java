@@ -122,12 +122,13 @@ public final class Branches {
 	}
 
 	/**
-	 * Return the versions of a branch. Only the main one can lack them, because the
-	 * others are copies.
+	 * Return the versions of a branch for a change. Only the main one can lack them,
+	 * because the others are copies.
 	 */
 	static Repository repository(String branch, Connection connection) throws SQLException {
 		Database database = new Database(connection);
-		return branch.equals(Versions.MAIN) ? Repository.open(database) : new Repository(database);
+		return (branch.equals(Versions.MAIN) || Repository.isInitialized(database)) ? Repository.open(database)
+				: new Repository(database);
 	}
 
 	/**
@@ -135,7 +136,11 @@ public final class Branches {
 	 */
 	public <T extends @Nullable Object> T read(String branch, SqlFunction<Repository, T> use) throws SQLException {
 		try (Connection connection = connect(branch)) {
-			Repository repository = repository(branch, connection);
+			Database database = new Database(connection);
+			if (!Repository.isInitialized(database) && branch.equals(Versions.MAIN)) {
+				Repository.open(database);
+			}
+			Repository repository = new Repository(database);
 			connection.setAutoCommit(false);
 			// one snapshot and no lock, whatever the transactionMode of the URL is
 			repository.database().run("BEGIN DEFERRED");
@@ -233,7 +238,11 @@ public final class Branches {
 		try (Connection connection = this.databases.open(database(number))) {
 			Database copy = new Database(connection);
 			new MergeState(copy).clear();
-			new Repository(copy).startFrom(hash);
+			Repository repository = Repository.open(copy);
+			repository.startFrom(hash, () -> {
+				MergedHistory.reset(repository, hash);
+				return true;
+			});
 			GeneratedIds.separate(this, name, copy, Map.of());
 		}
 		registry.update("INSERT OR REPLACE INTO branch VALUES (?, ?, 1, ?)", number, name, now);
@@ -264,7 +273,7 @@ public final class Branches {
 	 */
 	private String findSource(String copy, String hash) throws SQLException {
 		Map<String, Source> sources = readAll(
-				(repository) -> new Source(repository.log().point(hash) != null, repository.database().size()));
+				(repository) -> new Source(repository.hasState(hash), repository.database().size()));
 		String source = sources.entrySet()
 			.stream()
 			.filter((each) -> each.getValue().hasState())

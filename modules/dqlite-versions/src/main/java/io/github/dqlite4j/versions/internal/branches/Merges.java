@@ -209,9 +209,13 @@ public record Merges(Repository present, BranchChanges changes, Author user) {
 			}
 			state.stageApplied();
 			state.clear();
-			return this.present.commit(staging, merge.options().squash() ? draft.allowingEmpty()
+			Commit made = this.present.commit(staging, merge.options().squash() ? draft.allowingEmpty()
 					: draft.merging(Objects.requireNonNull(merge.commit())))
 				.orElseThrow();
+			if (!merge.options().squash()) {
+				MergedHistory.afterLateCommit(this.changes.branches(), this.present, made);
+			}
+			return made;
 		});
 	}
 

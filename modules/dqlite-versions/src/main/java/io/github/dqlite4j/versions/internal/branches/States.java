@@ -15,8 +15,8 @@ import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 
 /**
- * Finds a branch that has the state of a commit: the one where it was made, or one that
- * was created from it.
+ * Finds a branch that has the state of a commit: the one where it was made, one that was
+ * created from it, or one that has merged it.
  */
 final class States implements AutoCloseable {
 
@@ -37,14 +37,14 @@ final class States implements AutoCloseable {
 	}
 
 	/**
-	 * Compare two commits. If the state of one of them was deleted with its branch, it is
-	 * derived from a merge of this branch.
+	 * Compare two commits. Merges of format 1 have not stored their commits, so the state
+	 * of one whose branch was deleted is derived from the merge.
 	 */
 	Difference difference(String from, String to) throws SQLException {
 		State before = find(from);
 		State after = find(to);
 		if (before != null && after != null) {
-			return Difference.between(before.repository(), before.point(), after.repository(), after.point());
+			return before.to(after);
 		}
 		if (before != null) {
 			return difference(to, from).inverse();
@@ -71,7 +71,10 @@ final class States implements AutoCloseable {
 					try {
 						Connection connection = this.branches.connect(name);
 						this.opened.add(connection);
-						this.known.add(new Repository(new Database(connection)));
+						Database database = new Database(connection);
+						if (Repository.isInitialized(database)) {
+							this.known.add(new Repository(database));
+						}
 					}
 					catch (SQLException ex) {
 						this.branches.rethrowUnlessDeleted(name, ex);
@@ -81,9 +84,9 @@ final class States implements AutoCloseable {
 			if (i == this.known.size()) {
 				return null;
 			}
-			Long point = this.known.get(i).log().point(hash);
-			if (point != null) {
-				return new State(this.known.get(i), point);
+			State state = State.of(this.known.get(i), hash);
+			if (state != null) {
+				return state;
 			}
 		}
 	}
@@ -93,15 +96,6 @@ final class States implements AutoCloseable {
 		for (Connection connection : this.opened) {
 			connection.close();
 		}
-	}
-
-	/**
-	 * The state of a commit.
-	 *
-	 * @param repository the repository that has had it
-	 * @param point the number of its last point there
-	 */
-	record State(Repository repository, long point) {
 	}
 
 }

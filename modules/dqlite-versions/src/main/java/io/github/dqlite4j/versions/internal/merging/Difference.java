@@ -129,6 +129,26 @@ public record Difference(Set<SchemaObject> before, Set<SchemaObject> after, bool
 	}
 
 	/**
+	 * Return this difference followed by another one. Both are used up.
+	 * @param next the difference that starts at the end of this one
+	 * @param names the renamed columns
+	 */
+	public Difference followedBy(Difference next, RenamedColumns names) throws SQLException {
+		for (RowChanges changes : next.rows.values()) {
+			RowChanges earlier = this.rows.put(changes.table(), changes);
+			if (earlier != null && !earlier.rows().isEmpty()) {
+				Set<String> columns = changes.columns();
+				if (!columns.isEmpty() && !columns.equals(earlier.columns())) {
+					earlier = earlier.renamed(names.in(changes.table(), columns));
+				}
+				this.rows.put(changes.table(), CombinedChanges.followedBy(earlier, changes));
+			}
+		}
+		return new Difference(this.before, next.after, !withoutHistory(this.before).equals(withoutHistory(next.after)),
+				this.rows, next.renamed);
+	}
+
+	/**
 	 * Return the difference between the end and a merged start. This is how several merge
 	 * bases become one, as in Git.
 	 * @param other the difference between another start and the same end

@@ -55,6 +55,43 @@ public final class CommitLog {
 	}
 
 	/**
+	 * Return the first point of a commit that has one.
+	 */
+	public long firstPoint(String hash) throws SQLException {
+		return Objects
+			.requireNonNull(this.database.value(Long.class, "SELECT min(gen) FROM vc_point WHERE hash = ?", hash));
+	}
+
+	/**
+	 * Return the point at which a commit was made here, right after its first parent, or
+	 * {@code null}.
+	 */
+	public @Nullable Long pointAfterParent(String hash) throws SQLException {
+		return this.database.value(Long.class, """
+				SELECT min(p.gen) FROM vc_point p JOIN vc_commit c ON c.hash = p.hash
+				JOIN vc_point q ON q.gen = p.gen - 1 AND q.hash = c.parent WHERE p.hash = ?""", hash);
+	}
+
+	/**
+	 * Return the commit of a point.
+	 */
+	public String hashAt(long point) throws SQLException {
+		return Objects
+			.requireNonNull(this.database.value(String.class, "SELECT hash FROM vc_point WHERE gen = ?", point));
+	}
+
+	/**
+	 * Return the first parents of some commits by their hashes, with parents first.
+	 */
+	public Map<String, String> firstParents(Collection<String> hashes) throws SQLException {
+		Map<String, String> parents = new LinkedHashMap<>();
+		this.database.forEach((row) -> parents.put(row.getString(1), row.getString(2)), """
+				SELECT hash, parent FROM vc_commit WHERE hash IN (SELECT value FROM json_each(?)) AND parent IS NOT NULL
+				ORDER BY height""", json(hashes));
+		return parents;
+	}
+
+	/**
 	 * Return the last points before another one, newest first.
 	 * @return the numbers of the points by the hashes of their commits
 	 */
@@ -75,7 +112,7 @@ public final class CommitLog {
 				ORDER BY j.key LIMIT 1""", json(hashes));
 	}
 
-	private static String json(Collection<String> hashes) {
+	static String json(Collection<String> hashes) {
 		return "[\"" + String.join("\", \"", hashes) + "\"]";
 	}
 
@@ -216,6 +253,18 @@ public final class CommitLog {
 	public void addPoint(String hash, Instant since) throws SQLException {
 		this.database.update("INSERT INTO vc_point SELECT coalesce(max(gen) + 1, 0), ?, 1, ? FROM vc_point", hash,
 				since);
+	}
+
+	/**
+	 * Let the views show the commits of the log, each once: as a merged commit if it is
+	 * stored as one, otherwise at its first point.
+	 */
+	public void markLivePoints() throws SQLException {
+		this.database.run("""
+				UPDATE vc_point SET live = NOT live WHERE live <> (hash IN (SELECT commit_hash FROM dolt_log)
+					AND hash NOT IN (SELECT hash FROM vc_merged)
+					AND gen = (SELECT min(gen) FROM vc_point p WHERE p.hash = vc_point.hash))""",
+				"UPDATE vc_merged SET live = NOT live WHERE live <> (hash IN (SELECT commit_hash FROM dolt_log))");
 	}
 
 }

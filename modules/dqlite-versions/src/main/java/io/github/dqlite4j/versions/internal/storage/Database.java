@@ -200,6 +200,10 @@ public final class Database {
 		return (size != null) ? size : 0;
 	}
 
+	boolean isReadOnly() throws SQLException {
+		return this.connection.isReadOnly();
+	}
+
 	/**
 	 * Run an action in the current transaction, or in a new one.
 	 */

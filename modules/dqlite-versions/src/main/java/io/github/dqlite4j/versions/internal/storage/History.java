@@ -4,6 +4,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -210,11 +212,64 @@ public final class History {
 	/**
 	 * Return the rows of a table that differ from the last commit.
 	 */
-	public RowChanges uncommitted(SchemaObject table) throws SQLException {
-		List<String> columns = columns(table.name(), Long.MAX_VALUE);
+	RowChanges uncommitted(SchemaObject table) throws SQLException {
+		List<String> columns = new ArrayList<>(TableShape.of(this.database, table.name()).columns());
+		columns.retainAll(new HistoryColumns(this.database, table.history()).names());
 		RowChanges changes = new RowChanges(table.name(), List.copyOf(key(table).key().keySet()));
 		addChanges(changes, columns, columns, "vc_u_" + table.history());
 		return changes;
+	}
+
+	/**
+	 * Return the columns in which the history of a table stores values of any type.
+	 */
+	public Set<String> untypedColumns(SchemaObject table) throws SQLException {
+		return new HashSet<>(this.database.strings("SELECT name FROM pragma_table_info(?) WHERE type = ''",
+				"vc_d_" + table.history()));
+	}
+
+	/**
+	 * Return the literal that earlier rows have in a column that was added to a table.
+	 */
+	public String defaultOf(String table, String column) throws SQLException {
+		return Objects.requireNonNullElse(this.database.value(String.class, """
+				SELECT c.dflt_value FROM vc_schema s JOIN pragma_table_info('vc_d_' || s.history) c
+				WHERE s.gone IS NULL AND s.type = 'table' AND s.name = ? AND c.name = ?""", table, column), "NULL");
+	}
+
+	/**
+	 * Return what a table or view had changed between two points.
+	 * @param name its name
+	 * @param changed its changed rows, or {@code null} if there are none
+	 */
+	public MergedTable change(String name, long from, long to, @Nullable RowChanges changed) throws SQLException {
+		SchemaObject table = tables(to).get(name);
+		RowChanges rows = (changed != null) ? changed
+				: new RowChanges(name, (table != null) ? List.copyOf(key(table).key().keySet()) : List.of());
+		Set<SchemaObject> before = definitions(name, from);
+		Set<SchemaObject> after = definitions(name, to);
+		Map<String, String> last = new LinkedHashMap<>(definedColumns(name, to));
+		Map<String, String> first = new LinkedHashMap<>(definedColumns(name, from));
+		if (!List.copyOf(first.values()).equals(List.copyOf(last.values()))) {
+			Iterator<String> names = renamed(name, List.copyOf(first.values()), List.copyOf(last.values())).iterator();
+			first.replaceAll((then, present) -> names.next());
+		}
+		List<String> added = last.values().stream().filter((column) -> !first.containsValue(column)).toList();
+		Map<String, @Nullable Object> values = new LinkedHashMap<>();
+		if (table != null && !added.isEmpty() && !first.isEmpty()) {
+			String unchanged = new HistoryColumns(this.database, table.history()).sql()
+				.fill(" AND NOT EXISTS (SELECT 1 FROM vc_h_{n} h WHERE {key and: h.# = s.#} AND h.vc_gen > ? AND h.vc_gen <= ?) LIMIT 1");
+			this.database.forEach((row) -> values.putAll(Row.read(row, added, 1)), rows(table, added, to) + unchanged,
+					from, to);
+		}
+		return new MergedTable(after, !before.equals(after), first, last, values, rows, new HashMap<>());
+	}
+
+	private Set<SchemaObject> definitions(String table, long point) throws SQLException {
+		return schema(point).stream()
+			.filter((object) -> object.table().equalsIgnoreCase(table))
+			.map(SchemaObject::withoutHistory)
+			.collect(Collectors.toCollection(LinkedHashSet::new));
 	}
 
 	private void addChanges(RowChanges changes, List<String> first, List<String> last, String source)

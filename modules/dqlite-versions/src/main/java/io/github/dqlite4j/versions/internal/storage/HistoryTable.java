@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The SQL that records and shows the history of a table. When a row changes for the first
@@ -28,8 +30,10 @@ import java.util.stream.Collectors;
  * @param shape the columns and keys of the current table
  * @param columns all columns of the history, including those that the table no longer has
  * @param born the number of the first commit with this table
+ * @param untyped the columns of the history that store values of any type
  */
-record HistoryTable(int number, String name, TableShape shape, Collection<String> columns, long born) {
+record HistoryTable(int number, String name, TableShape shape, Collection<String> columns, long born,
+		Set<String> untyped) {
 
 	private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)( and)?(?:: ([^{}]*))?}");
 
@@ -40,6 +44,14 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 					CREATE TABLE vc_h_{n} (vc_gen INTEGER NOT NULL, vc_old INTEGER NOT NULL, {definitions},
 						PRIMARY KEY (vc_gen, {key: #})) WITHOUT ROWID""",
 			"CREATE INDEX vc_x_{n} ON vc_h_{n} ({key: #}, vc_gen)");
+
+	/**
+	 * The rows that {@link MergedCommits merged commits} have changed, before and after.
+	 */
+	private static final String MERGED = """
+			CREATE TABLE IF NOT EXISTS vc_m_{n} (vc_run INTEGER NOT NULL, vc_seq INTEGER NOT NULL,
+				vc_after INTEGER NOT NULL, vc_exists INTEGER NOT NULL, {definitions},
+				PRIMARY KEY ({key: #}, vc_run, vc_seq, vc_after)) WITHOUT ROWID""";
 
 	/**
 	 * REPLACE fires no triggers for the rows that it displaces, so the triggers look for
@@ -71,7 +83,7 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 	 */
 	private static final String WORKING = """
 			CREATE VIEW vc_w_{n} AS SELECT d.* FROM vc_d_{n} d LEFT JOIN {table} t ON {key and: t.# = d.#}
-			WHERE CASE WHEN d.vc_old THEN NOT ({exists} AND {all and: d.# IS t.# COLLATE BINARY}) ELSE {exists} END""";
+			WHERE CASE WHEN d.vc_old THEN NOT ({exists} AND {all and: d.# IS t.# COLLATE BINARY}{sameTypes}) ELSE {exists} END""";
 
 	/**
 	 * The same images with the current rows.
@@ -84,11 +96,13 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 	/**
 	 * The rows that have changed since a commit, as they were then. All parts of the
 	 * union have columns of the same types, so that the engine can use indexes in joins.
+	 * An image holds for the points since the previous one, which the engine reads as a
+	 * range.
 	 */
 	private static final String IMAGES = """
 			CREATE VIEW vc_i_{n} AS SELECT p.gen AS vc_gen, p.hash AS vc_hash, p.live AS vc_live, h.*
-				FROM vc_point p JOIN vc_h_{n} h ON h.vc_gen > p.gen WHERE p.gen >= {born} AND h.vc_old AND NOT EXISTS
-				(SELECT 1 FROM vc_h_{n} x WHERE {key and: x.# = h.#} AND x.vc_gen > p.gen AND x.vc_gen < h.vc_gen)
+				FROM vc_h_{n} h JOIN vc_point p ON p.gen < h.vc_gen AND p.gen >= coalesce((SELECT max(x.vc_gen)
+				FROM vc_h_{n} x WHERE {key and: x.# = h.#} AND x.vc_gen < h.vc_gen), {born}) WHERE h.vc_old
 			UNION ALL SELECT p.gen, p.hash, p.live, p.gen, d.*
 				FROM vc_point p CROSS JOIN vc_d_{n} d WHERE p.gen >= {born} AND d.vc_old AND NOT EXISTS
 				(SELECT 1 FROM vc_h_{n} x WHERE {key and: x.# = d.#} AND x.vc_gen > p.gen)""";
@@ -120,13 +134,21 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 	/**
 	 * The views for users. {@code dolt_diff_…} ends with the key of the row, by which the
 	 * engine finds its changes in the index. The last part of its union determines the
-	 * types of the columns, so {@code none} is a row without values.
+	 * types of the columns, so {@code none} is a row without values. Each {@code +} keeps
+	 * the engine from comparing all images of a row with all merged commits.
 	 */
-	private static final List<String> SHOWN = List.of("""
-			CREATE VIEW "dolt_history_{name}" AS SELECT {shown: #}, vc_hash AS commit_hash,
-				(SELECT committer FROM vc_commit WHERE hash = vc_hash) AS committer,
-				(SELECT date FROM vc_commit WHERE hash = vc_hash) AS commit_date
-			FROM vc_s_{n} WHERE vc_live""",
+	private static final List<String> SHOWN = List.of(
+			"""
+					CREATE VIEW "dolt_history_{name}" AS SELECT {shown: s.# AS #}, c.hash AS commit_hash, c.committer, c.date AS commit_date
+						FROM vc_m_{n} s CROSS JOIN vc_merged m ON m.run = s.vc_run AND m.seq >= s.vc_seq AND m.seq < coalesce(
+						(SELECT min(x.vc_seq) FROM vc_m_{n} x WHERE {key and: x.# = s.#} AND x.vc_run = s.vc_run AND x.vc_seq > s.vc_seq), 1e18)
+						CROSS JOIN vc_commit c ON c.hash = m.hash WHERE s.vc_after AND s.vc_exists AND m.live
+					UNION ALL SELECT {shown: s.#}, c.hash, c.committer, c.date
+						FROM vc_s_{n} s JOIN vc_merged m ON m.base = +s.vc_gen AND s.vc_gen = +m.base
+						JOIN vc_commit c ON c.hash = m.hash WHERE m.live AND NOT EXISTS
+						(SELECT 1 FROM vc_m_{n} x WHERE {key and: x.# = s.#} AND x.vc_run = m.run AND x.vc_seq <= m.seq)
+					UNION ALL SELECT {shown: #}, vc_hash, (SELECT committer FROM vc_commit WHERE hash = vc_hash),
+						(SELECT date FROM vc_commit WHERE hash = vc_hash) FROM vc_s_{n} WHERE vc_live""",
 			"""
 					CREATE VIEW "dolt_diff_{name}" AS
 					SELECT {shown: "to_@"}, 'WORKING' AS to_commit, NULL AS to_commit_date, {shown: "from_@"},
@@ -136,26 +158,60 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 					UNION ALL SELECT {shown: "to_@"}, c.hash, c.date, {shown: "from_@"}, f.hash, f.date,
 						CASE WHEN NOT v.vc_from THEN 'added' WHEN v.vc_to THEN 'modified' ELSE 'removed' END{row: v."vc_key_@"}
 						FROM vc_point p JOIN vc_commit c ON c.hash = p.hash JOIN vc_point q ON q.gen = p.gen - 1
-						JOIN vc_commit f ON f.hash = q.hash JOIN vc_c_{n} v ON v.vc_gen = p.gen WHERE p.live
+						JOIN vc_commit f ON f.hash = q.hash JOIN vc_c_{n} v ON v.vc_gen = p.gen WHERE p.live{visible}
+					UNION ALL SELECT {shown: CASE WHEN a.vc_exists THEN a.# END}, c.hash, c.date,
+						{shown: CASE WHEN b.vc_exists THEN b.# END}, f.hash, f.date,
+						CASE WHEN NOT b.vc_exists THEN 'added' WHEN a.vc_exists THEN 'modified' ELSE 'removed' END{row: a.#}
+						FROM vc_m_{n} a CROSS JOIN vc_merged m ON m.seq = a.vc_seq AND m.run = a.vc_run CROSS JOIN vc_m_{n} b
+						ON {key and: b.# = a.#} AND b.vc_run = a.vc_run AND b.vc_seq = a.vc_seq AND b.vc_after = 0
+						JOIN vc_commit c ON c.hash = m.hash JOIN vc_commit f ON f.hash = c.parent WHERE a.vc_after AND m.live
 					UNION ALL SELECT {shown: s.#}, c.hash, c.date, {shown: none.#}, f.hash, f.date, 'added'{row: s.#}
 						FROM vc_s_{n} s LEFT JOIN {table} none ON {key and: none.# = s.#} AND s.vc_live > 1 JOIN vc_commit c ON c.hash = s.vc_hash JOIN vc_point q ON q.gen = {born} - 1
 						JOIN vc_commit f ON f.hash = q.hash WHERE s.vc_gen = {born} AND s.vc_live""",
 			"""
 					CREATE VIEW "dolt_blame_{name}" AS SELECT {key: t.#}, c.hash AS "commit", c.date AS commit_date,
 						c.committer, c.email, c.message
-					FROM {table} t JOIN vc_point p ON p.gen = coalesce((SELECT max(h.vc_gen) FROM vc_h_{n} h
-						JOIN vc_point q ON q.gen = h.vc_gen AND q.live WHERE {key and: h.# = t.#}),
-						(SELECT min(gen) FROM vc_point WHERE gen >= {born}))
-					JOIN vc_commit c ON c.hash = p.hash""");
+					FROM {table} t CROSS JOIN vc_commit c ON c.hash = {blame}
+					WHERE NOT EXISTS (SELECT 1 FROM vc_d_{n} d WHERE {key and: d.# = t.#} AND NOT d.vc_old)""");
 
-	private static final List<String> VIEWS = List.of("vc_w_{n}", "vc_u_{n}", "vc_i_{n}", "vc_s_{n}", "vc_c_{n}",
-			"dolt_history_{name}", "dolt_diff_{name}", "dolt_blame_{name}");
+	/**
+	 * The last point up to {@code %1$d} at which a commit has changed the row
+	 * {@code %2$s}.
+	 */
+	private static final String LAST_CHANGE = """
+			(SELECT h.vc_gen FROM vc_h_{n} h CROSS JOIN vc_point q ON q.gen = h.vc_gen WHERE {key and: h.# = %2$s.#}
+			AND h.vc_gen <= %1$d AND (q.live OR q.hash IN (SELECT hash FROM vc_merged)) ORDER BY h.vc_gen DESC LIMIT 1)""";
+
+	/**
+	 * The commit of the last change, unless an {@link Origins origin} is as recent.
+	 */
+	private static final String BLAME = """
+			coalesce((SELECT o.hash FROM vc_origin o WHERE o.history = {n} AND o.key = {text: %2$s.#} AND o.gen <= %1$d
+			AND o.gen >= coalesce(%3$s, 0) ORDER BY o.gen DESC LIMIT 1), (SELECT hash FROM vc_point WHERE gen = %3$s),
+			(SELECT hash FROM vc_origin WHERE history = {n} AND key = '*'),
+			(SELECT hash FROM vc_point WHERE gen >= {born} ORDER BY gen LIMIT 1))""";
 
 	/**
 	 * Return the statements that create the tables of the history.
 	 */
 	List<String> create() {
-		return TABLES.stream().map(this::fill).toList();
+		return Stream.concat(TABLES.stream(), Stream.of(MERGED)).map(this::fill).toList();
+	}
+
+	/**
+	 * Return the statement that creates the table for merged commits, unless it exists.
+	 */
+	String createMerged() {
+		return fill(MERGED);
+	}
+
+	/**
+	 * Return the expression for the hash of the commit that has last changed a row.
+	 * @param row the name of a table with the key of the row
+	 * @param point the point up to which changes count
+	 */
+	String blame(String row, long point) {
+		return fill(String.format(Locale.ROOT, BLAME, point, row, String.format(Locale.ROOT, LAST_CHANGE, point, row)));
 	}
 
 	/**
@@ -170,15 +226,14 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 	}
 
 	/**
-	 * Return the statements that stop recording, so that the table can be changed or
-	 * dropped.
+	 * Return the statements that drop the triggers and the internal views of a history.
 	 */
-	List<String> detach() {
+	static List<String> detach(int number) {
 		List<String> statements = new ArrayList<>();
 		List.of("d", "u", "v", "b", "i")
-			.forEach((trigger) -> statements.add("DROP TRIGGER IF EXISTS vc_" + this.number + "_" + trigger));
-		VIEWS.forEach((view) -> statements.add("DROP VIEW IF EXISTS "
-				+ Database.quote(view.replace("{n}", Integer.toString(this.number)).replace("{name}", this.name))));
+			.forEach((trigger) -> statements.add("DROP TRIGGER IF EXISTS vc_" + number + "_" + trigger));
+		List.of("w", "u", "i", "s", "c")
+			.forEach((view) -> statements.add("DROP VIEW IF EXISTS vc_" + view + "_" + number));
 		return statements;
 	}
 
@@ -224,6 +279,12 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 				this.shape.columns().isEmpty() ? "0" : "(t." + Database.quote(key.iterator().next()) + " IS NOT NULL)";
 			case "definitions" -> this.columns.stream().map(this.shape::definition).collect(Collectors.joining(", "));
 			case "displaced" -> displaced(DISPLACED, " OR ");
+			case "blame" -> blame("t", Long.MAX_VALUE);
+			case "text" -> repeat(key, " || ',' || ", "hex(" + match.group(3) + ")");
+			case "sameTypes" -> repeat(this.untyped, "", " AND typeof(d.#) = typeof(t.#)");
+			case "visible" ->
+				(this.columns.size() == this.shape.columns().size()) ? "" : " AND NOT (v.vc_from AND v.vc_to"
+						+ repeat(this.shape.columns(), "", " AND v.\"from_@\" IS v.\"to_@\" COLLATE BINARY") + ")";
 			case "keep" -> displaced(KEEP, "");
 			case "moved" -> repeat(this.shape.conditional() ? this.shape.columns() : unique(), " OR ",
 					"new.# IS NOT old.# COLLATE BINARY");

@@ -51,18 +51,28 @@ public final class Repository {
 	 */
 	public static Repository open(Database database) throws SQLException {
 		Repository repository = new Repository(database);
-		if (!isInitialized(database)) {
+		int format = StoredFormat.of(database);
+		if (format == StoredFormat.NONE) {
 			repository.initialize();
+		}
+		else if (!database.isReadOnly() && (format < StoredFormat.CURRENT || StoredFormat.hasEarlierViews(database))) {
+			database.atomically(repository::upgrade);
 		}
 		return repository;
 	}
 
+	private boolean upgrade() throws SQLException {
+		StoredFormat.addTables(this.database);
+		this.schema.renewViews();
+		return true;
+	}
+
 	/**
 	 * Return whether a database has versions.
+	 * @throws SQLException if their format is newer than this module
 	 */
 	public static boolean isInitialized(Database database) throws SQLException {
-		return database.exists("SELECT 1 FROM sqlite_schema WHERE name = 'vc_live' "
-				+ "AND EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'vc_conflict')");
+		return StoredFormat.of(database) != StoredFormat.NONE;
 	}
 
 	private void initialize() throws SQLException {
@@ -74,10 +84,11 @@ public final class Repository {
 			boolean initialized = isInitialized(this.database);
 			if (!initialized && this.database.exists("SELECT 1 FROM sqlite_schema WHERE name = 'vc_live'")) {
 				this.database.define(VersionTables.UPGRADE);
+				upgrade();
 			}
 			else if (!initialized) {
 				this.database.define(VersionTables.CREATE);
-				this.schema.recreateSummaries();
+				upgrade();
 				// the draft of the next commit may already exist
 				this.log.insert(Draft.of(new Author("dqlite", ""), "Initialize data repository")
 					.at(Instant.now().minusSeconds(1)));
@@ -187,16 +198,17 @@ public final class Repository {
 	}
 
 	/**
-	 * Save the rows of tables with a new unique index, which the triggers do not
-	 * consider.
+	 * Return the commits of merged branches.
 	 */
-	public void detachIndexed() throws SQLException {
-		for (String table : this.database.strings("""
-				SELECT name FROM vc_live WHERE history <> 0 AND name IN (SELECT tbl_name FROM vc_live
-				WHERE type = 'index' AND sql LIKE 'CREATE UNIQUE%'
-				AND sql NOT IN (SELECT sql FROM vc_schema WHERE gone IS NULL))""")) {
-			detach(table);
-		}
+	public MergedCommits merged() {
+		return new MergedCommits(this.database);
+	}
+
+	/**
+	 * Return whether the state of a commit can be read in this database.
+	 */
+	public boolean hasState(String hash) throws SQLException {
+		return this.log.point(hash) != null || merged().contains(hash);
 	}
 
 	/**
@@ -212,7 +224,7 @@ public final class Repository {
 						object.name());
 				Capacity.require("The old state of table " + table, (size != null) ? size : 0, this.database.size());
 				this.database.atomically(() -> {
-					this.schema.detach(object);
+					new Attachments(this.database).detach(object);
 					return true;
 				});
 			}
@@ -240,7 +252,8 @@ public final class Repository {
 		if (tables.isEmpty() && !draft.allowsEmpty()) {
 			return Optional.empty();
 		}
-		this.schema.record(this.log.lastPoint() + 1, tables, redefined);
+		this.schema.record(this.log.lastPoint() + 1, redefined.isEmpty() ? tables : this.schema.withOtherNames(tables),
+				redefined);
 		return Optional.of(add(draft));
 	}
 
@@ -285,7 +298,7 @@ public final class Repository {
 	 * Let a copy of a database start from a commit. Tables without versions are emptied,
 	 * and tables that were never committed are dropped.
 	 */
-	public void startFrom(String hash) throws SQLException {
+	public void startFrom(String hash, Database.Work<?> reset) throws SQLException {
 		List<String> unversioned = this.database.strings(UNVERSIONED_TABLES);
 		if (this.log.head().hash().equals(hash) && unversioned.isEmpty() && !this.database.exists(UNFINISHED)) {
 			return;
@@ -295,7 +308,7 @@ public final class Repository {
 			for (String table : unversioned) {
 				this.database.run("DELETE FROM " + Database.quote(table));
 			}
-			reset(hash);
+			reset.run();
 			dropNew(Set.of());
 			return true;
 		});
@@ -320,10 +333,8 @@ public final class Repository {
 			changed.addAll(tables(Staging.KNOWN));
 			this.schema.record(last + 1, changed, redefined);
 			this.log.addPoint(hash, Instant.now());
-			// each commit in the log is live at its first point
-			this.database.run("""
-					UPDATE vc_point SET live = NOT live WHERE live <> (hash IN (SELECT commit_hash FROM dolt_log)
-						AND gen = (SELECT min(gen) FROM vc_point p WHERE p.hash = vc_point.hash))""");
+			this.log.markLivePoints();
+			new Origins(this.database).restore(point, last + 1);
 		}
 	}
 
@@ -365,14 +376,17 @@ public final class Repository {
 	}
 
 	/**
-	 * Delete all points before the earliest point of the commits.
+	 * Delete all points before the earliest one that the commits need.
 	 */
 	public void deleteBefore(Set<String> commits) throws SQLException {
 		long first = this.log.lastPoint();
 		for (String hash : commits) {
 			Long point = this.log.point(hash);
+			point = (point != null) ? point : merged().base(hash);
 			first = (point != null) ? Math.min(first, point) : first;
 		}
+		new Origins(this.database).keepAt(first);
+		merged().deleteBefore(first);
 		this.database.update("DELETE FROM vc_point WHERE gen < ?", first);
 		this.schema.deleteBefore(first);
 	}

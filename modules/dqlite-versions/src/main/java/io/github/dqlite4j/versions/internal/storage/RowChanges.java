@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -79,8 +80,7 @@ public final class RowChanges {
 		if (known == null) {
 			return false;
 		}
-		List<@Nullable Object> values = this.key.isEmpty() ? List.<@Nullable Object>of(this.rows.size())
-				: values(this.key, known);
+		List<@Nullable Object> values = keyOf(known);
 		RowChange before = this.rows.get(values);
 		Map<String, @Nullable Object> first = (before != null) ? before.from() : from;
 		if (areEqual(first, to)) {
@@ -89,6 +89,24 @@ public final class RowChanges {
 		}
 		this.rows.put(values, new RowChange(this.table, first, to));
 		return true;
+	}
+
+	/**
+	 * Return the columns of the first row, after its change unless it was removed.
+	 */
+	public Set<String> columns() {
+		return this.rows.values()
+			.stream()
+			.findFirst()
+			.map((change) -> Objects.requireNonNull((change.to() != null) ? change.to() : change.from()).keySet())
+			.orElse(Set.of());
+	}
+
+	/**
+	 * Return the key under which the next change of a row is stored.
+	 */
+	public List<@Nullable Object> keyOf(Map<String, @Nullable Object> row) {
+		return this.key.isEmpty() ? List.<@Nullable Object>of(this.rows.size()) : values(this.key, row);
 	}
 
 	/**

@@ -83,13 +83,22 @@ public record TableShape(List<String> columns, Map<String, String> types, Map<St
 	}
 
 	/**
-	 * Return whether rows can be stored among earlier ones without changing any value.
+	 * Return the columns whose values would change if they were stored among earlier
+	 * ones.
 	 */
-	boolean fits(TableShape stored) {
-		return hasKeyOf(stored) && this.types.entrySet().stream().allMatch((column) -> {
-			String former = stored.types.getOrDefault(column.getKey(), "");
-			return former.isEmpty() || affinity(former).equals(affinity(column.getValue()));
-		});
+	List<String> retypedSince(TableShape stored) {
+		return this.columns.stream().filter((column) -> {
+			String former = stored.types.getOrDefault(column, "");
+			return !former.isEmpty() && !this.key.containsKey(column)
+					&& !conversion(former).equals(conversion(this.types.getOrDefault(column, "")));
+		}).toList();
+	}
+
+	/**
+	 * Return how the engine converts the values for a type.
+	 */
+	private static String conversion(String type) {
+		return affinity(type).replace("INTEGER", "NUMERIC");
 	}
 
 	/**
@@ -127,7 +136,7 @@ public record TableShape(List<String> columns, Map<String, String> types, Map<St
 	 * Return the affinity of a type. The engine only uses an index to find a key if both
 	 * columns have the same affinity.
 	 */
-	private static String affinity(String type) {
+	public static String affinity(String type) {
 		String upper = type.toUpperCase(Locale.ROOT);
 		if (upper.contains("INT")) {
 			return "INTEGER";

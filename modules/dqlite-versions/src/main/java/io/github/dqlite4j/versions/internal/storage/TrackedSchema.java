@@ -1,18 +1,17 @@
 package io.github.dqlite4j.versions.internal.storage;
 
 import java.sql.SQLException;
-import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.regex.Pattern;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 import org.slf4j.Logger;
@@ -22,14 +21,12 @@ import org.slf4j.LoggerFactory;
  * Tracks the tables of a database while they are created, changed and dropped.
  * <p>
  * A table with a history is attached: its triggers store the old content of changed rows.
- * Before its definition is changed or it is dropped, the table is detached: all rows are
+ * New names, columns and indexes only change the triggers and views. Before its
+ * definition is changed otherwise or it is dropped, the table is detached: all rows are
  * stored and the triggers dropped. The next commit compares the table with the stored
  * rows and attaches it again.
  */
 public final class TrackedSchema {
-
-	private static final Pattern LITERAL = Pattern.compile("[-+]?[0-9.]+|'([^']|'')*'|TRUE|FALSE",
-			Pattern.CASE_INSENSITIVE);
 
 	private static final Logger logger = LoggerFactory.getLogger(TrackedSchema.class);
 
@@ -37,9 +34,12 @@ public final class TrackedSchema {
 
 	private final History history;
 
+	private final Attachments attachments;
+
 	TrackedSchema(Database database) {
 		this.database = database;
 		this.history = new History(database);
+		this.attachments = new Attachments(database);
 	}
 
 	/**
@@ -58,8 +58,38 @@ public final class TrackedSchema {
 		if (redefined.isEmpty()) {
 			return redefined;
 		}
+		follow(redefined, false);
+		return redefined();
+	}
+
+	/**
+	 * Adapt the triggers and views after a statement has changed a definition.
+	 */
+	public void followChanges() throws SQLException {
+		follow(redefined(), true);
+		renewInsertTriggers();
+	}
+
+	/**
+	 * Write the triggers and views of all tables in the current format.
+	 */
+	void renewViews() throws SQLException {
+		follow(this.history.tables(Long.MAX_VALUE).keySet(), true);
+		this.attachments.recreateSummaries();
+	}
+
+	/**
+	 * Adapt the history of tables to their definitions.
+	 * @param tables the names of the tables in the last commit
+	 * @param always whether to write the triggers and views even if no name has changed
+	 */
+	private void follow(Set<String> tables, boolean always) throws SQLException {
 		Map<String, SchemaObject> live = History.tables(live());
-		for (SchemaObject former : this.history.tables(Long.MAX_VALUE).values()) {
+		Map<String, SchemaObject> committed = this.history.tables(Long.MAX_VALUE);
+		for (SchemaObject former : committed.values()) {
+			if (tables.stream().noneMatch(former.name()::equalsIgnoreCase)) {
+				continue;
+			}
 			SchemaObject table = live.values()
 				.stream()
 				.filter((candidate) -> candidate.history() == former.history())
@@ -68,13 +98,17 @@ public final class TrackedSchema {
 			if (table == null) {
 				discardIncompleteHistory(former);
 			}
-			// if columns were only added, the stored rows remain valid
-			else if (!table.name().equals(former.name())
-					|| !startsWith(TableShape.of(this.database, table.name()).columns(), knownColumns(former))) {
-				detach(table);
+			else if (table.name().equals(former.name())) {
+				this.attachments.follow(table, always);
+			}
+			// if one of the names has another table, the history stays with the name
+			else if (live.containsKey(former.name()) || committed.containsKey(table.name())) {
+				this.attachments.detach(table);
+			}
+			else {
+				this.attachments.follow(table, true);
 			}
 		}
-		return redefined();
 	}
 
 	/**
@@ -92,174 +126,29 @@ public final class TrackedSchema {
 		if (this.database.exists("SELECT 1 FROM sqlite_schema WHERE name = ?", "vc_w_" + table.history())) {
 			logger.warn("The history of table {} is lost: a client without versions=true has dropped the table",
 					table.name());
-			this.database.define(pastOf(table).detach());
-			this.database.run("DROP TABLE vc_d_" + table.history(), "DROP TABLE vc_h_" + table.history());
+			this.attachments.drop(table.history());
 			this.database.update("UPDATE vc_schema SET history = ? WHERE history = ?", History.LOST, table.history());
-			recreateSummaries();
+			this.attachments.recreateSummaries();
 		}
 	}
 
-	/**
-	 * Return the columns that the triggers of a table use, even if the table was renamed.
-	 */
-	private List<String> knownColumns(SchemaObject table) throws SQLException {
-		return this.database.strings(
-				"SELECT j.value FROM vc_schema s JOIN json_each(s.columns) j WHERE s.gone IS NULL AND s.history = ? "
-						+ "ORDER BY j.key",
-				table.history());
-	}
-
-	private static boolean startsWith(List<String> columns, List<String> beginning) {
-		return columns.size() >= beginning.size() && columns.subList(0, beginning.size()).equals(beginning);
+	private HistoryColumns columns(int number) {
+		return new HistoryColumns(this.database, number);
 	}
 
 	/**
-	 * Store all rows of a table, and drop its triggers.
+	 * Return some tables together with the other names of those that were renamed, which
+	 * can only be committed together.
 	 */
-	public void detach(SchemaObject table) throws SQLException {
-		List<String> known = knownColumns(table);
-		// a client may have renamed columns, but their order is the same
-		List<String> present = TableShape.of(this.database, table.name()).columns().subList(0, known.size());
-		for (int i = 0; i < known.size(); i++) {
-			if (!known.get(i).equals(present.get(i))) {
-				new RenamedColumns(this.database).add(table.name(), known.get(i), present.get(i));
+	Set<String> withOtherNames(Collection<String> tables) throws SQLException {
+		Set<String> all = new LinkedHashSet<>(tables);
+		this.database.forEach((row) -> {
+			List<String> names = List.of(row.getString(1), row.getString(2));
+			if (!Collections.disjoint(names, tables)) {
+				all.addAll(names);
 			}
-		}
-		this.database.run("INSERT INTO vc_d_" + table.history() + " (vc_old, " + Database.quote(known) + ") SELECT 1, "
-				+ Database.quote(present) + " FROM " + Database.quote(table.name())
-				+ " WHERE 1 ON CONFLICT DO NOTHING");
-		HistoryTable past = pastOf(table);
-		this.database.define(past.detach());
-		this.database.define(past.showPast());
-		recreateSummaries();
-	}
-
-	/**
-	 * Return the SQL for a history that does not use the table itself, which may have
-	 * been renamed.
-	 */
-	private HistoryTable pastOf(SchemaObject table) throws SQLException {
-		String name = this.database.value(String.class,
-				"SELECT name FROM vc_schema WHERE type = 'table' AND gone IS NULL AND history = ?", table.history());
-		return sqlOf(table.history(), (name != null) ? name : table.name(),
-				TableShape.ofPast(this.database, "vc_d_" + table.history()));
-	}
-
-	/**
-	 * Recreate the views over all tables after these have changed.
-	 */
-	void recreateSummaries() throws SQLException {
-		Map<Integer, String> histories = new TreeMap<>();
-		live().stream()
-			.filter((table) -> table.history() != 0)
-			.forEach((table) -> histories.put(table.history(), table.name()));
-		this.database.define(VersionTables.summaries(histories));
-	}
-
-	private List<String> columns(int number) throws SQLException {
-		return this.database.strings("SELECT name FROM pragma_table_info(?) WHERE name <> 'vc_old' ORDER BY cid",
-				"vc_d_" + number);
-	}
-
-	private HistoryTable sqlOf(int number, String table, TableShape shape) throws SQLException {
-		List<String> columns = columns(number);
-		Long born = this.database.value(Long.class, "SELECT min(born) FROM vc_schema WHERE history = ?", number);
-		return new HistoryTable(number, table, shape, columns, (born != null) ? born : 0);
-	}
-
-	/**
-	 * Attach a table to a history from a point on: that of an earlier table with the same
-	 * name and key, or a new one.
-	 */
-	private int attach(SchemaObject table, long point) throws SQLException {
-		TableShape shape = TableShape.of(this.database, table.name());
-		requireKeys(table, shape);
-		Integer former = this.database.value(Integer.class,
-				"SELECT history FROM vc_schema WHERE type = 'table' AND name = ? AND history > 0 ORDER BY born DESC, history DESC LIMIT 1",
-				table.name());
-		if (former != null) {
-			renameColumns(former, table.name(), shape);
-		}
-		if (former != null && shape.fits(TableShape.ofPast(this.database, "vc_d_" + former))) {
-			addColumns(former, table.name(), shape);
-			HistoryTable history = sqlOf(former, table.name(), shape);
-			this.database.define(history.detach());
-			if (table.history() == 0) {
-				this.database.run(history.markNewRows());
-			}
-			this.database.define(history.attach());
-			return former;
-		}
-		int number = Objects.requireNonNull(this.database.value(Integer.class,
-				"SELECT coalesce(max(CAST(substr(name, 6) AS INTEGER)), 0) + 1 FROM sqlite_schema WHERE name GLOB 'vc_d_[0-9]*'"));
-		HistoryTable history = new HistoryTable(number, table.name(), shape, shape.columns(), point);
-		this.database.define(history.create());
-		this.database.define(history.attach());
-		return number;
-	}
-
-	/**
-	 * Reject rows without a key. The engine allows them in a {@code TEXT PRIMARY KEY}.
-	 */
-	private void requireKeys(SchemaObject table, TableShape shape) throws SQLException {
-		if (this.database.exists("SELECT 1 FROM " + Database.quote(table.name()) + " WHERE "
-				+ shape.key().keySet().stream().map(Database::quote).collect(Collectors.joining(" IS NULL OR "))
-				+ " IS NULL")) {
-			throw new SQLException(
-					"Table '" + table.name() + "' can't be versioned, because its key " + shape.key().keySet()
-							+ " is NULL in some rows: set their keys, or exclude the table with dolt_ignore",
-					"23502");
-		}
-	}
-
-	/**
-	 * Rename columns of a history like those of its table, so that their rows can be
-	 * compared.
-	 */
-	private void renameColumns(int number, String table, TableShape shape) throws SQLException {
-		Map<String, String> names = new RenamedColumns(this.database).in(table, shape.columns());
-		List<String> known = columns(number);
-		for (String former : known) {
-			String present = shape.columns()
-				.stream()
-				.filter(former::equalsIgnoreCase)
-				.findFirst()
-				.orElse(names.getOrDefault(former, former));
-			if (!known.contains(present)) {
-				try {
-					alter(number, "RENAME COLUMN " + Database.quote(former) + " TO " + Database.quote(present));
-				}
-				catch (SQLSyntaxErrorException ex) {
-					// the engine checks all views and triggers
-					logger.warn(
-							"The history of column {} of table {} starts over, because a view or trigger is invalid: {}",
-							present, table, ex.getMessage());
-					return;
-				}
-				this.database.update(
-						"""
-								UPDATE vc_schema SET columns = (SELECT json_group_array(name) FROM
-									(SELECT CASE value WHEN ? THEN ? ELSE value END AS name FROM json_each(columns) ORDER BY key))
-								WHERE history = ?""",
-						former, present, number);
-			}
-		}
-	}
-
-	private void addColumns(int number, String table, TableShape shape) throws SQLException {
-		Set<String> missing = new LinkedHashSet<>(shape.columns());
-		missing.removeAll(columns(number));
-		for (String column : missing) {
-			String value = this.database.value(String.class,
-					"SELECT dflt_value FROM pragma_table_info(?) WHERE name = ?", table, column);
-			// existing rows have this value too
-			String standard = (value != null && LITERAL.matcher(value).matches()) ? " DEFAULT " + value : "";
-			alter(number, "ADD COLUMN " + shape.definition(column) + standard);
-		}
-	}
-
-	private void alter(int number, String change) throws SQLException {
-		this.database.run("ALTER TABLE vc_d_" + number + " " + change, "ALTER TABLE vc_h_" + number + " " + change);
+		}, "SELECT s.name, l.name FROM vc_schema s JOIN vc_live l USING (history) WHERE history > 0 AND s.gone IS NULL");
+		return all;
 	}
 
 	/**
@@ -271,23 +160,42 @@ public final class TrackedSchema {
 	public void record(long point, Collection<String> tables, Set<String> redefined) throws SQLException {
 		Map<String, SchemaObject> before = this.history.tables(point);
 		Map<String, SchemaObject> live = redefined.isEmpty() ? before : History.tables(live());
+		Set<Integer> ended = new TreeSet<>();
+		Set<Integer> continued = new TreeSet<>();
 		for (String name : tables) {
 			SchemaObject table = live.get(name);
 			SchemaObject former = before.get(name);
-			int history = (table != null) ? table.history() : 0;
-			if (redefined.contains(name)) {
-				history = (table != null) ? attach(table, point) : 0;
+			boolean hadHistory = former != null && former.history() != History.LOST;
+			if (former != null && hadHistory) {
+				ended.add(former.history());
 			}
-			if (former != null && former.history() != history && former.history() != History.LOST) {
-				move("vc_d_", former.history(), point);
+			if (table != null && redefined.contains(name)) {
+				Set<Integer> taken = new HashSet<>(continued);
+				before.values()
+					.stream()
+					.filter((other) -> other != former
+							&& (live.containsKey(other.name()) || !tables.contains(other.name())))
+					.forEach((other) -> taken.add(other.history()));
+				HistoryTable history = this.attachments.attach(table, point, taken);
+				continued.add(history.number());
+				if (former != null && hadHistory) {
+					new Origins(this.database).carry(former.history(), history, point);
+				}
 			}
-			if (history != 0) {
-				move("vc_w_", history, point);
+			else if (table != null && table.history() != 0) {
+				continued.add(table.history());
 			}
+		}
+		ended.removeAll(continued);
+		for (int history : ended) {
+			move("vc_d_", history, point);
+		}
+		for (int history : continued) {
+			move("vc_w_", history, point);
 		}
 		if (!redefined.isEmpty()) {
 			recordDefinitions(point, tables.stream().map(Literals::of).collect(Collectors.joining(", ", "(", ")")));
-			recreateSummaries();
+			this.attachments.recreateSummaries();
 		}
 	}
 
@@ -330,6 +238,11 @@ public final class TrackedSchema {
 	public Set<String> install(Set<SchemaObject> target, Set<String> tables, long point, Set<String> replaced,
 			Database.Work<?> rows) throws SQLException {
 		detectChanges();
+		for (SchemaObject renamed : this.database.query(SchemaObject::read, """
+				SELECT * FROM vc_live WHERE history <> 0
+				AND name NOT IN (SELECT name FROM vc_schema WHERE gone IS NULL)""")) {
+			this.attachments.detach(renamed);
+		}
 		Set<String> names = new HashSet<>();
 		target.forEach((object) -> names.add(object.name()));
 		Set<SchemaObject> live = live();
@@ -345,7 +258,7 @@ public final class TrackedSchema {
 		for (SchemaObject table : live) {
 			if (tables.contains(table.table()) && table.isTable() && !target.contains(table)) {
 				if (table.history() != 0) {
-					detach(table);
+					this.attachments.detach(table);
 				}
 				this.database.run(table.drop());
 				dropped = true;
@@ -390,7 +303,7 @@ public final class TrackedSchema {
 		for (SchemaObject table : this.database.query(SchemaObject::read, """
 				SELECT * FROM vc_live WHERE history <> 0 AND name IN
 				(SELECT tbl_name FROM vc_live WHERE type = 'trigger')""")) {
-			this.database.define(sqlOf(table.history(), table.name(), TableShape.of(this.database, table.name()))
+			this.database.define(columns(table.history()).sql(table.name(), TableShape.of(this.database, table.name()))
 				.renewInsertTrigger());
 		}
 	}
@@ -421,7 +334,9 @@ public final class TrackedSchema {
 			TableShape shape = TableShape.of(this.database, table.name());
 			List<String> columns = shape.columns();
 			List<String> stored = this.history.columns(table.name(), point);
-			List<String> names = this.history.renamed(table.name(), stored, columns);
+			List<String> names = former.sql().equals(table.sql())
+					? List.copyOf(this.history.definedColumns(table.name(), point).keySet())
+					: this.history.renamed(table.name(), stored, columns);
 			Map<String, String> sources = new LinkedHashMap<>();
 			for (int i = 0; i < names.size(); i++) {
 				sources.put(names.get(i), stored.get(i));
@@ -449,7 +364,8 @@ public final class TrackedSchema {
 	void restoreRows(long point, Set<String> tables) throws SQLException {
 		for (SchemaObject table : live()) {
 			if (table.history() != 0 && tables.contains(table.name())) {
-				HistoryTable history = sqlOf(table.history(), table.name(), TableShape.of(this.database, table.name()));
+				HistoryTable history = columns(table.history()).sql(table.name(),
+						TableShape.of(this.database, table.name()));
 				this.database.update(history.fill("""
 						DELETE FROM {table} WHERE ({key: #}) IN (SELECT {key: #} FROM vc_h_{n} WHERE vc_gen > ?
 							UNION ALL SELECT {key: #} FROM vc_d_{n})"""), point);
@@ -470,14 +386,18 @@ public final class TrackedSchema {
 		committed.keySet().retainAll(tables);
 		for (SchemaObject table : committed.values()) {
 			SchemaObject present = live.get(table.name());
-			if (present != null && present.history() == 0) {
-				attach(present, point);
+			if (present != null && present.history() == 0 && table.history() != History.LOST) {
+				Map<String, String> names = new HashMap<>();
+				this.history.definedColumns(table.name(), point).forEach((name, stored) -> names.put(stored, name));
+				this.attachments.rename(table.history(), table.name(), names);
+				this.attachments.connect(columns(table.history()), present.name(),
+						TableShape.of(this.database, present.name()));
 			}
 			if (table.history() != History.LOST) {
 				this.database.run("DELETE FROM vc_d_" + table.history());
 			}
 		}
-		recreateSummaries();
+		this.attachments.recreateSummaries();
 	}
 
 	/**

@@ -1,0 +1,281 @@
+package io.github.dqlite4j.versions.internal.branches;
+
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.versions.Commit;
+import io.github.dqlite4j.versions.internal.merging.Difference;
+import io.github.dqlite4j.versions.internal.merging.Merge;
+import io.github.dqlite4j.versions.internal.storage.CommitGraph;
+import io.github.dqlite4j.versions.internal.storage.CommitLog;
+import io.github.dqlite4j.versions.internal.storage.MergedCommits;
+import io.github.dqlite4j.versions.internal.storage.MergedTable;
+import io.github.dqlite4j.versions.internal.storage.Origins;
+import io.github.dqlite4j.versions.internal.storage.Repository;
+import io.github.dqlite4j.versions.internal.storage.RowChanges;
+import io.github.dqlite4j.versions.internal.storage.SchemaObject;
+import io.github.dqlite4j.versions.internal.storage.TableShape;
+
+/**
+ * Keeps the history of the rows that a branch takes over: the commits that they were made
+ * in, and the commit that each comes from. All of it happens in the open transaction.
+ *
+ * @param ours the branch that has taken them over
+ * @param states finds the states of other branches
+ */
+record MergedHistory(Repository ours, States states) {
+
+	/**
+	 * Keep the history after the commit of a merge.
+	 * @param merged the commit that was merged
+	 * @param missing the commits that have entered the log with it
+	 * @param difference the changes that were merged
+	 */
+	void afterMerge(String merged, Set<String> missing, Difference difference) throws SQLException {
+		keep(missing);
+		State source = this.states.find(merged);
+		if (source != null) {
+			attribute(this.ours.log().lastPoint(), source, difference, List.of());
+		}
+	}
+
+	/**
+	 * Keep the history after the commit of a merge whose rows were applied earlier.
+	 */
+	static void afterLateCommit(Branches branches, Repository ours, Commit merge) throws SQLException {
+		CommitGraph graph = ours.log().graph();
+		String merged = merge.parents().get(1);
+		Set<String> missing = graph.ancestors(merged);
+		missing.removeAll(graph.ancestors(merge.parents().get(0)));
+		try (States states = new States(branches, ours)) {
+			if (states.find(merged) != null) {
+				new MergedHistory(ours, states).afterMerge(merged, missing,
+						BranchMerge.since(states, graph, graph.bases(merge.parents().get(0), merged), merged));
+			}
+		}
+	}
+
+	/**
+	 * Let the rows of a cherry-pick keep their origins, unless its commit already names
+	 * their author.
+	 * @param picked the picked commit
+	 * @param difference its changes
+	 */
+	void afterPick(String picked, Difference difference) throws SQLException {
+		State source = this.states.find(picked);
+		Commit original = (source != null) ? source.repository().log().find(picked) : null;
+		if (source != null && original != null
+				&& (original.parents().size() > 1 || !original.author().equals(this.ours.log().head().author()))) {
+			attribute(this.ours.log().lastPoint(), source, difference, List.of());
+		}
+	}
+
+	/**
+	 * Keep the history after a fast-forward. A step that repeats one commit needs
+	 * nothing.
+	 * @param steps the changes by the commits of the last points, in order
+	 * @param missing the commits that have entered the log
+	 */
+	void afterFastForward(Map<String, Difference> steps, Set<String> missing) throws SQLException {
+		CommitLog log = this.ours.log();
+		Set<String> skipped = new HashSet<>(missing);
+		Map<String, Long> points = new LinkedHashMap<>();
+		long point = log.lastPoint() - steps.size();
+		for (String hash : steps.keySet()) {
+			points.put(hash, ++point);
+			if (Long.valueOf(point).equals(log.pointAfterParent(hash)) && log.firstPoint(hash) == point
+					&& !this.ours.merged().contains(hash)) {
+				skipped.remove(hash);
+			}
+		}
+		List<Map<String, MergedTable>> kept = keep(skipped);
+		for (Map.Entry<String, Long> step : points.entrySet()) {
+			State source = this.states.find(step.getKey());
+			boolean jump = skipped.contains(step.getKey());
+			if (source != null && (jump || mayHaveOrigins(source, step.getKey()))) {
+				attribute(step.getValue(), source, Objects.requireNonNull(steps.get(step.getKey())),
+						jump ? kept : List.of());
+			}
+		}
+	}
+
+	private static boolean mayHaveOrigins(State state, String hash) throws SQLException {
+		Long point = state.repository().log().pointAfterParent(hash);
+		return point == null || new Origins(state.repository().database()).existAt(point);
+	}
+
+	/**
+	 * Store commits of the log, as far as a branch has their states.
+	 * @return the changes of each
+	 */
+	List<Map<String, MergedTable>> keep(Set<String> commits) throws SQLException {
+		List<Map<String, MergedTable>> kept = new ArrayList<>();
+		if (commits.isEmpty()) {
+			return kept;
+		}
+		MergedCommits merged = this.ours.merged();
+		MergedCommits.Views views = merged.views();
+		for (Map.Entry<String, String> commit : this.ours.log().firstParents(commits).entrySet()) {
+			String hash = commit.getKey();
+			if (merged.contains(hash)) {
+				kept.add(merged.changes(hash));
+				continue;
+			}
+			State state = this.states.find(hash);
+			Map<String, MergedTable> changes = (state != null) ? changes(state.repository(), hash, commit.getValue())
+					: null;
+			if (state != null && changes != null) {
+				merged.add(hash, commit.getValue(), changes.values(), views);
+				for (MergedTable table : changes.values()) {
+					addCommits(state, table.origins().values());
+				}
+				kept.add(changes);
+			}
+		}
+		merged.show(commits);
+		return kept;
+	}
+
+	private static @Nullable Map<String, MergedTable> changes(Repository source, String hash, String parent)
+			throws SQLException {
+		Long made = source.log().pointAfterParent(hash);
+		if (source.merged().contains(hash)) {
+			return source.merged().changes(hash);
+		}
+		Long from = (made != null) ? Long.valueOf(made - 1) : source.log().point(parent);
+		if (from == null) {
+			return null;
+		}
+		long to = (made != null) ? made : source.log().requirePoint(hash);
+		Difference difference = Difference.between(source, from, source, to);
+		Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+		Stream.concat(difference.after().stream(), difference.before().stream())
+			.filter((object) -> difference.redefined()
+					&& difference.before().contains(object) != difference.after().contains(object))
+			.forEach((object) -> names.add(object.table()));
+		names.addAll(difference.rows().keySet());
+		boolean origins = new Origins(source.database()).existAt(to);
+		Map<String, MergedTable> changes = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+		for (String name : names) {
+			MergedTable table = source.history().change(name, from, to, difference.rows().get(name));
+			if (origins) {
+				table.origins().putAll(new State(source, to, List.of()).origins(name, remaining(table.changes())));
+				table.origins().values().removeIf(hash::equals);
+			}
+			changes.put(name, table);
+		}
+		return changes;
+	}
+
+	private static Map<List<@Nullable Object>, Map<String, @Nullable Object>> remaining(RowChanges changes) {
+		Map<List<@Nullable Object>, Map<String, @Nullable Object>> rows = new LinkedHashMap<>();
+		changes.rows().forEach((key, change) -> {
+			if (change.to() != null) {
+				rows.put(key, change.to());
+			}
+		});
+		return rows;
+	}
+
+	/**
+	 * Store the origins of the rows that a point has taken over. A row with a value that
+	 * the other branch does not have is the work of whoever has resolved its conflict.
+	 * @param passed further commits whose rows get their origins, even if they have
+	 * changed them back
+	 */
+	private void attribute(long point, State source, Difference difference, List<Map<String, MergedTable>> passed)
+			throws SQLException {
+		Map<String, RowChanges> applied = this.ours.history().changes(point - 1, point);
+		for (SchemaObject table : this.ours.history().tables(point).values()) {
+			List<Map<String, @Nullable Object>> rows = new ArrayList<>();
+			List<List<@Nullable Object>> keys = new ArrayList<>();
+			Map<List<@Nullable Object>, Map<String, @Nullable Object>> theirs = new HashMap<>();
+			RowChanges own = applied.get(table.name());
+			RowChanges offered = difference.rows().get(table.name());
+			if (own != null && offered != null) {
+				TakenRows.match(own, offered, (row, key, their) -> {
+					rows.add(row);
+					keys.add(key);
+					theirs.put(key, their);
+				});
+			}
+			for (Map<String, MergedTable> commit : passed) {
+				MergedTable changed = commit.get(table.name());
+				if (changed != null && changed.changes().hasKey()
+						&& !changed.changes().key().contains(TableShape.ROWID)) {
+					remaining(changed.changes()).forEach((key, row) -> {
+						if (theirs.putIfAbsent(key, row) == null) {
+							rows.add(row);
+							keys.add(key);
+						}
+					});
+				}
+			}
+			if (!rows.isEmpty() && table.history() > 0) {
+				Map<List<@Nullable Object>, String> origins = source.origins(table.name(), theirs);
+				String hash = source.path().isEmpty() ? source.repository().log().hashAt(source.point())
+						: source.path().get(source.path().size() - 1);
+				List<String> hashes = keys.stream().map((key) -> origins.getOrDefault(key, hash)).toList();
+				addCommits(source, hashes);
+				new Origins(this.ours.database()).add(table, point, rows, hashes);
+			}
+		}
+	}
+
+	/**
+	 * Add the commits that origins name. Picked ones are not in the log.
+	 */
+	private void addCommits(State source, Collection<String> hashes) throws SQLException {
+		if (source.repository() != this.ours && !hashes.isEmpty()) {
+			this.ours.log().addAll(source.repository().log(), new HashSet<>(hashes));
+		}
+	}
+
+	/**
+	 * Reset a branch to a commit. To reach a merged one, it goes back to the base and
+	 * applies the stored changes.
+	 */
+	static void reset(Repository repository, String hash) throws SQLException {
+		State state = State.require(repository, hash);
+		repository.reset(repository.log().hashAt(state.point()));
+		if (state.path().isEmpty()) {
+			return;
+		}
+		List<Difference> steps = state.steps();
+		for (int i = 0; i < steps.size(); i++) {
+			Merge.apply(repository, steps.get(i), null);
+			repository.log().addPoint(state.path().get(i), Instant.now());
+			restoreOrigins(repository, state.path().get(i));
+		}
+		repository.log().markLivePoints();
+	}
+
+	private static void restoreOrigins(Repository repository, String hash) throws SQLException {
+		long point = repository.log().lastPoint();
+		for (MergedTable table : repository.merged().changes(hash).values()) {
+			SchemaObject object = table.origins().isEmpty() ? null
+					: repository.history().tables(point).get(table.changes().table());
+			if (object != null) {
+				Map<List<@Nullable Object>, Map<String, @Nullable Object>> rows = remaining(table.changes());
+				rows.keySet().retainAll(table.origins().keySet());
+				new Origins(repository.database()).add(object, point, new ArrayList<>(rows.values()),
+						rows.keySet().stream().map(table.origins()::get).toList());
+			}
+		}
+	}
+
+}
