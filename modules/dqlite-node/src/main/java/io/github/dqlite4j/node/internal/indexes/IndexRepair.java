@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.node.transport.NodeSession;
 import io.github.dqlite4j.node.transport.NodeSession.RefusedException;
 import io.github.dqlite4j.protocol.DatabaseName;
@@ -92,13 +91,13 @@ final class IndexRepair {
 		}
 		// the list of problems is cut off, so it may not name every index
 		for (String index : indexes) {
-			rebuild(index, "REINDEX main." + Quoting.name(index));
+			rebuild(index, "REINDEX main." + quote(index));
 		}
 	}
 
 	private void repairFullText(String table) throws IOException {
 		if (!problems("quick_check", table).isEmpty()) {
-			rebuild(table, "INSERT INTO " + Quoting.name(table) + " (" + Quoting.name(table) + ") VALUES ('rebuild')");
+			rebuild(table, "INSERT INTO " + quote(table) + " (" + quote(table) + ") VALUES ('rebuild')");
 		}
 	}
 
@@ -127,7 +126,7 @@ final class IndexRepair {
 
 	private List<String> problems(String check, String table) throws IOException {
 		List<String> lines = new ArrayList<>(
-				this.session.texts("PRAGMA main." + check + "(" + Quoting.name(table) + ")", Parameters.NONE));
+				this.session.texts("PRAGMA main." + check + "(" + quote(table) + ")", Parameters.NONE));
 		lines.remove("ok");
 		return lines;
 	}
@@ -141,6 +140,10 @@ final class IndexRepair {
 	private void report(String message, String name, @Nullable String reason) {
 		this.sound = false;
 		logger.error(message, name, this.database, reason);
+	}
+
+	private static String quote(String name) {
+		return '"' + name.replace("\"", "\"\"") + '"';
 	}
 
 }
