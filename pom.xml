@@ -44,6 +44,7 @@
 		<module>modules/dqlite-hibernate</module>
 		<module>modules/dqlite-flyway</module>
 		<module>modules/dqlite-liquibase</module>
+		<module>modules/dqlite-r2dbc</module>
 		<module>dqlite-spring-boot-autoconfigure</module>
 		<module>dqlite-spring-boot-starter</module>
 		<module>sample-app</module>

@@ -71,6 +71,11 @@
 			</dependency>
 			<dependency>
 				<groupId>io.github.dqlite4j</groupId>
+				<artifactId>dqlite-r2dbc</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.github.dqlite4j</groupId>
 				<artifactId>dqlite-versions</artifactId>
 				<version>${project.version}</version>
 			</dependency>

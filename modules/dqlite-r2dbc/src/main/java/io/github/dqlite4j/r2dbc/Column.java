@@ -1,0 +1,108 @@
+package io.github.dqlite4j.r2dbc;
+
+import java.sql.JDBCType;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.sql.Types;
+
+import io.r2dbc.spi.ColumnMetadata;
+import io.r2dbc.spi.Nullability;
+import io.r2dbc.spi.R2dbcType;
+import io.r2dbc.spi.Type;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A column of a result, as the JDBC driver describes it.
+ */
+record Column(String name, Type type, int precision, int scale, boolean nullable) implements ColumnMetadata {
+
+	private static final Type UNKNOWN = new Unknown();
+
+	static Column of(ResultSetMetaData metadata, int number) throws SQLException {
+		return new Column(metadata.getColumnLabel(number), type(metadata.getColumnType(number)),
+				metadata.getPrecision(number), metadata.getScale(number),
+				metadata.isNullable(number) == ResultSetMetaData.columnNullable);
+	}
+
+	private static Type type(int jdbcType) {
+		return switch (jdbcType) {
+			case Types.BIT, Types.BOOLEAN -> R2dbcType.BOOLEAN;
+			case Types.TINYINT -> R2dbcType.TINYINT;
+			case Types.SMALLINT -> R2dbcType.SMALLINT;
+			case Types.INTEGER -> R2dbcType.INTEGER;
+			case Types.BIGINT -> R2dbcType.BIGINT;
+			case Types.FLOAT -> R2dbcType.FLOAT;
+			case Types.DOUBLE -> R2dbcType.DOUBLE;
+			case Types.NUMERIC -> R2dbcType.NUMERIC;
+			case Types.DECIMAL -> R2dbcType.DECIMAL;
+			case Types.DATE -> R2dbcType.DATE;
+			case Types.TIME -> R2dbcType.TIME;
+			case Types.TIME_WITH_TIMEZONE -> R2dbcType.TIME_WITH_TIME_ZONE;
+			case Types.TIMESTAMP -> R2dbcType.TIMESTAMP;
+			case Types.TIMESTAMP_WITH_TIMEZONE -> R2dbcType.TIMESTAMP_WITH_TIME_ZONE;
+			case Types.CHAR -> R2dbcType.CHAR;
+			case Types.NCHAR -> R2dbcType.NCHAR;
+			case Types.VARCHAR -> R2dbcType.VARCHAR;
+			case Types.NVARCHAR -> R2dbcType.NVARCHAR;
+			case Types.LONGVARCHAR -> R2dbcType.CLOB;
+			case Types.BINARY -> R2dbcType.BINARY;
+			case Types.VARBINARY -> R2dbcType.VARBINARY;
+			case Types.LONGVARBINARY, Types.BLOB -> R2dbcType.BLOB;
+			default -> UNKNOWN;
+		};
+	}
+
+	static JDBCType jdbcType(R2dbcType type) {
+		return switch (type) {
+			case TIME_WITH_TIME_ZONE -> JDBCType.TIME_WITH_TIMEZONE;
+			case TIMESTAMP_WITH_TIME_ZONE -> JDBCType.TIMESTAMP_WITH_TIMEZONE;
+			case COLLECTION -> JDBCType.ARRAY;
+			default -> JDBCType.valueOf(type.name());
+		};
+	}
+
+	@Override
+	public String getName() {
+		return this.name;
+	}
+
+	@Override
+	public Type getType() {
+		return this.type;
+	}
+
+	@Override
+	public Class<?> getJavaType() {
+		return this.type.getJavaType();
+	}
+
+	@Override
+	public @Nullable Integer getPrecision() {
+		return (this.precision > 0) ? this.precision : null;
+	}
+
+	@Override
+	public @Nullable Integer getScale() {
+		return Number.class.isAssignableFrom(getJavaType()) ? this.scale : null;
+	}
+
+	@Override
+	public Nullability getNullability() {
+		return this.nullable ? Nullability.NULLABLE : Nullability.UNKNOWN;
+	}
+
+	private record Unknown() implements Type {
+
+		@Override
+		public Class<?> getJavaType() {
+			return Object.class;
+		}
+
+		@Override
+		public String getName() {
+			return "ANY";
+		}
+
+	}
+
+}

@@ -1,0 +1,214 @@
+package io.github.dqlite4j.r2dbc;
+
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+
+import io.github.dqlite4j.testing.Awaiting;
+import io.r2dbc.spi.Blob;
+import io.r2dbc.spi.Clob;
+import io.r2dbc.spi.Connection;
+import io.r2dbc.spi.Parameters;
+import io.r2dbc.spi.R2dbcBadGrammarException;
+import io.r2dbc.spi.R2dbcDataIntegrityViolationException;
+import io.r2dbc.spi.R2dbcNonTransientResourceException;
+import io.r2dbc.spi.R2dbcType;
+import io.r2dbc.spi.Result;
+import io.r2dbc.spi.Row;
+import io.r2dbc.spi.RowMetadata;
+import io.r2dbc.spi.Statement;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.reactivestreams.Publisher;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.test.StepVerifier;
+
+import static io.github.dqlite4j.r2dbc.Database.all;
+import static io.github.dqlite4j.r2dbc.Database.assertFails;
+import static io.github.dqlite4j.r2dbc.Database.await;
+import static io.github.dqlite4j.r2dbc.Database.counts;
+import static io.github.dqlite4j.r2dbc.Database.query;
+import static io.github.dqlite4j.r2dbc.Database.update;
+import static io.github.dqlite4j.r2dbc.Database.values;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+/**
+ * Tests for markers, values, results and errors.
+ */
+class StatementTests {
+
+	@AutoClose
+	private final Database database = new Database();
+
+	private final Connection connection = this.database.connect();
+
+	@Test
+	void markersAreBoundByNumberAndName() {
+		assertThat(all(values(statement("select $2 || $1 || $2 || '$1' -- $3").bind(0, "a").bind("$2", "b").execute())))
+			.containsExactly("bab$1");
+		assertThat(all(
+				values(statement("select :x || ? || :x || @y").bind("x", "a").bind(1, "b").bind("@y", "c").execute())))
+			.containsExactly("abac");
+		assertThatIllegalArgumentException().isThrownBy(() -> statement("select ?, $1"))
+			.withMessageContaining("number all markers or none");
+	}
+
+	@Test
+	void valuesComeBackWithTheClassesOfR2dbc() {
+		Map<String, Object> values = new LinkedHashMap<>();
+		values.put("boolean", true);
+		values.put("smallint", (short) -7);
+		values.put("integer", 7);
+		values.put("bigint", Long.MIN_VALUE);
+		values.put("double precision", 0.1);
+		values.put("numeric(10,2)", new BigDecimal("1.50"));
+		values.put("varchar(10)", "ä😀");
+		values.put("bytea", ByteBuffer.wrap(new byte[] { 0, -1 }));
+		values.put("date", LocalDate.of(1500, 2, 28));
+		values.put("time", LocalTime.of(1, 2, 3, 4000));
+		values.put("time with time zone", OffsetTime.parse("01:02:03+04:00"));
+		values.put("timestamp", LocalDateTime.parse("2026-03-29T02:30:00.000001"));
+		values.put("timestamp with time zone", OffsetDateTime.parse("2026-10-25T00:30:00Z"));
+		values.forEach((type, value) -> {
+			await(update(this.connection, "drop table if exists v; create table v (x " + type + ")"));
+			assertThat(all(
+					values(statement("insert into v values ($1)").bind(0, value).returnGeneratedValues("x").execute())))
+				.as(type)
+				.containsExactly(value);
+			assertThat(all(rows("select x from v",
+					(row, columns) -> List.of(row.get("X"),
+							columns.getColumnMetadata(0).getJavaType().isInstance(value)))))
+				.as(type)
+				.containsExactly(List.of(value, true));
+		});
+	}
+
+	@Test
+	void parameterIsConvertedToItsType() {
+		assertThat(all(values(statement("select typeof($1)").bind(0, Parameters.in(R2dbcType.BIGINT, "7")).execute())))
+			.containsExactly("integer");
+	}
+
+	@Test
+	void largeObjectsAreReadInParts() {
+		Statement statement = statement("select hex($1) || $2")
+			.bind(0, Blob.from(Flux.just(1, 2).map((part) -> ByteBuffer.wrap(new byte[] { part.byteValue() }))))
+			.bind(1, Clob.from(Flux.just("a", "b")));
+		assertThat(all(values(statement.execute()))).containsExactly("0102ab");
+	}
+
+	@Test
+	void generatedValuesComeWithTheNumberOfRows() {
+		Statement insert = statement("insert into item (name) values ($1), ($1 || 2); -- two")
+			.returnGeneratedValues("\"id\"");
+		assertThat(all(values(insert.bind(0, "a").add().bind(0, "b").execute()))).containsExactly(1L, 2L, 3L, 4L);
+		assertThat(all(counts(insert("c").returnGeneratedValues().execute()))).containsExactly(1L);
+		assertFails(insert("d").returnGeneratedValues("\"nothing\"").execute(), R2dbcBadGrammarException.class,
+				"42000");
+		assertThatIllegalStateException().isThrownBy(() -> statement("select 1").returnGeneratedValues());
+	}
+
+	@Test
+	void severalExecutionsAreAppliedCompletelyOrNotAtAll() throws SQLException {
+		String sql = "insert into item (name) values ('a')";
+		for (Publisher<? extends Result> twice : List.of(insert("a").add().bind(0, "a").execute(),
+				insert("a").add().bind(0, "a").returnGeneratedValues().execute(),
+				this.connection.createBatch().add(sql).add(sql).execute())) {
+			assertFails(twice, R2dbcDataIntegrityViolationException.class, "23505");
+			assertThat(this.database.ids()).isEmpty();
+			assertThat(this.connection.isAutoCommit()).isTrue();
+		}
+		assertThat(all(counts(this.connection.createBatch().add(sql).add("update item set id = 5").execute())))
+			.containsExactly(1L, 1L);
+		assertThat(this.database.ids()).containsExactly(5L);
+	}
+
+	@Test
+	void nothingRunsWithoutASubscriberAndAgainForEach() throws SQLException {
+		Publisher<? extends Result> insert = statement("insert into item default values").execute();
+		assertThat(all(query(this.connection, "select id from item"))).isEmpty();
+		await(insert);
+		await(insert);
+		assertThat(this.database.ids()).containsExactly(1L, 2L);
+	}
+
+	@Test
+	void resultOutlivesTheSubscriptionToItsStatementAndIsConsumedOnce() {
+		Result result = Mono.from(statement("select 1 union select 2").execute()).block(Awaiting.DEADLINE);
+		assertThat(all(values(Mono.just(result)))).containsExactly(1L, 2L);
+		assertThatIllegalStateException().isThrownBy(result::getRowsUpdated);
+	}
+
+	@Test
+	void rowIsRefusedOutsideOfItsMapping() {
+		assertThatIllegalStateException()
+			.isThrownBy(() -> await(rows("select 1", (row, columns) -> row).map((row) -> row.get(0))))
+			.withMessageContaining("only valid in its mapping function");
+	}
+
+	@Test
+	void rowsFollowDemandAndOtherStatementsRunMeanwhile() {
+		AtomicInteger mapped = new AtomicInteger();
+		StepVerifier.create(rows("values (1), (2), (3)", (row, columns) -> mapped.incrementAndGet()), 2)
+			.expectNext(1, 2)
+			.then(() -> assertThat(all(query(this.connection, "select 9"))).containsExactly(9L))
+			.then(() -> assertThat(mapped).hasValue(2))
+			.thenRequest(1)
+			.expectNext(3)
+			.expectComplete()
+			.verify(Awaiting.DEADLINE);
+	}
+
+	@Test
+	void subscriberThatBlocksOnItsOwnConnectionGetsItsAnswer() {
+		assertThat(all(query(this.connection, "values (1), (2)")
+			.map((value) -> value.equals(1L) ? await(query(this.connection, "select 9")) : value)))
+			.containsExactly(9L, 2L);
+	}
+
+	@Test
+	void errorsHaveTheClassesOfR2dbc() {
+		await(insert("a").execute());
+		assertFails(insert("a").execute(), R2dbcDataIntegrityViolationException.class, "23505");
+		assertFails(statement("select $1").bind(0, Double.NaN).execute(), R2dbcDataIntegrityViolationException.class,
+				"22003");
+		assertFails(rows("select 'x'", (row, columns) -> row.get(0, Integer.class)),
+				R2dbcDataIntegrityViolationException.class, "22018");
+		assertFails(query(this.connection, Database.NUMBERS + "select json(iif(i < 99999, '1', '{')) from n"),
+				R2dbcDataIntegrityViolationException.class, "22P02");
+		assertFails(query(this.database.connect(this.database.url() + "&strict=true"), "select 1 / 0"),
+				R2dbcDataIntegrityViolationException.class, "22012");
+		assertThatExceptionOfType(R2dbcBadGrammarException.class)
+			.isThrownBy(() -> await(query(this.connection, "select * from nothing")))
+			.satisfies((ex) -> assertThat(ex.getSql()).isEqualTo("select * from nothing"));
+		await(this.connection.close());
+		assertFails(query(this.connection, "select 1"), R2dbcNonTransientResourceException.class, "08003");
+	}
+
+	private Statement statement(String sql) {
+		return this.connection.createStatement(sql);
+	}
+
+	private Statement insert(String name) {
+		return statement("insert into item (name) values ($1)").bind(0, name);
+	}
+
+	private <T> Flux<T> rows(String sql, BiFunction<Row, RowMetadata, T> mapping) {
+		return Flux.from(statement(sql).execute()).concatMap((result) -> result.map(mapping));
+	}
+
+}

@@ -1,0 +1,160 @@
+package io.github.dqlite4j.r2dbc;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.CuttingProxy;
+import io.github.dqlite4j.testing.FreePort;
+import io.r2dbc.pool.ConnectionPool;
+import io.r2dbc.spi.Connection;
+import io.r2dbc.spi.ConnectionFactories;
+import io.r2dbc.spi.IsolationLevel;
+import io.r2dbc.spi.Option;
+import io.r2dbc.spi.R2dbcException;
+import io.r2dbc.spi.R2dbcNonTransientException;
+import io.r2dbc.spi.R2dbcNonTransientResourceException;
+import io.r2dbc.spi.R2dbcRollbackException;
+import io.r2dbc.spi.R2dbcTransientResourceException;
+import io.r2dbc.spi.Result;
+import io.r2dbc.spi.TransactionDefinition;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import static io.github.dqlite4j.r2dbc.Database.all;
+import static io.github.dqlite4j.r2dbc.Database.assertFails;
+import static io.github.dqlite4j.r2dbc.Database.await;
+import static io.github.dqlite4j.r2dbc.Database.query;
+import static io.github.dqlite4j.r2dbc.Database.update;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+/**
+ * Tests for {@link Transactions}, and for what a pool resets.
+ */
+class TransactionTests {
+
+	private static final String INSERT = "insert into item default values";
+
+	@AutoClose
+	private final Database database = new Database();
+
+	private final Connection connection = this.database.connect();
+
+	@Test
+	void attributesEndWithTheirTransaction() throws SQLException {
+		await(this.connection.beginTransaction(definition(Map.of(TransactionDefinition.READ_ONLY, true,
+				TransactionDefinition.ISOLATION_LEVEL, IsolationLevel.REPEATABLE_READ,
+				TransactionDefinition.LOCK_WAIT_TIMEOUT, Duration.ofMillis(7)))));
+		assertThat(this.connection.isAutoCommit()).isFalse();
+		assertThat(this.connection.getTransactionIsolationLevel()).isEqualTo(IsolationLevel.REPEATABLE_READ);
+		assertThat(await(query(this.connection, "pragma busy_timeout"))).isEqualTo(7L);
+		assertFails(update(this.connection, INSERT), R2dbcNonTransientException.class, "25006");
+		await(this.connection.rollbackTransaction());
+		assertThat(this.connection.isAutoCommit()).isTrue();
+		assertThat(this.connection.getTransactionIsolationLevel()).isEqualTo(IsolationLevel.READ_COMMITTED);
+		assertThat(await(query(this.connection, "pragma busy_timeout"))).isEqualTo(3_600_000L);
+		await(update(this.connection, INSERT));
+		assertThat(this.database.ids()).containsExactly(1L);
+	}
+
+	@Test
+	void transactionThatCouldNotBeginRunsNothing() throws SQLException {
+		await(Flux.concat(this.connection.setAutoCommit(false), update(this.connection, INSERT),
+				this.connection.beginTransaction(definition(Map.of(TransactionDefinition.READ_ONLY, true)))));
+		assertFails(update(this.connection, INSERT), R2dbcNonTransientException.class, "25001");
+		assertFails(this.connection.commitTransaction(), R2dbcNonTransientException.class, "25001");
+		assertThat(this.database.ids()).isEmpty();
+		assertThat(this.database.isLocked()).isFalse();
+	}
+
+	@Test
+	void statementsAndMethodsControlTheSameTransaction() throws SQLException {
+		await(update(this.connection, "begin; " + INSERT));
+		assertThat(this.connection.isAutoCommit()).isFalse();
+		await(Flux.concat(this.connection.rollbackTransaction(), this.connection.beginTransaction(),
+				update(this.connection, INSERT), update(this.connection, "commit"), update(this.connection, INSERT),
+				this.connection.commitTransaction(), this.connection.rollbackTransaction()));
+		assertThat(this.connection.isAutoCommit()).isTrue();
+		assertThat(this.database.ids()).containsExactly(1L, 2L);
+	}
+
+	@Test
+	void secondWriterIsToldThatItCanRepeat() {
+		await(Flux.concat(this.connection.beginTransaction(), update(this.connection, INSERT)));
+		Connection second = this.database.connect();
+		await(second.setLockWaitTimeout(Duration.ofMillis(1)));
+		assertFails(update(second, INSERT), R2dbcRollbackException.class, "40001");
+	}
+
+	@Test
+	void commitInDoubtIsNotTransient() throws Exception {
+		String node = DqliteUrl.parse(this.database.jdbcUrl()).nodes().get(0).toString();
+		try (CuttingProxy proxy = new CuttingProxy(node)) {
+			Connection behind = this.database
+				.connect(this.database.url().replace(node, proxy.address()) + "&allowedNodes=");
+			// after a pause, the driver asks the node first, and nothing is in doubt
+			Awaiting.until("a commit is in doubt", () -> {
+				await(Flux.concat(behind.beginTransaction(), update(behind, INSERT)));
+				proxy.loseResponses();
+				CompletableFuture<Void> commit = Mono.from(behind.commitTransaction()).toFuture();
+				proxy.awaitLoss();
+				proxy.heal();
+				Throwable failure = catchThrowable(commit::join).getCause();
+				assertThat(behind.isAutoCommit()).isTrue();
+				boolean inDoubt = ((R2dbcException) failure).getSqlState().equals("08007");
+				assertThat(failure)
+					.isInstanceOf(inDoubt ? R2dbcNonTransientResourceException.class : R2dbcRollbackException.class);
+				return inDoubt;
+			});
+		}
+	}
+
+	@Test
+	void missingLeaderIsTransient() throws IOException {
+		assertFails(ConnectionFactories.get("r2dbc:dqlite://" + FreePort.address() + "/app?leaderTimeout=1ms").create(),
+				R2dbcTransientResourceException.class, "08001");
+	}
+
+	@Test
+	void poolUndoesWhatABorrowerHasLeft() throws SQLException {
+		ConnectionPool pool = (ConnectionPool) ConnectionFactories
+			.get(this.database.url().replace("r2dbc:", "r2dbc:pool:") + "&initialSize=1&maxSize=1");
+		try {
+			Connection first = await(pool.create());
+			await(Flux.concat(first.setTransactionIsolationLevel(IsolationLevel.SERIALIZABLE),
+					first.setLockWaitTimeout(Duration.ofSeconds(9)), first.setAutoCommit(false),
+					update(first, INSERT)));
+			Result unread = await(first.createStatement(Database.ENDLESS_ROWS).execute());
+			await(first.close());
+			assertFails(unread.getRowsUpdated(), R2dbcNonTransientException.class, "24000");
+			Connection second = await(pool.create());
+			assertThat(second.isAutoCommit()).isTrue();
+			assertThat(second.getTransactionIsolationLevel()).isEqualTo(IsolationLevel.READ_COMMITTED);
+			assertThat(all(query(second, "pragma busy_timeout"))).containsExactly(3_600_000L);
+			await(Flux.concat(update(second, "insert into item (id) values (7)"), second.close()));
+			assertThat(this.database.ids()).containsExactly(7L);
+		}
+		finally {
+			pool.dispose();
+		}
+	}
+
+	static TransactionDefinition definition(Map<Option<?>, Object> attributes) {
+		return new TransactionDefinition() {
+
+			@Override
+			public <T> T getAttribute(Option<T> option) {
+				return option.cast(attributes.get(option));
+			}
+
+		};
+	}
+
+}
