@@ -50,6 +50,7 @@
 		<module>sample-app</module>
 		<module>tests/dqlite-integration-tests</module>
 		<module>tests/library-tests</module>
+		<module>tests/reactive-tests</module>
 		<module>modules/dqlite-tool</module>
 		<module>tests/compatibility-tests</module>
 		<module>tests/oracle</module>

@@ -89,6 +89,26 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
+			<groupId>io.github.dqlite4j</groupId>
+			<artifactId>dqlite-r2dbc</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-r2dbc</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.data</groupId>
+			<artifactId>spring-data-r2dbc</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-liquibase</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-batch-jdbc</artifactId>
 			<optional>true</optional>
@@ -249,6 +269,14 @@
 						<classpathDependencyExclude>org.jobrunr:jobrunr-spring-boot-4-starter</classpathDependencyExclude>
 						<classpathDependencyExclude>org.springframework.boot:spring-boot-batch-jdbc</classpathDependencyExclude>
 						<classpathDependencyExclude>org.springframework.boot:spring-boot-jooq</classpathDependencyExclude>
+						<classpathDependencyExclude>org.springframework.boot:spring-boot-liquibase</classpathDependencyExclude>
+						<!-- tested in reactive-tests; without them, these tests show that nothing else needs them -->
+						<classpathDependencyExclude>io.projectreactor:reactor-core</classpathDependencyExclude>
+						<classpathDependencyExclude>io.r2dbc:r2dbc-spi</classpathDependencyExclude>
+						<classpathDependencyExclude>org.reactivestreams:reactive-streams</classpathDependencyExclude>
+						<classpathDependencyExclude>org.springframework:spring-r2dbc</classpathDependencyExclude>
+						<classpathDependencyExclude>org.springframework.boot:spring-boot-r2dbc</classpathDependencyExclude>
+						<classpathDependencyExclude>org.springframework.data:spring-data-r2dbc</classpathDependencyExclude>
 						<!-- would make web applications of the applications under test; sample-app is one -->
 						<classpathDependencyExclude>jakarta.servlet:jakarta.servlet-api</classpathDependencyExclude>
 					</classpathDependencyExcludes>

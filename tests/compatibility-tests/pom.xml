@@ -32,6 +32,17 @@
 		</dependency>
 		<dependency>
 			<groupId>io.github.dqlite4j</groupId>
+			<artifactId>dqlite-r2dbc</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<!-- the supertypes of the dialect -->
+		<dependency>
+			<groupId>org.springframework.data</groupId>
+			<artifactId>spring-data-r2dbc</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.github.dqlite4j</groupId>
 			<artifactId>dqlite-development-node</artifactId>
 			<scope>test</scope>
 		</dependency>

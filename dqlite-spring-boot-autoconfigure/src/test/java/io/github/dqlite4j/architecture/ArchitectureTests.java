@@ -51,7 +51,7 @@ class ArchitectureTests {
 	@ParameterizedTest
 	@CsvSource({ "protocol, ''", "client, protocol", "jdbc, protocol client", "node, protocol client",
 			"development, protocol node jdbc", "hibernate, protocol client jdbc", "flyway, protocol client jdbc",
-			"liquibase, protocol client jdbc", "versions, protocol client jdbc" })
+			"liquibase, protocol client jdbc", "versions, protocol client jdbc", "r2dbc, protocol client jdbc" })
 	void layersOnlyUseLowerLayers(String layer, String below) {
 		String[] allowed = Stream.of((layer + " " + below).split(" "))
 			.map((name) -> BASE + name + "..")
@@ -67,7 +67,7 @@ class ArchitectureTests {
 		Set<String> packages = production.stream().map(JavaClass::getPackageName).collect(Collectors.toSet());
 		assertThat(packages).contains(BASE + "protocol", BASE + "client", BASE + "jdbc", BASE + "node",
 				BASE + "development", BASE + "hibernate", BASE + "flyway", BASE + "liquibase", BASE + "versions",
-				BASE + "spring.boot.autoconfigure");
+				BASE + "r2dbc", BASE + "spring.boot.autoconfigure");
 	}
 
 	@Test

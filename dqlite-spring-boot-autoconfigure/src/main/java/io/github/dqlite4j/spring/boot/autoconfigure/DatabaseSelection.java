@@ -3,6 +3,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.R2dbcUrl;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
@@ -55,6 +56,9 @@ record DatabaseSelection(Kind kind, String reason) {
 			return (isMember || isListed(binder, NODES))
 					? new DatabaseSelection(Kind.CLUSTER, URL + " contradicts " + DqliteProperties.PREFIX)
 					: new DatabaseSelection(Kind.OTHER, URL + " is not a dqlite URL");
+		}
+		if (R2dbcUrl.selectsCluster(environment)) {
+			return new DatabaseSelection(Kind.CLUSTER, R2dbcUrl.PROPERTY + " is a dqlite URL");
 		}
 		if (isListed(binder, NODES)) {
 			return new DatabaseSelection(Kind.CLUSTER, NODES + " is set");

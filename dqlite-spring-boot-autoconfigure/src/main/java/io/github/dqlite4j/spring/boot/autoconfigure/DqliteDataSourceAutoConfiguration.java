@@ -9,6 +9,7 @@ import io.github.dqlite4j.node.directory.DataDirectory;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.spring.boot.autoconfigure.BundleTls.Use;
 import io.github.dqlite4j.spring.boot.autoconfigure.DatabaseSelection.Kind;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.R2dbcUrl;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.TypedValuesBindHandler;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -132,8 +133,9 @@ public final class DqliteDataSourceAutoConfiguration {
 				Environment environment, StrayPropertiesCheck strays) {
 			CompiledSelection.require(environment, Kind.CLUSTER);
 			BundleTls tls = BundleTls.of(Use.CONNECTIONS, properties.getSsl(), sslBundles);
-			ConnectionOptions options = new ConnectionOptionsFactory(properties)
-				.forCluster(dataSourceProperties.getUrl(), tls);
+			String url = R2dbcUrl.selectsCluster(environment) ? R2dbcUrl.asJdbcUrl(environment)
+					: dataSourceProperties.getUrl();
+			ConnectionOptions options = new ConnectionOptionsFactory(properties).forCluster(url, tls);
 			strays.beforeConnecting(options);
 			return PropertiesDqliteConnectionDetails.of(options, dataSourceProperties);
 		}

@@ -1,0 +1,155 @@
+package io.github.dqlite4j.spring.boot.autoconfigure.r2dbc;
+
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.Collection;
+import java.util.Date;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+
+import io.github.dqlite4j.jdbc.type.TemporalText;
+
+import org.springframework.data.convert.ConverterBuilder;
+import org.springframework.data.r2dbc.dialect.R2dbcDialect;
+import org.springframework.data.relational.core.dialect.AbstractDialect;
+import org.springframework.data.relational.core.dialect.AnsiDialect;
+import org.springframework.data.relational.core.dialect.IdGeneration;
+import org.springframework.data.relational.core.dialect.InsertRenderContext;
+import org.springframework.data.relational.core.dialect.InsertRenderContexts;
+import org.springframework.data.relational.core.dialect.LimitClause;
+import org.springframework.data.relational.core.dialect.LockClause;
+import org.springframework.data.relational.core.sql.IdentifierProcessing;
+import org.springframework.data.relational.core.sql.IdentifierProcessing.LetterCasing;
+import org.springframework.data.relational.core.sql.IdentifierProcessing.Quoting;
+import org.springframework.data.relational.core.sql.SqlIdentifier;
+import org.springframework.data.relational.core.sql.render.PostgresUpsertRenderContext;
+import org.springframework.data.relational.core.sql.render.UpsertRenderContext;
+import org.springframework.r2dbc.core.binding.BindMarkersFactory;
+
+/**
+ * Spring Data R2DBC dialect for dqlite. Identifiers are quoted and keep their case,
+ * although the engine ignores it.
+ */
+public final class DqliteR2dbcDialect extends AbstractDialect implements R2dbcDialect {
+
+	/**
+	 * The shared instance, which has no state.
+	 */
+	public static final DqliteR2dbcDialect INSTANCE = new DqliteR2dbcDialect();
+
+	private static final IdentifierProcessing IDENTIFIERS = IdentifierProcessing.create(Quoting.ANSI,
+			LetterCasing.AS_IS);
+
+	private DqliteR2dbcDialect() {
+	}
+
+	/**
+	 * Return the name of the dialect with the same upsert syntax, which is all that
+	 * Spring Data uses the name for.
+	 */
+	@Override
+	public String getName() {
+		return "Postgres";
+	}
+
+	@Override
+	public BindMarkersFactory getBindMarkersFactory() {
+		return DqliteBindMarkersProvider.MARKERS;
+	}
+
+	@Override
+	public IdentifierProcessing getIdentifierProcessing() {
+		return IDENTIFIERS;
+	}
+
+	@Override
+	public IdGeneration getIdGeneration() {
+		return new IdGeneration() {
+
+			@Override
+			public String createSequenceQuery(SqlIdentifier sequenceName) {
+				return "SELECT NEXT VALUE FOR " + sequenceName.toSql(IDENTIFIERS);
+			}
+
+		};
+	}
+
+	@Override
+	public LockClause lock() {
+		return AnsiDialect.INSTANCE.lock();
+	}
+
+	/**
+	 * The driver translates the clauses of the standard.
+	 */
+	@Override
+	public LimitClause limit() {
+		return AnsiDialect.INSTANCE.limit();
+	}
+
+	/**
+	 * Named after SQL Server, but this is the standard {@code DEFAULT VALUES} clause.
+	 */
+	@Override
+	public InsertRenderContext getInsertRenderContext() {
+		return InsertRenderContexts.MS_SQL_SERVER;
+	}
+
+	@Override
+	public UpsertRenderContext getUpsertRenderContext() {
+		return PostgresUpsertRenderContext.INSTANCE;
+	}
+
+	@Override
+	public Set<Class<?>> simpleTypes() {
+		return Set.of(UUID.class, OffsetDateTime.class, OffsetTime.class, ZonedDateTime.class, Year.class,
+				YearMonth.class, MonthDay.class);
+	}
+
+	/**
+	 * Spring Data reads each value with the class of its column, and converts it to that
+	 * of the property.
+	 */
+	@Override
+	public Collection<Object> getConverters() {
+		return List.of(read(OffsetDateTime.class, Instant.class, OffsetDateTime::toInstant),
+				read(OffsetDateTime.class, ZonedDateTime.class, OffsetDateTime::toZonedDateTime),
+				read(OffsetDateTime.class, LocalDateTime.class,
+						(time) -> LocalDateTime.ofInstant(time.toInstant(), ZoneId.systemDefault())),
+				read(OffsetDateTime.class, Date.class, (time) -> Date.from(time.toInstant())),
+				read(OffsetDateTime.class, Timestamp.class, (time) -> Timestamp.from(time.toInstant())),
+				read(LocalDateTime.class, Date.class, (time) -> new Date(Timestamp.valueOf(time).getTime())),
+				read(LocalDateTime.class, Timestamp.class, Timestamp::valueOf),
+				read(LocalDate.class, java.sql.Date.class, java.sql.Date::valueOf),
+				read(LocalTime.class, java.sql.Time.class, java.sql.Time::valueOf),
+				read(String.class, LocalDate.class, (text) -> TemporalText.parse(text).requireDate()),
+				read(String.class, LocalTime.class, LocalTime::parse),
+				read(String.class, LocalDateTime.class, (text) -> TemporalText.parse(text).dateTime()),
+				read(String.class, Instant.class, (text) -> TemporalText.parse(text).offsetDateTime().toInstant()),
+				read(String.class, OffsetDateTime.class, (text) -> TemporalText.parse(text).offsetDateTime()),
+				read(String.class, OffsetTime.class, OffsetTime::parse),
+				read(String.class, ZonedDateTime.class,
+						(text) -> TemporalText.parse(text).offsetDateTime().toZonedDateTime()),
+				read(String.class, Year.class, Year::parse), read(String.class, YearMonth.class, YearMonth::parse),
+				read(String.class, MonthDay.class, MonthDay::parse),
+				read(Number.class, Boolean.class, (value) -> value.doubleValue() != 0),
+				read(Number.class, Year.class, (value) -> Year.of(value.intValue())));
+	}
+
+	private static <S, T> Object read(Class<S> stored, Class<T> property, Function<S, T> conversion) {
+		return ConverterBuilder.reading(stored, property, conversion);
+	}
+
+}
