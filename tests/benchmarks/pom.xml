@@ -41,6 +41,10 @@
 		</dependency>
 		<dependency>
 			<groupId>io.github.dqlite4j</groupId>
+			<artifactId>dqlite-r2dbc</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>io.github.dqlite4j</groupId>
 			<artifactId>dqlite-test-support</artifactId>
 		</dependency>
 		<!-- for the application of -Ppostgresql; the other benchmarks run without Spring -->
@@ -194,6 +198,43 @@
 									<!-- the only scope with both Spring and the drivers -->
 									<classpathScope>test</classpathScope>
 									<commandlineArgs>-Dfile.encoding=UTF-8 -cp %classpath io.github.dqlite4j.benchmarks.ReplicatedComparison ${maven.multiModuleProjectDirectory}/build/run-postgresql.sh ${comparison.args}</commandlineArgs>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
+			<!-- mvn verify -pl :benchmarks -am -DskipTests -Preactive: R2DBC beside JDBC, on dqlite and on PostgreSQL -->
+			<id>reactive</id>
+			<dependencies>
+				<dependency>
+					<groupId>org.postgresql</groupId>
+					<artifactId>postgresql</artifactId>
+					<scope>runtime</scope>
+				</dependency>
+				<dependency>
+					<groupId>org.postgresql</groupId>
+					<artifactId>r2dbc-postgresql</artifactId>
+					<scope>runtime</scope>
+				</dependency>
+			</dependencies>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>exec-maven-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>run-reactive-comparison</id>
+								<phase>verify</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+								<configuration>
+									<executable>java</executable>
+									<commandlineArgs>-Dfile.encoding=UTF-8 -cp %classpath io.github.dqlite4j.benchmarks.ReactiveComparison ${maven.multiModuleProjectDirectory}/build/run-postgresql.sh ${comparison.args}</commandlineArgs>
 								</configuration>
 							</execution>
 						</executions>
