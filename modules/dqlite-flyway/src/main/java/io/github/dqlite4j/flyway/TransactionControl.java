@@ -19,6 +19,7 @@ enum TransactionControl {
 	static @Nullable TransactionControl of(List<String> words) {
 		return switch (words.isEmpty() ? "" : words.get(0)) {
 			case "BEGIN" -> BEGIN;
+			case "START" -> words.contains("TRANSACTION") ? BEGIN : null;
 			case "COMMIT", "END" -> COMMIT;
 			case "ROLLBACK" -> words.contains("TO") ? null : ROLLBACK;
 			default -> null;

@@ -69,6 +69,8 @@ class ScriptTests {
 				create table person(id integer primary key, name text);
 				insert into person(name) values (case when 1 then 'Ada' end);
 				COMMIT;
+				START TRANSACTION;
+				COMMIT;
 				begin immediate;
 				insert into person(name) values ('Bob');
 				end;

@@ -31,6 +31,8 @@ public final class SqlParser {
 
 	private static final SqlToken NO_TOKEN = new SqlToken(" ", SqlToken.Type.SYMBOL, 0, 1);
 
+	private static final List<String> START_TRANSACTION = List.of("START", "TRANSACTION");
+
 	private static final Pattern SEQUENCE = Pattern.compile("(CREATE|ALTER|DROP) SEQUENCE( |$)");
 
 	/**
@@ -307,6 +309,9 @@ public final class SqlParser {
 			String text = SqlParser.this.sql.substring(this.start, this.end);
 			text = (this.hasReservedName && !SqlParser.this.verbatim) ? ReservedNames.quote(text) : text;
 			StatementKind kind = kind();
+			if (this.words.equals(START_TRANSACTION)) {
+				return "BEGIN";
+			}
 			boolean hasTarget = "UPDATE".equals(this.mainVerb) || "DELETE".equals(this.mainVerb);
 			if (!this.hasClauses && !hasTarget
 					|| !kind.readsTables() && !kind.countsRows() && !this.words.contains("VIEW")) {
@@ -342,6 +347,7 @@ public final class SqlParser {
 							: StatementKind.DEFINITION;
 				case "PRAGMA" -> new Pragma(this.pragmaName, this.pragmaHasValue).kind();
 				case "BEGIN" -> StatementKind.BEGIN;
+				case "START" -> this.words.equals(START_TRANSACTION) ? StatementKind.BEGIN : StatementKind.OTHER;
 				case "COMMIT", "END" -> StatementKind.COMMIT;
 				case "ROLLBACK" -> this.words.contains("TO") ? StatementKind.SAVEPOINT : StatementKind.ROLLBACK;
 				case "SAVEPOINT", "RELEASE" -> StatementKind.SAVEPOINT;
