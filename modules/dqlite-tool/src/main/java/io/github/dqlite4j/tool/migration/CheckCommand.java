@@ -2,6 +2,8 @@ package io.github.dqlite4j.tool.migration;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringWriter;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,8 +12,12 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,7 +29,9 @@ import io.github.dqlite4j.tool.cli.ClusterOptions;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.Output;
+import io.github.dqlite4j.tool.cli.ScriptFile;
 import io.github.dqlite4j.tool.cli.TemporaryDirectory;
+import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,6 +55,13 @@ public final class CheckCommand implements Callable<Integer> {
 
 	private static final Pattern NUMBER = Pattern.compile("\\d+");
 
+	private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^{}]*)}");
+
+	/**
+	 * Scripts that undo a migration, which Flyway does not run when it migrates.
+	 */
+	private static final Pattern UNDO = Pattern.compile("U\\d[\\d._]*__.*");
+
 	private static final byte[] SQLITE_HEADER = "SQLite format 3\0".getBytes(StandardCharsets.US_ASCII);
 
 	@Mixin
@@ -63,6 +78,16 @@ public final class CheckCommand implements Callable<Integer> {
 	@Option(names = "--rows", paramLabel = "NUMBER",
 			description = "Rows to show for each problem of a column (default ${DEFAULT-VALUE}).")
 	private int rows = 5;
+
+	@Option(names = "--encoding", paramLabel = "NAME", description = ScriptFile.ENCODING)
+	private @Nullable Charset encoding;
+
+	@Option(names = "--schema", paramLabel = "NAME", description = "The default schema of Flyway.")
+	private @Nullable String schema;
+
+	@Option(names = "--placeholder", paramLabel = "NAME=VALUE",
+			description = "The value of a placeholder of Flyway. Can be repeated.")
+	private Map<String, String> placeholders = new LinkedHashMap<>();
 
 	@Spec
 	private CommandSpec spec = CommandSpec.create();
@@ -146,29 +171,47 @@ public final class CheckCommand implements Callable<Integer> {
 			Path path = Path.of(source);
 			scripts.addAll(Files.isDirectory(path) ? scriptsIn(path) : List.of(path));
 		}
-		ScriptCheck check;
+		List<Map<String, Object>> problems;
 		try (TemporaryDirectory data = TemporaryDirectory.create();
 				DevelopmentNode node = DevelopmentNode.start(data.path());
 				Connection connection = connect(node)) {
-			check = new ScriptCheck(connection);
+			connection.setSchema(this.schema);
+			ScriptCheck check = new ScriptCheck(connection);
 			for (Path script : scripts) {
-				check.run(script.toString(), Files.readString(script));
+				check.run(script.toString(), read(script));
 			}
+			problems = check.finish();
 		}
 		if (this.output.isJson()) {
-			this.output.rows(check.problems());
+			this.output.rows(problems);
 		}
 		else {
-			check.problems()
-				.forEach((problem) -> this.output.say(problem.get("script") + ":" + problem.get("line") + ": "
-						+ problem.get("sql") + "\n    " + problem.get("problem")));
+			problems.forEach((problem) -> this.output.say(problem.get("script") + ":" + problem.get("line") + ": "
+					+ problem.get("sql") + "\n    " + problem.get("problem")));
 		}
-		if (!check.problems().isEmpty()) {
-			throw new CommandFailure("Problems found: " + check.problems().size()
+		if (!problems.isEmpty()) {
+			throw new CommandFailure("Problems found: " + problems.size()
 					+ ". Correct them and check again, because some may hide others.");
 		}
 		this.output.say("No problems found. Scripts: " + scripts.size());
 		return ExitStatus.OK;
+	}
+
+	/**
+	 * Return a script with the placeholders replaced whose values are known.
+	 */
+	private String read(Path script) throws IOException {
+		StringWriter text = new StringWriter();
+		try (ScriptFile file = ScriptFile.open(script, this.encoding)) {
+			file.transferTo(text);
+		}
+		Map<String, String> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+		values.put("flyway:defaultSchema", (this.schema != null) ? this.schema : "main");
+		values.put("flyway:table", "flyway_schema_history");
+		values.put("flyway:timestamp", "2000-01-01 00:00:00");
+		values.putAll(this.placeholders);
+		return PLACEHOLDER.matcher(text.toString())
+			.replaceAll((found) -> Matcher.quoteReplacement(values.getOrDefault(found.group(1), found.group())));
 	}
 
 	private static Connection connect(DevelopmentNode node) throws SQLException {
@@ -180,6 +223,7 @@ public final class CheckCommand implements Callable<Integer> {
 	private static List<Path> scriptsIn(Path directory) throws IOException {
 		try (Stream<Path> files = Files.walk(directory)) {
 			List<Path> scripts = files.filter((file) -> file.toString().endsWith(".sql"))
+				.filter((file) -> !UNDO.matcher(file.getFileName().toString()).matches())
 				.sorted(Comparator.comparing((file) -> order(file.getFileName().toString())))
 				.toList();
 			if (scripts.isEmpty()) {

@@ -1,28 +1,36 @@
 package io.github.dqlite4j.tool.migration;
 
+import java.io.IOException;
+import java.io.StringReader;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.script.Copy;
+import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
+import io.github.dqlite4j.jdbc.internal.script.StatementSplitter.Part;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
+import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs scripts and collects the problems. If a table can't be created, its columns and
- * constraints are tried one by one, so that each problem is reported separately and later
- * statements find the table.
+ * Runs scripts through the driver and collects the problems. If a table can't be created,
+ * its columns and constraints are tried one by one, so that each problem is reported
+ * separately and later statements find the table.
  */
 final class ScriptCheck {
 
@@ -33,17 +41,19 @@ final class ScriptCheck {
 			StatementKind.ROLLBACK);
 
 	/**
-	 * The body of a PostgreSQL function, which contains semicolons.
+	 * Words that begin an item of a table that is no column.
 	 */
-	private static final Pattern BODY = Pattern.compile("(\\$\\w*\\$).*?\\1", Pattern.DOTALL);
+	private static final Set<String> FOREIGN_CONSTRAINTS = Set.of("KEY", "INDEX", "FULLTEXT", "SPATIAL", "EXCLUDE",
+			"LIKE");
 
-	/**
-	 * The end of a PostgreSQL trigger. In SQLite, END follows the last semicolon.
-	 */
-	private static final Pattern EXECUTE = Pattern.compile("(EXECUTE\\s+(?:FUNC|PROC)[^;]*).{5};",
-			Pattern.CASE_INSENSITIVE);
+	private static final Pattern KNOWN_TYPE = Pattern
+		.compile("^(|ANY|UUID|JSONB?|BYTEA|RAW|OID)$|INT|CHAR|CLOB|TEXT|BLOB"
+				+ "|REAL|FLOA|DOUB|NUM|DEC|BOOL|BIT|DATE|TIME|YEAR|SERIAL|BINARY|IDENTITY|NATIONAL|LONG");
 
-	private static final String DUMP = "-- PostgreSQL database dump";
+	private static final String MISSING_PARENTS = """
+			SELECT DISTINCT t.name || ' refers to ' || k."table" FROM sqlite_schema t, pragma_foreign_key_list(t.name) k
+			WHERE t.type = 'table'
+			AND NOT EXISTS (SELECT 1 FROM sqlite_schema p WHERE p.name = k."table" COLLATE NOCASE)""";
 
 	private static final int SHOWN = 80;
 
@@ -51,103 +61,175 @@ final class ScriptCheck {
 
 	private final List<Map<String, Object>> problems = new ArrayList<>();
 
+	/**
+	 * The foreign keys to tables that a later statement may still create. The place is
+	 * {@code null} for those that are reported.
+	 */
+	private final Map<String, @Nullable Place> missingParents = new LinkedHashMap<>();
+
 	ScriptCheck(Connection connection) {
 		this.connection = connection;
 	}
 
 	/**
-	 * Return the problems, each with its script, line and SQL.
+	 * Return the problems after the last script, each with its script, line and SQL.
 	 */
-	List<Map<String, Object>> problems() {
+	List<Map<String, Object>> finish() {
+		this.missingParents.forEach((key, place) -> {
+			if (place != null) {
+				report(place, "The table " + key + ", which no script creates: correct the name");
+			}
+		});
 		return this.problems;
 	}
 
-	void run(String name, String script) throws SQLException {
-		if (script.contains(DUMP)) {
-			report(new Location(name, script, 0, DUMP
-				.length()), "This dump can't be used as a script. Copy the running database with"
-						+ " 'dqlite restore jdbc:postgresql://...', and print its schema with 'dqlite sql -c .schema'");
-			return;
-		}
+	void run(String name, String script) throws SQLException, IOException {
 		int first = this.problems.size();
-		// replace text without changing any positions
-		String text = EXECUTE.matcher(BODY.matcher(script).replaceAll((body) -> body.group().replaceAll("[^\n]", " ")))
-			.replaceAll("$1; END;");
-		int end = 0;
-		for (String sql : SqlParser.split(text)) {
-			int start = text.indexOf(sql, end);
-			end = start + sql.length();
-			SqlStatement statement = SqlParser.parse(sql).get(0);
-			if (!IGNORED.contains(statement.kind())) {
-				Location location = new Location(name, script, start, end);
-				if (statement.words().contains("TABLE") && statement.words().contains("CREATE")) {
-					checkTable(location, TableText.parse(sql));
-				}
-				else {
-					SQLException failure = attempt(sql, true);
-					if (failure == null && statement.words().contains("VIEW")) {
-						failure = attempt(lastView(), true);
-					}
-					report(location, failure);
-				}
+		StatementSplitter splitter = new StatementSplitter(new StringReader(script));
+		for (Part part = splitter.next(); part != null; part = splitter.next()) {
+			Copy copy = part.isStatement() ? Copy.parse(part.text()) : null;
+			Place place = new Place(name, part.line(),
+					part.isStatement() ? part.text().substring(new SqlTokens(part.text()).start()) : part.text());
+			if (copy != null) {
+				check(place, copy, Copy.rows(splitter));
+			}
+			else if (part.isStatement()) {
+				check(place, part.text());
+			}
+			else if (!part.isWithoutEffect()) {
+				report(place, part.problem());
 			}
 		}
 		this.problems.subList(first, this.problems.size())
 			.sort(Comparator.comparingLong((problem) -> (long) problem.get("line")));
 	}
 
-	/**
-	 * Return a query on the last view. SQLite checks the definition of a view only when
-	 * it is used.
-	 */
-	private String lastView() throws SQLException {
-		try (Statement statement = this.connection.createStatement();
-				ResultSet view = statement.executeQuery("SELECT printf('SELECT * FROM \"%w\" LIMIT 0', name)"
-						+ " FROM sqlite_schema WHERE type = 'view' ORDER BY rowid DESC LIMIT 1")) {
-			return view.next() ? view.getString(1) : "SELECT 1";
+	private void check(Place place, Copy copy, Copy.Rows rows) throws IOException {
+		try {
+			copy.run(this.connection, rows, () -> {
+			});
+		}
+		catch (SQLException ex) {
+			report(place, ex);
+			rows.skip();
 		}
 	}
 
-	private void checkTable(Location location, TableText table) throws SQLException {
-		for (TableText.Part part : table.parts()) {
-			if (part.hasUnknownType()) {
-				report(location.of(part), "The type is unknown, so the engine converts"
-						+ " text that looks like a number: '007' becomes 7. Use TEXT");
+	private void check(Place place, String sql) throws SQLException {
+		SqlStatement statement = SqlParser.parse(sql).stream().findFirst().orElse(null);
+		if (statement == null || IGNORED.contains(statement.kind())) {
+			return;
+		}
+		List<String> words = statement.words();
+		boolean creates = words.indexOf("CREATE") == 0;
+		SQLException failure = attempt(sql, true);
+		if (creates && words.contains("TABLE")) {
+			checkTable(place, failure);
+		}
+		else if (creates && words.contains("VIEW") && failure == null) {
+			// SQLite checks the definition of a view only when it is used
+			for (String view : texts(
+					"SELECT name FROM sqlite_schema WHERE type = 'view' ORDER BY rowid DESC LIMIT 1")) {
+				report(place, attempt("SELECT * FROM " + Quoting.name(view) + " LIMIT 0", true));
 			}
 		}
-		SQLException failure = attempt(table.sql(), true);
-		if (failure == null) {
-			return;
+		else {
+			report(place, failure);
 		}
-		@Nullable String[] accepted = table.parts().stream().map(TableText.Part::name).toArray(String[]::new);
-		if (table.parts().isEmpty() || attempt(table.with(accepted), false) != null) {
-			report(location, failure);
-			return;
+		if (words.contains("TABLE")) {
+			checkParents(place, words.indexOf("DROP") == 0);
 		}
-		int before = this.problems.size();
-		// constraints first, because a generated id needs its primary key
-		for (boolean columns : new boolean[] { false, true }) {
-			for (int i = 0; i < accepted.length; i++) {
-				TableText.Part part = table.parts().get(i);
-				if ((part.name() != null) == columns) {
-					@Nullable String[] candidate = Arrays.copyOf(accepted, accepted.length);
-					candidate[i] = part.sql();
-					SQLException reason = attempt(table.with(candidate), false);
-					report(location.of(part), reason);
-					accepted = (reason == null) ? candidate : accepted;
+	}
+
+	/**
+	 * The driver lets a table be dropped while no row refers to it, and here there are no
+	 * rows.
+	 */
+	private void checkParents(Place place, boolean drops) throws SQLException {
+		List<String> missing = texts(MISSING_PARENTS);
+		this.missingParents.keySet().retainAll(missing);
+		for (String key : missing) {
+			if (!this.missingParents.containsKey(key)) {
+				boolean refused = drops && texts("PRAGMA foreign_keys").contains("1");
+				this.missingParents.put(key, refused ? null : place);
+				if (refused) {
+					report(place, "The table " + key + ", so this is refused once it has rows. Use ALTER TABLE to"
+							+ " change a table, or drop the tables that refer to it first");
 				}
 			}
 		}
-		if (this.problems.size() == before) {
-			report(location, failure);
+	}
+
+	private void checkTable(Place place, @Nullable SQLException failure) throws SQLException {
+		TableDefinition table = TableDefinition.parse(place.sql());
+		if (failure != null) {
+			int before = this.problems.size();
+			createInParts(place, table);
+			if (this.problems.size() == before) {
+				report(place, failure);
+			}
 		}
-		attempt(table.with(accepted), true);
+		List<String> unknown = new ArrayList<>();
+		for (String stored : texts("SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = "
+				+ Quoting.literal(table.name()) + " COLLATE NOCASE")) {
+			TableDefinition.parse(stored)
+				.columns()
+				.stream()
+				.filter((column) -> !KNOWN_TYPE.matcher(column.declaredType().toUpperCase(Locale.ROOT)).find())
+				.forEach((column) -> unknown.add(column.name()));
+		}
+		for (TableDefinition.Item item : table.items()) {
+			if (item.column() != null && unknown.contains(item.column().name())) {
+				report(place.of(item), "The type is unknown, so the engine converts"
+						+ " text that looks like a number: '007' becomes 7. Use TEXT");
+			}
+		}
+	}
+
+	/**
+	 * Create a table with the items that are accepted, and report the others. Each column
+	 * starts as its bare name.
+	 */
+	private void createInParts(Place place, TableDefinition table) throws SQLException {
+		List<TableDefinition.Item> items = table.items();
+		List<String> accepted = new ArrayList<>();
+		for (TableDefinition.Item item : items) {
+			boolean constraint = new SqlTokens(item.span().of(place.sql())).isAny(FOREIGN_CONSTRAINTS);
+			accepted.add((item.column() == null || constraint) ? "" : Quoting.name(item.column().name()));
+		}
+		String head = place.sql().substring(0, table.body().start());
+		if (items.isEmpty() || attempt(create(head, accepted), false) != null) {
+			return;
+		}
+		// constraints first, because a generated id needs its primary key
+		List<Integer> order = new ArrayList<>();
+		for (int i = 0; i < items.size(); i++) {
+			order.add(i);
+		}
+		order.sort(Comparator.comparing((index) -> !accepted.get(index).isEmpty()));
+		for (int index : order) {
+			String bare = accepted.set(index, items.get(index).span().of(place.sql()));
+			SQLException reason = attempt(create(head, accepted), false);
+			if (reason != null) {
+				report(place.of(items.get(index)), reason);
+				accepted.set(index, bare);
+			}
+		}
+		attempt(create(head, accepted), true);
+	}
+
+	private static String create(String head, List<String> items) {
+		return head + String.join(", ", items.stream().filter((item) -> !item.isEmpty()).toList()) + ")";
 	}
 
 	private @Nullable SQLException attempt(String sql, boolean keep) throws SQLException {
 		this.connection.setAutoCommit(keep);
 		try (Statement statement = this.connection.createStatement()) {
-			statement.execute(sql);
+			// as in Flyway
+			statement.setEscapeProcessing(false);
+			if (statement.execute(sql)) {
+				readAll(statement.getResultSet());
+			}
 			return null;
 		}
 		catch (SQLException ex) {
@@ -156,42 +238,50 @@ final class ScriptCheck {
 		finally {
 			if (!keep) {
 				this.connection.rollback();
+				this.connection.setAutoCommit(true);
 			}
 		}
 	}
 
-	private void report(Location location, @Nullable SQLException failure) {
-		if (failure != null) {
-			report(location, String.valueOf(failure.getMessage()));
+	private List<String> texts(String query) throws SQLException {
+		try (Statement statement = this.connection.createStatement()) {
+			return readAll(statement.executeQuery(SqlParser.verbatim(query)));
 		}
 	}
 
-	private void report(Location location, String problem) {
-		String line = location.sql().replaceAll("\\s+", " ");
+	private static List<String> readAll(ResultSet rows) throws SQLException {
+		List<String> texts = new ArrayList<>();
+		while (rows.next()) {
+			texts.add(rows.getString(1));
+		}
+		return texts;
+	}
+
+	private void report(Place place, @Nullable SQLException failure) {
+		if (failure != null) {
+			report(place, failure.getMessage() + (place.sql().contains("${")
+					? ". Give the value of a placeholder with --placeholder NAME=VALUE" : ""));
+		}
+	}
+
+	private void report(Place place, String problem) {
+		String line = place.sql().replaceAll("\\s+", " ");
 		Map<String, Object> row = new LinkedHashMap<>();
-		row.put("script", location.script());
-		row.put("line", location.line());
+		row.put("script", place.script());
+		row.put("line", place.line());
 		row.put("sql", (line.length() > SHOWN) ? line.substring(0, SHOWN) + "…" : line);
 		row.put("problem", problem);
 		this.problems.add(row);
 	}
 
 	/**
-	 * A part of a script.
+	 * A statement or a part of one, and where it begins.
 	 */
-	private record Location(String script, String text, int start, int end) {
+	private record Place(String script, long line, String sql) {
 
-		Location of(TableText.Part part) {
-			int first = this.start + part.start();
-			return new Location(this.script, this.text, first, first + part.sql().length());
-		}
-
-		String sql() {
-			return this.text.substring(this.start, this.end);
-		}
-
-		long line() {
-			return this.text.substring(0, this.start).chars().filter((c) -> c == '\n').count() + 1;
+		Place of(TableDefinition.Item item) {
+			long lines = this.sql.substring(0, item.span().start()).chars().filter((c) -> c == '\n').count();
+			return new Place(this.script, this.line + lines, item.span().of(this.sql));
 		}
 
 	}

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.tool.migration;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -60,28 +61,37 @@ class CheckCommandTests {
 					new.created := now(); return new;
 				end;
 				$$ language plpgsql;
-				create trigger touched before update on customer execute function touch();
-				create view names as select to_char(created, 'YYYY') from customer;
+				create trigger touched before update on customer for each row execute function touch();
+				create view names as select no_such_function(created) from customer;
+				do $$ begin
+					null;
+				end $$;
+				create table note (customer_id bigint references customer, topic_id int references topik);
+				drop table customer;
+				/* the end
 				""");
-		assertThat(problems()).satisfiesExactly((uuid) -> assertThat(uuid).startsWith("4: ref").contains("randomblob"),
-				(type) -> assertThat(type).startsWith("6: zip:").contains("TEXT"),
+		assertThat(problems()).satisfiesExactly((type) -> assertThat(type).startsWith("6: zip:").contains("TEXT"),
 				(array) -> assertThat(array).startsWith("7: tags").contains("JSON"),
-				(now) -> assertThat(now).startsWith("8: created").contains("CURRENT_TIMESTAMP"),
-				(cast) -> assertThat(cast).startsWith("9: constraint").contains("CAST"),
-				(function) -> assertThat(function).startsWith("12: create"),
-				(trigger) -> assertThat(trigger).startsWith("17: create"),
-				(view) -> assertThat(view).startsWith("18: create").contains("to_char"));
+				(view) -> assertThat(view).startsWith("18: create").contains("no_such_function"),
+				(block) -> assertThat(block).startsWith("19: do"),
+				(drop) -> assertThat(drop).startsWith("23: drop").contains("refused once it has rows"),
+				(comment) -> assertThat(comment).startsWith("24: /*").contains("never closed"),
+				(parent) -> assertThat(parent).startsWith("22: create").contains("note refers to topik"));
 	}
 
 	@Test
 	void acceptsStatementsThatTheDriverTranslates() throws IOException {
-		script("V1__a.sql", """
-				create table a (id int);
+		Files.writeString(this.directory.resolve("V1__a.sql"), """
+				create type mood as enum ('sad');
+				create table ${flyway:defaultSchema}.a (id int, m mood, b int references b);
+				create table shop.${name} (id int primary key);
+				-- a comment
 				update a x set x.id = 1 where x.id in (select id from a fetch first 1 rows only);
 				create view v as select cast(id as date) from a;
 				truncate table a;
-				""");
-		assertThat(problems()).singleElement().asString().startsWith("4: truncate");
+				""".replace('\n', '\r'), StandardCharsets.UTF_16);
+		script("U1__a.sql", "drop table a");
+		Tool.run("check", "--schema", "shop", "--placeholder", "name=b", this.directory.toString()).ok();
 	}
 
 	@Test
@@ -103,8 +113,6 @@ class CheckCommandTests {
 		script("schema.sql", "truncate table a");
 		Tool.run("check", this.directory.resolve("schema.sql").toString())
 			.failed(ExitStatus.FAILED, "Problems found: 1");
-		script("dump.sql", "--\n-- PostgreSQL database dump\n--\nSET row_security = off;");
-		assertThat(Tool.run("check", this.directory.resolve("dump.sql").toString()).out()).contains("dqlite restore");
 		Tool.run("check", Files.createDirectory(this.directory.resolve("empty")).toString())
 			.failed(ExitStatus.USAGE, "no *.sql files");
 	}
