@@ -1,22 +1,24 @@
 package io.github.dqlite4j.tool.backup;
 
 import java.math.BigDecimal;
-import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
-import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.tool.cli.Progress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies another database to a SQLite file, as described by its JDBC driver. Objects that
- * SQLite does not support are omitted and reported.
+ * Copies another database, as described by its JDBC driver. Its expressions are passed on
+ * as they are written, and our driver translates them. What it refuses is omitted and
+ * reported.
  */
 final class DatabaseConversion {
 
@@ -29,70 +31,112 @@ final class DatabaseConversion {
 
 	private final ForeignSchema source;
 
-	private final Connection file;
+	private final Connection target;
+
+	private final Progress progress;
 
 	private final List<String> omissions = new ArrayList<>();
 
-	private DatabaseConversion(ForeignSchema source, Connection file) {
+	private DatabaseConversion(ForeignSchema source, Connection target, Progress progress) {
 		this.source = source;
-		this.file = file;
+		this.target = target;
+		this.progress = progress;
 	}
 
 	/**
 	 * Copy a database.
 	 * @param source the database
-	 * @param path the file to create
+	 * @param target an empty database
 	 * @return a description of each omitted object
 	 */
-	static List<String> run(ForeignSchema source, Path path) throws SQLException {
-		try (Connection file = DriverManager.getConnection("jdbc:sqlite:" + path.toAbsolutePath())) {
-			DatabaseConversion conversion = new DatabaseConversion(source, file);
-			conversion.execute("PRAGMA synchronous = OFF");
-			file.setAutoCommit(false);
-			conversion.copy();
-			file.commit();
-			return conversion.omissions;
-		}
+	static List<String> run(ForeignSchema source, Connection target, Progress progress) throws SQLException {
+		DatabaseConversion conversion = new DatabaseConversion(source, target, progress);
+		conversion.copy();
+		return conversion.omissions;
 	}
 
 	private void copy() throws SQLException {
+		this.target.setSchema(this.source.name());
+		for (String definition : this.source.sequences()) {
+			execute(definition);
+		}
+		for (String definition : this.source.enums()) {
+			execute(definition);
+		}
 		List<ForeignTable> tables = this.source.tables();
 		for (ForeignTable table : tables) {
-			ForeignTable fitting = table;
+			ForeignTable fitting = withoutRefusedExpressions(table);
 			ForeignColumn narrow = create(fitting);
 			while (narrow != null) {
-				execute("DROP TABLE " + Quoting.name(table.name()));
-				fitting = fitting.withTextFor(narrow);
+				execute("DROP TABLE " + ForeignTable.quote(table.name()));
+				fitting = fitting.with(narrow.asText());
 				narrow = create(fitting);
 			}
-			this.omissions.addAll(table.omissions());
 		}
 		for (String addition : this.source.additions(tables)) {
-			attempt(addition, addition);
+			String refusal = attempt(addition);
+			if (refusal != null) {
+				this.omissions.add(addition.replaceAll("\\s+", " ") + ": " + refusal);
+			}
 		}
-		dropBrokenViews();
+		createViews(this.source.views());
 	}
 
 	/**
-	 * Drop views that can't be used. SQLite checks the definition of a view only when it
-	 * is used.
+	 * Try each default and generated column on its own. A column whose expression is
+	 * refused keeps its values.
 	 */
-	private void dropBrokenViews() throws SQLException {
-		List<String> views = new ArrayList<>();
-		try (Statement statement = this.file.createStatement();
-				ResultSet rows = statement.executeQuery("SELECT name FROM sqlite_schema WHERE type = 'view'")) {
-			while (rows.next()) {
-				views.add(rows.getString(1));
+	private ForeignTable withoutRefusedExpressions(ForeignTable table) throws SQLException {
+		ForeignTable bare = table;
+		for (ForeignColumn column : table.columns()) {
+			bare = bare.with(column.withoutExpression());
+		}
+		ForeignTable accepted = table;
+		for (ForeignColumn column : table.columns()) {
+			String refusal = null;
+			if (column.expression() != null && !table.isRowId(column)) {
+				refusal = attempt(bare.with(column).createSql());
+				execute("DROP TABLE IF EXISTS " + ForeignTable.quote(table.name()));
+			}
+			else if (column.origin() != ForeignColumn.Origin.GIVEN && !table.isRowId(column)) {
+				refusal = "the other database does not tell how it is generated";
+			}
+			if (refusal != null) {
+				this.omissions.add(((column.origin() == ForeignColumn.Origin.COMPUTED) ? "GENERATED" : "DEFAULT")
+						+ " of " + table.name() + "." + column.name() + ": "
+						+ ((column.expression() != null) ? column.expression() + ": " : "") + refusal);
+				accepted = accepted.with(column.withoutExpression());
 			}
 		}
-		for (String view : views) {
-			String name = Quoting.name(view);
-			if (!attempt("VIEW " + name, "SELECT * FROM " + name + " LIMIT 0")) {
-				execute("DROP VIEW " + name);
-				// other views can depend on it
-				dropBrokenViews();
-				return;
+		return accepted;
+	}
+
+	/**
+	 * Create the views that can be read. One may need another that comes after it.
+	 */
+	private void createViews(Map<String, String> views) throws SQLException {
+		Map<String, String> refused = new LinkedHashMap<>();
+		List<String> reasons = new ArrayList<>();
+		for (Map.Entry<String, String> view : views.entrySet()) {
+			String name = ForeignTable.quote(view.getKey());
+			String refusal = attempt("CREATE VIEW " + name + " AS " + view.getValue());
+			if (refusal == null) {
+				// SQLite checks the definition only when it is used
+				refusal = attempt("SELECT * FROM " + name + " LIMIT 0");
+				if (refusal != null) {
+					execute("DROP VIEW " + name);
+				}
 			}
+			if (refusal != null) {
+				refused.put(view.getKey(), view.getValue());
+				reasons.add("VIEW " + name + ": " + refusal);
+			}
+		}
+		if (refused.size() < views.size()) {
+			createViews(refused);
+		}
+		else {
+			this.omissions.addAll(reasons);
 		}
 	}
 
@@ -103,13 +147,21 @@ final class DatabaseConversion {
 	 */
 	private @Nullable ForeignColumn create(ForeignTable table) throws SQLException {
 		execute(table.createSql());
+		this.target.setAutoCommit(false);
+		ForeignColumn narrow = fill(table);
+		this.target.setAutoCommit(true);
+		return narrow;
+	}
+
+	private @Nullable ForeignColumn fill(ForeignTable table) throws SQLException {
+		List<ForeignColumn> columns = table.storedColumns();
 		try (Statement statement = this.source.connection().createStatement();
-				PreparedStatement insert = this.file.prepareStatement(table.insertSql())) {
+				PreparedStatement insert = this.target.prepareStatement(SqlParser.verbatim(table.insertSql()))) {
 			statement.setFetchSize(BATCH);
 			ResultSet rows = statement.executeQuery(this.source.selectSql(table));
-			for (int number = 1; rows.next(); number++) {
-				for (int i = 0; i < table.columns().size(); i++) {
-					ForeignColumn column = table.columns().get(i);
+			for (long number = 1; rows.next(); number++) {
+				for (int i = 0; i < columns.size(); i++) {
+					ForeignColumn column = columns.get(i);
 					Object value = read(table, column, rows, i + 1);
 					if (column.isDecimal() && value != null && !fits(new BigDecimal(value.toString()))) {
 						return column;
@@ -119,6 +171,7 @@ final class DatabaseConversion {
 				insert.addBatch();
 				if (number % BATCH == 0) {
 					insert.executeBatch();
+					this.progress.show("read " + table.name(), number, 0, "rows");
 				}
 			}
 			insert.executeBatch();
@@ -143,19 +196,27 @@ final class DatabaseConversion {
 				|| digits.scale() <= 0 && digits.toBigInteger().bitLength() < Long.SIZE;
 	}
 
-	private boolean attempt(String what, String sql) {
+	/**
+	 * Run a statement.
+	 * @return why it is refused, or {@code null} if it has run
+	 * @throws SQLException if the failure is not that of the statement
+	 */
+	private @Nullable String attempt(String sql) throws SQLException {
 		try {
 			execute(sql);
-			return true;
+			return null;
 		}
 		catch (SQLException ex) {
-			this.omissions.add(what + ": " + ex.getMessage());
-			return false;
+			String state = String.valueOf(ex.getSQLState());
+			if (state.startsWith("08") || state.startsWith("53") || state.startsWith("58")) {
+				throw ex;
+			}
+			return String.valueOf(ex.getMessage());
 		}
 	}
 
 	private void execute(String sql) throws SQLException {
-		try (Statement statement = this.file.createStatement()) {
+		try (Statement statement = this.target.createStatement()) {
 			statement.execute(sql);
 		}
 	}

@@ -15,8 +15,6 @@ import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.type.ParameterConverter;
 import io.github.dqlite4j.tool.cli.Output;
@@ -30,31 +28,29 @@ import org.jspecify.annotations.Nullable;
  * @param size the length or precision
  * @param scale the number of decimal digits
  * @param required whether it is declared NOT NULL
- * @param generated whether the database generates its values
- * @param defaultValue the default in the SQL of that database, or {@code null}
+ * @param origin where its values come from
+ * @param expression the default, or what computes it, in the SQL of that database
+ * @param specialType the declaration of an enum or a UUID, which JDBC has no type for
  */
-record ForeignColumn(String name, int type, int size, int scale, boolean required, boolean generated,
-		@Nullable String defaultValue) {
+record ForeignColumn(String name, int type, int size, int scale, boolean required, Origin origin,
+		@Nullable String expression, @Nullable String specialType) {
 
 	private static final int LONGEST_VARCHAR = 65_535;
 
 	private static final int MOST_DIGITS = 1_000;
 
-	private static final Pattern LITERAL = Pattern.compile("\\(?(-?[0-9.]+|'(?:[^']|'')*'|true|false)\\)?(::.*)?",
-			Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
-
-	private static final Pattern NOW = Pattern
-		.compile("(now|current_(date|time|timestamp)|localtime|localtimestamp)\\b.*", Pattern.CASE_INSENSITIVE);
-
 	/**
 	 * Create a column from the current row of {@link DatabaseMetaData#getColumns}.
+	 * @param enumType its type if that is an enum
 	 */
-	static ForeignColumn of(ResultSet row) throws SQLException {
+	static ForeignColumn of(ResultSet row, @Nullable String enumType) throws SQLException {
 		int size = row.getInt("COLUMN_SIZE");
-		return new ForeignColumn(row.getString("COLUMN_NAME"),
-				type(row.getInt("DATA_TYPE"), row.getString("TYPE_NAME").toLowerCase(Locale.ROOT), size), size,
-				row.getInt("DECIMAL_DIGITS"), row.getInt("NULLABLE") == DatabaseMetaData.columnNoNulls,
-				"YES".equals(row.getString("IS_AUTOINCREMENT")), row.getString("COLUMN_DEF"));
+		String typeName = row.getString("TYPE_NAME").toLowerCase(Locale.ROOT);
+		Origin origin = "YES".equals(row.getString("IS_AUTOINCREMENT")) ? Origin.COUNTED
+				: "YES".equals(row.getString("IS_GENERATEDCOLUMN")) ? Origin.COMPUTED : Origin.GIVEN;
+		return new ForeignColumn(row.getString("COLUMN_NAME"), type(row.getInt("DATA_TYPE"), typeName, size), size,
+				row.getInt("DECIMAL_DIGITS"), row.getInt("NULLABLE") == DatabaseMetaData.columnNoNulls, origin,
+				row.getString("COLUMN_DEF"), typeName.equals("uuid") ? "UUID" : enumType);
 	}
 
 	private static int type(int type, String name, int size) {
@@ -82,18 +78,41 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 	 * supports.
 	 */
 	ForeignColumn asText() {
-		return new ForeignColumn(this.name, Types.LONGVARCHAR, this.size, 0, this.required, false, this.defaultValue);
+		return new ForeignColumn(this.name, Types.LONGVARCHAR, this.size, 0, this.required, this.origin,
+				this.expression, null);
+	}
+
+	/**
+	 * Return the same column for values that are always given.
+	 */
+	ForeignColumn withoutExpression() {
+		return new ForeignColumn(this.name, this.type, this.size, this.scale, this.required, Origin.GIVEN, null,
+				this.specialType);
 	}
 
 	/**
 	 * Return the type and the constraints for the declaration.
 	 */
 	String declaration() {
-		String value = declaredDefault();
-		return declaredType() + (this.required ? " NOT NULL" : "") + ((value != null) ? " DEFAULT " + value : "");
+		String declaration = declaredType() + (this.required ? " NOT NULL" : "");
+		if (this.expression == null) {
+			return declaration;
+		}
+		if (this.origin == Origin.COMPUTED) {
+			return declaration + " GENERATED ALWAYS AS (" + this.expression + ") STORED";
+		}
+		if (this.type == Types.ARRAY) {
+			// any other array is refused, and never taken for a text
+			return declaration + " DEFAULT "
+					+ (this.expression.startsWith("'{}'") ? "'[]'" : "CAST(" + this.expression + " AS TEXT[])");
+		}
+		return declaration + " DEFAULT " + this.expression;
 	}
 
 	private String declaredType() {
+		if (this.specialType != null) {
+			return this.specialType;
+		}
 		return switch (this.type) {
 			case Types.BOOLEAN, Types.BIT -> "BOOLEAN";
 			case Types.TINYINT, Types.SMALLINT -> "SMALLINT";
@@ -110,28 +129,6 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 			case Types.CHAR, Types.VARCHAR, Types.NCHAR, Types.NVARCHAR ->
 				(this.size > 0 && this.size <= LONGEST_VARCHAR) ? "VARCHAR(" + this.size + ")" : "TEXT";
 			default -> "TEXT";
-		};
-	}
-
-	/**
-	 * Return the default in the SQL of SQLite.
-	 * @return the expression, or {@code null} if there is none or it can't be converted
-	 */
-	@Nullable String declaredDefault() {
-		if (this.defaultValue == null || this.type == Types.ARRAY) {
-			return (this.defaultValue != null && this.defaultValue.startsWith("'{}'")) ? "'[]'" : null;
-		}
-		Matcher literal = LITERAL.matcher(this.defaultValue);
-		if (literal.matches()) {
-			return literal.group(1);
-		}
-		if (!NOW.matcher(this.defaultValue).matches()) {
-			return null;
-		}
-		return switch (this.type) {
-			case Types.DATE -> "CURRENT_DATE";
-			case Types.TIME, Types.TIME_WITH_TIMEZONE -> "CURRENT_TIME";
-			default -> "CURRENT_TIMESTAMP";
 		};
 	}
 
@@ -174,6 +171,15 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 		}
 		return (value instanceof Date date) ? date.toLocalDate()
 				: (value instanceof Time time) ? time.toLocalTime() : value;
+	}
+
+	/**
+	 * Where the values of a column come from.
+	 */
+	enum Origin {
+
+		GIVEN, COUNTED, COMPUTED
+
 	}
 
 }

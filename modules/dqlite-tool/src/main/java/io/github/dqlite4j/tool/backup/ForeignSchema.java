@@ -16,6 +16,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,10 +52,20 @@ final class ForeignSchema {
 					FROM information_schema.sequences
 					WHERE sequence_schema = ? AND sequence_name NOT LIKE 'SYSTEM_SEQUENCE_%'""");
 
-	private static final Pattern CAST = Pattern.compile("::(character varying|double precision|bit varying"
-			+ "|time(stamp)?(\\(\\d\\))? with(out)? time zone|\"?\\w+\"?)(\\([0-9, ]+\\))?(\\[\\])?");
+	private static final String POSTGRESQL = "PostgreSQL";
 
-	private static final Pattern ANY = Pattern.compile("= ANY \\(\\(?ARRAY\\[([^\\]]*)\\]\\)?\\)");
+	private static final String ENUMS = """
+			SELECT t.typname, e.enumlabel FROM pg_enum e JOIN pg_type t ON t.oid = e.enumtypid
+			JOIN pg_namespace n ON n.oid = t.typnamespace WHERE n.nspname = ? ORDER BY t.typname, e.enumsortorder""";
+
+	/**
+	 * The function of each trigger, and then the triggers.
+	 */
+	private static final String TRIGGERS = """
+			WITH own AS (SELECT t.oid, t.tgfoid FROM pg_trigger t JOIN pg_class c ON c.oid = t.tgrelid
+			JOIN pg_namespace n ON n.oid = c.relnamespace WHERE n.nspname = ? AND NOT t.tgisinternal AND t.tgenabled <> 'D')
+			SELECT pg_get_functiondef(p.oid), 1 FROM pg_proc p WHERE p.oid IN (SELECT tgfoid FROM own) AND p.probin IS NULL
+			UNION ALL SELECT pg_get_triggerdef(oid), 2 FROM own ORDER BY 2, 1""";
 
 	private static final Pattern NOT_NULL = Pattern.compile("\\(?\"?\\w+\"? IS NOT NULL\\)?");
 
@@ -79,6 +90,31 @@ final class ForeignSchema {
 		return this.connection;
 	}
 
+	@Nullable String name() {
+		return this.schema;
+	}
+
+	/**
+	 * Return the statements that create the enums of PostgreSQL.
+	 */
+	List<String> enums() throws SQLException {
+		List<String> statements = new ArrayList<>();
+		enumLabels().forEach((name, labels) -> statements
+			.add("CREATE TYPE " + Quoting.name(name) + " AS ENUM (" + String.join(", ", labels) + ")"));
+		return statements;
+	}
+
+	private Map<String, List<String>> enumLabels() throws SQLException {
+		return !isPostgreSql() ? Map.of()
+				: query(ENUMS).stream()
+					.collect(Collectors.groupingBy((row) -> row[0], TreeMap::new,
+							Collectors.mapping((row) -> Quoting.literal(row[1]), Collectors.toList())));
+	}
+
+	private boolean isPostgreSql() throws SQLException {
+		return this.metaData.getDatabaseProductName().equals(POSTGRESQL);
+	}
+
 	List<ForeignTable> tables() throws SQLException {
 		List<ForeignTable> tables = new ArrayList<>();
 		String[] types = { "TABLE", "BASE TABLE", "PARTITIONED TABLE" };
@@ -95,9 +131,13 @@ final class ForeignSchema {
 		String escape = this.metaData.getSearchStringEscape();
 		String pattern = table.replace(escape, escape + escape).replace("_", escape + "_").replace("%", escape + "%");
 		List<ForeignColumn> columns = new ArrayList<>();
+		Set<String> enums = enumLabels().keySet();
 		try (ResultSet rows = this.metaData.getColumns(this.catalog, this.schema, pattern, "%")) {
 			while (rows.next()) {
-				columns.add(ForeignColumn.of(rows));
+				// H2 names the type by its labels
+				String type = rows.getString("TYPE_NAME");
+				columns.add(ForeignColumn.of(rows,
+						enums.contains(type) ? Quoting.name(type) : type.startsWith("ENUM(") ? type : null));
 			}
 		}
 		return columns;
@@ -120,7 +160,8 @@ final class ForeignSchema {
 			.collect(Collectors.groupingBy((row) -> row[0], LinkedHashMap::new, Collectors.toList()));
 		return keys.values().stream().map((key) -> {
 			String[] first = key.get(0);
-			return "FOREIGN KEY " + ForeignTable.names(key.stream().map((row) -> row[1]).toList()) + " REFERENCES "
+			return "CONSTRAINT " + ForeignTable.quote(first[0]) + " FOREIGN KEY "
+					+ ForeignTable.names(key.stream().map((row) -> row[1]).toList()) + " REFERENCES "
 					+ ForeignTable.quote(first[3]) + " "
 					+ ForeignTable.names(key.stream().map((row) -> row[2]).toList()) + rule(" ON DELETE ", first[4])
 					+ rule(" ON UPDATE ", first[5])
@@ -139,24 +180,36 @@ final class ForeignSchema {
 	}
 
 	/**
-	 * Return the statements that create the indexes, CHECK constraints and views,
-	 * converted as far as possible.
+	 * Return the statements that create the indexes, constraints and triggers.
 	 */
 	List<String> additions(List<ForeignTable> tables) throws SQLException {
 		List<String> statements = new ArrayList<>();
 		for (ForeignTable table : tables) {
 			statements.addAll(indexes(table));
 		}
+		for (ForeignTable table : tables) {
+			table.foreignKeys()
+				.forEach((key) -> statements.add("ALTER TABLE " + ForeignTable.quote(table.name()) + " ADD " + key));
+		}
 		for (String[] check : query(CHECKS)) {
 			if (!NOT_NULL.matcher(check[2]).matches()) {
 				statements.add("ALTER TABLE " + ForeignTable.quote(check[0]) + " ADD CONSTRAINT "
-						+ ForeignTable.quote(check[1]) + " CHECK (" + translate(check[2]) + ")");
+						+ ForeignTable.quote(check[1]) + " CHECK (" + check[2] + ")");
 			}
 		}
-		for (String[] view : query(VIEWS)) {
-			statements.add("CREATE VIEW " + ForeignTable.quote(view[0]) + " AS " + translate(view[1]));
+		if (isPostgreSql()) {
+			query(TRIGGERS).forEach((row) -> statements.add(row[0]));
 		}
 		return statements;
+	}
+
+	/**
+	 * Return the queries of the views by their names.
+	 */
+	Map<String, String> views() throws SQLException {
+		Map<String, String> views = new LinkedHashMap<>();
+		query(VIEWS).forEach((view) -> views.put(view[0], view[1]));
+		return views;
 	}
 
 	private List<String> indexes(ForeignTable table) throws SQLException {
@@ -175,10 +228,10 @@ final class ForeignSchema {
 				statements.add("CREATE " + (unique ? "UNIQUE " : "") + "INDEX " + ForeignTable.quote(name) + " ON "
 						+ ForeignTable.quote(table.name())
 						+ rows.stream()
-							.map((row) -> (table.hasColumn(row[1]) ? ForeignTable.quote(row[1]) : translate(row[1]))
+							.map((row) -> (table.hasColumn(row[1]) ? ForeignTable.quote(row[1]) : row[1])
 									+ ("D".equals(row[2]) ? " DESC" : ""))
 							.collect(Collectors.joining(", ", " (", ")"))
-						+ ((first[4] != null) ? " WHERE " + translate(first[4]) : ""));
+						+ ((first[4] != null) ? " WHERE " + first[4] : ""));
 			}
 		});
 		return statements;
@@ -198,19 +251,10 @@ final class ForeignSchema {
 	String selectSql(ForeignTable table) throws SQLException {
 		String quote = this.metaData.getIdentifierQuoteString();
 		UnaryOperator<String> quoted = (name) -> quote + name.replace(quote, quote + quote) + quote;
-		return table.columns()
+		return table.storedColumns()
 			.stream()
 			.map((column) -> quoted.apply(column.name()))
 			.collect(Collectors.joining(", ", "SELECT ", " FROM " + quoted.apply(table.name())));
-	}
-
-	/**
-	 * Remove syntax that SQLite does not support: casts, arrays and the schema.
-	 */
-	private String translate(String sql) {
-		String text = ANY.matcher(CAST.matcher(sql).replaceAll("")).replaceAll("IN ($1)");
-		return (this.schema != null) ? text.replace('"' + this.schema + "\".", "").replace(this.schema + ".", "")
-				: text;
 	}
 
 	private List<String[]> query(String sql) throws SQLException {

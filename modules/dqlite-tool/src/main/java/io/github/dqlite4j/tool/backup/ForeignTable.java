@@ -19,12 +19,23 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 record ForeignTable(String name, List<ForeignColumn> columns, List<String> primaryKey, List<String> foreignKeys) {
 
 	/**
-	 * Return the same table with text instead of numbers in a column.
+	 * Return the same table with another column in place of the one with its name.
 	 */
-	ForeignTable withTextFor(ForeignColumn column) {
+	ForeignTable with(ForeignColumn column) {
 		return new ForeignTable(this.name,
-				this.columns.stream().map((each) -> (each == column) ? each.asText() : each).toList(), this.primaryKey,
-				this.foreignKeys);
+				this.columns.stream().map((each) -> each.name().equals(column.name()) ? column : each).toList(),
+				this.primaryKey, this.foreignKeys);
+	}
+
+	boolean isRowId(ForeignColumn column) {
+		return column.isInteger() && this.primaryKey.equals(List.of(column.name()));
+	}
+
+	/**
+	 * Return the columns whose values are copied.
+	 */
+	List<ForeignColumn> storedColumns() {
+		return this.columns.stream().filter((column) -> column.origin() != ForeignColumn.Origin.COMPUTED).toList();
 	}
 
 	boolean hasColumn(String name) {
@@ -35,32 +46,22 @@ record ForeignTable(String name, List<ForeignColumn> columns, List<String> prima
 		List<String> parts = new ArrayList<>();
 		boolean rowId = false;
 		for (ForeignColumn column : this.columns) {
-			boolean key = column.isInteger() && this.primaryKey.equals(List.of(column.name()));
+			boolean key = isRowId(column);
 			rowId |= key;
-			parts.add(quote(column.name()) + " " + (key
-					? "INTEGER PRIMARY KEY" + (column.generated() ? " AUTOINCREMENT" : "") : column.declaration()));
+			parts.add(quote(column.name()) + " "
+					+ (key ? "INTEGER PRIMARY KEY"
+							+ ((column.origin() == ForeignColumn.Origin.COUNTED) ? " AUTOINCREMENT" : "")
+							: column.declaration()));
 		}
 		if (!this.primaryKey.isEmpty() && !rowId) {
 			parts.add("PRIMARY KEY " + names(this.primaryKey));
 		}
-		parts.addAll(this.foreignKeys);
 		return "CREATE TABLE " + quote(this.name) + " (\n\t" + String.join(",\n\t", parts) + "\n)";
 	}
 
 	String insertSql() {
 		return "INSERT INTO " + quote(this.name) + " VALUES ("
-				+ String.join(", ", Collections.nCopies(this.columns.size(), "?")) + ")";
-	}
-
-	/**
-	 * Return the defaults that can't be converted.
-	 */
-	List<String> omissions() {
-		return this.columns.stream()
-			.filter((column) -> column.defaultValue() != null && !column.generated()
-					&& column.declaredDefault() == null)
-			.map((column) -> "DEFAULT of " + this.name + "." + column.name() + ": " + column.defaultValue())
-			.toList();
+				+ String.join(", ", Collections.nCopies(storedColumns().size(), "?")) + ")";
 	}
 
 	static String names(List<String> names) {

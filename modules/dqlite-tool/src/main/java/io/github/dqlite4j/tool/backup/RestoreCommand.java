@@ -1,8 +1,10 @@
 package io.github.dqlite4j.tool.backup;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,7 +24,9 @@ import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.Output;
 import io.github.dqlite4j.tool.cli.Progress;
+import io.github.dqlite4j.tool.cli.ScriptFile;
 import io.github.dqlite4j.tool.cli.TemporaryDirectory;
+import io.github.dqlite4j.tool.sql.Dump;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,11 +58,15 @@ public final class RestoreCommand implements Callable<Integer> {
 	@Mixin
 	private final Output output = new Output();
 
-	@Parameters(paramLabel = "SOURCE", description = "The SQLite file, or the JDBC URL of another database.")
+	@Parameters(paramLabel = "SOURCE",
+			description = "The SQLite file, a plain dump of pg_dump, or the JDBC URL of another database.")
 	private String source = "";
 
 	@Option(names = "--driver", paramLabel = "FILE", description = "Jar with the JDBC driver of the other database.")
 	private @Nullable Path driver;
+
+	@Option(names = "--encoding", paramLabel = "NAME", description = ScriptFile.ENCODING)
+	private @Nullable Charset encoding;
 
 	@Option(names = "--force", description = "Delete everything in the database first, with its branches and tags.")
 	private boolean force;
@@ -68,7 +76,7 @@ public final class RestoreCommand implements Callable<Integer> {
 	private boolean unchecked;
 
 	@Option(names = "--convert-dates",
-			description = "Convert dates that SQLite's JDBC driver has stored as milliseconds to text.")
+			description = "Convert dates that are milliseconds, as SQLite's JDBC driver stores them, or texts in another spelling.")
 	private boolean convertDates;
 
 	@Option(names = "--without-counters",
@@ -92,23 +100,42 @@ public final class RestoreCommand implements Callable<Integer> {
 			.set(OptionKey.MAX_MESSAGE_SIZE, MAX_MESSAGE_SIZE)
 			.set(OptionKey.READ_TIMEOUT, READ_TIMEOUT)
 			.build();
-		if (!this.source.startsWith("jdbc:")) {
-			Path file = Path.of(this.source);
-			return restore(options, file, file.toAbsolutePath().toString(), List.of());
+		boolean url = this.source.startsWith("jdbc:");
+		String name = url ? ForeignDatabase.withoutParameters(this.source)
+				: Path.of(this.source).toAbsolutePath().toString();
+		if (!url && !Dump.isOne(Path.of(this.source))) {
+			return restore(options, Path.of(this.source), name);
 		}
+		Progress progress = new Progress(this.output.err(), this.output.isJson());
 		try (TemporaryDirectory directory = TemporaryDirectory.create();
-				ForeignDatabase database = ForeignDatabase.open(this.source, this.driver)) {
-			Path file = directory.path().resolve("copy.db");
-			ForeignSchema schema = new ForeignSchema(database.connection());
-			List<String> omissions = DatabaseConversion.run(schema, file);
-			int status = restore(options, file, ForeignDatabase.withoutParameters(this.source), schema.sequences());
+				Staging staging = new Staging(directory.path(), options)) {
+			List<String> omissions = translate(staging, url, progress);
+			int status = restore(options, staging.backUp(), name);
 			omissions.forEach((omission) -> this.output.err().println("Not copied: " + omission));
 			return status;
 		}
 	}
 
-	private int restore(ConnectionOptions options, Path file, String name, List<String> newSequences)
-			throws IOException, SQLException {
+	/**
+	 * Fill a database from another one or from a dump.
+	 * @return what is left out
+	 */
+	private List<String> translate(Staging staging, boolean url, Progress progress) throws IOException, SQLException {
+		try (Connection connection = staging.connect()) {
+			if (!url) {
+				Dump.load(Path.of(this.source), this.encoding, connection, progress);
+				return List.of();
+			}
+			try (ForeignDatabase database = ForeignDatabase.open(this.source, this.driver)) {
+				return DatabaseConversion.run(new ForeignSchema(database.connection()), connection, progress);
+			}
+		}
+		finally {
+			progress.clear();
+		}
+	}
+
+	private int restore(ConnectionOptions options, Path file, String name) throws IOException, SQLException {
 		Progress progress = new Progress(this.output.err(), this.output.isJson());
 		try (SourceFile source = SourceFile.open(file);
 				TemporaryDirectory unpacked = TemporaryDirectory.create();
@@ -118,8 +145,7 @@ public final class RestoreCommand implements Callable<Integer> {
 			if (this.convertDates) {
 				source.convertDates();
 			}
-			List<String> sequences = new ArrayList<>(newSequences);
-			sequences.addAll(restarts(source, source));
+			List<String> sequences = new ArrayList<>(restarts(source, source));
 			int counters = sequences.size();
 			BranchesRestore branches = new BranchesRestore(options);
 			if (BranchesRestore.hasVersions(source)) {

@@ -77,10 +77,10 @@ final class SourceFile implements Closeable {
 	}
 
 	/**
-	 * Convert the milliseconds that SQLite's JDBC driver stores for dates and times to
-	 * text, in the time zone of this machine.
+	 * Read dates and times through a {@link DateConversion}.
 	 */
-	void convertDates() {
+	void convertDates() throws SQLException {
+		DateConversion.register(this.connection);
 		this.convertsDates = true;
 	}
 
@@ -186,12 +186,10 @@ final class SourceFile implements Closeable {
 				all.add(rows.getString("name"));
 				if (rows.getInt("hidden") == 0) {
 					columns.add(rows.getString("name"));
-					String format = this.convertsDates ? dateFormat(rows.getString("type").toUpperCase(Locale.ROOT))
-							: "";
-					if (!format.isEmpty()) {
-						String column = Quoting.name(rows.getString("name"));
-						conversions.put(column, "iif(typeof(" + column + ") = 'integer', strftime('" + format + "', "
-								+ column + " / 1000.0, 'unixepoch', 'localtime'), " + column + ")");
+					String column = Quoting.name(rows.getString("name"));
+					String conversion = this.convertsDates ? DateConversion.of(column, rows.getString("type")) : null;
+					if (conversion != null) {
+						conversions.put(column, conversion);
 					}
 				}
 			}
@@ -200,13 +198,6 @@ final class SourceFile implements Closeable {
 				: ROW_ID_NAMES.stream().filter((name) -> !all.contains(name)).findFirst().orElse(null);
 		return new SourceTable(object.name(), columns, conversions, rowId,
 				number("SELECT count(*) FROM main." + quoted), object.kind() == Kind.SHADOW_TABLE);
-	}
-
-	private static String dateFormat(String type) {
-		if (type.startsWith("DATETIME") || type.startsWith("TIMESTAMP")) {
-			return "%Y-%m-%d %H:%M:%f000000";
-		}
-		return type.startsWith("DATE") ? "%Y-%m-%d" : type.startsWith("TIME") ? "%H:%M:%f000000" : "";
 	}
 
 	private boolean isWithoutRowId(String table) throws SQLException {

@@ -91,6 +91,8 @@ final class ShellCommands {
 			case "timer" -> this.runner.settings().timer(isOn(name, argument));
 			case "nullvalue" -> this.runner.settings().nullText(argument);
 			case "read" -> read(argument);
+			case "connect", "c" -> throw new IllegalArgumentException("the database can't be changed: name it with"
+					+ " --database, and make a dump with pg_dump without --create");
 			case "quit" -> this.done = true;
 			case "help" -> HELP.forEach((form, text) -> this.runner.out().printf("  .%-26s%s%n", form, text));
 			default ->

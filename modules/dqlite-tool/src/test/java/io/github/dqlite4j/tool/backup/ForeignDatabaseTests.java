@@ -106,15 +106,32 @@ class ForeignDatabaseTests {
 		}
 	}
 
+	@Test
+	void translatesEnumsDefaultsAndChecks() throws Exception {
+		create("create sequence s start with 7",
+				"create table t (id uuid default random_uuid() primary key, size enum('s', 'l') default 's',"
+						+ " n bigint default next value for s, name varchar(9) check (char_length(name) > 1))",
+				"insert into t (size) values ('l')", "create view a as select n from t");
+		assertThat(restore("translated", "--driver", driver()).ok().err()).isEmpty();
+		try (Connection connection = node.connect("translated")) {
+			Sql.execute(connection, "insert into t (name) values ('ab')");
+			assertThat(Sql.rows(connection, "select length(id), size from t order by size")).containsExactly("36|s",
+					"36|l");
+			assertThat(Sql.rows(connection, "select n from a order by n")).containsExactly("7", "8");
+			assertRejected(connection, "update t set size = 'xl'", "size");
+			assertRejected(connection, "update t set name = 'a'", "CHECK");
+		}
+	}
+
 	private static void assertRejected(Connection connection, String sql, String constraint) {
 		assertThat(catchThrowable(() -> Sql.execute(connection, sql))).hasMessageContaining(constraint);
 	}
 
 	@Test
 	void reportsWhatIsNotCopied() throws Exception {
-		create("create table t (id uuid default random_uuid() primary key, d int)",
-				"create view v as select dateadd(day, 1, current_date) as d from t");
-		assertThat(restore("partly", "--driver", driver()).ok().err()).contains("Not copied: DEFAULT of T.ID")
+		create("create table t (id uuid default random_uuid() primary key, d int default h2version())",
+				"create view v as select h2version() as d from t");
+		assertThat(restore("partly", "--driver", driver()).ok().err()).contains("Not copied: DEFAULT of T.D")
 			.contains("Not copied: VIEW \"v\"");
 		restore("none").failed(ExitStatus.USAGE, "--driver");
 		restore("none", "--driver", "nowhere.jar").failed(ExitStatus.USAGE, "nowhere.jar");

@@ -300,4 +300,19 @@ class RestoreTests {
 		}
 	}
 
+	@Test
+	void convertsDatesThatAreText(TestInfo test) throws Exception {
+		Path file = this.directory.resolve("texts.db");
+		Content.create(file, "CREATE TABLE t (at DATETIME, day DATE)",
+				"""
+						INSERT INTO t VALUES ('2021-01-01 00:00:00', '2021-01-01 00:00:00.000'), ('2021-01-01T00:00', '2021-01-01'),
+						('2021-01-01 02:00:00+02:00', '2021-01-01 09:30:00'), ('soon', NULL)""");
+		run(test, "restore", file, "--convert-dates").ok();
+		try (Connection connection = connect(test)) {
+			assertThat(Content.query(connection, "/* verbatim */ SELECT concat_ws('|', at, day) FROM t"))
+				.containsExactly("2021-01-01 00:00:00.000000000|2021-01-01", "2021-01-01 00:00:00.000000000|2021-01-01",
+						"2021-01-01 00:00:00.000000000Z|2021-01-01 09:30:00", "soon");
+		}
+	}
+
 }

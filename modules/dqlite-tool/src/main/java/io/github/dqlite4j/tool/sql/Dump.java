@@ -1,0 +1,87 @@
+package io.github.dqlite4j.tool.sql;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+import io.github.dqlite4j.tool.cli.CommandFailure;
+import io.github.dqlite4j.tool.cli.Progress;
+import io.github.dqlite4j.tool.cli.ScriptFile;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A script that creates and fills a whole database.
+ */
+public final class Dump {
+
+	private static final Pattern BEGINNING = Pattern.compile("(ï»¿|ÿþ|þÿ)?\0?-\0?-|PGDMP");
+
+	private static final String FIRST_LINE = "-- PostgreSQL database dump";
+
+	private Dump() {
+	}
+
+	/**
+	 * Return whether a file is meant as a script, and not as a SQLite database.
+	 */
+	public static boolean isOne(Path file) throws IOException {
+		if (!Files.isRegularFile(file)) {
+			return false;
+		}
+		try (InputStream in = Files.newInputStream(file)) {
+			String head = new String(in.readNBytes(16), StandardCharsets.ISO_8859_1);
+			return BEGINNING.matcher(head).lookingAt()
+					|| file.toString().toLowerCase(Locale.ROOT).endsWith(".sql") && !head.startsWith("SQLite format");
+		}
+	}
+
+	/**
+	 * Run a dump in an empty database, without printing its results.
+	 * @throws CommandFailure at the first error, with its line
+	 */
+	public static void load(Path file, @Nullable Charset encoding, Connection connection, Progress progress)
+			throws IOException, SQLException {
+		requireComplete(file, encoding);
+		SqlSettings settings = new SqlSettings();
+		settings.encoding(encoding);
+		PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+		SqlRunner runner = new SqlRunner(connection, settings, nowhere, false);
+		runner.progress(progress);
+		try {
+			new Script(runner, false, nowhere).run(file);
+		}
+		catch (ScriptFailure ex) {
+			throw new CommandFailure(ex.status(), "Nothing was restored: " + ex.getMessage(), ex.getCause());
+		}
+		if (runner.names().isEmpty()) {
+			throw new CommandFailure("Nothing was restored: " + file + " creates no table");
+		}
+	}
+
+	/**
+	 * The keys and indexes of a dump come last, so one that is cut off could still run.
+	 */
+	private static void requireComplete(Path file, @Nullable Charset encoding) throws IOException {
+		boolean open = false;
+		try (BufferedReader text = new BufferedReader(ScriptFile.open(file, encoding))) {
+			for (String line = text.readLine(); line != null; line = text.readLine()) {
+				open = line.equals(FIRST_LINE) || open && !line.equals(FIRST_LINE + " complete");
+			}
+		}
+		if (open) {
+			throw new CommandFailure("Nothing was restored: " + file + " lacks the line '" + FIRST_LINE
+					+ " complete', so it is cut off. Make the dump again");
+		}
+	}
+
+}

@@ -1,0 +1,102 @@
+package io.github.dqlite4j.tool.backup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.OffsetDateTime;
+import java.util.Map;
+import java.util.UUID;
+
+import io.github.dqlite4j.testing.Sql;
+import io.github.dqlite4j.tool.cli.ExitStatus;
+import io.github.dqlite4j.tool.testing.TestNode;
+import io.github.dqlite4j.tool.testing.Tool;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests with the unchanged output of {@code pg_dump} 15.
+ */
+class DumpTests {
+
+	@RegisterExtension
+	static final TestNode node = new TestNode();
+
+	private static final Path DUMP = Path.of("src/test/resources/dumps/shop.sql");
+
+	@Test
+	void restoreKeepsRowsAndRules() throws SQLException {
+		Tool.run("restore", "--url", node.url("restored"), DUMP.toString()).ok();
+		assertShop("restored");
+	}
+
+	@Test
+	@Tag("slow")
+	void shellAndCheckRunIt() throws SQLException {
+		Tool.run("sql", "--url", node.url("run"), "-f", DUMP.toString()).ok();
+		assertShop("run");
+		Tool.run("sql", "--url", node.url("single"), "-1", "-f", DUMP.toString()).ok();
+		assertShop("single");
+		Tool.run("check", DUMP.toString()).ok();
+	}
+
+	@Test
+	void refusedDumpChangesNothing(@TempDir Path directory) throws IOException, SQLException {
+		Sql.execute(node.url("kept"), "create table old (a)");
+		String dump = Files.readString(DUMP);
+		Map<String, String> reasons = Map.of(dump.substring(0, dump.indexOf("ADD CONSTRAINT")), "it is cut off",
+				"create table a (b);\ncreate table c (d text[]);", "bad.sql, line 2", "PGDMP\1\16\0", "pg_restore -f",
+				"", "creates no table");
+		for (Map.Entry<String, String> reason : reasons.entrySet()) {
+			Path file = Files.writeString(directory.resolve("bad.sql"), reason.getKey());
+			Tool.run("restore", "--force", "--url", node.url("kept"), file.toString())
+				.failed(ExitStatus.FAILED, reason.getValue());
+		}
+		assertThat(Sql.rows(node.url("kept"), "select name from sqlite_schema")).containsExactly("old");
+	}
+
+	private static void assertShop(String database) throws SQLException {
+		try (Connection connection = node.connect(database)) {
+			assertThat(Sql.rows(connection,
+					"select name, hex(photo), prefs from customer where active = true order by id"))
+				.containsExactly("Zoë O'Neil|00FF|{\"a\": [1, \"x\\ny\"]}", "tab\tline\r\nslash\\ ${x};||{}");
+			try (PreparedStatement query = connection
+				.prepareStatement("select zip, credit from customer where ref = ? and created = ?")) {
+				query.setObject(1, UUID.fromString("123e4567-e89b-12d3-a456-426614174000"));
+				query.setObject(2, OffsetDateTime.parse("2026-01-02T03:04:05.678+02:00"));
+				ResultSet row = query.executeQuery();
+				assertThat(row.next()).isTrue();
+				assertThat(row.getString(1)).isEqualTo("01234");
+				assertThat(row.getBigDecimal(2)).isEqualTo("12.50");
+			}
+			assertThat(Sql.rows(connection, "select state, note from \"order\" order by state")).containsExactly("new|",
+					"it's sent|\\.");
+			assertThat(Sql.rows(connection, "select id from open_order")).containsExactly("2");
+			assertThat(Sql.rows(connection, "select count(*) from line where total = 3.3")).containsExactly("1");
+			assertThat(Sql.rows(connection, "insert into customer (name) values ('Bo') returning id, length(ref)"))
+				.as("the ID of a deleted row is not used again")
+				.containsExactly("4|36");
+			assertThat(Sql.rows(connection, "insert into \"order\" (customer_id) values (4) returning id, ticket"))
+				.containsExactly("4|250");
+			Sql.execute(connection, "update customer set credit = 1 where id = 4");
+			assertThat(Sql.rows(connection, "select id from customer where changed is not null")).containsExactly("4");
+			for (String change : new String[] { "\"order\" set state = 'lost'", "\"order\" set customer_id = 9",
+					"customer set zip = '1x'", "customer set name = ' '", "customer set kind = 'dog'",
+					"customer set email = 'ZOE@example.org'" }) {
+				assertThatExceptionOfType(SQLException.class).as(change)
+					.isThrownBy(() -> Sql.execute(connection, "update " + change + " where id = 2"))
+					.satisfies((ex) -> assertThat(ex.getSQLState()).startsWith("23"));
+			}
+		}
+	}
+
+}
