@@ -216,7 +216,9 @@ final class SchemaStatements implements SchemaSession {
 
 	private static SqlStatement stored(String sql) {
 		SqlStatement parsed = SqlParser.parse(sql).get(0);
-		return new SqlStatement(sql, parsed.kind(), parsed.words(), parsed.pragma(), 0,
+		// an index can be stored with a comment at its end, which would hide a semicolon
+		String text = (sql.lastIndexOf("--") > sql.lastIndexOf('\n')) ? sql + "\n" : sql;
+		return new SqlStatement(text, parsed.kind(), parsed.words(), parsed.pragma(), 0,
 				Set.of(SqlStatement.Trait.VERBATIM, SqlStatement.Trait.STORED));
 	}
 

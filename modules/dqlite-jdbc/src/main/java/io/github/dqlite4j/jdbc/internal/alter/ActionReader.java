@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.definitions.ForeignTable;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +29,7 @@ final class ActionReader {
 	private static final List<String[]> WITHOUT_EFFECT = Stream
 		.of("OWNER TO", "CLUSTER ON", "SET WITHOUT", "SET TABLESPACE", "SET LOGGED", "SET UNLOGGED",
 				"SET ACCESS METHOD", "SET SCHEMA PUBLIC", "REPLICA IDENTITY", "RESET", "DISABLE ROW LEVEL",
-				"NO FORCE ROW LEVEL", "ENABLE TRIGGER", "DISABLE KEYS", "ENABLE KEYS", "CONVERT TO CHARACTER SET",
-				"CONVERT TO CHARSET", "FORCE")
+				"NO FORCE ROW LEVEL", "ENABLE TRIGGER", "DISABLE KEYS", "ENABLE KEYS", "FORCE")
 		.map((words) -> words.split(" "))
 		.toList();
 
@@ -136,27 +135,13 @@ final class ActionReader {
 		return (!column && isAtConstraint()) ? readAddConstraint() : readAddColumn(ifNotExists);
 	}
 
-	/**
-	 * A column may be called key, and have a type with numbers in parentheses.
-	 */
 	private boolean isAtConstraint() {
-		if (this.tokens.isAny(CONSTRAINTS) || this.tokens.isAt("FULLTEXT", "KEY")
-				|| this.tokens.isAt("FULLTEXT", "INDEX")) {
-			return true;
-		}
 		int start = this.tokens.position();
-		boolean index = this.tokens.skipAny(INDEXES);
-		if (index && !this.tokens.is('(')) {
-			this.tokens.skip("IF", "NOT", "EXISTS");
-			index = !this.tokens.isAny(Set.of("CHECK", "AS", "DEFAULT", "ENUM"));
-			this.tokens.next();
-			if (this.tokens.skip("USING")) {
-				this.tokens.next();
-			}
-		}
-		index = index && this.tokens.skip('(') && this.tokens.type() != SqlToken.Type.NUMBER;
+		boolean conditional = this.tokens.skipAny(INDEXES) && this.tokens.isAt("IF", "NOT", "EXISTS");
 		this.tokens.returnTo(start);
-		return index;
+		String rest = this.tokens.takeRest();
+		this.tokens.returnTo(start);
+		return conditional || ForeignTable.isConstraint(rest);
 	}
 
 	private boolean readAddColumn(boolean ifNotExists) {
@@ -170,7 +155,7 @@ final class ActionReader {
 				ColumnActions.add(alteration, definition, place);
 			}
 		});
-		return !name.isEmpty();
+		return !name.isEmpty() && !ForeignTable.isConstraint(definition);
 	}
 
 	/**
@@ -200,6 +185,15 @@ final class ActionReader {
 	}
 
 	private boolean readAddConstraint() {
+		if (this.tokens.skip("INDEX", "IF", "NOT", "EXISTS") || this.tokens.skip("KEY", "IF", "NOT", "EXISTS")) {
+			String index = this.tokens.takeName();
+			String definition = "KEY " + Quoting.name(index) + " " + this.tokens.takeRest();
+			return this.constraints.add((alteration) -> {
+				if (Indexes.find(alteration, index) == null) {
+					ConstraintActions.add(alteration, definition, true);
+				}
+			});
+		}
 		boolean named = this.tokens.skip("CONSTRAINT");
 		boolean ifNotExists = this.tokens.skip("IF", "NOT", "EXISTS");
 		String name = (named && !this.tokens.isAny(CONSTRAINTS)) ? this.tokens.takeQualifiedName() : "";
@@ -238,6 +232,7 @@ final class ActionReader {
 			readCascade();
 			return this.actions.add(ConstraintActions::dropPrimaryKey);
 		}
+		boolean foreign = this.tokens.isAt("FOREIGN");
 		boolean index = this.tokens.skipAny(INDEXES);
 		boolean constraint = !index
 				&& (this.tokens.skip("CONSTRAINT") || this.tokens.skip("FOREIGN", "KEY") || this.tokens.skip("CHECK"));
@@ -249,6 +244,9 @@ final class ActionReader {
 		boolean ifExists = this.tokens.skip("IF", "EXISTS");
 		String name = this.tokens.takeQualifiedName();
 		readCascade();
+		if (foreign) {
+			this.actions.add((alteration) -> Indexes.keepOfForeignKey(alteration, name));
+		}
 		return this.actions.add(index ? (alteration) -> Indexes.drop(alteration, name, ifExists)
 				: (alteration) -> ConstraintActions.drop(alteration, name, ifExists));
 	}
@@ -311,7 +309,7 @@ final class ActionReader {
 			return (type.isEmpty() || "".equals(using)) ? null
 					: (alteration) -> ColumnActions.setType(alteration, name, type, using);
 		}
-		if (this.tokens.skip("SET", "DEFAULT")) {
+		if (this.tokens.skip("SET", "DEFAULT") || this.tokens.skip("DEFAULT")) {
 			String value = this.tokens.takeRest();
 			return value.isEmpty() ? null : (alteration) -> ColumnActions.setDefault(alteration, name, value);
 		}
@@ -423,6 +421,12 @@ final class ActionReader {
 		if (this.tokens.skip("VALIDATE", "CONSTRAINT")) {
 			String name = this.tokens.takeName();
 			return this.foreignKeys.add((alteration) -> ConstraintActions.validate(alteration, name));
+		}
+		if (this.tokens.skip("CONVERT", "TO")) {
+			this.tokens.skipTo(Set.of("COLLATE"));
+			String collation = this.tokens.takeRest();
+			return collation.isEmpty()
+					|| this.actions.add((alteration) -> ColumnActions.setCollations(alteration, collation));
 		}
 		if (this.tokens.isAt("FORCE", "ROW")) {
 			return false;

@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc.internal.alter;
 
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
+import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.definitions.ForeignDefinitions;
 import io.github.dqlite4j.jdbc.internal.definitions.ForeignTable;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
@@ -51,6 +53,8 @@ final class Alteration {
 	private boolean cascades;
 
 	private boolean outdated;
+
+	private boolean empty;
 
 	Alteration(Catalog catalog, StoredTable table) {
 		this.catalog = catalog;
@@ -142,6 +146,13 @@ final class Alteration {
 	 */
 	boolean hasStoredColumns() {
 		return this.added.isEmpty() && this.conversions.isEmpty();
+	}
+
+	/**
+	 * Return whether a rebuild has found no rows, so that there are none to check.
+	 */
+	boolean isKnownEmpty() {
+		return this.empty;
 	}
 
 	void added(Column column) {
@@ -260,9 +271,12 @@ final class Alteration {
 			try {
 				session().executeStored(List.of("ALTER TABLE " + this.table.qualified() + " " + shortcut.action()));
 			}
-			catch (SQLIntegrityConstraintViolationException ex) {
+			catch (SQLIntegrityConstraintViolationException | SQLSyntaxErrorException ex) {
 				Supplier<SQLException> violation = shortcut.violation();
-				throw (violation != null) ? violation.get() : ex;
+				// for a new column, the engine reports it as a mistake in the statement
+				boolean violated = ex instanceof SQLIntegrityConstraintViolationException
+						|| String.valueOf(ex.getMessage()).startsWith("CHECK constraint failed");
+				throw (violation != null && violated) ? violation.get() : ex;
 			}
 		}
 	}
@@ -276,7 +290,7 @@ final class Alteration {
 		for (Reference key : convertedKeys()) {
 			orphans.put(key, parents.orphans(key));
 		}
-		new Rebuild(this.catalog, this.table, this.draft, this.indexes, this.conversions).run();
+		this.empty = !new Rebuild(this.catalog, this.table, this.draft, this.indexes, this.conversions).run();
 		for (Map.Entry<Reference, Long> key : orphans.entrySet()) {
 			parents.requireRows(key.getKey(), key.getValue());
 		}
@@ -378,7 +392,9 @@ final class Alteration {
 			session().execute(statement);
 		}
 		translated.after().forEach((statement) -> afterwards((steps) -> steps.execute(statement)));
-		return new Draft(this.table.object().withSql(session().translate(translated.sql())));
+		String sql = session().translate(translated.sql());
+		ForeignDefinitions.requireUsableDefaults(sql, session());
+		return new Draft(this.table.object().withSql(sql));
 	}
 
 	/**

@@ -8,6 +8,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -116,6 +118,26 @@ record Catalog(SchemaSession session) {
 
 	boolean hasRows(SchemaObject table) throws SQLException {
 		return !this.session.rows("SELECT 1 FROM " + table.qualified() + " LIMIT 1").isEmpty();
+	}
+
+	Content content(StoredTable table) throws SQLException {
+		String last = GeneratedIds.hasCounter(table.object().sql()) ? "(SELECT min(seq, " + (Long.MAX_VALUE - 1)
+				+ ") FROM " + table.schema() + ".sqlite_sequence WHERE name = " + Quoting.literal(table.name()) + ")"
+				: "0";
+		List<String> row = this.session
+			.rows("SELECT EXISTS (SELECT 1 FROM " + table.qualified() + "), coalesce(" + last + ", 0) + 1")
+			.get(0);
+		return new Content(row.get(0).equals("1"), Long.parseLong(row.get(1)));
+	}
+
+	/**
+	 * What is in a table.
+	 *
+	 * @param hasRows whether it has any rows
+	 * @param nextId the id that its counter gives next; 1 if it has none
+	 */
+	record Content(boolean hasRows, long nextId) {
+
 	}
 
 }

@@ -58,12 +58,12 @@ final class ColumnActions {
 		}
 		if (isAddable(column) && translated.constraints().isEmpty()
 				&& draft.columns().indexOf(column) == draft.columns().size() - 1) {
-			alteration.shortcut("ADD COLUMN " + column, null);
+			alteration.shortcut("ADD COLUMN " + column, () -> Violations.ofCheck(alteration.name(), column.toString()));
 		}
 		else {
 			alteration.needsRebuild();
 		}
-		checkKeys(alteration, column);
+		checkKeys(alteration, column, hasValue(column));
 	}
 
 	private static boolean declaresPrimaryKey(String definition) {
@@ -78,14 +78,16 @@ final class ColumnActions {
 	 */
 	static boolean isConstant(String definition) {
 		String sql = "CREATE TABLE t (" + definition + ")";
-		return TableDefinition.parse(sql)
+		SqlTokens tokens = new SqlTokens(definition);
+		tokens.next();
+		return !isCounting(tokens.takeRest()) && TableDefinition.parse(sql)
 			.columns()
 			.stream()
-			.allMatch((column) -> new Column(column, sql).isConstantByDefault())
-				&& SqlTokens.all(definition)
-					.stream()
-					.skip(1)
-					.noneMatch((token) -> COUNTING.matcher(token.text()).matches());
+			.allMatch((column) -> new Column(column, sql).isConstantByDefault());
+	}
+
+	private static boolean isCounting(String clauses) {
+		return SqlTokens.all(clauses).stream().anyMatch((token) -> COUNTING.matcher(token.text()).matches());
 	}
 
 	private static boolean hasValue(Column column) {
@@ -106,13 +108,13 @@ final class ColumnActions {
 		return !hasValue(column) || column.isConstantByDefault() && !column.has(Clause.FOREIGN_KEY);
 	}
 
-	private static void checkKeys(Alteration alteration, Column column) throws SQLException {
+	private static void checkKeys(Alteration alteration, Column column, boolean hasValues) throws SQLException {
 		Parents parents = new Parents(alteration.catalog());
 		for (Reference key : alteration.draft().references()) {
 			if (column.clauses().contains(key.clause())) {
 				alteration.afterwards((session) -> {
 					parents.checkDeclared(key);
-					if (hasValue(column)) {
+					if (hasValues) {
 						parents.requireRows(key, 0);
 					}
 				});
@@ -190,7 +192,33 @@ final class ColumnActions {
 		if (translated.has(Clause.DEFAULT)) {
 			column.set(Clause.DEFAULT, translated.clause(Clause.DEFAULT));
 		}
+		keepCollation(column, translated, type);
 		takeType(alteration, column, translated, using);
+	}
+
+	/**
+	 * A text keeps its collation unless the new type names one. In MySQL, it is that of
+	 * the table.
+	 */
+	private static void keepCollation(Column column, Column translated, String written) throws SQLException {
+		if (!translated.has("COLLATE") && SqlTokens.all(written).stream().noneMatch((token) -> token.is("COLLATE"))
+				&& !column.type().equalsIgnoreCase("citext") && Conversion.isText(translated.type())) {
+			translated.set("COLLATE", column.clause("COLLATE"));
+		}
+	}
+
+	/**
+	 * Give all texts a collation, as MySQL's CONVERT TO does.
+	 * @param collation the clause
+	 */
+	static void setCollations(Alteration alteration, String collation) throws SQLException {
+		Clause clause = alteration.translateColumn("c TEXT " + collation, null).clause("COLLATE");
+		for (Column column : alteration.draft().columns()) {
+			if (Conversion.isText(column.type()) && (clause != null || column.has("COLLATE"))) {
+				column.set("COLLATE", (clause != null) ? Clause.of(column.name(), clause.body()) : null);
+				alteration.needsRebuild();
+			}
+		}
 	}
 
 	private static void takeType(Alteration alteration, Column column, Column translated, @Nullable String using)
@@ -240,15 +268,20 @@ final class ColumnActions {
 		}
 		else {
 			Identities.drop(alteration, column);
+			keepCollation(column, translated, rest);
 			takeType(alteration, column, translated, null);
 			column.set(Clause.DEFAULT, translated.clause(Clause.DEFAULT));
 			column.set("GENERATED", translated.clause("GENERATED"));
+			if (isCounting(rest)) {
+				Identities.passRows(alteration, column);
+			}
 		}
 		column.set(Clause.NOT_NULL, null);
 		if (notNull) {
 			column.setNotNull();
 		}
 		translated.clauses().stream().filter((clause) -> isNew(clause, draft)).forEach(column::add);
+		checkKeys(alteration, translated, true);
 		if (place != null) {
 			draft.columns().remove(column);
 			draft.columns().add(place.index(draft), column);

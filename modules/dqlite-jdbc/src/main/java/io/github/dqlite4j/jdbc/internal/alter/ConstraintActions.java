@@ -51,7 +51,7 @@ final class ConstraintActions {
 			.rows("SELECT 1 FROM " + alteration.table().qualified() + " WHERE (" + check.expression()
 					+ ") IS NULL LIMIT 1")
 			.isEmpty()) {
-			alteration.shortcut("ADD " + check, () -> Violations.ofCheck(alteration.name(), check));
+			alteration.shortcut("ADD " + check, () -> Violations.ofCheck(alteration.name(), check.toString()));
 		}
 		else {
 			alteration.needsRebuild();
@@ -128,9 +128,11 @@ final class ConstraintActions {
 		parents.require(key, alteration.draft(), alteration.indexes());
 		alteration.draft().constraints().add(clause);
 		alteration.needsRebuild();
-		if (checksRows) {
-			alteration.afterwards((session) -> parents.requireRows(key, 0));
-		}
+		alteration.afterwards((session) -> {
+			if (checksRows && !alteration.isKnownEmpty()) {
+				parents.requireRows(key, 0);
+			}
+		});
 	}
 
 	/**
@@ -155,7 +157,7 @@ final class ConstraintActions {
 		}
 	}
 
-	private static @Nullable Clause find(Alteration alteration, String name) throws SQLException {
+	static @Nullable Clause find(Alteration alteration, String name) throws SQLException {
 		Draft draft = alteration.draft();
 		Clause clause = ConstraintNames.find(draft, name);
 		if (clause == null) {

@@ -22,6 +22,10 @@ final class Conversion {
 		return new Table("CREATE TABLE t (c " + declared + ")", List.of()).columns().get(0).type();
 	}
 
+	static boolean isText(String declared) throws SQLException {
+		return typeOf(declared).kind() == SqlType.Kind.TEXT;
+	}
+
 	/**
 	 * Return a type that CREATE TABLE takes without further steps.
 	 */
@@ -37,8 +41,7 @@ final class Conversion {
 	 */
 	static String value(Column old, String newType) throws SQLException {
 		String name = Quoting.identifier(old.name());
-		boolean toText = typeOf(newType).kind() == SqlType.Kind.TEXT && typeOf(old.type()).kind() != SqlType.Kind.TEXT;
-		return toText ? "CAST(" + name + " AS TEXT)" : name;
+		return (isText(newType) && !isText(old.type())) ? "CAST(" + name + " AS TEXT)" : name;
 	}
 
 }

@@ -33,19 +33,6 @@ final class Identities {
 	}
 
 	/**
-	 * Return the id that the counter of a table gives next; 1 if it has none.
-	 */
-	static long next(SchemaSession session, StoredTable table) throws SQLException {
-		if (!GeneratedIds.hasCounter(table.object().sql())) {
-			return 1;
-		}
-		List<String> last = session.texts(
-				"SELECT min(seq, 9223372036854775806) FROM " + table.schema() + ".sqlite_sequence WHERE name = ?",
-				table.name());
-		return last.isEmpty() ? 1 : Long.parseLong(last.get(0)) + 1;
-	}
-
-	/**
 	 * Let the counter of a table continue with an id, unless it is beyond it.
 	 */
 	static void raise(SchemaSession session, StoredTable table, long next) throws SQLException {
@@ -130,7 +117,7 @@ final class Identities {
 		}
 		else {
 			column.set(Clause.DEFAULT, alteration.translateColumn(definition, column).clause(Clause.DEFAULT));
-			alteration.afterwards((session) -> passRows(alteration, column));
+			passRows(alteration, column);
 		}
 	}
 
@@ -151,16 +138,19 @@ final class Identities {
 	}
 
 	/**
-	 * Let the sequence of a column continue behind the values that the rows have.
+	 * Let the new sequence of a column, if it has one, start behind the values that the
+	 * rows have.
 	 */
-	private static void passRows(Alteration alteration, Column column) throws SQLException {
-		SchemaSession session = alteration.session();
-		String sequence = Objects.requireNonNull(sequenceOf(column));
-		List<String> next = session.texts("SELECT highest + 1 FROM (SELECT max(" + Quoting.identifier(column.name())
-				+ ") AS highest FROM " + alteration.table().qualified() + "), dqlite_sequence "
-				+ "WHERE name = ? AND highest >= start_value", sequence);
-		if (!next.isEmpty()) {
-			session.execute("ALTER SEQUENCE " + Quoting.name(sequence) + " RESTART WITH " + next.get(0));
+	static void passRows(Alteration alteration, Column column) {
+		String sequence = sequenceOf(column);
+		if (sequence != null) {
+			alteration.afterwards((session) -> {
+				for (String next : session.texts("SELECT highest + 1 FROM (SELECT max("
+						+ Quoting.identifier(column.name()) + ") AS highest FROM " + alteration.table().qualified()
+						+ "), dqlite_sequence " + "WHERE name = ? AND highest >= start_value", sequence)) {
+					session.execute("ALTER SEQUENCE " + Quoting.name(sequence) + " RESTART WITH " + next);
+				}
+			});
 		}
 	}
 
@@ -217,7 +207,7 @@ final class Identities {
 		if (column.isIdentity()) {
 			alteration.session()
 				.execute("CREATE SEQUENCE IF NOT EXISTS " + Quoting.name(sequenceName(alteration.name(), column))
-						+ " START WITH " + next(alteration.session(), alteration.table()) + " OWNED BY "
+						+ " START WITH " + alteration.catalog().content(alteration.table()).nextId() + " OWNED BY "
 						+ Quoting.name(alteration.name()) + "." + Quoting.name(column.name()));
 			drop(alteration, column);
 		}
@@ -258,7 +248,7 @@ final class Identities {
 		}
 		String name = key.columns().get(0);
 		Column column = alteration.column(name);
-		long next = Math.max(next(alteration.session(), alteration.table()),
+		long next = Math.max(alteration.catalog().content(alteration.table()).nextId(),
 				GeneratedIds.firstId(alteration.draft().toString()));
 		drop(alteration, column);
 		add(alteration, column, next);

@@ -88,7 +88,31 @@ final class Indexes {
 	}
 
 	/**
-	 * MySQL creates an index for a foreign key, which is dropped separately.
+	 * MySQL creates an index for a foreign key unless there is one. It stays when the key
+	 * is dropped, and scripts drop it next.
+	 */
+	static void keepOfForeignKey(Alteration alteration, String name) throws SQLException {
+		Clause key = ConstraintActions.find(alteration, name);
+		if (key == null || !key.is(Clause.FOREIGN_KEY)) {
+			return;
+		}
+		List<String> columns = key.columns();
+		String index = name.toLowerCase(Locale.ROOT).contains("_ibfk_") ? columns.get(0) : name;
+		boolean indexed = Stream
+			.concat(alteration.indexes().stream().map((other) -> new SqlTokens(other.terms()).takeNames()),
+					alteration.draft().clauses().stream().filter(Clause::isKey).map(Clause::columns))
+			.anyMatch((terms) -> Name.areSame(terms.stream().limit(columns.size()).toList(), columns));
+		if (!indexed && find(alteration, index) == null) {
+			String stored = alteration.name() + "." + index;
+			alteration.indexes()
+				.add(new SchemaObject(alteration.table().schema(), "index", stored, alteration.name(),
+						"CREATE INDEX " + Quoting.name(stored) + " ON " + Quoting.name(alteration.name()) + " ("
+								+ Name.list(columns) + ")"));
+		}
+	}
+
+	/**
+	 * A script may also drop the index of a foreign key first.
 	 */
 	private static boolean isOfForeignKey(Draft draft, String name) {
 		return draft.references()

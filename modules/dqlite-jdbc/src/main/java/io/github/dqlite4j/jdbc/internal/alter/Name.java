@@ -18,6 +18,8 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
  */
 record Name(String schema, String text) {
 
+	private static final Set<String> DIRECTIONS = Set.of("ASC", "DESC");
+
 	/**
 	 * Read a name. The names of other schemas that mean this database are gone by now.
 	 */
@@ -57,12 +59,14 @@ record Name(String schema, String text) {
 	}
 
 	/**
-	 * Return whether a part of a definition has a name that is not that of a function.
+	 * Return whether a part of a definition has a name that is not that of a function,
+	 * type or collation.
 	 */
 	static boolean occursIn(String name, String sql) {
 		SqlTokens tokens = new SqlTokens(sql);
 		while (!tokens.isAtEnd()) {
-			if (tokens.type() != SqlToken.Type.WORD && tokens.type() != SqlToken.Type.QUOTED_NAME) {
+			if (tokens.skip("COLLATE") || tokens.skip("AS") || tokens.isAny(DIRECTIONS)
+					|| tokens.type() != SqlToken.Type.WORD && tokens.type() != SqlToken.Type.QUOTED_NAME) {
 				tokens.next();
 			}
 			else if (tokens.takeName().equalsIgnoreCase(name) && !tokens.is('(')) {

@@ -107,7 +107,7 @@ record Parents(Catalog catalog) {
 	 * @param tolerated how many there were before the change
 	 */
 	void requireRows(Reference key, long tolerated) throws SQLException {
-		long orphans = this.catalog.hasRows(key.child()) ? orphans(key) : 0;
+		long orphans = orphans(key);
 		if (orphans > tolerated) {
 			String values = key.columns()
 				.stream()

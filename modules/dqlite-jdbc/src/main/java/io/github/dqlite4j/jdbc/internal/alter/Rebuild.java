@@ -60,15 +60,18 @@ final class Rebuild {
 		this.conversions = conversions;
 	}
 
-	void run() throws SQLException {
+	/**
+	 * Rebuild the table.
+	 * @return whether it has rows
+	 */
+	boolean run() throws SQLException {
 		if (this.table.hidden()) {
 			throw SqlExceptions.state("The table " + this.table.fullName()
 					+ " can't be changed while a temporary table has its name: drop that first", "55006");
 		}
-		boolean counts = GeneratedIds.hasCounter(this.draft.toString());
-		long nextId = counts ? Identities.next(this.session, this.table) : 1;
+		Catalog.Content content = this.catalog.content(this.table);
+		boolean filled = content.hasRows();
 		List<String> script = new ArrayList<>();
-		boolean filled = this.catalog.hasRows(this.table.object());
 		if (this.table.triggers().stream().anyMatch(SchemaObject::isOfVersions) && changesRows(filled)) {
 			throw SqlExceptions.state("The table " + this.table.name() + " has versions, whose history would miss "
 					+ "this change: make it on a connection with versions=true", "55000");
@@ -86,9 +89,11 @@ final class Rebuild {
 		}
 		this.table.triggers().forEach((trigger) -> script.add(trigger.create()));
 		this.session.executeStored(script);
-		if (counts) {
-			Identities.raise(this.session, this.table, Math.max(nextId, GeneratedIds.firstId(this.draft.toString())));
+		String definition = this.draft.toString();
+		if (GeneratedIds.hasCounter(definition)) {
+			Identities.raise(this.session, this.table, Math.max(content.nextId(), GeneratedIds.firstId(definition)));
 		}
+		return filled;
 	}
 
 	/**

@@ -53,11 +53,14 @@ public final class TableRules {
 			return null;
 		}
 		return (session) -> {
-			ForeignDefinitions.createTable(statement.sql(), session);
 			Catalog catalog = new Catalog(session);
-			StoredTable table = catalog.get(new Name(definition.isTemporary() ? "temp" : "main", definition.name()));
-			// a script that has turned foreign keys off creates its tables in any order
-			if (table.object().isPlainTable() && KeyChecks.of(session).enforced()) {
+			Name name = new Name(definition.isTemporary() ? "temp" : "main", definition.name());
+			boolean existed = statement.words().contains("IF") && catalog.find(name) != null;
+			ForeignDefinitions.createTable(statement.sql(), session);
+			StoredTable table = catalog.get(name);
+			KeyChecks checks = KeyChecks.of(session);
+			// a script that has suspended foreign keys creates its tables in any order
+			if (!existed && table.object().isPlainTable() && checks.enforced() && !checks.deferred()) {
 				for (Reference key : new Draft(table.object()).references()) {
 					new Parents(catalog).checkDeclared(key);
 				}

@@ -24,7 +24,7 @@ final class Violations {
 				"23502", NOT_NULL);
 	}
 
-	static SQLException ofCheck(String table, Clause check) {
+	static SQLException ofCheck(String table, String check) {
 		return new SQLIntegrityConstraintViolationException(
 				"CHECK constraint failed: rows of " + table + " violate " + check + ". Change or delete them first",
 				"23514", CHECK);

@@ -97,4 +97,12 @@ public final class ForeignDefinitions {
 		Tables.create(sql, session);
 	}
 
+	/**
+	 * Refuse a default with which every insert would fail.
+	 * @param stored a CREATE TABLE as it is stored
+	 */
+	public static void requireUsableDefaults(String stored, SchemaSession session) throws SQLException {
+		Tables.requireUsableDefaults(stored, session);
+	}
+
 }

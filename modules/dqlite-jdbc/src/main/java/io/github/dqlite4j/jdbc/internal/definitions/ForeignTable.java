@@ -34,6 +34,13 @@ public record ForeignTable(String sql, List<String> before, List<String> after) 
 		return of(createTable, Surroundings.of(session));
 	}
 
+	/**
+	 * Return whether an item of a table is a constraint or one of MySQL's indexes.
+	 */
+	public static boolean isConstraint(String item) {
+		return ForeignConstraint.isOne(item);
+	}
+
 	static ForeignTable of(String sql, Surroundings surroundings) throws SQLException {
 		SqlTokens tokens = new SqlTokens(sql);
 		Edits edits = new Edits(sql);

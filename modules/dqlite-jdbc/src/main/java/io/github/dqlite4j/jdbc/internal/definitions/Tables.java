@@ -52,7 +52,8 @@ final class Tables {
 			session.execute(statement);
 		}
 		if (!calculatedDefaults(table.sql()).isEmpty()) {
-			requireUsableDefaults(session, definition.name());
+			StoredObject stored = StoredObject.named(session, definition.name());
+			requireUsableDefaults((stored != null) ? stored.sql() : "", session);
 		}
 	}
 
@@ -73,9 +74,8 @@ final class Tables {
 		return defaults;
 	}
 
-	private static void requireUsableDefaults(SchemaSession session, String name) throws SQLException {
-		StoredObject table = StoredObject.named(session, name);
-		for (String value : calculatedDefaults((table != null) ? table.sql() : "")) {
+	static void requireUsableDefaults(String stored, SchemaSession session) throws SQLException {
+		for (String value : calculatedDefaults(stored)) {
 			try {
 				session.rows("SELECT " + value + " WHERE 0");
 			}
