@@ -206,6 +206,40 @@
 			</build>
 		</profile>
 		<profile>
+			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pmigration: the migrations in docs/benchmarks.md -->
+			<id>migration</id>
+			<dependencies>
+				<dependency>
+					<groupId>org.postgresql</groupId>
+					<artifactId>postgresql</artifactId>
+					<scope>runtime</scope>
+				</dependency>
+			</dependencies>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>exec-maven-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>run-migration-check</id>
+								<phase>verify</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+								<configuration>
+									<executable>java</executable>
+									<!-- the only scope with both Spring and the drivers -->
+									<classpathScope>test</classpathScope>
+									<commandlineArgs>-Dfile.encoding=UTF-8 -cp %classpath io.github.dqlite4j.benchmarks.MigrationCheck ${maven.multiModuleProjectDirectory}/build/run-postgresql.sh ${comparison.args}</commandlineArgs>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
 			<!-- mvn verify -pl :benchmarks -am -DskipTests -Preactive: R2DBC beside JDBC, on dqlite and on PostgreSQL -->
 			<id>reactive</id>
 			<dependencies>
