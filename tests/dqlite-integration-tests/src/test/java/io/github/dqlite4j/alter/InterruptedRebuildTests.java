@@ -1,0 +1,125 @@
+package io.github.dqlite4j.alter;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+
+import io.github.dqlite4j.testing.ClusterProcesses;
+import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.Nodes;
+import io.github.dqlite4j.testing.Relay;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+/**
+ * The leader is killed while a table is rebuilt.
+ */
+@Tag("slow")
+class InterruptedRebuildTests {
+
+	private static final String ALTER = "alter table p alter n type text, add m int default 7";
+
+	@RegisterExtension
+	final Nodes nodes = new Nodes();
+
+	/**
+	 * The leader dies before it gets the request that fills the new table, or when it
+	 * answers the commit.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "INSERT OR ABORT, false, 40001", "COMMIT, true, 08007" })
+	void leavesTheOldTableOrTheNewOne(String request, boolean answered, String state) throws Exception {
+		ClusterProcesses cluster = this.nodes.cluster();
+		String url = cluster.url("db");
+		Sql.execute(url, "create table p (id serial primary key, n int)",
+				"create table c (p_id int references p on delete cascade)",
+				"insert into p (n) with recursive s (i) as (select 1 union all select i + 1 from s limit 1000) select i from s",
+				"insert into c select id from p");
+		NodeProcess leader = cluster.leader();
+		try (Relay<FatalLink> relay = new Relay<>(new InetSocketAddress("127.0.0.1", 0),
+				() -> Relay.socketAddress(leader.address()), () -> new FatalLink(leader, request, answered));
+				Connection connection = DriverManager
+					.getConnection("jdbc:dqlite://" + relay.address() + "/db?allowedNodes=")) {
+			SQLException failure = catchThrowableOfType(SQLException.class, () -> Sql.execute(connection, ALTER));
+			assertThat(leader.isAlive()).as("the leader after %s", failure).isFalse();
+			assertThat(failure.getSQLState()).as(failure.toString()).isEqualTo(state);
+		}
+		cluster.awaitOtherLeader(leader);
+		assertThat(Sql.rows(url, "select name from sqlite_schema order by name")).containsExactly("c", "p",
+				"sqlite_sequence");
+		assertThat(summary(url)).containsExactly(answered ? "text|1000|500500|1000" : "integer|1000|500500|1000");
+		if (!answered) {
+			Sql.execute(url, ALTER);
+		}
+		assertThat(summary(url)).containsExactly("text|1000|500500|1000");
+		assertThat(Sql.number(url, "select sum(m) from p")).isEqualTo(7000);
+		assertThat(Sql.rows(url, "pragma integrity_check")).containsExactly("ok");
+	}
+
+	private static List<String> summary(String url) throws SQLException {
+		return Sql.rows(url,
+				"select typeof(n), count(*), sum(cast(n as int)), (select count(*) from c) from p group by 1");
+	}
+
+	/**
+	 * Kills a node at the first request with some text.
+	 */
+	private static final class FatalLink implements Relay.Link {
+
+		private final NodeProcess node;
+
+		private final String request;
+
+		private final boolean answered;
+
+		private volatile boolean sent;
+
+		FatalLink(NodeProcess node, String request, boolean answered) {
+			this.node = node;
+			this.request = request;
+			this.answered = answered;
+		}
+
+		@Override
+		public void forwardRequests(InputStream client, OutputStream out) throws IOException {
+			StringBuilder seen = new StringBuilder();
+			byte[] buffer = new byte[16 * 1024];
+			for (int count = client.read(buffer); count >= 0; count = client.read(buffer)) {
+				seen.append(new String(buffer, 0, count, StandardCharsets.ISO_8859_1));
+				this.sent = seen.indexOf(this.request, Math.max(0, seen.indexOf("dqlite_rebuild"))) >= 0
+						&& seen.indexOf("dqlite_rebuild") >= 0;
+				if (this.sent && !this.answered) {
+					this.node.kill();
+					return;
+				}
+				out.write(buffer, 0, count);
+			}
+		}
+
+		@Override
+		public void forwardResponses(InputStream in, OutputStream client) throws IOException {
+			byte[] buffer = new byte[16 * 1024];
+			for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+				if (this.sent && this.answered) {
+					this.node.kill();
+					return;
+				}
+				client.write(buffer, 0, count);
+			}
+		}
+
+	}
+
+}
