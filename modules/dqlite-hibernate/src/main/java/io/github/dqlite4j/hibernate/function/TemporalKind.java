@@ -1,8 +1,12 @@
 package io.github.dqlite4j.hibernate.function;
 
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.stream.Stream;
 
 import org.hibernate.metamodel.mapping.JdbcMappingContainer;
+import org.hibernate.sql.ast.tree.expression.CaseSearchedExpression;
+import org.hibernate.sql.ast.tree.expression.CaseSimpleExpression;
 import org.hibernate.sql.ast.tree.expression.ColumnReference;
 import org.hibernate.sql.ast.tree.expression.Expression;
 import org.hibernate.sql.ast.tree.expression.FunctionExpression;
@@ -39,6 +43,37 @@ final class TemporalKind {
 				true;
 			default -> false;
 		};
+	}
+
+	/**
+	 * Return the result of a CASE or {@code coalesce} that has the type of all its
+	 * results. Hibernate takes the first one, which may be a date beside timestamps.
+	 */
+	static Expression widest(Expression expression) {
+		Expression widest = expression;
+		for (Expression result : results(expression)) {
+			Expression other = widest(result);
+			boolean wider = isInstant(other) || isDate(widest)
+					&& List.of(SqlTypes.TIMESTAMP, SqlTypes.LOCAL_DATE_TIME).contains(typeCode(other));
+			widest = (wider && isDate(expression)) ? other : widest;
+		}
+		return widest;
+	}
+
+	private static List<Expression> results(Expression expression) {
+		Stream<?> results = Stream.empty();
+		if (expression instanceof CaseSearchedExpression choice) {
+			results = Stream.concat(choice.getWhenFragments().stream().map((when) -> when.getResult()),
+					Stream.ofNullable(choice.getOtherwise()));
+		}
+		else if (expression instanceof CaseSimpleExpression choice) {
+			results = Stream.concat(choice.getWhenFragments().stream().map((when) -> when.getResult()),
+					Stream.ofNullable(choice.getOtherwise()));
+		}
+		else if (expression instanceof FunctionExpression function && function.getFunctionName().equals("coalesce")) {
+			results = function.getArguments().stream();
+		}
+		return results.filter(Expression.class::isInstance).map(Expression.class::cast).toList();
 	}
 
 	/**

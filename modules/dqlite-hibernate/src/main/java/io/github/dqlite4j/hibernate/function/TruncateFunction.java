@@ -56,7 +56,7 @@ final class TruncateFunction extends TruncFunction {
 		public void render(SqlAppender sqlAppender, List<? extends SqlAstNode> sqlAstArguments,
 				ReturnableType<?> returnType, SqlAstTranslator<?> walker) {
 			Expression datetime = (Expression) sqlAstArguments.get(0);
-			new PatternRenderer(pattern(datetime)).render(sqlAppender, List.of(datetime), walker);
+			new PatternRenderer(pattern(TemporalKind.widest(datetime))).render(sqlAppender, List.of(datetime), walker);
 		}
 
 		private String pattern(Expression datetime) {

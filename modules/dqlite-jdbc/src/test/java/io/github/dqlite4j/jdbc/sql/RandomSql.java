@@ -15,6 +15,8 @@ final class RandomSql {
 			update item i set <c> = <e>, i.<c> = <e> where <e><R>|delete from <t> where <e><R>|\
 			insert into item (id, <c>) values (1, <e>), (2, <e>) on conflict (id) do update set <c> = excluded.<c> + <e>|\
 			insert into item values (<e>, <e>, <e>, <e>, <e>, <e>, <e>, <e>, <e>, <e>, <e>)|insert into item default values|\
+			delete from item using <t> where <e>|merge into item key (id) <Q>|insert ignore into item (id) <Q>|\
+			insert into item (id) <Q> on duplicate key update <c> = <e> + values(id)|update item join <t> on <e> set <c> = <e>|\
 			update item set (<c>, <c>) = (<Q>) from cheap where <e>|with w (a, b) as (<Q>) update item set <c> = (select a from w)
 			R: | returning <e>| returning *
 			D: create table t (<d>, <d>, <k>)|alter table item add column <d>|create view v as <Q>|create table t as <Q>|\
@@ -25,13 +27,19 @@ final class RandomSql {
 			y: text|numeric(12,2)|timestamp|boolean|date|integer|uuid|varchar(3)|timestamptz|json|time|decimal|double precision
 			Q: select <e> from item|select <e> as a, <e> b from <t> where <e> order by <e> desc<L>|select *, <e> from <t>|\
 			select <c>, sum(<e>) from item group by <e> having <e>|<Q> union <Q>|<Q> union all <Q>|values (<e>, <e>), (<e>, <e>)|\
-			with recursive w as (<Q>) select a from w|select distinct <e> from item order by 1|select <e>
+			with recursive w as (<Q>) select a from w|select distinct <e> from item order by 1|\
+			select distinct on (<e>) <e> from <t> order by <e> desc|select <e>
 			L: | limit <v>| offset ? rows fetch first ? rows only| for update wait 2| fetch first row only
-			t: item|cheap|item i|(<Q>) i|item join cheap i using (id)|item left join item i on <e>|json_each(<e>)|w|item natural join cheap
+			t: item|cheap|item i|(<Q>) i|item join cheap i using (id)|item left join item i on <e>|json_each(<e>)|\
+			generate_series(<e>, <e>) i|(<Q>) i (a, b)|unnest(array[<e>]) i|w|item natural join cheap
 			e: <c>|<v>|<c>|<v>|<e> <o> <e>|<c> <o> <v>|(<e>)|- <e>|not <e>|<f>(<e>)|<f>(<e>, <e>)|<f>(<e>, <e>, <e>)|<f>()|\
 			cast(<e> as <y>)|<e> between <e> and <e>|<e> in (<e>, <e>)|<e> not in (<Q>)|(<Q>)|exists (<Q>)|<e> is null|\
 			case when <e> then <e> else <e> end|case <e> when <e> then <e> end|<e> like <e> escape <v>|(<e>, <e>) <o> (<e>, <e>)|\
-			<f>(distinct <e>) filter (where <e>)|<f>(<e>) over (partition by <e> order by <e>)|<e> collate nocase|{fn <f>(<e>, <e>)}|{fn <f>(<e>)}
+			<f>(distinct <e>) filter (where <e>)|<f>(<e>) over (partition by <e> order by <e>)|<e> collate nocase|<F>|<F>|<F>|{fn <f>(<e>, <e>)}|{fn <f>(<e>)}
+			F: <c>::<y>|(<e>)::<y>|<e> + interval '1 month 2 hours'|interval <v> day|<e> * <v>::interval|extract(day from <e>)|\
+			<e> at time zone 'Europe/Berlin'|<e> ~ '^[a-z]+(-[a-z]+)*$'|<e> = any (array[<e>, <e>])|position(<e> in <e>)|now()|\
+			substring(<e> from <e> for <e>)|trim(both <e> from <e>)|date_trunc('week', <e>)|greatest(<e>, <e>)|left(<e>, <e>)|\
+			split_part(<e>, <e>, <e>)|nextval('s')|setval('s', <e>)|currval(<v>)|default|date <v>|initcap(<e>)
 			o: +|-|*|/|%|=|<>|>=|>|and|or|is|is not|like|ilike|->>|¦¦
 			c: price|qty|name|created|id|born|paid|code|seen|data|ratio|i.price|item.created|"name"|rowid|a
 			v: §|1|?|0|19.99|-0.005|1e400|1e-999999999|9223372036854775808|0x1F|1_000|null|true|:n|?2|''|'true'|'%ü_'|'12.5'|x'00'|\

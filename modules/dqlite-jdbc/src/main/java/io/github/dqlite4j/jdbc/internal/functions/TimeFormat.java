@@ -40,6 +40,26 @@ public record TimeFormat(String text, List<String> fields) {
 	}
 
 	/**
+	 * Like {@link #of}, for a format such as {@code %Y-%m-%d}.
+	 */
+	public static @Nullable TimeFormat ofMySql(String format) {
+		return of(format, List.of("%Y", "%m", "%d", "%H", "%i", "%s"));
+	}
+
+	/**
+	 * Like {@link #of}, for a format such as {@code yyyy-MM-dd}.
+	 */
+	public static @Nullable TimeFormat ofJava(String format) {
+		return of(format, List.of("yyyy", "MM", "dd", "HH", "mm", "ss"));
+	}
+
+	private static @Nullable TimeFormat of(String format, List<String> names) {
+		Matcher field = Pattern.compile(String.join("|", names)).matcher(format);
+		return field.replaceAll("").matches("\\P{Alpha}*+")
+				? of(field.replaceAll((match) -> FIELDS.get(names.indexOf(match.group())))) : null;
+	}
+
+	/**
 	 * Return whether a cast reads texts of this format.
 	 */
 	public boolean isIso() {

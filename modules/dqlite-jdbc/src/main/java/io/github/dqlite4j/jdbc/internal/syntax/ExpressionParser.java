@@ -32,6 +32,10 @@ final class ExpressionParser {
 		this.foreign = new ForeignExpressions(cursor, this, queries);
 	}
 
+	ForeignExpressions foreign() {
+		return this.foreign;
+	}
+
 	private int precedence(String operator) {
 		return switch (operator) {
 			case "OR" -> 1;

@@ -153,7 +153,10 @@ final class ForeignExpressions {
 		return respelled(value.place().start(), "", text);
 	}
 
-	private List<String> array() throws SQLException {
+	/**
+	 * Read an array whose items are written out.
+	 */
+	List<String> array() throws SQLException {
 		this.cursor.descend();
 		List<String> items = new ArrayList<>();
 		if (this.cursor.skip('(')) {
@@ -174,7 +177,7 @@ final class ForeignExpressions {
 			}
 		}
 		else {
-			throw this.cursor.unsupported("ANY or ALL with this kind of array", "List the values: IN (?, ?, ?)");
+			throw this.cursor.unsupported("An array that is not written as ARRAY[…]", "List the values: IN (?, ?, ?)");
 		}
 		if (this.cursor.operator().equals("::")) {
 			this.cursor.skipOperator("::");

@@ -72,6 +72,45 @@ final class ForeignQueries {
 	}
 
 	/**
+	 * Read {@code unnest} of an array in FROM, with its alias.
+	 * @return a stand-in
+	 */
+	Query.Source unnest(ForeignExpressions expressions) throws SQLException {
+		int start = this.cursor.start();
+		String rows = unnested(expressions);
+		String alias = Objects.requireNonNullElse(this.cursor.alias(), "unnest");
+		List<String> names = this.cursor.names();
+		Place place = this.cursor.respell(start,
+				"(SELECT column1 AS " + Quoting.identifier(names.isEmpty() ? alias : names.get(0)) + " FROM " + rows
+						+ ") AS " + Quoting.identifier(alias));
+		return new Query.Source(place, null, alias, null, null, null, false, List.of());
+	}
+
+	/**
+	 * Read {@code unnest} of an array as the only item of a SELECT without FROM.
+	 * @return a stand-in
+	 */
+	Query.Part selectUnnest(ForeignExpressions expressions) throws SQLException {
+		int start = this.cursor.start();
+		String rows = unnested(expressions);
+		String name = Objects.requireNonNullElse(this.cursor.alias(), "unnest");
+		if (this.cursor.is(0, ',') || this.cursor.is(0, "FROM")) {
+			throw this.cursor.unsupported("unnest beside other columns or tables", "Put it into FROM");
+		}
+		this.cursor.respell(start, "column1 AS " + Quoting.identifier(name) + " FROM " + rows + " WHERE true");
+		return new Query.Values(List.of());
+	}
+
+	private String unnested(ForeignExpressions expressions) throws SQLException {
+		this.cursor.take();
+		this.cursor.expect('(');
+		List<String> items = expressions.array();
+		this.cursor.expect(')');
+		return items.isEmpty() ? "(SELECT NULL AS column1 WHERE false)"
+				: "(VALUES (" + String.join("), (", items) + "))";
+	}
+
+	/**
 	 * Replace {@code generate_series} as the only item of a SELECT without FROM.
 	 */
 	void series(Query.Item item) throws SQLException {

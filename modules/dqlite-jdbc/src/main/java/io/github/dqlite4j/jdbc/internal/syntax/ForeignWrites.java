@@ -52,6 +52,25 @@ final class ForeignWrites {
 	}
 
 	/**
+	 * Read the rest of MySQL's {@code DELETE a FROM t a JOIN …}.
+	 */
+	void deleteJoined() throws SQLException {
+		int start = this.cursor.start();
+		String name = this.cursor.name();
+		this.cursor.expect("FROM");
+		int tables = this.cursor.start();
+		Query.Source target = this.queries.tables()
+			.sources()
+			.stream()
+			.filter((source) -> name.equalsIgnoreCase(Objects.requireNonNullElse(source.alias(), source.name())))
+			.findFirst()
+			.orElseThrow(NotUnderstoodException::new);
+		this.queries.condition("WHERE");
+		this.cursor.respell(start, "FROM " + target.place().text() + " WHERE _rowid_ IN (SELECT "
+				+ Quoting.identifier(name) + "._rowid_ FROM " + this.cursor.text(this.cursor.since(tables)) + ")");
+	}
+
+	/**
 	 * Return whether MySQL's joins follow the table of an UPDATE.
 	 */
 	boolean isAtJoin() {
@@ -198,6 +217,10 @@ final class ForeignWrites {
 	void merge(int start) throws SQLException {
 		this.cursor.respell(start, "INSERT INTO");
 		Query.Source table = this.queries.table(false);
+		if (this.cursor.is(0, "USING") || this.cursor.is(1, "USING")) {
+			mergeUsing(start, table);
+			return;
+		}
 		List<String> columns = this.cursor.isAtQuery(1) ? List.of() : this.cursor.names();
 		int keyStart = this.cursor.start();
 		List<String> key = List.of();
@@ -208,6 +231,34 @@ final class ForeignWrites {
 		endJoins(this.queries.query());
 		this.cursor.append(" ON CONFLICT (" + ForeignQueries.list(key.isEmpty() ? keys().key(table, null) : key)
 				+ ") DO UPDATE SET " + assignedFromNewRow(columns.isEmpty() ? keys().columns(table) : columns));
+	}
+
+	/**
+	 * Read the rest of a standard MERGE, which may only insert the missing rows.
+	 */
+	private void mergeUsing(int start, Query.Source table) throws SQLException {
+		String alias = Objects.requireNonNullElse(this.cursor.alias(),
+				Objects.requireNonNullElse(table.alias(), table.name()));
+		this.cursor.expect("USING");
+		int sourceStart = this.cursor.start();
+		this.queries.source();
+		String source = this.cursor.text(this.cursor.since(sourceStart));
+		this.cursor.expect("ON");
+		String matches = this.cursor.text(this.expressions.expression());
+		if (this.cursor.skip("WHEN", "NOT", "MATCHED", "THEN", "INSERT")) {
+			List<String> columns = this.cursor.names();
+			this.cursor.expect("VALUES");
+			String row = this.cursor.text(this.expressions.group()).strip();
+			if (this.cursor.isAtEnd()) {
+				this.cursor.respell(start, "INSERT INTO " + table.place().text()
+						+ (columns.isEmpty() ? "" : " (" + ForeignQueries.list(columns) + ")") + " SELECT "
+						+ row.substring(1, row.length() - 1) + " FROM " + source + " WHERE NOT EXISTS (SELECT 1 FROM "
+						+ table.place().text() + " AS " + Quoting.identifier(alias) + " WHERE " + matches + ")");
+				return;
+			}
+		}
+		throw this.cursor.unsupported("MERGE with more than WHEN NOT MATCHED THEN INSERT",
+				"Use INSERT … ON CONFLICT (key) DO UPDATE SET column = excluded.column");
 	}
 
 	private static String assignedFromNewRow(List<String> columns) {

@@ -1,7 +1,10 @@
 package io.github.dqlite4j.jdbc.internal.syntax;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +21,19 @@ public record Query(Place place, List<CommonTable> with, List<Part> parts, boole
 		List<Expression> limit) implements Statement {
 
 	/**
+	 * Return the words behind a term of ORDER BY, with a blank before them.
+	 */
+	public static String direction(Expression term) {
+		String rest = term.place().sql().substring(term.place().end());
+		SqlTokens tokens = new SqlTokens(rest);
+		StringBuilder words = new StringBuilder();
+		while (tokens.isAny(Set.of("ASC", "DESC", "NULLS", "FIRST", "LAST"))) {
+			words.append(' ').append(tokens.takeName().toUpperCase(Locale.ROOT));
+		}
+		return words.toString();
+	}
+
+	/**
 	 * A SELECT or VALUES.
 	 */
 	public sealed interface Part {
@@ -29,6 +45,23 @@ public record Query(Place place, List<CommonTable> with, List<Part> parts, boole
 	 */
 	public record Select(boolean distinct, List<Item> items, From from, @Nullable Expression where,
 			List<Expression> groups, @Nullable Expression having, List<Expression.Window> windows) implements Part {
+
+		/**
+		 * Return the result column that a term names by its alias or position, or the
+		 * term.
+		 */
+		public Expression meant(Expression term) {
+			for (int i = 0; i < this.items.size(); i++) {
+				Item item = this.items.get(i);
+				boolean named = term instanceof Expression.Name name && name.qualifier() == null
+						&& name.name().equalsIgnoreCase(item.name());
+				if (item.expression() != null && (named || term.place().text().equals(Integer.toString(i + 1)))) {
+					return item.expression();
+				}
+			}
+			return term;
+		}
+
 	}
 
 	/**

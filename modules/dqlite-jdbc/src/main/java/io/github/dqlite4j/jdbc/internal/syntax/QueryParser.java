@@ -22,6 +22,11 @@ final class QueryParser {
 
 	private final ForeignQueries foreign;
 
+	/**
+	 * The part that was read last, if it has DISTINCT ON.
+	 */
+	private @Nullable DistinctOn distinctOn;
+
 	QueryParser(Cursor cursor) {
 		this.cursor = cursor;
 		this.foreign = new ForeignQueries(cursor);
@@ -43,15 +48,27 @@ final class QueryParser {
 	Query query(int start, List<Query.CommonTable> with) throws SQLException {
 		this.cursor.descend();
 		List<Query.Part> parts = new ArrayList<>(List.of(part(with.isEmpty())));
+		DistinctOn first = takeDistinctOn();
 		boolean comparesRows = false;
 		while (this.cursor.skip("UNION") || this.cursor.skip("INTERSECT") || this.cursor.skip("EXCEPT")) {
 			comparesRows |= !this.cursor.skip("ALL");
 			parts.add(part(false));
+			Cursor.require(first == null && takeDistinctOn() == null);
 		}
 		List<Expression> order = this.expressions.order();
+		if (first != null) {
+			first.respell(this.cursor, order);
+			parts.set(0, new Query.Values(List.of()));
+		}
 		List<Expression> limit = limit();
 		this.cursor.ascend();
 		return new Query(this.cursor.since(start), with, parts, comparesRows, order, limit);
+	}
+
+	private @Nullable DistinctOn takeDistinctOn() {
+		DistinctOn last = this.distinctOn;
+		this.distinctOn = null;
+		return last;
 	}
 
 	List<Expression> limit() throws SQLException {
@@ -113,9 +130,15 @@ final class QueryParser {
 			while (this.cursor.skip(','));
 			return new Query.Values(rows);
 		}
+		int start = this.cursor.start();
 		this.cursor.expect("SELECT");
 		boolean distinct = !this.cursor.skip("ALL") && this.cursor.skip("DISTINCT");
-		List<Query.Item> items = items();
+		List<Expression> keys = (distinct && this.cursor.skip("ON")) ? this.expressions.group().items() : List.of();
+		if (this.cursor.is(0, "UNNEST") && this.cursor.is(1, '(')) {
+			return this.foreign.selectUnnest(this.expressions.foreign());
+		}
+		List<Query.Item> items = items(keys.isEmpty());
+		int rest = keys.isEmpty() ? start : this.cursor.start();
 		if (items.size() == 1 && !this.cursor.is(0, "FROM") && !this.cursor.is(0, "WHERE")) {
 			this.foreign.series(items.get(0));
 		}
@@ -123,7 +146,10 @@ final class QueryParser {
 		Expression where = condition("WHERE");
 		List<Expression> groups = this.cursor.skip("GROUP", "BY") ? this.expressions.expressions() : List.of();
 		Expression having = condition("HAVING");
-		return new Query.Select(distinct, items, from, where, groups, having, windows());
+		Query.Select select = new Query.Select(distinct, items, from, where, groups, having, windows());
+		Cursor.require(keys.isEmpty() || !from.sources().isEmpty());
+		this.distinctOn = keys.isEmpty() ? null : new DistinctOn(select, keys, start, this.cursor.since(rest));
+		return select;
 	}
 
 	@Nullable Expression condition(String word) throws SQLException {
@@ -144,6 +170,10 @@ final class QueryParser {
 	}
 
 	List<Query.Item> items() throws SQLException {
+		return items(true);
+	}
+
+	private List<Query.Item> items(boolean labels) throws SQLException {
 		List<Query.Item> items = new ArrayList<>();
 		do {
 			int start = this.cursor.start();
@@ -154,7 +184,7 @@ final class QueryParser {
 			}
 			Expression expression = this.cursor.skip('*') ? null : this.expressions.expression();
 			String name = (expression != null) ? this.cursor.alias() : table;
-			if (expression != null && name == null) {
+			if (labels && expression != null && name == null) {
 				this.foreign.label(expression);
 			}
 			items.add(new Query.Item(this.cursor.since(start), expression, name));
@@ -228,6 +258,9 @@ final class QueryParser {
 	Source table(boolean mayBeFunction) throws SQLException {
 		int start = this.cursor.start();
 		String schema = null;
+		if (mayBeFunction && this.cursor.is(0, "UNNEST") && this.cursor.is(1, '(')) {
+			return this.foreign.unnest(this.expressions.foreign());
+		}
 		String name = this.cursor.name();
 		if (this.cursor.skip('.')) {
 			schema = name;

@@ -122,6 +122,10 @@ public final class StatementParser {
 			}
 			return change(with, target, List.of());
 		}
+		if (this.cursor.skip("DELETE")) {
+			this.foreign.deleteJoined();
+			return null;
+		}
 		if (this.cursor.skip("MERGE", "INTO")) {
 			this.foreign.merge(start);
 			return null;

@@ -93,6 +93,10 @@ final class Arithmetic {
 			return Value.of(unlessNumber(date, "date(" + day(date) + ", (" + days + ") || ' days')",
 					plain.with(left.sql(), right.sql())), Kind.DATE);
 		}
+		if (operator.equals("+") && left.is(Kind.DATE) && right.is(Kind.TIME)) {
+			return context.foreign(Value.of("(substr(" + TimeCalls.wall(context, left) + ", 1, 11) || substr("
+					+ TimeCalls.wall(context, right) + ", 12))", Kind.TIMESTAMP));
+		}
 		if (subtracts && isTime(left) && isTime(right) && left.is(Kind.TIME) == right.is(Kind.TIME)) {
 			boolean mayBeNumbers = !isInHand(left) && !isInHand(right);
 			return Intervals.between(context, right, left,

@@ -163,6 +163,10 @@ final class Expressions {
 			if (name.isWord("TRUE") || name.isWord("FALSE")) {
 				return Value.of(name.place().text(), Kind.BOOLEAN);
 			}
+			if (value == null && (name.isWord("CURRENT_USER") || name.isWord("SESSION_USER"))) {
+				// there are no users
+				return Value.of("'dqlite'", Kind.TEXT);
+			}
 			Value time = TimeSql.localWord(this.context, name);
 			value = (time != null) ? time : value;
 		}

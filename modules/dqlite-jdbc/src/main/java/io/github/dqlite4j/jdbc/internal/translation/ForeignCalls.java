@@ -2,8 +2,10 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,6 +25,7 @@ import io.github.dqlite4j.jdbc.internal.values.Digests;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +37,9 @@ final class ForeignCalls {
 	private static final int MANY = 100;
 
 	private static final Pattern RANDOM_TEXT = Pattern.compile("(?i)(pg_)?cast\\(\\s*+random\\(\\)(,| AS)");
+
+	private static final Pattern KEYS = Pattern
+		.compile("\\{\\s*+[A-Za-z_]\\w*+\\s*+(,\\s*+[A-Za-z_]\\w*+\\s*+){0,20}}");
 
 	private static final Map<String, Rule> RULES = new HashMap<>();
 
@@ -55,6 +61,20 @@ final class ForeignCalls {
 			.of(("CASE json_type(%1$s) WHEN 'text' THEN 'string' WHEN 'integer' THEN 'number' WHEN 'real' THEN 'number' "
 					+ "WHEN 'true' THEN 'boolean' WHEN 'false' THEN 'boolean' ELSE json_type(%1$s) END")
 				.formatted(call.sql(0)), Kind.TEXT));
+		add("TO_JSON TO_JSONB", 1, 1, (call) -> Value.of(
+				"iif((" + call.sql(0) + ") IS NULL, NULL, json_quote(" + call.jsonValue(call.arguments.get(0)) + "))",
+				Kind.JSON));
+		add("JSONB_SET", 3, 3, ForeignCalls::jsonSet);
+		add("UUID_TO_BIN BIN_TO_UUID", 1, 1,
+				(call) -> Coercions.exactCast(call.context, call.arguments.get(0), "uuid"));
+		add("GEN_RANDOM_BYTES", 1, 1,
+				(call) -> call.context.random(Value.of("randomblob(" + call.sql(0) + ")", Kind.BYTEA)));
+		add("ENCODE", 2, 2,
+				(call) -> call.hasFlag(1, "hex")
+						? text("iif((%1$s) IS NULL, NULL, lower(hex(%1$s)))"
+							.formatted(Coercions.exactCast(call.context, call.arguments.get(0), "bytea").sql()))
+						: null);
+		add("DECODE", 2, 2, ForeignCalls::decode);
 		add("NEXTVAL", 1, 1, (call) -> call.context.sequences().next(call.arguments.get(0)));
 		add("CURRVAL", 1, 1, (call) -> call.context.sequences().current(call.arguments.get(0)));
 		add("LASTVAL", 0, 0, (call) -> call.context.sequences().last(Generation.Action.LAST));
@@ -92,6 +112,7 @@ final class ForeignCalls {
 		add("TIMEZONE", 2, 2, (call) -> call.times().inZone());
 		add("TO_CHAR", 2, 2, (call) -> call.times().format());
 		add("TO_DATE", 2, 2, (call) -> call.times().parse());
+		add("PARSEDATETIME STR_TO_DATE", 2, 2, (call) -> call.times().parse());
 		add("TO_TIMESTAMP", 1, 2, (call) -> call.times().parse());
 		add("DATEADD TIMESTAMPADD", 3, 3, (call) -> call.times().addUnits());
 		add("DATE_ADD DATE_SUB", 2, 2, (call) -> call.times().addInterval());
@@ -133,7 +154,7 @@ final class ForeignCalls {
 	}
 
 	static boolean has(String name) {
-		return RULES.containsKey(name);
+		return RULES.containsKey(name) && !name.equals("JSONB_SET");
 	}
 
 	/**
@@ -145,8 +166,8 @@ final class ForeignCalls {
 		for (int i = 0; i < tokens.size(); i++) {
 			SqlToken token = tokens.get(i);
 			boolean called = i + 1 < tokens.size() && tokens.get(i + 1).is('(') && token.type() == SqlToken.Type.WORD;
-			if (called && (token.is("PG_CAST") || RULES.containsKey(token.text().toUpperCase(Locale.ROOT)))
-					|| token.is("ILIKE") || token.is("LOCALTIMESTAMP")) {
+			if (called && (token.is("PG_CAST") || has(token.text().toUpperCase(Locale.ROOT))) || token.is("ILIKE")
+					|| token.is("LOCALTIMESTAMP")) {
 				return true;
 			}
 		}
@@ -259,14 +280,50 @@ final class ForeignCalls {
 	private Value json(String function) throws SQLException {
 		List<String> values = new ArrayList<>();
 		for (Value value : this.arguments) {
-			if (value.kind().isTemporal() && !value.is(Kind.DATE)) {
-				throw Unsupported.of(name() + " with a time", "Format it with to_char");
-			}
-			boolean spelled = value.is(Kind.BOOLEAN) || value.is(Kind.DECIMAL) || value.is(Kind.JSON);
-			String sql = Texts.text(this.context, value);
-			values.add(spelled ? "json(" + sql + ")" : sql);
+			values.add(jsonValue(value));
 		}
 		return Value.of(renamed(function, values), Kind.JSON);
+	}
+
+	private String jsonValue(Value value) throws SQLException {
+		if (value.kind().isTemporal() && !value.is(Kind.DATE)) {
+			throw Unsupported.of(name() + " with a time", "Format it with to_char");
+		}
+		String sql = Texts.text(this.context, value);
+		return (value.is(Kind.BOOLEAN) || value.is(Kind.DECIMAL) || value.is(Kind.JSON)) ? "json(" + sql + ")" : sql;
+	}
+
+	/**
+	 * SQLite has a function of this name for its own paths. It would also create the
+	 * objects on the way.
+	 */
+	private @Nullable Value jsonSet() throws SQLException {
+		String path = this.arguments.get(1).text();
+		if (path == null || !path.startsWith("{")) {
+			return null;
+		}
+		if (!KEYS.matcher(path).matches()) {
+			throw Unsupported.of("jsonb_set with the path " + Quoting.literal(path),
+					"Use json_set(document, '$.key[0]', json(value))");
+		}
+		String keys = "$." + path.replaceAll("[{}\\s]", "").replace(',', '.');
+		String parent = keys.substring(0, keys.lastIndexOf('.'));
+		return Value
+			.of("CASE WHEN (%2$s) IS NULL THEN NULL WHEN json_type(%1$s, '%3$s') = 'object' THEN json_set(%1$s, '%4$s', json(%2$s)) ELSE %1$s END"
+				.formatted(sql(0), sql(2), parent, keys), Kind.JSON);
+	}
+
+	private Value decode() throws SQLException {
+		String text = literal(0).replaceAll("\\s", "");
+		boolean hex = !literal(1).equals("base64") && hasFlag(1, "hex");
+		try {
+			return Value.of(Literals.of(hex ? HexFormat.of().parseHex(text) : Base64.getDecoder().decode(text)),
+					Kind.BYTEA);
+		}
+		catch (IllegalArgumentException ex) {
+			throw SqlExceptions
+				.data("The text '" + ColumnReader.shorten(text) + "' is not " + literal(1) + ". Correct it", "22023");
+		}
 	}
 
 	private Value substring() throws SQLException {

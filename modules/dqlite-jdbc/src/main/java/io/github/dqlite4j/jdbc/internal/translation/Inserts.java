@@ -112,9 +112,10 @@ final class Inserts {
 		if (value == null) {
 			return;
 		}
-		generates(column, value.known() == null);
+		boolean foreign = ForeignCalls.occurIn(StatementParser.respellExpression(written));
+		generates(column, foreign && value.known() == null);
 		boolean clock = value.kind().isTemporal() && !value.is(Form.SPELLED) && column.type().kind().isTemporal();
-		if (value.known() != null || clock || ForeignCalls.occurIn(StatementParser.respellExpression(written))) {
+		if (value.known() != null || clock || foreign) {
 			String sql = this.assignments.sql(column, value);
 			if (!sql.equals(written)) {
 				this.defaults.put(column, sql);
@@ -131,7 +132,8 @@ final class Inserts {
 	}
 
 	private void generates(Table.@Nullable Column column, boolean calculated) {
-		if (this.table != null && column != null && (calculated || column.equals(this.table.counted()))) {
+		if (this.table != null && column != null
+				&& (calculated && !column.type().kind().isTemporal() || column.equals(this.table.counted()))) {
 			this.context.sequences().generates(this.table, column, this.insert.upserts().isEmpty());
 		}
 	}

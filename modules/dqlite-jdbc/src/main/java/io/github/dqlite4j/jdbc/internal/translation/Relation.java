@@ -32,6 +32,14 @@ record Relation(List<Output> columns, boolean complete) {
 	}
 
 	/**
+	 * Return whether all columns are those of a table, and not results of a query.
+	 */
+	boolean isTable() {
+		return this.complete && this.columns.stream()
+			.allMatch((column) -> column.value.column() != null && column.value.sql().isEmpty());
+	}
+
+	/**
 	 * Return the value at a position, which has no type if that is not known.
 	 */
 	Value at(int index) {

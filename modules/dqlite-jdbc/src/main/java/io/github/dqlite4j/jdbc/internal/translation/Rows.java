@@ -12,7 +12,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +23,6 @@ final class Rows {
 	private static final int LEVELS_OF_A_QUERY = 2;
 
 	private static final Set<String> AGGREGATES = Set.of("COUNT", "SUM", "AVG", "MIN", "MAX");
-
-	private static final Set<String> DIRECTIONS = Set.of("ASC", "DESC", "NULLS", "FIRST", "LAST");
 
 	private final Context context;
 
@@ -137,20 +134,7 @@ final class Rows {
 	private String windowOrder(Query.Select select, Expressions expressions) throws SQLException {
 		List<String> terms = new ArrayList<>();
 		for (Expression term : this.query.order()) {
-			Expression meant = term;
-			for (int i = 0; i < select.items().size(); i++) {
-				Query.Item item = select.items().get(i);
-				if (item.expression() != null && (position(term) == i || term instanceof Expression.Name name
-						&& name.qualifier() == null && name.name().equalsIgnoreCase(item.name()))) {
-					meant = item.expression();
-				}
-			}
-			SqlTokens direction = new SqlTokens(term.place().sql().substring(term.place().end()));
-			while (direction.isAny(DIRECTIONS)) {
-				direction.next();
-			}
-			terms.add(Comparisons.order(this.context, expressions.of(meant))
-					+ term.place().sql().substring(term.place().end(), term.place().end() + direction.previousEnd()));
+			terms.add(Comparisons.order(this.context, expressions.of(select.meant(term))) + Query.direction(term));
 		}
 		return terms.isEmpty() ? "" : "ORDER BY " + String.join(", ", terms);
 	}

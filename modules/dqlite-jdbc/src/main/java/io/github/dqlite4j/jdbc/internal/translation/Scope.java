@@ -123,6 +123,12 @@ final class Scope {
 		for (Source source : this.sources) {
 			if (qualifier == null || qualifier.equalsIgnoreCase(source.name)) {
 				Value value = source.relation.find(name.name());
+				if (value == null && name.name().equalsIgnoreCase("ctid") && source.relation.isTable()
+						&& (qualifier != null || !hasColumn(name.name()))) {
+					// how PostgreSQL tells equal rows apart
+					return Value.of(((qualifier != null) ? Quoting.identifier(qualifier) + "." : "") + "_rowid_",
+							Kind.INTEGER);
+				}
 				if (value != null) {
 					return value.at(name.place().text());
 				}

@@ -121,6 +121,11 @@ final class Sources {
 			return common;
 		}
 		Table table = this.context.table(source.schema(), source.name());
+		if (table == null && source.schema() == null && source.name().equalsIgnoreCase("dual")) {
+			// the table with one row that MySQL and H2 have
+			this.text.put(source.place(), "(SELECT NULL AS dqlite_dual)");
+			return new Relation(List.of(), true);
+		}
 		Statement.Derived view = (table != null) ? table.view() : null;
 		Relation relation = (view != null) ? view(source, view, scope) : null;
 		if (relation == null && source.schema() == null && !this.context.isStored() && scope.hides(source.name())) {

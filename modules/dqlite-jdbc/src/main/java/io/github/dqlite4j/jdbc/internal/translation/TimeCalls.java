@@ -236,7 +236,7 @@ final class TimeCalls {
 	}
 
 	/**
-	 * Translate {@code to_date} and {@code to_timestamp}.
+	 * Translate {@code to_date} and {@code to_timestamp}, and their like in MySQL and H2.
 	 */
 	Value parse() throws SQLException {
 		Value value = this.arguments.get(0);
@@ -245,7 +245,8 @@ final class TimeCalls {
 					Kind.INSTANT);
 		}
 		String format = literal(1, "format");
-		TimeFormat parts = TimeFormat.of(format);
+		TimeFormat parts = this.name.startsWith("to_") ? TimeFormat.of(format)
+				: this.name.equals("str_to_date") ? TimeFormat.ofMySql(format) : TimeFormat.ofJava(format);
 		if (parts == null || value.known() == null && !parts.isIso()) {
 			throw Unsupported.of(this.name + " of this value with the format " + Quoting.literal(format),
 					"Write the text like 2026-11-21 14:30:00, and cast it");
@@ -254,7 +255,9 @@ final class TimeCalls {
 			.of(this.context.derive(value, (given) -> parts.read(TypedText.plain(given).toString())), Kind.TEXT)
 				: value;
 		String wall = wall(this.context, text);
-		return this.name.equals("to_date") ? Value.of("substr(" + wall + ", 1, 10)", Kind.DATE) : instant(this.context,
+		boolean date = this.name.equals("to_date")
+				|| this.name.equals("str_to_date") && parts.smallestUnit().equals("day");
+		return date ? Value.of("substr(" + wall + ", 1, 10)", Kind.DATE) : instant(this.context,
 				parts.isIso() ? required(CalendarSql.truncated(wall, parts.smallestUnit()), format) : wall, text);
 	}
 

@@ -203,6 +203,10 @@ final class TimeComparisons {
 	@Nullable String range(Value rows, String operator, Value value) throws SQLException {
 		boolean dates = this.form.equals("date");
 		boolean shifted = this.form.equals("utc") && !rows.is(Kind.INSTANT) && !this.context.isInUtc();
+		if (shifted && rows.isIndexedColumn() && value.is(Kind.INSTANT) && value.column() == null
+				&& this.context.isForeign()) {
+			return nearDays(rows.sql(), operator, main(value, UnaryOperator.identity()));
+		}
 		if (!rows.isIndexedColumn() || shifted || (dates ? !mayHaveTime(rows) || value.column() != null
 				: !isInHand(value) && !value.is(Kind.TEXT) && !this.context.hasFunctions())) {
 			return null;
@@ -221,6 +225,15 @@ final class TimeComparisons {
 		}
 		return operator.startsWith(">") ? rows.sql() + " >= " + extreme("min", firsts)
 				: rows.sql() + " <= " + lastOfDay(Objects.requireNonNull(rows.column()), extreme("max", lasts), value);
+	}
+
+	/**
+	 * No zone is a whole day away from UTC.
+	 */
+	private static String nearDays(String local, String operator, String utc) {
+		String low = local + " >= ifnull(date(" + utc + ", '-1 days'), '')";
+		String high = local + " < ifnull(date(" + utc + ", '2 days'), '~')";
+		return operator.equals("=") ? low + " AND " + high : operator.startsWith(">") ? low : high;
 	}
 
 	private boolean mayHaveT() {
