@@ -73,8 +73,10 @@ class ArchitectureTests {
 							+ "jdbc.internal.definitions"),
 			Map.entry("jdbc.execution",
 					"protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.nesting"),
+			Map.entry("jdbc.internal.identity",
+					"protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.execution"),
 			Map.entry("jdbc",
-					"protocol client.tls client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution jdbc.internal.alter "
+					"jdbc.internal.identity protocol client.tls client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution jdbc.internal.alter "
 							+ "jdbc.internal.hook jdbc.internal.columns jdbc.internal.translation jdbc.internal.schema "
 							+ "jdbc.internal.definitions jdbc.internal.nesting"));
 

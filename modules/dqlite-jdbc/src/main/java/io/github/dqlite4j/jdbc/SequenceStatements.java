@@ -13,7 +13,7 @@ import io.github.dqlite4j.client.SequenceDefinition;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.SequenceCommand.Clause;
 import io.github.dqlite4j.jdbc.SequenceCommand.Verb;
-import io.github.dqlite4j.jdbc.execution.IdentityCounters;
+import io.github.dqlite4j.jdbc.internal.identity.IdentityCounters;
 import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;

@@ -17,7 +17,6 @@ import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
-import io.github.dqlite4j.jdbc.sql.SchemaNames;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -95,7 +94,7 @@ final class Translations {
 	 */
 	List<SqlStatement> parse(String sql) {
 		String name = (this.schema != null || !anySchema) ? this.schema : firstSchemas.get(this.sessions.cluster());
-		return SqlParser.parse((name != null) ? SchemaNames.without(sql, name) : sql);
+		return (name != null) ? SqlParser.parse(sql, name) : SqlParser.parse(sql);
 	}
 
 	/**

@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.testing.Nodes;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -37,8 +38,15 @@ class SpellingTests {
 	@RegisterExtension
 	static final Nodes nodes = new Nodes();
 
+	private static String url;
+
+	@BeforeAll
+	static void startNode() {
+		url = "jdbc:dqlite://" + nodes.single().address() + "/";
+	}
+
 	private static Connection connect(String database) throws SQLException {
-		return DriverManager.getConnection("jdbc:dqlite://" + nodes.single().address() + "/" + database);
+		return DriverManager.getConnection(url + database);
 	}
 
 	private static void execute(Connection connection, String script) throws SQLException {

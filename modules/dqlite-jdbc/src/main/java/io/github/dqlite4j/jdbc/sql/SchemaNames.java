@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  * also behind the name of a database, {@code pg_catalog}, and one that a connection has
  * set. A table or alias may have the same name, and goes on qualifying its columns.
  */
-public final class SchemaNames {
+final class SchemaNames {
 
 	private static final Set<String> BEFORE_TABLE = Set.of("JOIN", "INTO", "UPDATE", "TABLE", "REFERENCES", "EXISTS",
 			"VIEW", "INDEX", "SEQUENCE", "TRIGGER", "TRUNCATE", "FOR");
@@ -54,7 +54,7 @@ public final class SchemaNames {
 	/**
 	 * Remove one schema, unless the text is {@link SqlParser#VERBATIM verbatim}.
 	 */
-	public static String without(String sql, String schema) {
+	static String without(String sql, String schema) {
 		if (!mayOccur(sql, schema) || SqlParser.isVerbatim(sql)) {
 			return sql;
 		}

@@ -117,6 +117,14 @@ public final class SqlParser {
 	}
 
 	/**
+	 * Like {@link #parse(String)}, where a schema besides {@code public} means this
+	 * database.
+	 */
+	public static List<SqlStatement> parse(String sql, String schema) {
+		return parse(SchemaNames.without(sql, schema));
+	}
+
+	/**
 	 * Split a text into statements.
 	 * @param sql the text
 	 * @return the statements in order, as they are written

@@ -249,12 +249,16 @@ final class Expressions {
 		}
 		List<Value> arguments = of(call.arguments());
 		Value foreign = new ForeignCalls(this.context, call, arguments, text).translate();
-		return (foreign != null) ? this.context.foreign(foreign)
-				: new Calls(this.context, call, arguments, text).translate();
+		if (foreign != null) {
+			return this.context.foreign(foreign);
+		}
+		Value value = new Calls(this.context, call, arguments, text).translate();
+		return this.context.isStrict() ? fraction(call, value) : value;
 	}
 
 	/**
-	 * SQLite's {@code random()} is any integer, which is of no use as a factor.
+	 * SQLite's {@code random()} is any integer, which is of no use as a factor. So there
+	 * it is a fraction even without {@code strict}.
 	 */
 	Value fraction(Expression expression, Value value) {
 		boolean random = expression instanceof Expression.Call call && call.name().equals("RANDOM")
