@@ -70,10 +70,7 @@ public class DqliteDatabase extends Database<DqliteConnection> {
 	public void ensureSupported(Configuration configuration) {
 		SchemaName schema = SchemaName.of(configuration);
 		try {
-			schema.requireOwn(getMainConnection().getJdbcTemplate(), configuration.getTable());
-			if (!schema.isPublic()) {
-				this.rawMainJdbcConnection.setSchema(schema.name());
-			}
+			schema.use(getMainConnection().getJdbcTemplate(), configuration.getTable());
 		}
 		catch (SQLException ex) {
 			throw new FlywaySqlException("Unable to use the schema " + schema.name(), ex);

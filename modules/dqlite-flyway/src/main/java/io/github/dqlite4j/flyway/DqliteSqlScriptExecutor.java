@@ -3,10 +3,12 @@ package io.github.dqlite4j.flyway;
 import java.sql.SQLException;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.script.CreateSchema;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.callback.Event;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.internal.callback.CallbackExecutor;
+import org.flywaydb.core.internal.exception.FlywaySqlException;
 import org.flywaydb.core.internal.jdbc.JdbcTemplate;
 import org.flywaydb.core.internal.jdbc.Results;
 import org.flywaydb.core.internal.jdbc.StatementInterceptor;
@@ -59,6 +61,15 @@ final class DqliteSqlScriptExecutor extends DefaultSqlScriptExecutor {
 		Results results = super.executeStatement(jdbcTemplate, sqlScript, sqlStatement, configuration);
 		if (sqlStatement instanceof TransactionControlStatement statement && isOutsideTransaction()) {
 			this.begun = statement.control() == TransactionControl.BEGIN;
+		}
+		String schema = CreateSchema.nameIn(sqlStatement.getSql());
+		if (schema != null) {
+			try {
+				SchemaName.of(configuration).useCreated(schema, jdbcTemplate, configuration.getTable());
+			}
+			catch (SQLException ex) {
+				throw new FlywaySqlException("Unable to use the schema " + schema, ex);
+			}
 		}
 		return results;
 	}

@@ -7,11 +7,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.internal.jdbc.JdbcTemplate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The name that Flyway's configuration gives to the only schema of a database. The
@@ -27,6 +29,13 @@ record SchemaName(String name) {
 	private static final Set<String> ALWAYS = Set.of(PUBLIC, DqliteSchema.MAIN);
 
 	private static final String MARK = "schema ";
+
+	private static final String DEFINITION = "SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE";
+
+	/**
+	 * Other databases declare a timestamp.
+	 */
+	private static final String OWN_COLUMN = "\"installed_on\" TEXT";
 
 	private static final String SETTINGS = "flyway.defaultSchema and flyway.schemas (in Spring Boot "
 			+ "spring.flyway.default-schema and spring.flyway.schemas)";
@@ -45,7 +54,7 @@ record SchemaName(String name) {
 		return new SchemaName(names.isEmpty() ? PUBLIC : names.get(0));
 	}
 
-	boolean isPublic() {
+	private boolean isPublic() {
 		return this.name.equals(PUBLIC);
 	}
 
@@ -57,11 +66,52 @@ record SchemaName(String name) {
 	}
 
 	/**
-	 * Refuse a history table that was created for another schema.
+	 * Let the name mean this database. Without a name of its own, it is the one that an
+	 * earlier script has created.
+	 * @throws FlywayException if the history table was created for another schema
 	 */
-	void requireOwn(JdbcTemplate jdbcTemplate, String history) throws SQLException {
-		for (String definition : jdbcTemplate.queryForStringList(
-				"SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE", history)) {
+	void use(JdbcTemplate jdbcTemplate, String history) throws SQLException {
+		requireOwn(jdbcTemplate, history);
+		String used = isPublic() ? created(jdbcTemplate, history) : this.name;
+		if (used != null) {
+			jdbcTemplate.getConnection().setSchema(used);
+		}
+	}
+
+	/**
+	 * Use the first schema that a script creates, if none is configured. An index without
+	 * rows on the history table records it for later runs.
+	 */
+	void useCreated(String schema, JdbcTemplate jdbcTemplate, String history) throws SQLException {
+		if (!isPublic() || created(jdbcTemplate, history) != null) {
+			return;
+		}
+		jdbcTemplate.getConnection().setSchema(schema);
+		// a callback can run before there is a history
+		if (!jdbcTemplate.queryForStringList(DEFINITION, history).isEmpty()) {
+			jdbcTemplate.execute(SqlParser.verbatim("CREATE INDEX " + Quoting.name(history + " " + MARK + schema)
+					+ " ON " + Quoting.name(history) + " (success) WHERE 0"));
+		}
+	}
+
+	private static @Nullable String created(JdbcTemplate jdbcTemplate, String history) throws SQLException {
+		String prefix = history + " " + MARK;
+		return jdbcTemplate
+			.queryForStringList("SELECT name FROM sqlite_schema WHERE type = 'index' AND tbl_name = ? COLLATE NOCASE",
+					history)
+			.stream()
+			.filter((index) -> index.startsWith(prefix))
+			.map((index) -> index.substring(prefix.length()))
+			.findFirst()
+			.orElse(null);
+	}
+
+	/**
+	 * A history that was copied from another database fits any name, and so does one with
+	 * the name that its scripts have created.
+	 */
+	private void requireOwn(JdbcTemplate jdbcTemplate, String history) throws SQLException {
+		for (String definition : jdbcTemplate.queryForStringList(DEFINITION, history)) {
 			String recorded = SqlTokens.all(definition)
 				.stream()
 				.map(SqlToken::name)
@@ -69,7 +119,8 @@ record SchemaName(String name) {
 				.map((word) -> word.substring(MARK.length()))
 				.findFirst()
 				.orElse(PUBLIC);
-			if (!recorded.equals(this.name)) {
+			if (!recorded.equals(this.name) && definition.contains(OWN_COLUMN)
+					&& !this.name.equalsIgnoreCase(created(jdbcTemplate, history))) {
 				throw new FlywayException("The table " + history + " has the history of the schema '" + recorded
 						+ "', not of '" + this.name + "', and a dqlite database has only one schema. Use another "
 						+ "database of the cluster for '" + this.name + "', or name '" + recorded + "' in " + SETTINGS

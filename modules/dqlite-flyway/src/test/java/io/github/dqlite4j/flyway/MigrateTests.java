@@ -160,6 +160,31 @@ class MigrateTests {
 	}
 
 	@Test
+	void schemaOfAScriptIsRemembered(TestDatabase database) throws SQLException {
+		database.script("V1__a.sql", "create schema if not exists shop; create table shop.a (x)").flyway().migrate();
+		database.script("V2__b.sql", "insert into shop.a values (2)");
+		// with another URL, the driver knows as little as in another process
+		database.configure().dataSource(database.url().replace("127.0.0.1", "localhost"), null, null).load().migrate();
+		assertThat(database.query("select x from a")).containsExactly("2");
+	}
+
+	@Test
+	void continuesTheHistoryOfAnotherDatabase(TestDatabase database) throws SQLException {
+		database.execute(
+				"""
+						create table flyway_schema_history (installed_rank integer not null, version character varying(50),
+							description character varying(200) not null, type character varying(20) not null,
+							script character varying(1000) not null, checksum integer, installed_by character varying(100) not null,
+							installed_on timestamp without time zone default now() not null, execution_time integer not null,
+							success boolean not null);
+						insert into flyway_schema_history values
+							(1, '1', 'a', 'SQL', 'V1__a.sql', 0, 'app', '2026-01-02 03:04:05.678', 9, 't')""");
+		database.script("V1__a.sql", "").script("V2__b.sql", "create table shop.b (x)");
+		assertThat(database.configure().defaultSchema("shop").load().migrate().migrationsExecuted).isOne();
+		assertThat(database.objects()).containsExactly("table b");
+	}
+
+	@Test
 	void rejectsTwoSchemas(TestDatabase database) {
 		assertThatExceptionOfType(FlywayException.class)
 			.isThrownBy(() -> database.configure().schemas("app", "audit").load().migrate())

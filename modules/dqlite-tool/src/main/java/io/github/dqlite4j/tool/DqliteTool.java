@@ -7,7 +7,7 @@ import io.github.dqlite4j.client.internal.SettingText;
 import io.github.dqlite4j.tool.backup.BackupCommand;
 import io.github.dqlite4j.tool.backup.RestoreCommand;
 import io.github.dqlite4j.tool.cli.FailureReporter;
-import io.github.dqlite4j.tool.cli.StandardStreams;
+import io.github.dqlite4j.tool.cli.internal.StandardStreams;
 import io.github.dqlite4j.tool.cluster.AddCommand;
 import io.github.dqlite4j.tool.cluster.AssignCommand;
 import io.github.dqlite4j.tool.cluster.ClusterCommand;

@@ -2,6 +2,8 @@ package io.github.dqlite4j.jdbc.sql;
 
 import java.util.Objects;
 
+import io.github.dqlite4j.jdbc.internal.text.Strings;
+
 /**
  * A token of SQL text.
  *

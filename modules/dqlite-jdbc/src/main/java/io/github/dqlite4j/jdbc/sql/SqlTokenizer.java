@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.sql;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.text.Strings;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class ForeignSchema {
 
 	/**
-	 * Flyway's history of scripts that only apply to the other database.
+	 * Flyway's history, which does not fit if the application replaces its scripts.
 	 */
 	private static final String HISTORY = "flyway_schema_history";
 
@@ -67,6 +67,18 @@ final class ForeignSchema {
 			SELECT pg_get_functiondef(p.oid), 1 FROM pg_proc p WHERE p.oid IN (SELECT tgfoid FROM own) AND p.probin IS NULL
 			UNION ALL SELECT pg_get_triggerdef(oid), 2 FROM own ORDER BY 2, 1""";
 
+	/**
+	 * The table and column of each counter, and its next value.
+	 */
+	private static final Map<String, String> COUNTERS = Map.of(POSTGRESQL,
+			"""
+					SELECT table_name, column_name, pg_sequence_last_value(
+					pg_get_serial_sequence(format('%I.%I', table_schema, table_name), column_name)) + 1
+					FROM information_schema.columns WHERE table_schema = ? AND (is_identity = 'YES' OR column_default LIKE 'nextval(%')""",
+			"H2", """
+					SELECT table_name, column_name, identity_base FROM information_schema.columns
+					WHERE table_schema = ? AND is_identity = 'YES'""");
+
 	private static final Pattern NOT_NULL = Pattern.compile("\\(?\"?\\w+\"? IS NOT NULL\\)?");
 
 	private static final Set<String> NO = Set.of("false", "f", "0");
@@ -79,7 +91,10 @@ final class ForeignSchema {
 
 	private final @Nullable String schema;
 
-	ForeignSchema(Connection connection) throws SQLException {
+	private final boolean keepsHistory;
+
+	ForeignSchema(Connection connection, boolean keepsHistory) throws SQLException {
+		this.keepsHistory = keepsHistory;
 		this.connection = connection;
 		this.metaData = connection.getMetaData();
 		this.catalog = connection.getCatalog();
@@ -120,7 +135,7 @@ final class ForeignSchema {
 		String[] types = { "TABLE", "BASE TABLE", "PARTITIONED TABLE" };
 		for (String[] table : rows(this.metaData.getTables(this.catalog, this.schema, "%", types), "TABLE_NAME")) {
 			String name = table[0];
-			if (!name.equalsIgnoreCase(HISTORY)) {
+			if (this.keepsHistory || !name.equalsIgnoreCase(HISTORY)) {
 				tables.add(new ForeignTable(name, columns(name), primaryKey(name), foreignKeys(name)));
 			}
 		}
@@ -191,6 +206,7 @@ final class ForeignSchema {
 			table.foreignKeys()
 				.forEach((key) -> statements.add("ALTER TABLE " + ForeignTable.quote(table.name()) + " ADD " + key));
 		}
+		statements.addAll(counters(tables));
 		for (String[] check : query(CHECKS)) {
 			if (!NOT_NULL.matcher(check[2]).matches()) {
 				statements.add("ALTER TABLE " + ForeignTable.quote(check[0]) + " ADD CONSTRAINT "
@@ -199,6 +215,23 @@ final class ForeignSchema {
 		}
 		if (isPostgreSql()) {
 			query(TRIGGERS).forEach((row) -> statements.add(row[0]));
+		}
+		return statements;
+	}
+
+	/**
+	 * Return the statements that keep the IDs of deleted rows from being used again.
+	 */
+	private List<String> counters(List<ForeignTable> tables) throws SQLException {
+		String sql = COUNTERS.get(this.metaData.getDatabaseProductName());
+		List<String> statements = new ArrayList<>();
+		for (String[] counter : (sql != null) ? query(sql) : List.<String[]>of()) {
+			boolean isKey = tables.stream()
+				.anyMatch((table) -> table.name().equals(counter[0]) && table.primaryKey().equals(List.of(counter[1])));
+			if (isKey && counter[2] != null && Long.parseLong(counter[2]) > 1) {
+				statements.add("ALTER TABLE " + ForeignTable.quote(counter[0]) + " ALTER COLUMN "
+						+ ForeignTable.quote(counter[1]) + " RESTART WITH " + counter[2]);
+			}
 		}
 		return statements;
 	}

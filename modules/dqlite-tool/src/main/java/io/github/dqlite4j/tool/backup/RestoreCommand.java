@@ -24,9 +24,8 @@ import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.Output;
 import io.github.dqlite4j.tool.cli.Progress;
-import io.github.dqlite4j.tool.cli.ScriptFile;
 import io.github.dqlite4j.tool.cli.TemporaryDirectory;
-import io.github.dqlite4j.tool.sql.Dump;
+import io.github.dqlite4j.tool.cli.internal.ScriptFile;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,6 +66,10 @@ public final class RestoreCommand implements Callable<Integer> {
 
 	@Option(names = "--encoding", paramLabel = "NAME", description = ScriptFile.ENCODING)
 	private @Nullable Charset encoding;
+
+	@Option(names = "--keep-history",
+			description = "Also copy the table flyway_schema_history of the other database, to go on with the same scripts.")
+	private boolean keepsHistory;
 
 	@Option(names = "--force", description = "Delete everything in the database first, with its branches and tags.")
 	private boolean force;
@@ -127,7 +130,8 @@ public final class RestoreCommand implements Callable<Integer> {
 				return List.of();
 			}
 			try (ForeignDatabase database = ForeignDatabase.open(this.source, this.driver)) {
-				return DatabaseConversion.run(new ForeignSchema(database.connection()), connection, progress);
+				return DatabaseConversion.run(new ForeignSchema(database.connection(), this.keepsHistory), connection,
+						progress);
 			}
 		}
 		finally {

@@ -29,8 +29,8 @@ import io.github.dqlite4j.tool.cli.ClusterOptions;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.Output;
-import io.github.dqlite4j.tool.cli.ScriptFile;
 import io.github.dqlite4j.tool.cli.TemporaryDirectory;
+import io.github.dqlite4j.tool.cli.internal.ScriptFile;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
 import picocli.CommandLine.Command;
@@ -175,8 +175,7 @@ public final class CheckCommand implements Callable<Integer> {
 		try (TemporaryDirectory data = TemporaryDirectory.create();
 				DevelopmentNode node = DevelopmentNode.start(data.path());
 				Connection connection = connect(node)) {
-			connection.setSchema(this.schema);
-			ScriptCheck check = new ScriptCheck(connection);
+			ScriptCheck check = new ScriptCheck(connection, this.schema);
 			for (Path script : scripts) {
 				check.run(script.toString(), read(script));
 			}

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.script.Copy;
+import io.github.dqlite4j.jdbc.internal.script.CreateSchema;
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter.Part;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -67,8 +68,24 @@ final class ScriptCheck {
 	 */
 	private final Map<String, @Nullable Place> missingParents = new LinkedHashMap<>();
 
-	ScriptCheck(Connection connection) {
+	private boolean hasSchema;
+
+	/**
+	 * Create a check.
+	 * @param connection an empty database
+	 * @param schema the name of its schema, or {@code null} for the first that a script
+	 * creates
+	 */
+	ScriptCheck(Connection connection, @Nullable String schema) throws SQLException {
 		this.connection = connection;
+		useSchema(schema);
+	}
+
+	private void useSchema(@Nullable String schema) throws SQLException {
+		if (schema != null && !this.hasSchema && !schema.equalsIgnoreCase("public")) {
+			this.connection.setSchema(schema);
+			this.hasSchema = true;
+		}
 	}
 
 	/**
@@ -120,6 +137,7 @@ final class ScriptCheck {
 		if (statement == null || IGNORED.contains(statement.kind())) {
 			return;
 		}
+		useSchema(CreateSchema.nameIn(sql));
 		List<String> words = statement.words();
 		boolean creates = words.indexOf("CREATE") == 0;
 		SQLException failure = attempt(sql, true);

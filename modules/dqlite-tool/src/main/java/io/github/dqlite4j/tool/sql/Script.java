@@ -11,7 +11,7 @@ import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter.Part;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.FailureReporter;
-import io.github.dqlite4j.tool.cli.ScriptFile;
+import io.github.dqlite4j.tool.cli.internal.ScriptFile;
 
 /**
  * Runs the statements and commands of a script. Stops at the first error unless told to

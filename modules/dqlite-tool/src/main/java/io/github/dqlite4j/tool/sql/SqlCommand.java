@@ -3,6 +3,7 @@ package io.github.dqlite4j.tool.sql;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringReader;
+import java.io.Writer;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.Interaction;
 import io.github.dqlite4j.tool.cli.Output;
 import io.github.dqlite4j.tool.cli.Progress;
-import io.github.dqlite4j.tool.cli.ScriptFile;
+import io.github.dqlite4j.tool.cli.internal.ScriptFile;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jspecify.annotations.Nullable;
@@ -92,6 +93,25 @@ public final class SqlCommand implements Callable<Integer> {
 				connection.commit();
 			}
 			return status;
+		}
+		catch (ScriptFailure ex) {
+			throw new CommandFailure(ex.status(), String.valueOf(ex.getMessage()), ex.getCause());
+		}
+	}
+
+	/**
+	 * Run a script without printing its results.
+	 * @throws CommandFailure at the first error, with its line
+	 */
+	public static void runQuietly(Path file, @Nullable Charset encoding, Connection connection, Progress progress)
+			throws IOException {
+		SqlSettings settings = new SqlSettings();
+		settings.encoding(encoding);
+		PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+		SqlRunner runner = new SqlRunner(connection, settings, nowhere, false);
+		runner.progress(progress);
+		try {
+			new Script(runner, false, nowhere).run(file);
 		}
 		catch (ScriptFailure ex) {
 			throw new CommandFailure(ex.status(), String.valueOf(ex.getMessage()), ex.getCause());

@@ -14,12 +14,13 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.jdbc.internal.script.Copy;
+import io.github.dqlite4j.jdbc.internal.script.CreateSchema;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.Progress;
-import io.github.dqlite4j.tool.cli.StandardStreams;
+import io.github.dqlite4j.tool.cli.internal.StandardStreams;
 
 /**
  * Runs statements and prints their results.
@@ -33,6 +34,8 @@ final class SqlRunner {
 	private final PrintWriter out;
 
 	private final boolean talkative;
+
+	private boolean hasSchema;
 
 	private Progress progress = new Progress(new PrintWriter(Writer.nullWriter()), true);
 
@@ -99,6 +102,11 @@ final class SqlRunner {
 						(System.nanoTime() - start) / (double) TimeUnit.MILLISECONDS.toNanos(1));
 			}
 			this.out.flush();
+		}
+		String schema = this.hasSchema ? null : CreateSchema.nameIn(sql);
+		if (schema != null) {
+			this.connection.setSchema(schema);
+			this.hasSchema = true;
 		}
 		if (this.out.checkError()) {
 			throw new CommandFailure("The script is stopped, because " + StandardStreams.OUTPUT_FAILED);

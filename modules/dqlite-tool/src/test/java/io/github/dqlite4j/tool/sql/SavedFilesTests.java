@@ -90,6 +90,12 @@ class SavedFilesTests {
 	}
 
 	@Test
+	void schemaOfAScriptMeansThisDatabase() {
+		assertThat(run("schema", "-c", "create schema shop; create table shop.t (a); select a from t").ok().out())
+			.isEqualTo("a\n");
+	}
+
+	@Test
 	void singleTransactionChangesAllOrNothing() {
 		run("single", "-1", "-c", "begin; create table t (a); commit;\ndo $$ begin\nend $$;").failed(ExitStatus.FAILED,
 				"line 2");

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.StringJoiner;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.text.Strings;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import io.github.dqlite4j.jdbc.sql.Strings;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.tool.cli;
+package io.github.dqlite4j.tool.cli.internal;
 
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
+import io.github.dqlite4j.tool.cli.Progress;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.sql;
+package io.github.dqlite4j.jdbc.internal.text;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -19,7 +19,7 @@ public final class Strings {
 	/**
 	 * Return whether the text of a literal has one of these forms.
 	 */
-	static boolean isForeign(String literal) {
+	public static boolean isForeign(String literal) {
 		return "$EeNn".indexOf(literal.charAt(0)) >= 0;
 	}
 
@@ -27,7 +27,7 @@ public final class Strings {
 	 * Return the value of a literal that has one of these forms.
 	 * @return the value; {@code null} if the literal is cut off or has an invalid escape
 	 */
-	static @Nullable String value(String literal) {
+	public static @Nullable String value(String literal) {
 		boolean dollars = literal.charAt(0) == '$';
 		int start = dollars ? literal.indexOf('$', 1) + 1 : 2;
 		int end = literal.length() - (dollars ? start : 1);

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.tool.cli;
+package io.github.dqlite4j.tool.cli.internal;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
+import io.github.dqlite4j.tool.cli.ExitStatus;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionStrategy;
 import picocli.CommandLine.ParameterException;

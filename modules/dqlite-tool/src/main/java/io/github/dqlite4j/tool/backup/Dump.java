@@ -1,28 +1,28 @@
-package io.github.dqlite4j.tool.sql;
+package io.github.dqlite4j.tool.backup;
 
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.Writer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.Progress;
-import io.github.dqlite4j.tool.cli.ScriptFile;
+import io.github.dqlite4j.tool.cli.internal.ScriptFile;
+import io.github.dqlite4j.tool.sql.SqlCommand;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A script that creates and fills a whole database.
  */
-public final class Dump {
+final class Dump {
 
 	private static final Pattern BEGINNING = Pattern.compile("(ï»¿|ÿþ|þÿ)?\0?-\0?-|PGDMP");
 
@@ -34,7 +34,7 @@ public final class Dump {
 	/**
 	 * Return whether a file is meant as a script, and not as a SQLite database.
 	 */
-	public static boolean isOne(Path file) throws IOException {
+	static boolean isOne(Path file) throws IOException {
 		if (!Files.isRegularFile(file)) {
 			return false;
 		}
@@ -49,22 +49,19 @@ public final class Dump {
 	 * Run a dump in an empty database, without printing its results.
 	 * @throws CommandFailure at the first error, with its line
 	 */
-	public static void load(Path file, @Nullable Charset encoding, Connection connection, Progress progress)
+	static void load(Path file, @Nullable Charset encoding, Connection connection, Progress progress)
 			throws IOException, SQLException {
 		requireComplete(file, encoding);
-		SqlSettings settings = new SqlSettings();
-		settings.encoding(encoding);
-		PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
-		SqlRunner runner = new SqlRunner(connection, settings, nowhere, false);
-		runner.progress(progress);
 		try {
-			new Script(runner, false, nowhere).run(file);
+			SqlCommand.runQuietly(file, encoding, connection, progress);
 		}
-		catch (ScriptFailure ex) {
+		catch (CommandFailure ex) {
 			throw new CommandFailure(ex.status(), "Nothing was restored: " + ex.getMessage(), ex.getCause());
 		}
-		if (runner.names().isEmpty()) {
-			throw new CommandFailure("Nothing was restored: " + file + " creates no table");
+		try (Statement statement = connection.createStatement()) {
+			if (!statement.executeQuery("SELECT 1 FROM sqlite_schema").next()) {
+				throw new CommandFailure("Nothing was restored: " + file + " creates no table");
+			}
 		}
 	}
 
