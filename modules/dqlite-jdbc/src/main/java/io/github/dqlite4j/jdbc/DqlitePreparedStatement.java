@@ -145,7 +145,7 @@ public class DqlitePreparedStatement extends DqliteStatement implements Prepared
 		Deadline deadline = deadline();
 		if (connection().locked(() -> connection().hookFor(this.statement.get(0)) != null)) {
 			return runBatch(executions.size(), deadline,
-					() -> HookedStatements.runEach(this, this.statement, executions));
+					() -> HookedStatements.runEach(this, this.statement, executions, batchKeys));
 		}
 		PreparedBatch prepared = new PreparedBatch(connection(), this.statement.get(0), batchKeys);
 		return runBatch(executions.size(), deadline, () -> prepared.translateAndRun(executions, deadline));

@@ -17,10 +17,10 @@ import io.github.dqlite4j.client.net.NodeAddress;
 
 /**
  * Parses and formats {@code
- * jdbc:dqlite://host[:port][,host[:port]]…/database[?key=value[&…]]}. Unknown, repeated
- * and malformed options are errors. Values are percent-encoded; {@code &}, {@code #} and
- * {@code %} must be encoded. The letter case of keys does not matter. Trailing separators
- * are ignored, and so are spaces around all parts but passwords.
+ * jdbc:dqlite://host[:port][,host[:port]]…/database[/branch][?key=value[&…]]}. Unknown,
+ * repeated and malformed options are errors. Values are percent-encoded; {@code &},
+ * {@code #} and {@code %} must be encoded. The letter case of keys does not matter.
+ * Trailing separators are ignored, and so are spaces around all parts but passwords.
  */
 public final class DqliteUrl {
 
@@ -114,8 +114,13 @@ public final class DqliteUrl {
 		}
 		ConnectionOptions.Builder builder = ConnectionOptions.builder();
 		builder.nodes(parseNodes(location.substring(0, slash)));
-		builder.database(database);
+		String[] path = database.split("/(?=[^/])", 2);
+		builder.database(path[0].strip());
 		Set<OptionKey> keys = setOptions(builder, query);
+		if (path.length > 1) {
+			addOnce(keys, OptionKey.BRANCH);
+			builder.set(OptionKey.BRANCH, decode("the branch", path[1].strip()));
+		}
 		setProperties(builder, properties, keys);
 		ConnectionOptions options = builder.build();
 		if (options.database().isReserved()) {

@@ -81,12 +81,12 @@ final class HookedStatements {
 	/**
 	 * Run the executions of a prepared batch one by one.
 	 */
-	static long[] runEach(DqliteStatement owner, List<SqlStatement> statement, List<@Nullable Object[]> executions)
-			throws SQLException {
+	static long[] runEach(DqliteStatement owner, List<SqlStatement> statement, List<@Nullable Object[]> executions,
+			GeneratedKeys keys) throws SQLException {
 		long[] counts = new long[executions.size()];
 		for (int i = 0; i < counts.length; i++) {
 			try {
-				owner.run(statement, executions.get(i), GeneratedKeys.none());
+				owner.run(statement, executions.get(i), keys);
 				counts[i] = owner.updateCount();
 			}
 			catch (SQLException ex) {

@@ -42,6 +42,14 @@ class DqliteUrlTests {
 	}
 
 	@Test
+	void branchCanFollowTheDatabase() {
+		assertThat(DqliteUrl.parse("jdbc:dqlite://db1/shop/feature/gr%C3%BCn/?busyTimeout=1s"))
+			.isEqualTo(DqliteUrl.parse("jdbc:dqlite://db1/shop?busyTimeout=1s&branch=feature/gr%C3%BCn"));
+		assertThatIllegalArgumentException().isThrownBy(() -> DqliteUrl.parse("jdbc:dqlite://db1/shop/a?branch=b"))
+			.withMessageContaining("the key branch is set twice");
+	}
+
+	@Test
 	void allKeysAreParsed() {
 		ConnectionOptions options = DqliteUrl.parse("jdbc:dqlite://db1/app?connectTimeout=1s&leaderTimeout=2s&"
 				+ "readTimeout=3s&busyTimeout=4s&statementCacheSize=5&maxMessageSize=600000&"
@@ -122,7 +130,7 @@ class DqliteUrlTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { ":memory:", "file:x", "a/b", "../app", "app%20x", "my app" })
+	@ValueSource(strings = { ":memory:", "file:x", "..", "app%20x", "my app" })
 	void invalidDatabaseNameIsRejected(String database) {
 		assertThatIllegalArgumentException().isThrownBy(() -> DqliteUrl.parse("jdbc:dqlite://db1/" + database))
 			.withMessageContaining("the database name '" + database + "' is not valid");

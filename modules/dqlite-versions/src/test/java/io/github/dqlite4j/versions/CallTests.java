@@ -123,6 +123,8 @@ class CallTests {
 		shop.run("UPDATE t SET a = 8", "CALL dolt_checkout('HEAD', '--', 't')");
 		assertThat(shop.rows()).containsExactly("1 7 f", "2 7 f");
 		assertThat(shop.query("SELECT 1 + 1 FROM dual")).containsExactly("2");
+		shop.run("CREATE SEQUENCE s");
+		assertThat(shop.query("SELECT nextval('s') FROM dual")).containsExactly("1");
 		shop.run("CREATE TABLE dual (x)");
 		assertThat(shop.query("SELECT 1 FROM dual")).isEmpty();
 	}

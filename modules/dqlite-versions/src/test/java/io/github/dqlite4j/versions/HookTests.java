@@ -73,6 +73,22 @@ class HookTests {
 	}
 
 	@Test
+	void mergeBeginsNoTransactionOfTheApplication() throws SQLException {
+		Shop shop = Shop.create(node);
+		shop.main().setAutoCommit(false);
+		for (int level : List.of(Connection.TRANSACTION_REPEATABLE_READ, Connection.TRANSACTION_SERIALIZABLE)) {
+			shop.main().setTransactionIsolation(level);
+			shop.commitOnBranch("UPDATE t SET a = " + level);
+			shop.run("CALL dolt_merge(lower('F'))");
+			assertThat(shop.query("SELECT DISTINCT a FROM t")).containsExactly("" + level);
+			shop.main().commit();
+			shop.versions().reset("HEAD~1");
+			assertThat(shop.query("SELECT a FROM t")).containsExactly("1", "2");
+			shop.main().commit();
+		}
+	}
+
+	@Test
 	void callableStatementSaysWhatItLacks() throws SQLException {
 		try (CallableStatement call = node.connect().prepareCall("{ call dolt_hashof(?) }")) {
 			assertThatExceptionOfType(SQLFeatureNotSupportedException.class)

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import static io.github.dqlite4j.versions.TestNode.query;
 import static io.github.dqlite4j.versions.TestNode.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for the examples in Dolt's documentation, with the same SQL.
@@ -112,6 +113,114 @@ class WalkthroughTests {
 						select to_first_name, from_first_name from dolt_diff_employees where (from_id=0 or to_id=0)
 						and (to_first_name <> from_first_name or from_first_name is null) order by to_commit_date desc limit 2"""))
 			.containsExactly("Timothy Tim", "Timothy Tim");
+	}
+
+	/**
+	 * The statements of the article on SQLAlchemy, which has the branch in its URLs and
+	 * no auto-commit.
+	 */
+	@Test
+	void articleOnSqlAlchemyRunsTwice() throws SQLException {
+		for (int round = 0; round < 2; round++) {
+			Connection main = node.connect("/main");
+			main.setAutoCommit(false);
+			String first = query(main, "SELECT dolt_log.commit_hash FROM dolt_log ORDER BY dolt_log.date ASC LIMIT 1")
+				.get(0);
+			work(main, "CALL DOLT_RESET('--hard', '" + first + "')");
+			for (String name : query(main,
+					"SELECT dolt_branches.name FROM dolt_branches WHERE dolt_branches.name != 'main'")) {
+				work(main, "CALL DOLT_BRANCH('-D', '" + name + "')");
+			}
+			createEmployees(main);
+			changeEmployeesOnBranches(main);
+			assertThat(query(main, "CALL DOLT_MERGE('modify_data')").get(0)).endsWith(" 1 0 merge successful");
+			assertThat(query(main, "CALL DOLT_MERGE('modify_schema')").get(0)).endsWith(" 0 0 merge successful");
+			assertThat(query(main,
+					"""
+							SELECT teams.name, first_name, start_date FROM employees
+							JOIN employees_teams ON employees.id = employee_id JOIN teams ON teams.id = team_id ORDER BY 1, employees.id"""))
+				.containsExactly("Engineering Timothy 2018-08-06", "Engineering Brian 2018-08-06",
+						"Engineering Aaron 2018-08-06", "Engineering Daylon null", "Sales Brian 2021-04-19");
+		}
+	}
+
+	private static void work(Connection connection, String... statements) throws SQLException {
+		run(connection, statements);
+		connection.commit();
+	}
+
+	private static void commit(Connection connection, String author, String message) throws SQLException {
+		work(connection, "CALL DOLT_ADD('-A')",
+				"CALL DOLT_COMMIT('--skip-empty', '--author', '" + author + "', '-m', '" + message + "')");
+	}
+
+	private void createEmployees(Connection main) throws SQLException {
+		work(main,
+				"CREATE TABLE employees (id INTEGER NOT NULL, last_name VARCHAR(255), first_name VARCHAR(255), PRIMARY KEY (id))",
+				"CREATE TABLE teams (id INTEGER NOT NULL, name VARCHAR(255), PRIMARY KEY (id))", """
+						CREATE TABLE employees_teams (employee_id INTEGER NOT NULL, team_id INTEGER NOT NULL,
+						PRIMARY KEY (employee_id, team_id), FOREIGN KEY(employee_id) REFERENCES employees (id),
+						FOREIGN KEY(team_id) REFERENCES teams (id))""");
+		assertThat(query(main, "show tables")).containsExactly("employees", "employees_teams", "teams");
+		commit(main, "Tim <tim@example.com>", "Created tables");
+		work(main, """
+				INSERT INTO employees VALUES (0, 'Sehn', 'Tim'), (1, 'Hendriks', 'Brian'), (2, 'Son', 'Aaron'),
+				(3, 'Fitzgerald', 'Brian')""", "INSERT INTO teams VALUES (0, 'Engineering'), (1, 'Sales')",
+				"INSERT INTO employees_teams VALUES (0, 0), (1, 0), (2, 0), (0, 1), (3, 1)");
+		assertThat(query(main, "SELECT * FROM dolt_diff_employees WHERE dolt_diff_employees.to_commit = 'WORKING'"))
+			.hasSize(4);
+		commit(main, "Aaron <aaron@example.com>", "Inserted data into tables");
+		work(main, "DROP TABLE employees_teams");
+		assertThat(query(main, "SELECT table_name, status FROM dolt_status"))
+			.containsExactly("employees_teams deleted");
+		assertThat(query(main, "show tables")).containsExactly("employees", "teams");
+		work(main, "CALL DOLT_RESET('--hard')");
+		assertThat(query(main, "show tables")).hasSize(3);
+	}
+
+	private void changeEmployeesOnBranches(Connection main) throws SQLException {
+		work(main, "CALL DOLT_BRANCH('modify_data')", "CALL DOLT_BRANCH('modify_schema')");
+		Connection data = node.connect("/modify_data");
+		data.setAutoCommit(false);
+		assertThat(query(data, "select active_branch()")).containsExactly("modify_data");
+		work(data, "UPDATE employees SET first_name = 'Timothy' WHERE employees.first_name = 'Tim'",
+				"INSERT INTO employees VALUES (4, 'Wilkins', 'Daylon')", "INSERT INTO employees_teams VALUES (4, 0)",
+				"DELETE FROM employees_teams WHERE employee_id = 0 AND team_id = 1");
+		commit(data, "Brian <brian@example.com>", "Modified data on branch");
+		Connection schema = node.connect("/modify_schema");
+		schema.setAutoCommit(false);
+		work(schema, "alter table employees add column start_date date");
+		work(schema, "UPDATE employees SET start_date = '2018-08-06' WHERE id < 3",
+				"UPDATE employees SET start_date = '2021-04-19' WHERE last_name = 'Fitzgerald'");
+		assertThat(query(schema, "SELECT table_name, status FROM dolt_status")).containsExactly("employees modified");
+		assertThat(query(schema,
+				"SELECT from_start_date, to_start_date FROM dolt_diff_employees WHERE to_commit = 'WORKING'"))
+			.containsExactlyInAnyOrder("null 2018-08-06", "null 2018-08-06", "null 2018-08-06", "null 2021-04-19");
+		commit(schema, "Tim <tim@example.com>", "Modified schema on branch");
+	}
+
+	/**
+	 * The statements of the models in the article on Django.
+	 */
+	@Test
+	void articleOnDjangoRuns() throws SQLException {
+		Connection connection = node.connect();
+		String commit = "SELECT dolt_commit('--all', '--force', '--message', '%s', '--author', 'Andy <a@example.com>') "
+				+ "FROM dual;";
+		run(connection, "CREATE TABLE person (id char(32) NOT NULL PRIMARY KEY, first_name text, last_name text)",
+				"INSERT INTO person VALUES ('1', 'Andy', 'A')", "SELECT dolt_add('.') FROM dual;",
+				commit.formatted("A person"),
+				"INSERT INTO dolt_branches (name,hash) VALUES ('feature',hashof('main'));",
+				"SELECT dolt_checkout('feature') FROM dual;", "UPDATE person SET first_name = 'Andrew'",
+				commit.formatted("First name"));
+		assertThat(query(connection, "SELECT name FROM dolt_branches WHERE name = active_branch();"))
+			.containsExactly("feature");
+		run(connection, "SELECT dolt_checkout(\"main\") FROM dual;", "UPDATE person SET last_name = 'Arthur'",
+				commit.formatted("Last name"), "SELECT dolt_merge('feature') FROM dual;");
+		assertThat(query(connection, "SELECT active_branch() FROM dual;")).containsExactly("main");
+		assertThat(query(connection, "SELECT first_name, last_name FROM person")).containsExactly("Andrew Arthur");
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run(connection, commit.formatted("merged")))
+			.withMessageStartingWith("Nothing to commit");
 	}
 
 	@Test

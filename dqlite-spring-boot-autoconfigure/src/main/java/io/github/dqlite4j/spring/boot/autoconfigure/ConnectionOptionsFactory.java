@@ -29,7 +29,7 @@ final class ConnectionOptionsFactory {
 
 	private static final Pattern WITHOUT_SSL = Pattern.compile("(?i)[?&]\\s*ssl\\s*=\\s*false");
 
-	private static final Pattern BRANCH = Pattern.compile("(?i)[?&]\\s*branch\\s*=");
+	private static final Pattern BRANCH = Pattern.compile("(?i)[?&]\\s*branch\\s*=|^[^?/]*//[^?/]*/[^?/]+/\\s*[^?\\s]");
 
 	private final DqliteProperties properties;
 

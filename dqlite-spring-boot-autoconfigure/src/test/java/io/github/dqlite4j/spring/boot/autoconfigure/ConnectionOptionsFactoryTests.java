@@ -124,6 +124,8 @@ class ConnectionOptionsFactoryTests {
 		this.properties.getVersions().setEnabled(true);
 		assertThat(forCluster(URL).dataVersion()).isEqualTo(new DataVersion("main", null));
 		assertThat(forCluster(URL + "?branch=rehearsal").dataVersion()).isEqualTo(new DataVersion("rehearsal", null));
+		assertThat(forCluster(URL + "/rehearsal").dataVersion()).isEqualTo(new DataVersion("rehearsal", null));
+		assertThat(forCluster(URL + "/").dataVersion()).isEqualTo(new DataVersion("main", null));
 	}
 
 	@Test

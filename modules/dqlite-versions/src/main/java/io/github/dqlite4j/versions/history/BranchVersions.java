@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.client.DataVersion;
 import io.github.dqlite4j.jdbc.ConnectionExtension.Databases;
+import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Branch;
 import io.github.dqlite4j.versions.Commit;
@@ -118,6 +119,17 @@ public final class BranchVersions implements Versions {
 		return new BranchList(present(), this.branch, all);
 	}
 
+	private <T> T apart(Database.Work<T> work) throws SQLException {
+		return new Database(this.connection).withoutBeginning(work);
+	}
+
+	private void runApart(Action action) throws SQLException {
+		apart(() -> {
+			action.run();
+			return true;
+		});
+	}
+
 	private BranchChanges changes() throws SQLException {
 		return new BranchChanges(changeableBranches(), this.branch);
 	}
@@ -143,12 +155,14 @@ public final class BranchVersions implements Versions {
 	 * @throws SQLException if it fails
 	 */
 	public Repository present() throws SQLException {
-		if (this.connection.isReadOnly() && !this.initialized) {
-			// another connection creates the tables before a transaction begins here
+		Database database = new Database(this.connection);
+		if (!this.initialized && (this.connection.isReadOnly() || this.branch.equals(MAIN)
+				&& !this.connection.getAutoCommit() && database.transaction() != TransactionState.WRITING)) {
+			// another connection creates the tables, so that a reader stays one
 			this.branches.read(this.branch, (repository) -> repository.log().head());
 			this.initialized = true;
 		}
-		return Repository.open(new Database(this.connection));
+		return Repository.open(database);
 	}
 
 	/**
@@ -410,12 +424,12 @@ public final class BranchVersions implements Versions {
 
 	@Override
 	public void reset(String ref) throws SQLException {
-		changes().reset(resolve(ref).hash());
+		runApart(() -> changes().reset(resolve(ref).hash()));
 	}
 
 	@Override
 	public void resetSoft(String ref) throws SQLException {
-		changes().resetSoft(resolve(ref).hash());
+		runApart(() -> changes().resetSoft(resolve(ref).hash()));
 	}
 
 	@Override
@@ -425,7 +439,7 @@ public final class BranchVersions implements Versions {
 
 	@Override
 	public Commit revert(Author author, String ref, @Nullable ConflictResolver resolver) throws SQLException {
-		return merges().apply(Operation.REVERT, List.of(ref), author, resolver, false);
+		return apart(() -> merges().apply(Operation.REVERT, List.of(ref), author, resolver, false));
 	}
 
 	@Override
@@ -436,7 +450,7 @@ public final class BranchVersions implements Versions {
 	@Override
 	public Commit cherryPick(@Nullable Author author, String ref, @Nullable ConflictResolver resolver)
 			throws SQLException {
-		return merges().apply(Operation.CHERRY_PICK, List.of(ref), author, resolver, false);
+		return apart(() -> merges().apply(Operation.CHERRY_PICK, List.of(ref), author, resolver, false));
 	}
 
 	@Override
@@ -460,22 +474,22 @@ public final class BranchVersions implements Versions {
 
 	@Override
 	public MergeResult merge(String other, MergeOptions options) throws SQLException {
-		return merges().merge(other, options, false);
+		return apart(() -> merges().merge(other, options, false));
 	}
 
 	@Override
 	public MergePreview previewMerge(String ref) throws SQLException {
-		return new Merges(present(), new BranchChanges(this.branches, this.branch), user()).preview(ref);
+		return apart(() -> new Merges(present(), new BranchChanges(this.branches, this.branch), user()).preview(ref));
 	}
 
 	@Override
 	public Commit continueMerge(Author author) throws SQLException {
-		return merges().proceed(null, author);
+		return apart(() -> merges().proceed(null, author));
 	}
 
 	@Override
 	public void abortMerge() throws SQLException {
-		merges().abort();
+		runApart(() -> merges().abort());
 	}
 
 	/**
@@ -514,12 +528,12 @@ public final class BranchVersions implements Versions {
 
 	@Override
 	public void createBranch(String name, String ref) throws SQLException {
-		branchList().create(Map.of(name, ref));
+		runApart(() -> branchList().create(Map.of(name, ref)));
 	}
 
 	@Override
 	public void deleteBranch(String name) throws SQLException {
-		branchList().delete(List.of(name), true);
+		runApart(() -> branchList().delete(List.of(name), true));
 	}
 
 	/**
@@ -566,6 +580,16 @@ public final class BranchVersions implements Versions {
 		 * @throws SQLException if there is no such version
 		 */
 		Connection connect(DataVersion version) throws SQLException;
+
+	}
+
+	/**
+	 * An operation without a result.
+	 */
+	@FunctionalInterface
+	private interface Action {
+
+		void run() throws SQLException;
 
 	}
 

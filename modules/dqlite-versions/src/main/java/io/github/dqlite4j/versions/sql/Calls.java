@@ -91,13 +91,14 @@ record Calls(List<Call> calls, @Nullable SqlText condition, Rewriter rewriter) {
 		}
 		List<String> labels = new ArrayList<>();
 		this.calls.forEach((call) -> labels.add(String.valueOf(call.label())));
-		if (this.condition != null && this.rewriter.rows("SELECT 1 WHERE " + this.condition.sql()).isEmpty()) {
+		if (this.condition != null && !holds(this.condition)) {
 			execution.returnRows(labels, List.of());
 			return;
 		}
 		List<List<@Nullable String>> arguments = new ArrayList<>();
 		for (Call call : this.calls) {
-			arguments.add(this.rewriter.arguments(call.name(), call.arguments()));
+			arguments
+				.add(this.rewriter.connection().apart(() -> this.rewriter.arguments(call.name(), call.arguments())));
 		}
 		List<@Nullable Object> values = new ArrayList<>();
 		if (this.calls.get(0).label() == null) {
@@ -114,6 +115,11 @@ record Calls(List<Call> calls, @Nullable SqlText condition, Rewriter rewriter) {
 			}
 		}
 		execution.returnRows(labels, List.of(values));
+	}
+
+	private boolean holds(SqlText expression) throws SQLException {
+		return this.rewriter.connection()
+			.apart(() -> !this.rewriter.rows("SELECT 1 WHERE " + expression.sql()).isEmpty());
 	}
 
 	private static SQLException afterOthers(SQLException failure, List<Call> done) {

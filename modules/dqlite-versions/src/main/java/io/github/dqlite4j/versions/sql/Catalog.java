@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
-import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.metadata.CatalogQuery;
@@ -34,12 +33,7 @@ record Catalog(VersionedConnection connection) {
 
 	CatalogAdditions additions(@Nullable String tablePattern) throws SQLException {
 		if (tablePattern != null && tablePattern.toLowerCase(Locale.ROOT).startsWith("dolt")) {
-			boolean outside = this.connection.transaction() == TransactionState.NONE;
-			this.connection.versions().prepare();
-			if (outside && this.connection.transaction() != TransactionState.NONE) {
-				// metadata begins no transaction
-				this.connection.connection().commit();
-			}
+			this.connection.apart(this.connection.versions()::present);
 		}
 		return new CatalogAdditions(SystemTables.VIEWS, SYSTEM_OBJECTS);
 	}

@@ -7,6 +7,7 @@ import java.util.Map;
 
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.versions.history.TableChange;
 
 /**
@@ -45,7 +46,7 @@ final class Interpreter {
 		Boolean concerned = this.known.get(statement.sql());
 		if (concerned == null) {
 			concerned = returnsRows(statement) || begins(statement, "VACUUM") || TableChanges.concern(statement)
-					|| Rewriter.concerns(statement.sql());
+					|| statement.kind() != StatementKind.SEQUENCE_QUERY && Rewriter.concerns(statement.sql());
 			if (this.known.size() == MAX_CACHED) {
 				this.known.clear();
 			}

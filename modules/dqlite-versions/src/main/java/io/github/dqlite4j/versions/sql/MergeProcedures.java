@@ -11,7 +11,11 @@ import io.github.dqlite4j.versions.ConflictResolver;
 import io.github.dqlite4j.versions.MergeOptions;
 import io.github.dqlite4j.versions.MergeResult;
 import io.github.dqlite4j.versions.internal.branches.Merges;
+import io.github.dqlite4j.versions.internal.merging.PendingMerge;
 import io.github.dqlite4j.versions.internal.merging.PendingMerge.Operation;
+import io.github.dqlite4j.versions.internal.storage.Database;
+import io.github.dqlite4j.versions.internal.storage.Draft;
+import io.github.dqlite4j.versions.internal.storage.Staging;
 
 /**
  * The procedures that can have conflicts, and the one that resolves them.
@@ -82,6 +86,15 @@ record MergeProcedures(VersionedConnection connection) {
 		arguments.atMost(0);
 		return (merges().pending() == null && hasJustResolved()) ? this.connection.versions().resolve("HEAD")
 				: merges().proceed(operation, arguments.author());
+	}
+
+	/**
+	 * Complete a pending merge with a commit. If its rows are there already, that is a
+	 * part of the transaction.
+	 */
+	Commit commit(PendingMerge merge, Staging staging, Draft draft) throws SQLException {
+		Database.Work<Commit> commit = () -> merges().commit(merge, staging, draft);
+		return merge.isApplied() ? commit.run() : this.connection.apart(commit);
 	}
 
 	Map<String, @Nullable Object> resolve(Arguments arguments) throws SQLException {

@@ -37,19 +37,18 @@ final class Procedures {
 			"dolt_merge", "dolt_conflicts_resolve", "dolt_clean", "dolt_reset", "dolt_revert", "dolt_cherry_pick",
 			"dolt_gc", "dolt_tag");
 
+	/**
+	 * The procedures that are a part of the application's transaction.
+	 */
+	private static final Set<String> TRANSACTIONAL = Set.of("dolt_add", "dolt_commit", "dolt_clean", "dolt_gc");
+
 	private final VersionedConnection connection;
 
 	private final MergeProcedures merges;
 
-	/**
-	 * Whether the application had a transaction before the statement.
-	 */
-	private final boolean inTransaction;
-
-	Procedures(VersionedConnection connection) throws SQLException {
+	Procedures(VersionedConnection connection) {
 		this.connection = connection;
 		this.merges = new MergeProcedures(connection);
-		this.inTransaction = connection.transaction() != TransactionState.NONE;
 	}
 
 	static boolean exists(String name) {
@@ -81,6 +80,12 @@ final class Procedures {
 		if (!changes(name)) {
 			return row(name, arguments.contains(null) ? null : function(name, Arguments.parse(name, arguments)));
 		}
+		boolean unstages = name.equals("dolt_reset") && !arguments.contains("--hard") && !arguments.contains("--soft");
+		return (unstages || TRANSACTIONAL.contains(name)) ? run(name, arguments)
+				: this.connection.apart(() -> run(name, arguments));
+	}
+
+	private Map<String, @Nullable Object> run(String name, List<@Nullable String> arguments) throws SQLException {
 		return switch (name) {
 			case "dolt_add" -> add(Arguments.parse(name, arguments, "A", "all"));
 			case "dolt_commit" -> commit(Arguments.parse(name, arguments, "m=", "message=", "a", "all", "A", "ALL",
@@ -183,9 +188,9 @@ final class Procedures {
 		}
 		Staging staging = arguments.has("A", "ALL") ? Staging.ALL
 				: arguments.has("a", "all") ? Staging.KNOWN : Staging.ADDED;
-		PendingMerge merge = versions().pendingMerge();
+		PendingMerge merge = this.connection.apart(() -> Optional.ofNullable(versions().pendingMerge())).orElse(null);
 		if (merge != null && (merge.isApplied() || !arguments.has("f", "force"))) {
-			return row("hash", versions().merges().commit(merge, staging, draft).hash());
+			return row("hash", this.merges.commit(merge, staging, draft).hash());
 		}
 		if (arguments.has("allow-empty") || this.merges.hasJustResolved() && !arguments.has("skip-empty")) {
 			draft = draft.allowingEmpty();
@@ -222,16 +227,12 @@ final class Procedures {
 		}
 		arguments.atMost(2);
 		this.connection.requireCheckoutAllowed();
-		if (this.inTransaction && !name.equals(versions().branch())) {
+		if (this.connection.transaction() != TransactionState.NONE && !name.equals(versions().branch())) {
 			throw new SQLException(
 					"Can't check out '" + name + "' in an open transaction: commit or roll it back first", "25001");
 		}
 		if (arguments.has("b")) {
 			versions().createBranch(name, arguments.nameOr(1, "HEAD"));
-		}
-		if (!this.inTransaction && this.connection.transaction() != TransactionState.NONE) {
-			// it was begun by the queries for this call
-			this.connection.connection().commit();
 		}
 		this.connection.use(name);
 		return row("status", 0L, "message", "Switched to branch '" + name + "'");

@@ -3,8 +3,9 @@ package io.github.dqlite4j.versions.sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
+import io.github.dqlite4j.jdbc.internal.alter.Affected;
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.versions.history.TableChange;
@@ -17,8 +18,6 @@ import io.github.dqlite4j.versions.history.TableChange;
  */
 record TableChanges(Connection connection) {
 
-	private static final Set<String> CONSTRAINTS = Set.of("constraint", "primary", "unique", "foreign", "check", "(");
-
 	static boolean concern(SqlStatement statement) {
 		List<String> words = statement.words();
 		return words.size() > 1 && switch (words.get(0)) {
@@ -30,13 +29,14 @@ record TableChanges(Connection connection) {
 	}
 
 	void run(SqlText text, Execution execution) throws SQLException {
+		Affected affected = Affected.of(execution.statement());
 		try (TableChange change = new TableChange(this.connection)) {
-			if (text.has(0, "alter")) {
-				beforeAlter(text);
-			}
-			else if (!text.has(0, "create")) {
-				for (SqlText table : text.from(text.has(2, "if", "exists") ? 4 : 2).split()) {
-					TableChange.saveRows(this.connection, table.token(table.has(1, ".") ? 2 : 0).name());
+			for (String table : affected.tables()) {
+				if (!affected.onlyAppends() && !onlyRenames(text)) {
+					TableChange.saveRows(this.connection, table);
+				}
+				for (Map.Entry<String, String> column : affected.renamedColumns().entrySet()) {
+					TableChange.recordRename(this.connection, table, column.getKey(), column.getValue());
 				}
 			}
 			execution.proceed();
@@ -45,25 +45,14 @@ record TableChanges(Connection connection) {
 	}
 
 	/**
-	 * Save the rows of a table before its definition changes. This is not needed for a
-	 * new column or name.
+	 * Return whether a statement only gives a table or column a new name.
 	 */
-	private void beforeAlter(SqlText text) throws SQLException {
-		int name = text.has(2, "if", "exists") ? 4 : 2;
-		name += text.has(name, "only") ? 1 : 0;
-		name += text.has(name + 1, ".") ? 2 : 0;
-		String table = text.token(name).name();
-		SqlText action = text.from(name + 1);
-		boolean keepsRows = action.has(0, "add") && !action.isAny(1, CONSTRAINTS)
-				|| action.has(0, "rename") && !action.has(1, "constraint");
-		if (!keepsRows || action.split().size() > 1) {
-			TableChange.saveRows(this.connection, table);
-		}
-		int column = action.has(1, "column") ? 2 : 1;
-		if (action.has(0, "rename") && action.has(column + 1, "to")) {
-			TableChange.recordRename(this.connection, table, action.token(column).name(),
-					action.token(column + 2).name());
-		}
+	private static boolean onlyRenames(SqlText text) throws SQLException {
+		int action = text.has(2, "if", "exists") ? 5 : 3;
+		action += text.has(action - 1, "only") ? 1 : 0;
+		action += text.has(action, ".") ? 2 : 0;
+		boolean renames = text.has(0, "rename") || text.has(action, "rename") && !text.has(action + 1, "constraint");
+		return renames && text.split().size() == 1;
 	}
 
 }

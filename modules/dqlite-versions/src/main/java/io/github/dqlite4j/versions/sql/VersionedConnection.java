@@ -19,6 +19,7 @@ import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.history.BranchVersions;
+import io.github.dqlite4j.versions.internal.storage.Database;
 
 /**
  * The hook of a connection to a branch or an earlier state.
@@ -113,6 +114,13 @@ final class VersionedConnection implements StatementHook {
 
 	void resolvedAt(String hash) {
 		this.resolvedAt = hash;
+	}
+
+	/**
+	 * Run an action without beginning a transaction of the application.
+	 */
+	<T> T apart(Database.Work<T> work) throws SQLException {
+		return new Database(this.connection).withoutBeginning(work);
 	}
 
 	TransactionState transaction() throws SQLException {

@@ -27,6 +27,7 @@ import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.data.domain.Page;
 import org.springframework.data.domain.Pageable;
+import org.springframework.data.jpa.repository.support.SimpleJpaRepository;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.SimpleJdbcCall;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -307,6 +308,17 @@ class VersionsTemplateTests {
 		Page<LogEntry> page = log.findByCommitter("Night shift", Pageable.ofSize(1));
 		assertThat(page.getContent()).extracting((entry) -> entry.message).containsExactly("pen costs 200");
 		assertThat(entities.find(BranchEntry.class, "main").latestCommitMessage).isEqualTo("pen costs 200");
+	}
+
+	@Test
+	void repositorySavesAndDeletesBranches(@Autowired EntityManager entities) {
+		SimpleJpaRepository<SavedBranch, String> branches = new SimpleJpaRepository<>(SavedBranch.class, entities);
+		SavedBranch branch = new SavedBranch();
+		branch.name = "saved";
+		this.transactions.executeWithoutResult((status) -> branches.save(branch));
+		assertThat(branches.findById("saved").orElseThrow().latestCommitDate).isEqualTo(log().get(0).date());
+		this.transactions.executeWithoutResult((status) -> branches.deleteById("saved"));
+		assertThat(this.versions.execute(Versions::branches)).hasSize(1);
 	}
 
 	@Test

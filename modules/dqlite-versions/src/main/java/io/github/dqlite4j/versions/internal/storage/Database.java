@@ -247,6 +247,25 @@ public final class Database {
 	}
 
 	/**
+	 * Run an action whose changes take place on other connections. Its queries begin no
+	 * transaction here, whose lock would block them, or whose snapshot would hide them.
+	 */
+	public <T> T withoutBeginning(Work<T> work) throws SQLException {
+		if (this.connection.getAutoCommit() || transaction() != TransactionState.NONE) {
+			return work.run();
+		}
+		this.connection.setAutoCommit(true);
+		try {
+			return work.run();
+		}
+		finally {
+			if (!this.connection.isClosed()) {
+				this.connection.setAutoCommit(false);
+			}
+		}
+	}
+
+	/**
 	 * Run an action in the open transaction, and undo it if it fails.
 	 */
 	public <T> T undoneOnFailure(Work<T> work) throws SQLException {
