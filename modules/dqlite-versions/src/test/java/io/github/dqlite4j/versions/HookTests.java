@@ -75,6 +75,7 @@ class HookTests {
 	@Test
 	void mergeBeginsNoTransactionOfTheApplication() throws SQLException {
 		Shop shop = Shop.create(node);
+		String first = shop.versions().resolve("HEAD").hash();
 		shop.main().setAutoCommit(false);
 		for (int level : List.of(Connection.TRANSACTION_REPEATABLE_READ, Connection.TRANSACTION_SERIALIZABLE)) {
 			shop.main().setTransactionIsolation(level);
@@ -82,7 +83,7 @@ class HookTests {
 			shop.run("CALL dolt_merge(lower('F'))");
 			assertThat(shop.query("SELECT DISTINCT a FROM t")).containsExactly("" + level);
 			shop.main().commit();
-			shop.versions().reset("HEAD~1");
+			shop.versions().reset(first);
 			assertThat(shop.query("SELECT a FROM t")).containsExactly("1", "2");
 			shop.main().commit();
 		}

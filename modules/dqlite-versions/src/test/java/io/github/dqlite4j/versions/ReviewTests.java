@@ -76,6 +76,33 @@ class ReviewTests {
 	}
 
 	@Test
+	void viewOfAllChangesHasCreatedDroppedAndUncommittedTables() throws SQLException {
+		Shop shop = Shop.create(node, "CREATE TABLE empty (id INTEGER PRIMARY KEY)", "CREATE TABLE x AS SELECT 1 AS y");
+		shop.commitOnBranch("UPDATE x SET y = 2");
+		shop.commit("UPDATE t SET a = 5");
+		shop.run("CALL dolt_merge('f', '-m', 'merge')", "DROP TABLE t", "DROP TABLE empty");
+		String diff = "SELECT coalesce(message, commit_hash), table_name, data_change, schema_change FROM dolt_diff";
+		assertThat(shop.query(diff)).startsWith("WORKING empty 0 1", "WORKING t 1 1");
+		shop.run("CALL dolt_commit('-am', 'drop')", "CREATE TABLE filled AS SELECT 1 AS y", "CREATE TABLE bare (y)",
+				"CREATE VIEW v AS SELECT 1", "DELETE FROM x", "CALL dolt_add('x')");
+		assertThat(shop.query(diff)).containsExactly("WORKING bare 0 1", "WORKING filled 1 1", "WORKING v 0 1",
+				"STAGED x 1 0", "drop empty 0 1", "drop t 1 1", "merge x 1 0", "UPDATE t SET a = 5 t 1 0",
+				"UPDATE x SET y = 2 x 1 0", "first empty 0 1", "first t 1 1", "first x 1 1");
+	}
+
+	@Test
+	void tableHasItsDiffBeforeItsDefinitionIsCommitted() throws SQLException {
+		Shop shop = Shop.create(node);
+		shop.run("CREATE TABLE u (id INTEGER PRIMARY KEY)", "INSERT INTO u VALUES (7)", "ALTER TABLE t DROP COLUMN b",
+				"ALTER TABLE t ADD COLUMN c DATE", "UPDATE t SET c = '2026-01-02' WHERE id = 1");
+		assertThat(shop.query("SELECT to_id, to_commit, diff_type FROM dolt_diff_u"))
+			.containsExactly("7 WORKING added");
+		assertThat(shop.query("SELECT to_commit = 'WORKING', from_c, to_c FROM dolt_diff_t WHERE id = 1"))
+			.containsExactlyInAnyOrder("1 null 2026-01-02", "0 null null");
+		assertThat(shop.query("SELECT * FROM dolt_status")).containsExactly("t 0 modified", "u 0 new table");
+	}
+
+	@Test
 	void previewChangesNothing() throws SQLException {
 		Shop shop = Shop.create(node);
 		shop.commitOnBranch("UPDATE t SET a = 6");

@@ -28,7 +28,7 @@ record Catalog(VersionedConnection connection) {
 	 * The views {@code dolt_…} are not among them, so that entities can be validated
 	 * against them.
 	 */
-	private static final List<String> SYSTEM_OBJECTS = List.of("vc_*", "dolt_ignore", "dolt_conflicts",
+	private static final List<String> SYSTEM_OBJECTS = List.of("vc_*", "dolt_ignore", "dolt_settings", "dolt_conflicts",
 			"dolt_conflicts_*", "dolt_constraint_violations_*");
 
 	CatalogAdditions additions(@Nullable String tablePattern) throws SQLException {

@@ -31,6 +31,8 @@ record Rewriter(VersionedConnection connection, Execution execution) {
 	private static final Pattern HINT = Pattern.compile("dolt_|active_branch|hashof|\\b(of|dual)\\b",
 			Pattern.CASE_INSENSITIVE);
 
+	private static final String DIFF = "dolt_diff_";
+
 	private static final Set<String> TYPES_OF_INSTANTS = Set.of("timestamp", "date");
 
 	private static final Set<String> BEFORE_TARGET = Set.of("into", "update", "table", "view", "exists");
@@ -102,6 +104,17 @@ record Rewriter(VersionedConnection connection, Execution execution) {
 			requireNotWritten(text, index);
 			requireNotStored(text, name);
 			edit.putTable(name, new SystemTables(this.connection.versions()).query(name));
+		}
+		else if (name.equals("dolt_diff") && !isStored(text) && !text.has(0, "drop")) {
+			new SystemTables(this.connection.versions()).diffWithNewTables()
+				.ifPresent((query) -> edit.putTable(name, query));
+		}
+		else if (name.startsWith(DIFF) && !edit.hasTable(name) && !text.has(index + 1, ".") && !isStored(text)
+				&& !text.has(0, "drop")) {
+			this.connection.versions()
+				.review()
+				.missingDiffView(text.token(index).name().substring(DIFF.length()))
+				.ifPresent((query) -> edit.putTable(text.tokens().get(index).name(), query));
 		}
 		else if (isDual(text, index) && !isStored(text) && hasDual()) {
 			edit.putTable(name, "SELECT 'X' AS dummy");

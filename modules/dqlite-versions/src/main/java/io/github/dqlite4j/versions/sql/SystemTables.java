@@ -3,6 +3,7 @@ package io.github.dqlite4j.versions.sql;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -72,6 +73,23 @@ record SystemTables(BranchVersions versions) {
 			case "dolt_constraint_violations" -> violations();
 			default -> List.<List<Object>>of();
 		});
+	}
+
+	/**
+	 * Return a query for {@code dolt_diff} that also says whether uncommitted new tables
+	 * have rows. The stored view can't refer to them.
+	 */
+	Optional<String> diffWithNewTables() throws SQLException {
+		StringBuilder cases = new StringBuilder();
+		for (String table : this.versions.present().database().strings("""
+				SELECT name FROM vc_live WHERE type = 'table'
+				AND name COLLATE NOCASE NOT IN (SELECT name FROM vc_schema WHERE gone IS NULL)""")) {
+			cases.append(
+					" WHEN " + Literals.of(table) + " THEN EXISTS (SELECT 1 FROM main." + Database.quote(table) + ")");
+		}
+		return cases.isEmpty() ? Optional.empty()
+				: Optional.of("SELECT commit_hash, table_name, committer, email, date, message, coalesce(data_change, "
+						+ "CASE table_name" + cases + " END) AS data_change, schema_change FROM main.dolt_diff");
 	}
 
 	private List<List<Object>> branches() throws SQLException {

@@ -52,6 +52,10 @@ final class TextEdit {
 		this.done = this.text.token(last).end();
 	}
 
+	boolean hasTable(String name) {
+		return this.tables.containsKey(Quoting.name(Literals.lowerCase(name)));
+	}
+
 	/**
 	 * Define a table by a query.
 	 * @return whether the table was not defined before

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -82,6 +83,18 @@ public record Review(Repository present, String branch, Branches branches) {
 		try (States states = new States(this.branches, this.present)) {
 			return new Comparison(side(base), after, BranchMerge.since(states, graph, bases, end));
 		}
+	}
+
+	/**
+	 * Return a query for {@code dolt_diff_…} of a table, if it lacks this view because
+	 * its definition is not committed.
+	 */
+	public Optional<String> missingDiffView(String table) throws SQLException {
+		boolean missing = this.present.database().exists("""
+				SELECT 1 WHERE NOT EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'dolt_diff_' || ?1 COLLATE NOCASE)
+				AND EXISTS (SELECT 1 FROM vc_live WHERE type = 'table' AND name = ?1 COLLATE NOCASE)""", table);
+		return missing ? Optional.of(new WorkingStates(this.present, this.branch, this.branches).diffView(table))
+				: Optional.empty();
 	}
 
 	/**

@@ -12,7 +12,9 @@ import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.internal.merging.Difference;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Draft;
+import io.github.dqlite4j.versions.internal.storage.Literals;
 import io.github.dqlite4j.versions.internal.storage.Repository;
+import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 import io.github.dqlite4j.versions.internal.storage.Staging;
@@ -31,6 +33,8 @@ record WorkingStates(Repository present, String branch, Branches branches) {
 
 	static final String STAGED = "STAGED";
 
+	private static final int MAX_ROWS = 100_000;
+
 	static boolean isState(String name) {
 		return name.equals(WORKING) || name.equals(STAGED);
 	}
@@ -48,11 +52,41 @@ record WorkingStates(Repository present, String branch, Branches branches) {
 			Set<SchemaObject> schema = this.present.history().schema(Long.MAX_VALUE);
 			return new Difference(schema, schema, false, rows, List.of());
 		}
-		if (this.present.database().transaction() == TransactionState.WRITING) {
-			return byCommitting(this.branches, this.present, from, to, Staging.ALL);
-		}
-		return new BranchChanges(this.branches, this.branch)
-			.change((own) -> byCommitting(this.branches, own, from, to, Staging.ALL));
+		return withLock((repository) -> byCommitting(this.branches, repository, from, to, Staging.ALL));
+	}
+
+	private <T> T withLock(Database.SqlFunction<Repository, T> work) throws SQLException {
+		return (this.present.database().transaction() == TransactionState.WRITING) ? work.apply(this.present)
+				: new BranchChanges(this.branches, this.branch).change(work);
+	}
+
+	/**
+	 * Return a query with the rows of {@code dolt_diff_…} for a table that gets this view
+	 * only with the next commit, because it is new or was rebuilt.
+	 */
+	String diffView(String table) throws SQLException {
+		return withLock((repository) -> rolledBack(repository.database(), () -> {
+			Database database = repository.database();
+			String before = repository.log().head().hash();
+			String hash = commit(repository, Staging.ALL);
+			String view = "dolt_diff_" + table;
+			List<String> columns = database.strings("SELECT name FROM pragma_table_info(?) ORDER BY cid", view);
+			List<Row> rows = database.query((row) -> Row.read(row, columns, 1),
+					"SELECT * FROM " + Database.quote(view) + " LIMIT " + (MAX_ROWS + 1));
+			if (rows.size() > MAX_ROWS) {
+				throw new SQLException(
+						"The definition of " + table + " is not committed, and " + view + " would have " + "more than "
+								+ MAX_ROWS + " rows: commit first, or use dolt_diff('HEAD', 'WORKING', table)",
+						"54000");
+			}
+			for (Row row : rows) {
+				if (!hash.equals(before) && hash.equals(row.get("to_commit"))) {
+					row.put("to_commit", WORKING);
+					row.put("to_commit_date", null);
+				}
+			}
+			return Literals.query(columns, rows.stream().map(Row::values).toList());
+		}));
 	}
 
 	/**

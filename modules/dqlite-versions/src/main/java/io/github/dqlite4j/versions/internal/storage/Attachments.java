@@ -37,8 +37,12 @@ record Attachments(Database database) {
 		TableShape shape = TableShape.of(this.database, table.name());
 		List<String> known = columns.committed();
 		Map<String, String> renamed = renamedColumns(table, known, shape);
-		List<String> added = shape.columns().subList(known.size(), shape.columns().size());
-		// the earlier rows have other values in a column that was dropped and added again
+		List<String> added = new ArrayList<>(shape.columns().subList(known.size(), shape.columns().size()));
+		// the stored rows have NULL in a column that was dropped and added again
+		if (!added.isEmpty()) {
+			added.retainAll(this.database.strings("SELECT name FROM pragma_table_info(?) WHERE dflt_value IS NOT NULL",
+					table.name()));
+		}
 		boolean reused = !added.isEmpty() && columns.everCommitted()
 			.stream()
 			.anyMatch((column) -> !renamed.containsKey(column) && added.stream().anyMatch(column::equalsIgnoreCase));
@@ -229,7 +233,11 @@ record Attachments(Database database) {
 			.stream()
 			.filter((table) -> table.history() != 0)
 			.forEach((table) -> histories.put(table.history(), table.name()));
-		this.database.define(VersionTables.summaries(histories));
+		Map<Integer, String> all = new TreeMap<>();
+		this.database.forEach((row) -> all.put(row.getInt(1), row.getString(2)), """
+				SELECT history, name FROM vc_schema WHERE history > 0
+				AND 'vc_s_' || history IN (SELECT name FROM sqlite_schema)""");
+		this.database.define(VersionTables.summaries(histories, all));
 	}
 
 }

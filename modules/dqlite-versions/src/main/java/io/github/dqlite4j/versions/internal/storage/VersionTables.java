@@ -2,6 +2,7 @@ package io.github.dqlite4j.versions.internal.storage;
 
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
@@ -86,8 +87,9 @@ final class VersionTables {
 	/**
 	 * Return the statements that create the views over all tables.
 	 * @param histories the names of the tables by the number of their history
+	 * @param all the same, with the tables that were dropped or are detached
 	 */
-	static List<String> summaries(Map<Integer, String> histories) {
+	static List<String> summaries(Map<Integer, String> histories, Map<Integer, String> all) {
 		return List.of("DROP VIEW IF EXISTS dolt_status", "DROP VIEW IF EXISTS dolt_diff",
 				"""
 						CREATE VIEW dolt_status AS
@@ -99,16 +101,42 @@ final class VersionTables {
 							UNION ALL SELECT "table", 'conflict' FROM dolt_conflicts"""
 						+ unionAll(histories, "SELECT %2$s, 'modified' WHERE EXISTS (SELECT 1 FROM vc_w_%1$d)")
 						+ ") t ORDER BY name",
-				"""
-						CREATE VIEW dolt_diff AS SELECT c.hash AS commit_hash, t.name AS table_name, c.committer, c.email, c.date,
-							c.message, max(t.data) AS data_change, max(t.definition) AS schema_change FROM (
-							SELECT born AS gen, tbl_name AS name, 0 AS data, 1 AS definition FROM vc_schema
-							UNION ALL SELECT gone, tbl_name, 0, 1 FROM vc_schema WHERE gone IS NOT NULL"""
-						+ unionAll(histories,
-								"SELECT gen, %2$s, 1, 0 FROM vc_point p "
-										+ "WHERE EXISTS (SELECT 1 FROM vc_h_%1$d WHERE vc_gen = p.gen)")
-						+ ") t JOIN vc_point p ON p.gen = t.gen AND p.live JOIN vc_commit c ON c.hash = p.hash "
-						+ "GROUP BY p.gen, t.name ORDER BY p.gen DESC, t.name");
+				diff(histories, all));
+	}
+
+	/**
+	 * Return the view of the tables that each commit has changed. For an uncommitted
+	 * table without a history, it can't tell whether rows have changed.
+	 */
+	private static String diff(Map<Integer, String> histories, Map<Integer, String> all) {
+		String points = """
+				SELECT born AS gen, tbl_name AS name, 0 AS data, 1 AS definition FROM vc_schema
+				UNION ALL SELECT gone, tbl_name, 0, 1 FROM vc_schema WHERE gone IS NOT NULL""" + unionAll(all, """
+				SELECT p.gen, s.name, 1, 0 FROM vc_schema s JOIN vc_point p
+					ON p.gen BETWEEN s.born AND coalesce(s.gone, 9e18) WHERE s.history = %1$d
+					AND (EXISTS (SELECT 1 FROM vc_h_%1$d WHERE vc_gen = p.gen)
+					OR p.gen = (SELECT min(born) FROM vc_schema WHERE history = %1$d)
+					AND EXISTS (SELECT 1 FROM vc_s_%1$d WHERE vc_gen = p.gen))""");
+		Map<Integer, String> detached = new TreeMap<>(all);
+		detached.keySet().removeAll(histories.keySet());
+		String working = """
+				SELECT r.name, (SELECT iif(type = 'table' AND history = 0, NULL, 0) FROM vc_live
+					WHERE name = r.name COLLATE NOCASE UNION ALL SELECT 0) AS data, 1 AS definition FROM vc_redefined r"""
+				+ unionAll(histories, "SELECT %2$s, 1, 0 WHERE EXISTS (SELECT 1 FROM vc_w_%1$d)")
+				+ unionAll(detached, """
+						SELECT name, 1, 0 FROM vc_schema WHERE history = %1$d AND gone IS NULL
+							AND name COLLATE NOCASE NOT IN (SELECT name FROM vc_live)
+							AND EXISTS (SELECT 1 FROM vc_d_%1$d WHERE vc_old)""");
+		return """
+				CREATE VIEW dolt_diff AS SELECT t.hash AS commit_hash, t.name AS table_name, c.committer, c.email, c.date,
+					c.message, max(t.data) AS data_change, max(t.definition) AS schema_change FROM (
+					SELECT p.hash, x.name, x.data, x.definition FROM (%s) x JOIN vc_point p ON p.gen = x.gen AND p.live
+					UNION ALL SELECT hash, name, data, definition FROM vc_merged JOIN vc_merged_table USING (seq)
+						WHERE live AND (data OR definition)
+					UNION ALL SELECT iif(name IN (SELECT name FROM vc_staged), 'STAGED', 'WORKING'), * FROM (%s)
+				) t LEFT JOIN vc_commit c ON c.hash = t.hash
+				GROUP BY t.hash, t.name ORDER BY c.height DESC NULLS FIRST, c.date DESC, t.hash DESC, t.name"""
+			.formatted(points, working);
 	}
 
 	/**
