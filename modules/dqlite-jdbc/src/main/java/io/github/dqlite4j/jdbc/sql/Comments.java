@@ -63,13 +63,19 @@ final class Comments {
 		int position = firstEnd;
 		while (position < nestedEnd - 2) {
 			char c = sql.charAt(position);
+			char before = sql.charAt(position - 1);
 			// the apostrophe in "don't" opens no string
-			if (c == '\'' && !Character.isLetter(sql.charAt(position - 1))) {
-				int end = sql.indexOf('\'', position + 1);
-				position = (end < 0) ? nestedEnd : end + 1;
+			boolean opens = c == '"' || c == '\'' && !Character.isLetter(before) || sql.startsWith("$$", position);
+			if (opens) {
+				String quote = (c == '$') ? "$$" : String.valueOf(c);
+				int end = sql.indexOf(quote, position + quote.length());
+				position = (end < 0) ? nestedEnd : end + quote.length();
+			}
+			else if (sql.startsWith("--", position) || c == '#' && (before == '\n' || before == '\r')) {
+				position = endOfLine(sql, position);
 			}
 			else {
-				position = sql.startsWith("--", position) ? endOfLine(sql, position) : position + 1;
+				position++;
 			}
 		}
 		return position <= nestedEnd - 2;

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
@@ -98,6 +99,26 @@ class StatementSplitterTests {
 	void lineBreaksMakeNoDifference(String lineBreak) {
 		assertThat(describe("-- a\nb 'c\nd';\n.tables\n\ne".replace("\n", lineBreak)))
 			.containsExactly("2 STATEMENT -- a\nb 'c\nd'", "4 COMMAND .tables", "6 UNTERMINATED e");
+	}
+
+	@Test
+	void noMixOfCommentsAndStringsHidesAStatement() {
+		List<String> comments = List.of("", "/* db/*.sql */", "/* a /* b; */ c; */", "/* it's */", "-- it's; */\n",
+				"-- /*\r", "\n# a */\n", "/*!40101 SET a = 1 */;", "/**/", "/* a\n/* b */ don't;\n*/");
+		List<String> values = List.of("1", "'0 */5 *'", "'/*'", "'--'", "$$ */; $$", "E'\\';'", "\"*/\"", "end");
+		SplittableRandom random = new SplittableRandom(28);
+		for (int round = 0; round < Integer.getInteger("scripts", 2_000); round++) {
+			StringBuilder script = new StringBuilder();
+			List<String> names = List.of("s1", "s2", "s3", "s4");
+			for (String name : names) {
+				script.append(comments.get(random.nextInt(comments.size())))
+					.append(name + " " + values.get(random.nextInt(values.size())) + ";\n");
+			}
+			String text = script.toString();
+			assertThat(sent(text)).as(text).map((sql) -> sql.substring(0, 2)).isEqualTo(names);
+			assertThat(split(text, 7).stream().flatMap((part) -> sent(part.text()))).as(text)
+				.isEqualTo(sent(text).toList());
+		}
 	}
 
 	@Test
