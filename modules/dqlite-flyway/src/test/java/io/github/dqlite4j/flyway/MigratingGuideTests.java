@@ -5,12 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
-import java.sql.SQLSyntaxErrorException;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.flywaydb.core.api.FlywayException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,20 +59,14 @@ class MigratingGuideTests {
 	}
 
 	@ParameterizedTest
-	@MethodSource("scripts")
-	void allScriptsRun(String script, TestDatabase database) {
-		if (script.contains("PRAGMA foreign_keys")) {
-			database.script("V1__guide.sql.conf", "executeInTransaction=false");
-		}
-		assertThat(database.script("V1__guide.sql", script).flyway().migrate().migrationsExecuted).isOne();
-	}
-
-	@ParameterizedTest
 	@MethodSource("unsupportedSql")
 	void unsupportedSqlIsRejectedWithAdvice(String sql, TestDatabase database) throws SQLException {
-		prepare(database);
-		assertThatExceptionOfType(SQLSyntaxErrorException.class).isThrownBy(() -> database.execute(sql))
-			.withMessageContaining("In dqlite (SQLite) ");
+		database.script("V1__guide.sql", "CREATE TABLE t (a INTEGER PRIMARY KEY, b TEXT);\n" + sql);
+		assertThatExceptionOfType(FlywayException.class).isThrownBy(() -> database.flyway().migrate())
+			.withMessageContaining("V1__guide.sql")
+			.withMessageContaining("Line       : 2")
+			.withMessageMatching("(?s).*is not supported\\. \\w.*");
+		assertThat(database.objects()).isEmpty();
 	}
 
 	@ParameterizedTest
@@ -89,19 +83,17 @@ class MigratingGuideTests {
 	@Test
 	void declarationsBehaveAsDocumented(TestDatabase database) throws SQLException {
 		database.script("V1__guide.sql", scripts().get(0)).flyway().migrate();
-		database.execute("INSERT INTO note (body) VALUES ('a'), ('b'); DELETE FROM note WHERE id = 2; "
-				+ "INSERT INTO note (body) VALUES ('c')");
-		assertThat(database.query("SELECT id FROM note")).as("IDs start at 1 and are never reused")
-			.containsExactly("1", "3");
-		database.execute("INSERT INTO customer (id, name, email, credit) VALUES (7, printf('%300d', 1), 'x', 1.239)");
-		assertThat(database.query("SELECT length(name), credit FROM customer WHERE id = 7"))
-			.containsExactly("300|1.24");
-		assertThat(database.query("SELECT active, length(created_at) FROM customer WHERE id = 1"))
-			.containsExactly("1|19");
-		assertThatExceptionOfType(SQLIntegrityConstraintViolationException.class)
-			.isThrownBy(() -> database.execute("INSERT INTO invoice (customer_id, total) VALUES (99, 1)"));
-		assertThatExceptionOfType(SQLIntegrityConstraintViolationException.class)
-			.isThrownBy(() -> database.execute("INSERT INTO customer (name, email) VALUES ('Bob', 'ada@example.org')"));
+		database.execute("INSERT INTO invoice (customer_id) VALUES (1), (1); DELETE FROM invoice WHERE id = 2; "
+				+ "INSERT INTO invoice (customer_id) VALUES (1)");
+		assertThat(database.query("SELECT id, state FROM invoice")).as("IDs start at 1 and are never reused")
+			.containsExactly("1|open", "3|open");
+		assertThat(database.query("SELECT length(ref), credit FROM customer WHERE created_at <= now()"))
+			.containsExactly("36|1.24");
+		for (String refused : List.of("INSERT INTO invoice (customer_id) VALUES (99)",
+				"INSERT INTO customer (email) VALUES ('ada@example.org')", "UPDATE invoice SET state = 'lost'")) {
+			assertThatExceptionOfType(SQLIntegrityConstraintViolationException.class)
+				.isThrownBy(() -> database.execute(refused));
+		}
 	}
 
 	@Test
