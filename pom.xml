@@ -408,6 +408,13 @@
 			</properties>
 		</profile>
 		<profile>
+			<!-- mvn verify -Pbrowser: only the tests of the sample's page, which need Chromium -->
+			<id>browser</id>
+			<properties>
+				<test.tags>browser</test.tags>
+			</properties>
+		</profile>
+		<profile>
 			<!-- mvn verify -pl :chaos -am -Psanitize: the tests of the engine with AddressSanitizer and UBSan; docs/engines.md -->
 			<id>sanitize</id>
 			<properties>

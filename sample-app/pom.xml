@@ -14,6 +14,7 @@
 	<description>A small application on an embedded dqlite node</description>
 
 	<properties>
+		<excluded.tags>browser</excluded.tags>
 		<!-- many tests wait for nodes, so two processes are faster -->
 		<forkCount>2</forkCount>
 		<maven.deploy.skip>true</maven.deploy.skip>
@@ -100,6 +101,7 @@
 				<configuration>
 					<!-- begins with the packages, because their tests take the longest -->
 					<runOrder>reversealphabetical</runOrder>
+					<excludedGroups>${excluded.tags}</excludedGroups>
 				</configuration>
 			</plugin>
 			<plugin>
@@ -122,6 +124,12 @@
 	</build>
 
 	<profiles>
+		<profile>
+			<id>browser</id>
+			<properties>
+				<excluded.tags>none()</excluded.tags>
+			</properties>
+		</profile>
 		<profile>
 			<!-- ten rolling restarts, and every leader failure 20 times; about half an hour -->
 			<id>soak</id>

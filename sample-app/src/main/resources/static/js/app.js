@@ -1,3 +1,4 @@
+import { enableBranches } from './branches.js';
 import { watchCluster } from './cluster.js';
 import { notify } from './dom.js';
 import { enableEmployeeForm } from './employee-form.js';
@@ -6,6 +7,7 @@ import { showTeams } from './teams.js';
 import { enableVersions } from './versions.js';
 
 enableEmployeeForm();
+enableBranches(showTeams);
 enableVersions(showTeams);
 enableMerge(showTeams);
 watchCluster();

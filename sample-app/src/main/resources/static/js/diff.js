@@ -15,6 +15,13 @@ export function learnNames(teams, employees) {
  * Creates a table of changed rows with their old and new cells.
  */
 export function diffTable(caption, changes) {
+	// rows of another branch or of the past
+	for (const { table, from, to } of changes) {
+		const row = to ?? from;
+		if (!names[`${table}_id`]?.has(row.id)) {
+			names[`${table}_id`]?.set(row.id, rowName(table, row));
+		}
+	}
 	return element('table', { class: 'diff' },
 		element('caption', {}, caption),
 		element('thead', {}, element('tr', {}, ...['Cell', 'Before', 'After'].map((title) =>
@@ -54,4 +61,11 @@ export function rowName(table, row) {
  */
 export function words(name) {
 	return name.replace(/_id$/, '').replaceAll('_', ' ');
+}
+
+/**
+ * Returns a number of rows as words.
+ */
+export function rowCount(count) {
+	return `${count} ${count === 1 ? 'row' : 'rows'}`;
 }

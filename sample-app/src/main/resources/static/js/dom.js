@@ -34,3 +34,13 @@ export async function whileDisabled(button, action) {
 		button.disabled = false;
 	}
 }
+
+/**
+ * Runs an action when a form is submitted.
+ */
+export function onSubmit(form, action) {
+	form.addEventListener('submit', (event) => {
+		event.preventDefault();
+		whileDisabled(event.submitter, () => action(form));
+	});
+}

@@ -21,14 +21,14 @@ export class Problem extends Error {
  * Sends a request and returns the JSON of the response, or null if there is none. Throws a
  * Problem for an error response, and an Error if there is no response.
  */
-export async function request(method, path, body) {
+export async function request(method, path, body, on = branch) {
 	const options = { method, headers: { Accept: 'application/json, application/problem+json' } };
 	if (body !== undefined) {
 		options.headers['Content-Type'] = 'application/json';
 		options.body = JSON.stringify(body);
 	}
 	const url = new URL(path, document.baseURI);
-	url.searchParams.set('branch', branch);
+	url.searchParams.set('branch', on);
 	const response = await fetch(url, { ...options, signal: AbortSignal.timeout(30_000) }).catch((cause) => {
 		throw new Error('The application does not respond', { cause });
 	});

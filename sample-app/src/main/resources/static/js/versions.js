@@ -1,9 +1,12 @@
+import { showBranches } from './branches.js';
+import { decisions, questions } from './conflicts.js';
 import { diffTable, learnNames } from './diff.js';
-import { element, notify, whileDisabled } from './dom.js';
+import { element, notify, onSubmit, whileDisabled } from './dom.js';
 import { branch, request } from './http.js';
+import { clearPreview } from './merge.js';
 
 const panel = document.getElementById('versions');
-const bar = document.getElementById('branches');
+const history = document.getElementById('history');
 const changes = document.getElementById('changes');
 const commitForm = document.getElementById('commit-form');
 const discard = document.getElementById('discard');
@@ -13,16 +16,11 @@ let refresh;
 let head;
 
 /**
- * Enables the forms to create branches and commits, and to discard uncommitted changes.
+ * Enables the forms to commit and to discard uncommitted changes.
  */
 export function enableVersions(refreshPage) {
 	refresh = refreshPage;
-	onSubmit('new-branch', async (form) => {
-		const name = form.elements.namedItem('name').value;
-		await request('POST', 'api/versions/branches', { name });
-		location.search = new URLSearchParams({ on: name });
-	});
-	onSubmit('commit-form', async (form) => {
+	onSubmit(commitForm, async (form) => {
 		const { message } = await request('POST', 'api/versions/commits', { message: form.elements.namedItem('message').value });
 		form.reset();
 		await refresh();
@@ -30,16 +28,6 @@ export function enableVersions(refreshPage) {
 	});
 	discard.addEventListener('click', () => reset(discard, head, 'Discard all uncommitted changes',
 		'The changes were discarded'));
-}
-
-/**
- * Runs an action when a form is submitted.
- */
-export function onSubmit(id, action) {
-	document.getElementById(id).addEventListener('submit', (event) => {
-		event.preventDefault();
-		whileDisabled(event.submitter, () => action(event.target));
-	});
 }
 
 /**
@@ -58,11 +46,12 @@ export async function showVersions(teams, employees) {
 		throw error;
 	}
 	const [branches, uncommitted, commits] = loaded;
-	panel.hidden = bar.hidden = false;
+	panel.hidden = history.hidden = false;
 	head = commits[0];
 	learnNames(teams, employees);
 	showBranches(branches);
 	showChanges(uncommitted);
+	clearPreview();
 	log.replaceChildren(...commits.map((commit, index) => logItem(commit, index === 0, index === commits.length - 1)));
 	return new Set(uncommitted.map(({ table, from, to }) => {
 		const row = to ?? from;
@@ -70,25 +59,12 @@ export async function showVersions(teams, employees) {
 	}));
 }
 
-function showBranches(names) {
-	const others = names.filter((name) => name !== branch);
-	const mergeFrom = document.getElementById('merge-from');
-	document.getElementById('merge-form').hidden = others.length === 0;
-	fill(document.getElementById('branch'), names, branch);
-	fill(mergeFrom, others, others.includes(mergeFrom.value) ? mergeFrom.value : others[0]);
-}
-
-function fill(select, names, chosen) {
-	select.replaceChildren(...names.map((name) => element('option', {}, name)));
-	select.value = chosen;
-}
-
 function showChanges(uncommitted) {
 	const count = uncommitted.length;
 	const summary = count === 0 ? 'Everything is committed' : `${count} changed ${count === 1 ? 'row is' : 'rows are'} not committed`;
 	document.getElementById('summary').textContent = summary;
 	commitForm.hidden = count === 0;
-	changes.replaceChildren(count === 0 ? element('p', {}, summary) : diffTable(summary, uncommitted));
+	changes.replaceChildren(...(count === 0 ? [] : [diffTable('Uncommitted changes', uncommitted)]));
 }
 
 function logItem(commit, isHead, isFirst) {
@@ -97,7 +73,7 @@ function logItem(commit, isHead, isFirst) {
 	const item = element('li', {}, isFirst ? element('div', {}, ...what) : details(commit, what));
 	if (!isFirst) {
 		const label = `Revert “${commit.message}”`;
-		item.append(button('Revert', label, (source) => undo(source, 'revert', commit, `“${commit.message}” was reverted`)));
+		item.append(button('Revert', label, (source) => whileDisabled(source, () => revert(commit, item))));
 	}
 	if (!isHead) {
 		const label = `Undo everything after “${commit.message}”`;
@@ -123,13 +99,38 @@ function button(text, label, action) {
 }
 
 function reset(source, commit, question, message) {
-	return confirm(`${question}?`) && undo(source, 'reset', commit, message);
-}
-
-function undo(source, how, commit, message) {
-	return whileDisabled(source, async () => {
-		await request('POST', `api/versions/${how}`, { commit: commit.hash });
+	return confirm(`${question}?`) && whileDisabled(source, async () => {
+		await request('POST', 'api/versions/reset', { commit: commit.hash });
 		await refresh();
 		notify(message);
 	});
+}
+
+/**
+ * Reverts a commit. If its cells have changed again since, asks below it which values to keep.
+ */
+async function revert(commit, item, chosen) {
+	try {
+		await request('POST', 'api/versions/revert', { commit: commit.hash, decisions: chosen });
+	}
+	catch (error) {
+		item.querySelector('form')?.remove();
+		if (error.conflicts?.length > 0) {
+			item.append(revertForm(commit, item, error.conflicts));
+			item.querySelector('input').focus();
+		}
+		throw error;
+	}
+	await refresh();
+	notify(`“${commit.message}” was reverted`);
+}
+
+function revertForm(commit, item, conflicts) {
+	const form = element('form', {},
+		element('p', {}, 'These values have changed again since this commit. Choose which to keep.'),
+		...questions(conflicts, 'as it is now', 'as it was before this commit'),
+		element('button', { type: 'submit' }, 'Revert with these choices'));
+	onSubmit(form, () => revert(commit, item, decisions(form)));
+	form.append(button('Cancel', 'Do not revert', () => form.remove()));
+	return form;
 }

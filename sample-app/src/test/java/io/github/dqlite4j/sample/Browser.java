@@ -9,6 +9,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,9 +46,14 @@ final class Browser implements AutoCloseable {
 
 	Browser(Path program) throws IOException, InterruptedException {
 		Path profile = Files.createTempDirectory(Path.of("target"), "chromium").toAbsolutePath();
-		this.process = new ProcessBuilder(program.toString(), "--headless=new", "--no-sandbox", "--disable-gpu",
-				"--remote-debugging-port=0", "--user-data-dir=" + profile, "about:blank")
-			.redirectOutput(ProcessBuilder.Redirect.DISCARD)
+		List<String> command = new ArrayList<>(List.of(program.toString(), "--headless=new", "--disable-gpu",
+				"--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync",
+				"--disable-quic", "--remote-debugging-port=0", "--user-data-dir=" + profile, "about:blank"));
+		if (System.getProperty("user.name").equals("root")) {
+			// Chromium does not start as root otherwise
+			command.add("--no-sandbox");
+		}
+		this.process = new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD)
 			.redirectError(ProcessBuilder.Redirect.DISCARD)
 			.start();
 		Path port = profile.resolve("DevToolsActivePort");
@@ -111,7 +117,10 @@ final class Browser implements AutoCloseable {
 	}
 
 	void awaitTrue(String expression) {
-		await(expression).atMost(Awaiting.DEADLINE).until(() -> evaluate(expression).asBoolean(false));
+		await(expression).atMost(Awaiting.DEADLINE)
+			.untilAsserted(() -> assertThat(evaluate(expression).asBoolean(false))
+				.as(() -> "notice: " + evaluate("document.getElementById('notice')?.textContent"))
+				.isTrue());
 	}
 
 	/**

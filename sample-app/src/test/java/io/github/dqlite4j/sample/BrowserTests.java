@@ -1,7 +1,6 @@
 package io.github.dqlite4j.sample;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,6 +8,7 @@ import java.util.stream.StreamSupport;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,12 +18,12 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * Tests for the page in a real browser, used by keyboard. Skipped where none is
- * installed.
+ * Tests for the page in a real browser, used by keyboard. The profile {@code browser}
+ * runs them.
  */
+@Tag("browser")
 @ApiTest
 @DisabledIfSystemProperty(named = "spring.profiles.active", matches = "h2", disabledReason = "H2 has no versions")
 class BrowserTests {
@@ -44,9 +44,8 @@ class BrowserTests {
 
 	@BeforeEach
 	void open() throws IOException, InterruptedException {
-		Path program = Browser.program().orElse(null);
-		assumeTrue(program != null, "Chromium is not installed");
-		this.browser = new Browser(program);
+		this.browser = new Browser(Browser.program()
+			.orElseThrow(() -> new IllegalStateException("These tests need chromium or google-chrome on the path")));
 		this.id = this.api.createEmployee("Timothy");
 		this.api.post("/api/versions/commits", Map.of("message", "Timothy is here")).expectStatus().isCreated();
 		show("");
@@ -60,6 +59,8 @@ class BrowserTests {
 	}
 
 	private void show(String query) {
+		// the former page must not be taken for the new one
+		this.browser.evaluate("document.getElementById('branch')?.remove()");
 		this.browser.send("Page.navigate", Map.of("url", "http://127.0.0.1:" + this.port + "/" + query));
 		awaitPage(query.isEmpty() ? "main" : this.branch);
 	}
@@ -73,15 +74,15 @@ class BrowserTests {
 		this.browser.awaitTrue("document.getElementById('notice').textContent === '" + text + "'");
 	}
 
-	private void changeFirstName(String firstName, String branch) {
+	private void changeFirstName(String former, String firstName, String branch) {
 		this.browser.press("[data-employee=\"" + this.id + "\"]", "Enter");
-		this.browser.awaitTrue("document.getElementById('form-title').textContent === 'Edit Timothy Sample'");
+		this.browser.awaitTrue("document.getElementById('form-title').textContent === 'Edit " + former + " Sample'");
 		this.browser.type("#firstName", firstName);
 		this.browser.press("#firstName", "Enter");
 		awaitNotice(firstName + " Sample was changed");
 		assertThat(textOf("#summary")).isEqualTo("1 changed row is not committed");
 		assertThat(textOf(".person:has([data-employee=\"" + this.id + "\"]) .badge")).isEqualTo("not committed");
-		assertThat(textOf("#changes del") + " → " + textOf("#changes ins")).isEqualTo("Timothy → " + firstName);
+		assertThat(textOf("#changes del") + " → " + textOf("#changes ins")).isEqualTo(former + " → " + firstName);
 		this.browser.type("#message", "Call him " + firstName);
 		this.browser.press("#message", "Enter");
 		awaitNotice("Committed “Call him " + firstName + "” to " + branch);
@@ -91,23 +92,108 @@ class BrowserTests {
 		return this.browser.evaluate("document.querySelector('" + selector + "').textContent").asString();
 	}
 
-	@Test
-	void resolvesAndRevertsAConflict() {
+	private void createBranch() {
 		this.browser.type("#branch-name", this.branch);
 		this.browser.press("#branch-name", "Enter");
 		awaitPage(this.branch);
-		changeFirstName("Tim", this.branch);
+	}
+
+	private void choose(String select, String value) {
+		this.browser.evaluate("{ const select = document.getElementById('" + select + "'); select.value = '" + value
+				+ "'; select.dispatchEvent(new Event('change')); }");
+	}
+
+	private String person() {
+		return textOf(".person:has([data-employee=\"" + this.id + "\"])");
+	}
+
+	@Test
+	void previewsAMergeAndDeletesTheMergedBranch() {
+		createBranch();
+		changeFirstName("Timothy", "<b>Tim</b>", this.branch);
+		this.api.post("/api/employees?branch=" + this.branch, ApiClient.employee("Grace")).expectStatus().isCreated();
+		this.api.createEmployee("Ada");
+		this.api.post("/api/versions/commits", Map.of("message", "Ada is here")).expectStatus().isCreated();
 		show("");
-		changeFirstName("Timo", "main");
-		this.browser.evaluate("document.getElementById('merge-from').value = '" + this.branch + "'");
+		choose("merge-from", this.branch);
+		this.browser.press("#preview-merge", "Enter");
+		this.browser.awaitTrue("document.querySelector('#preview ins') !== null");
+		assertThat(textOf("#preview"))
+			.contains("The merge would change 1 row", "Timothy<b>Tim</b>",
+					"Not included: 1 row that " + this.branch + " has not committed")
+			.doesNotContain("Ada");
+		assertThat(person()).contains("Timothy Sample");
+		this.browser.press("#merge-form button", "Enter");
+		awaitNotice(this.branch + " was merged into main");
+		assertThat(person()).contains("<b>Tim</b> Sample");
+		assertThat(textOf("#preview")).isEmpty();
+		choose("branch", this.branch);
+		this.browser.press("#delete-branch", "Enter");
+		awaitNotice("The branch " + this.branch + " was deleted");
+		assertThat(textOf("#versions")).doesNotContain(this.branch);
+		assertThat(this.browser.evaluate("document.getElementById('delete-branch').hidden").asBoolean()).isTrue();
+	}
+
+	@Test
+	void deletesTheOpenBranchOnlyAfterConfirmation() {
+		createBranch();
+		this.browser.evaluate("window.confirm = (text) => { window.asked = text; return false; }");
+		this.browser.press("#delete-branch", "Enter");
+		assertThat(this.browser.evaluate("window.asked").asString()).contains("not merged are lost");
+		show("?on=" + this.branch);
+		this.browser.press("#delete-branch", "Enter");
+		awaitPage("main");
+		awaitNotice("The branch " + this.branch + " was deleted");
+		assertThat(textOf("#branch")).doesNotContain(this.branch);
+	}
+
+	@Test
+	void revertAsksInPlainWordsAboutAValueThatHasChangedSince() {
+		changeFirstName("Timothy", "Tim", "main");
+		changeFirstName("Tim", "Timo", "main");
+		this.browser.press("#log li:nth-child(2) button", "Enter");
+		awaitNotice(
+				"Nothing was changed: the data of this commit has changed again since. Choose which values to keep");
+		assertThat(textOf("#log fieldset")).isEqualToIgnoringWhitespace(
+				"Tim Sample: first name Timo (as it is now) Timothy (as it was before this commit)");
+		this.browser.press("#log input[value=THEIRS]", "Space");
+		this.browser.press("#log button[type=submit]", "Enter");
+		awaitNotice("“Call him Tim” was reverted");
+		assertThat(person()).contains("Timothy Sample");
+	}
+
+	@Test
+	void branchChangesCommitAndMergeAreOnTheFirstScreen() {
+		this.browser.send("Emulation.setDeviceMetricsOverride",
+				Map.of("width", 1280, "height", 720, "deviceScaleFactor", 1, "mobile", false));
+		createBranch();
+		for (int i = 0; i < 10; i++) {
+			this.api.post("/api/employees?branch=" + this.branch, ApiClient.employee("Grace"))
+				.expectStatus()
+				.isCreated();
+		}
+		show("?on=" + this.branch);
+		for (String part : List.of("#branch", "#changes", "#commit-form", "#merge-form")) {
+			assertThat(this.browser.evaluate("document.querySelector('" + part + "').getBoundingClientRect().bottom")
+				.asDouble()).as(part).isBetween(1.0, 720.0);
+		}
+	}
+
+	@Test
+	void resolvesAndRevertsAConflict() {
+		createBranch();
+		changeFirstName("Timothy", "Tim", this.branch);
+		show("");
+		changeFirstName("Timothy", "Timo", "main");
+		choose("merge-from", this.branch);
 		this.browser.press("#merge-form button", "Enter");
 		this.browser.press("#conflicts input[value=THEIRS]", "Space");
 		this.browser.press("#merge-form button", "Enter");
 		awaitNotice(this.branch + " was merged into main");
-		assertThat(textOf(".person:has([data-employee=\"" + this.id + "\"])")).contains("Tim Sample");
+		assertThat(person()).contains("Tim Sample");
 		this.browser.press("#log li:nth-child(1) button", "Enter");
 		awaitNotice("“Merge branch \\'" + this.branch + "\\' into main” was reverted");
-		assertThat(textOf(".person:has([data-employee=\"" + this.id + "\"])")).contains("Timo Sample");
+		assertThat(person()).contains("Timo Sample");
 	}
 
 	@ParameterizedTest

@@ -176,6 +176,58 @@ class VersionsApiTests {
 	}
 
 	@Test
+	void revertAsksAboutCellsThatHaveChangedSince() {
+		change(this.branch, "Tim", "Sample", "Lead");
+		String hash = commit(this.branch, "Call him Tim");
+		change(this.branch, "Timo", "Sample", "Lead");
+		commit(this.branch, "Call him Timo");
+		expectProblem(post(this.branch, "revert", Map.of("commit", hash)),
+				"Nothing was changed: the data of this commit has changed again since. Choose which values to keep")
+			.jsonPath("$.conflicts[0].cells")
+			.isEqualTo(List.of("first_name"));
+		String conflict = read(post(this.branch, "revert", Map.of("commit", hash)), HttpStatus.CONFLICT,
+				"$.conflicts[0].id");
+		expectProblem(post(this.branch, "revert", Map.of("commit", hash, "decisions", Map.of())),
+				"Nothing was changed: some conflicts are not resolved. Revert again to list them");
+		post(this.branch, "revert", Map.of("commit", hash, "decisions", Map.of(conflict, Map.of("first_name", "OURS"))))
+			.expectStatus()
+			.isOk();
+		expectEmployee(this.branch, "Timo", "Sample", "Tester");
+	}
+
+	@Test
+	void revertExplainsThatALaterChangeDependsOnTheCommit() {
+		long ada = this.api.createEmployee("Ada");
+		String hash = commit(MAIN, "Ada is here");
+		this.api.put("/api/teams/{team}/members/{id}", this.api.createTeam(this.branch), ada)
+			.expectStatus()
+			.is2xxSuccessful();
+		commit(MAIN, "Ada has a team");
+		expectProblem(post(MAIN, "revert", Map.of("commit", hash)), "Nothing was changed: a later change depends on "
+				+ "this commit, or has taken a name that it would bring back. Revert that change first");
+	}
+
+	@Test
+	void previewShowsOnlyWhatTheMergeChanges() {
+		change(this.branch, "Tim", "Sample", "Tester");
+		commit(this.branch, "Call him Tim");
+		this.api.createEmployee("Ada");
+		commit(MAIN, "Ada is here");
+		assertThat(this.<List<Object>>read("/api/versions/merge?from={branch}", "$.changes[*].to.first_name"))
+			.isEqualTo(List.of("Tim"));
+		expectEmployee(MAIN, "Timothy", "Sample", "Tester");
+		this.api.get("/api/versions/merge?from={branch}", "a\0b").expectStatus().isNotFound();
+	}
+
+	@Test
+	void deletesABranch() {
+		this.api.delete("/api/versions/branches?name={name}", this.branch).expectStatus().isNoContent();
+		assertThat(this.<List<Object>>read("/api/versions/branches", "$")).doesNotContain(this.branch);
+		this.api.delete("/api/versions/branches?name={name}", this.branch).expectStatus().isNotFound();
+		this.api.delete("/api/versions/branches?name=main").expectStatus().isEqualTo(HttpStatus.CONFLICT);
+	}
+
+	@Test
 	void migrationsCannotBeReverted() {
 		String migration = read("/api/versions/commits", "$[-1].hash");
 		post(MAIN, "revert", Map.of("commit", migration)).expectStatus()

@@ -4,11 +4,8 @@ import java.util.Map;
 
 import io.github.dqlite4j.sample.validation.SingleLine;
 import io.github.dqlite4j.sample.versions.RowConflict.Side;
-import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.MergeOptions;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
-import org.springframework.web.server.ResponseStatusException;
 
 /**
  * Request body to merge a branch into the branch of the request.
@@ -20,17 +17,8 @@ import org.springframework.web.server.ResponseStatusException;
 record MergeRequest(@SingleLine String from, @Nullable Map<String, Map<String, Side>> decisions) {
 
 	MergeOptions options() {
-		return (this.decisions != null) ? MergeOptions.DEFAULT.withResolver(this::resolve) : MergeOptions.DEFAULT;
-	}
-
-	private @Nullable Map<String, @Nullable Object> resolve(Conflict conflict) {
-		RowConflict row = RowConflict.of(conflict);
-		Map<String, Side> sides = (this.decisions != null) ? this.decisions.get(row.id()) : null;
-		if (sides == null || !sides.keySet().containsAll(row.cells())) {
-			throw new ResponseStatusException(HttpStatus.CONFLICT,
-					"Nothing was changed: some conflicts are not resolved. Merge again to list them");
-		}
-		return row.resolve(sides);
+		return (this.decisions != null) ? MergeOptions.DEFAULT.withResolver(new Decisions("Merge", this.decisions))
+				: MergeOptions.DEFAULT;
 	}
 
 }

@@ -1,8 +1,10 @@
 package io.github.dqlite4j.sample.versions;
 
 import java.util.List;
+import java.util.Map;
 
 import io.github.dqlite4j.sample.validation.SingleLine;
+import io.github.dqlite4j.sample.versions.RowConflict.Side;
 import io.github.dqlite4j.spring.boot.autoconfigure.versions.VersionsTemplate;
 import io.github.dqlite4j.versions.Branch;
 import io.github.dqlite4j.versions.Commit;
@@ -11,12 +13,15 @@ import io.github.dqlite4j.versions.MergeResult;
 import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.Versions;
 import jakarta.validation.Valid;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataIntegrityViolationException;
 import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
+import org.springframework.web.ErrorResponseException;
+import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -58,6 +63,26 @@ class VersionsController {
 		});
 	}
 
+	/**
+	 * Delete a branch with its changes that are not merged. The name is a parameter,
+	 * because it can contain a slash.
+	 */
+	@DeleteMapping("/branches")
+	@ResponseStatus(HttpStatus.NO_CONTENT)
+	void deleteBranch(@RequestParam String name) {
+		requireBranch(name);
+		this.versions.execute((current) -> {
+			current.deleteBranch(name);
+			return true;
+		});
+	}
+
+	private void requireBranch(String name) {
+		if (!branches().contains(name)) {
+			throw new ResponseStatusException(HttpStatus.NOT_FOUND, "There is no branch '" + name + "'");
+		}
+	}
+
 	@GetMapping("/changes")
 	List<RowChange> changes(@RequestParam(defaultValue = "HEAD") String from,
 			@RequestParam(defaultValue = "WORKING") String to) {
@@ -87,8 +112,8 @@ class VersionsController {
 	 */
 	@PostMapping("/reset")
 	@ResponseStatus(HttpStatus.NO_CONTENT)
-	void reset(@Valid @RequestBody UndoRequest request) {
-		Commit commit = request.find(commits());
+	void reset(@Valid @RequestBody ResetRequest request) {
+		Commit commit = find(request.commit(), commits());
 		this.versions.execute((current) -> {
 			current.reset(commit.hash());
 			return true;
@@ -99,10 +124,44 @@ class VersionsController {
 	 * Undo a commit with a new one.
 	 */
 	@PostMapping("/revert")
-	Commit revert(@Valid @RequestBody UndoRequest request) {
+	Commit revert(@Valid @RequestBody RevertRequest request) {
 		List<Commit> log = commits();
-		Commit commit = request.find(log.subList(0, log.size() - 1));
-		return this.versions.execute((current) -> current.revert(this.versions.author(), commit.hash()));
+		Commit commit = find(request.commit(), log.subList(0, log.size() - 1));
+		try {
+			return this.versions
+				.execute((current) -> current.revert(this.versions.author(), commit.hash(), request.resolver()));
+		}
+		catch (DataIntegrityViolationException ex) {
+			// without the cause, for which the handler of merges would answer
+			throw new ErrorResponseException(HttpStatus.CONFLICT, explainRevert(ex), null);
+		}
+	}
+
+	private static ProblemDetail explainRevert(DataIntegrityViolationException ex) {
+		if (ex.getCause() instanceof MergeConflictException conflict && !conflict.conflicts().isEmpty()) {
+			return choice(conflict,
+					"Nothing was changed: the data of this commit has changed again since. Choose which values to keep");
+		}
+		return ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT,
+				"Nothing was changed: a later change depends on this commit, or has taken a name that it would"
+						+ " bring back. Revert that change first");
+	}
+
+	private static Commit find(String hash, List<Commit> commits) {
+		return commits.stream()
+			.filter((candidate) -> candidate.hash().equals(hash))
+			.findFirst()
+			.orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND,
+					"There is no commit '" + hash + "' that can be undone"));
+	}
+
+	/**
+	 * Return what a merge would do, and change nothing.
+	 */
+	@GetMapping("/merge")
+	PreviewResponse preview(@RequestParam String from) {
+		requireBranch(from);
+		return PreviewResponse.of(this.versions.execute((current) -> current.previewMerge(from)));
 	}
 
 	@PostMapping("/merge")
@@ -115,13 +174,16 @@ class VersionsController {
 	 */
 	@ExceptionHandler({ InvalidDataAccessApiUsageException.class, DataIntegrityViolationException.class })
 	ProblemDetail handle(DataAccessException ex) {
-		ProblemDetail problem = ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT,
-				ex.getMostSpecificCause().getMessage());
 		if (ex.getCause() instanceof MergeConflictException conflict) {
-			problem.setDetail(
+			return choice(conflict,
 					"Nothing was changed: both branches have changed the same data. Choose which changes to keep");
-			problem.setProperty("conflicts", conflict.conflicts().stream().map(RowConflict::of).toList());
 		}
+		return ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, ex.getMostSpecificCause().getMessage());
+	}
+
+	private static ProblemDetail choice(MergeConflictException conflict, String detail) {
+		ProblemDetail problem = ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, detail);
+		problem.setProperty("conflicts", conflict.conflicts().stream().map(RowConflict::of).toList());
 		return problem;
 	}
 
@@ -133,14 +195,18 @@ class VersionsController {
 
 	}
 
-	record UndoRequest(@SingleLine String commit) {
+	record ResetRequest(@SingleLine String commit) {
 
-		Commit find(List<Commit> commits) {
-			return commits.stream()
-				.filter((candidate) -> candidate.hash().equals(this.commit))
-				.findFirst()
-				.orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND,
-						"There is no commit '" + this.commit + "' that can be undone"));
+	}
+
+	/**
+	 * The decisions are as in a {@link MergeRequest}. Our side is the present value, and
+	 * theirs the one before the commit.
+	 */
+	record RevertRequest(@SingleLine String commit, @Nullable Map<String, Map<String, Side>> decisions) {
+
+		@Nullable Decisions resolver() {
+			return (this.decisions != null) ? new Decisions("Revert", this.decisions) : null;
 		}
 
 	}
