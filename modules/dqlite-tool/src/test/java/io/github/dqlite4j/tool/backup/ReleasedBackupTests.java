@@ -64,6 +64,13 @@ class ReleasedBackupTests {
 		assertThat(shop.query("main", "SELECT message FROM dolt_log")).startsWith("Dearer", "First");
 	}
 
+	@Test
+	void restoresFormat3WithItsBranchesAndTags() throws Exception {
+		Path file = Fixtures.unpack("format-3", "backup", this.directory).resolve("shop.db");
+		Tool.run("restore", "--url", node.url("format3"), file.toString()).ok();
+		verifyShop(new VersionedContent(node.url("format3")));
+	}
+
 	private static void verifyShop(VersionedContent shop) throws SQLException {
 		assertThat(shop.branches()).containsExactly("draft", "main", "spring");
 		assertThat(shop.tags()).containsExactly("offer", "v1");

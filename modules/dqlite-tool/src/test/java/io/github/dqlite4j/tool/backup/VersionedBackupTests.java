@@ -135,6 +135,7 @@ class VersionedBackupTests {
 		Files.copy(earlier, archive, StandardCopyOption.REPLACE_EXISTING);
 		restore("guarded", file, "--force").failed(ExitStatus.FAILED, "belongs to another backup");
 		Files.delete(archive);
+		restore("guarded", file, "--force").failed(ExitStatus.FAILED, "is missing");
 		assertThat(content.everything()).isEqualTo(before);
 
 		restore("guarded", file, "--force", "--without-branches").ok();
