@@ -54,29 +54,30 @@ class ArchitectureTests {
 			Map.entry("jdbc.internal.values", "jdbc.type"),
 			Map.entry("jdbc.type", "protocol client.tls client.net client.leader"), Map.entry("jdbc.internal.text", ""),
 			Map.entry("jdbc.sql", "protocol jdbc.type jdbc.internal.text"),
-			Map.entry("jdbc.metadata", "protocol jdbc.internal.hook jdbc.sql jdbc.internal.text"),
+			Map.entry("jdbc.metadata", "jdbc.internal.stored protocol jdbc.internal.hook jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.nesting", "protocol client.net client jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.script", "jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.syntax", "jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.columns",
-					"jdbc.type jdbc.sql jdbc.metadata jdbc.internal.values jdbc.internal.syntax"),
+					"jdbc.internal.stored jdbc.type jdbc.sql jdbc.metadata jdbc.internal.values jdbc.internal.syntax"),
 			Map.entry("jdbc.internal.functions", "jdbc.type jdbc.internal.text jdbc.internal.syntax"),
 			Map.entry("jdbc.internal.translation",
-					"jdbc.internal.functions jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.values jdbc.internal.syntax "
+					"jdbc.internal.stored jdbc.internal.functions jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.values jdbc.internal.syntax "
 							+ "jdbc.internal.columns"),
+			Map.entry("jdbc.internal.stored", "jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.schema", "jdbc.sql"),
 			Map.entry("jdbc.internal.hook", "client jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.definitions",
-					"jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.internal.schema"),
+					"jdbc.internal.stored jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.internal.schema"),
 			Map.entry("jdbc.internal.alter",
-					"jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.columns jdbc.internal.schema "
+					"jdbc.internal.stored jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.columns jdbc.internal.schema "
 							+ "jdbc.internal.definitions"),
 			Map.entry("jdbc.execution",
 					"protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.nesting"),
 			Map.entry("jdbc.internal.identity",
 					"protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.execution"),
 			Map.entry("jdbc",
-					"jdbc.internal.identity protocol client.tls client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution jdbc.internal.alter "
+					"jdbc.internal.stored jdbc.internal.identity protocol client.tls client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution jdbc.internal.alter "
 							+ "jdbc.internal.hook jdbc.internal.columns jdbc.internal.translation jdbc.internal.schema "
 							+ "jdbc.internal.definitions jdbc.internal.nesting"));
 

@@ -29,7 +29,6 @@ import java.util.List;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.internal.columns.TypedText;
-import io.github.dqlite4j.jdbc.sql.ForeignSql;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.type.ParameterConverter;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -72,9 +71,8 @@ public class DqlitePreparedStatement extends DqliteStatement implements Prepared
 	private @Nullable Object[] arguments() throws SQLException {
 		for (int i = 0; i < this.values.length; i++) {
 			if (this.values[i] == UNSET) {
-				// the engine reads value::type as a parameter named :type
-				throw SqlExceptions.state("The parameter " + (i + 1) + " of " + this.values.length + " has no value"
-						+ ForeignSql.hint(this.statement.get(0).sql()), "07001");
+				throw SqlExceptions.state("The parameter " + (i + 1) + " of " + this.values.length + " has no value",
+						"07001");
 			}
 		}
 		return this.values;

@@ -67,7 +67,8 @@ record SequenceCommand(Verb verb, boolean conditional, String name, @Nullable St
 			case "NO" -> without(takeWord(tokens));
 			case "NOMINVALUE", "NOMAXVALUE", "NOCYCLE", "NOCACHE" -> without(word.substring(2));
 			case "CACHE" -> new Clause(Option.WITHOUT_EFFECT, hasValue(tokens) ? value(sql, tokens, word) : null);
-			case "CASCADE", "RESTRICT" -> new Clause(Option.WITHOUT_EFFECT, null);
+			case "CASCADE", "RESTRICT", "ORDER", "NOORDER", "BELONGS_TO_TABLE" ->
+				new Clause(Option.WITHOUT_EFFECT, null);
 			default -> throw malformed("Unknown sequence option '" + written
 					+ "': use AS, START WITH, INCREMENT BY, MINVALUE, MAXVALUE, CYCLE or RESTART WITH");
 		};
@@ -108,6 +109,7 @@ record SequenceCommand(Verb verb, boolean conditional, String name, @Nullable St
 		if (!tokens.skip("WITH")) {
 			tokens.skip("BY");
 		}
+		tokens.skip('=');
 		int start = tokens.start();
 		if (!tokens.skip('-')) {
 			tokens.skip('+');

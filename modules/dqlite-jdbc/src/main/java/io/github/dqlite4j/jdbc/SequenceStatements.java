@@ -13,6 +13,7 @@ import io.github.dqlite4j.client.SequenceDefinition;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.SequenceCommand.Clause;
 import io.github.dqlite4j.jdbc.SequenceCommand.Verb;
+import io.github.dqlite4j.jdbc.internal.definitions.OwnedSequences;
 import io.github.dqlite4j.jdbc.internal.identity.IdentityCounters;
 import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -22,8 +23,6 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.ValueType;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the statements for sequences on one connection. The definitions are rows of a
@@ -33,8 +32,6 @@ import org.slf4j.LoggerFactory;
  * columns are those of the engine, see {@link IdentityCounters}.
  */
 final class SequenceStatements {
-
-	private static final Logger logger = LoggerFactory.getLogger(SequenceStatements.class);
 
 	private static final SqlStatement FIND = SqlStatement.ofCatalog(SequenceDefinition.SELECT + " WHERE name = ?", 1);
 
@@ -93,8 +90,8 @@ final class SequenceStatements {
 			// take the write lock first, so that the definition can't change meanwhile
 			this.connection.executor().prepareContext(statement, deadline);
 			SequenceDefinition existing = find(command.name(), deadline);
-			if (existing == null && command.verb() == Verb.ALTER && command.newName() == null
-					&& alterIdentity(command, parameters, deadline)) {
+			if (existing == null && command.verb() == Verb.ALTER
+					&& alterIdentity(statement, command, parameters, deadline)) {
 				return true;
 			}
 			boolean applies = (command.verb() == Verb.CREATE) == (existing == null);
@@ -123,26 +120,31 @@ final class SequenceStatements {
 	}
 
 	/**
-	 * Alter the counter of a serial or identity column. With IF EXISTS, options that it
-	 * can't follow only cause a warning unless the connection is strict, because scripts
-	 * rely on that never failing.
+	 * Alter the counter of a serial or identity column.
 	 * @return whether the command names such a counter
 	 */
-	private boolean alterIdentity(SequenceCommand command, Parameters parameters, Deadline deadline)
-			throws SQLException {
+	private boolean alterIdentity(SqlStatement statement, SequenceCommand command, Parameters parameters,
+			Deadline deadline) throws SQLException {
 		IdentityCounters identities = new IdentityCounters(this.connection.executor(), deadline);
 		IdentityCounters.Counter counter = identities.find(command.name());
+		String newName = command.newName();
 		if (counter == null) {
-			return false;
+			// the name of a counter has already followed its renamed table
+			return newName != null && identities.find(newName) != null;
 		}
 		SequenceChange change = evaluate(command.clauses(), parameters, deadline);
 		List<String> ignored = change.ignoredByIdentity(counter.firstId());
-		if (!ignored.isEmpty()) {
-			String message = GeneratedIds.ignoredOptions(counter.table(), counter.column(), String.join(", ", ignored));
-			if (!command.conditional() || this.connection.options().strict()) {
-				throw new SQLFeatureNotSupportedException(message, "0A000");
+		if (newName != null || !ignored.isEmpty()) {
+			if (parameters.count() > 0 || counter.schema().equals("temp")) {
+				throw new SQLFeatureNotSupportedException(GeneratedIds.ignoredOptions(counter.table(), counter.column(),
+						(newName != null) ? "RENAME" : String.join(", ", ignored)), "0A000");
 			}
-			logger.warn(message);
+			new SchemaStatements(this.connection, deadline).run(statement, (session) -> {
+				OwnedSequences.replaceCounter(session, counter.table(), counter.column(), command.name(),
+						counter.firstId());
+				session.execute(statement.sql());
+			});
+			return true;
 		}
 		Long next = change.nextId(counter.firstId());
 		if (next != null && next >= 1) {

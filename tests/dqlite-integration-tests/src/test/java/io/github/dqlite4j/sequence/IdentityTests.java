@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.dqlite4j.testing.Nodes;
@@ -129,12 +128,16 @@ class IdentityTests {
 
 	@Test
 	void scriptsWithOtherOptionsStillRun() throws SQLException {
-		execute(this.connection, "create table t (id int identity(10, 5) primary key)",
-				"alter sequence if exists t_id_seq increment by 50");
-		assertThatExceptionOfType(SQLFeatureNotSupportedException.class)
-			.isThrownBy(() -> execute(this.connection, "alter sequence t_id_seq restart with 20 increment by 50"))
-			.withMessageContaining("t.id can't follow 'INCREMENT BY 50'");
+		execute(this.connection, "create table t (id int identity(10, 5) primary key)");
 		assertThat(nextId()).isEqualTo(10);
+	}
+
+	@Test
+	void becomesASequenceForAnotherIncrement() throws SQLException {
+		execute(this.connection, "create table t" + ID, "insert into t default values",
+				"alter sequence if exists t_id_seq increment by 50");
+		assertThat(nextId()).isEqualTo(1050);
+		assertThat(number(this.connection, "select nextval('t_id_seq')")).isEqualTo(1100);
 	}
 
 	@Test

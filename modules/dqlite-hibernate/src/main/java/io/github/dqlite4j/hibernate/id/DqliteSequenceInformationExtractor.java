@@ -27,7 +27,15 @@ public final class DqliteSequenceInformationExtractor implements SequenceInforma
 
 	private static final String SEQUENCES = """
 			select name, start_value, minimum_value, maximum_value, increment_by
-			from main.dqlite_sequence order by name""";
+			from main.dqlite_sequence""";
+
+	/**
+	 * The counters of serial columns, by the names that PostgreSQL gives their sequences.
+	 */
+	private static final String COUNTERS = """
+			select t.name || '_' || c.name || '_seq', 1, 1, 9223372036854775807, 1
+			from sqlite_schema t cross join pragma_table_info(t.name) c
+			where t.type = 'table' and instr(upper(t.sql), 'AUTOINCREMENT') and c.pk""";
 
 	private DqliteSequenceInformationExtractor() {
 	}
@@ -35,7 +43,11 @@ public final class DqliteSequenceInformationExtractor implements SequenceInforma
 	@Override
 	public Iterable<SequenceInformation> extractMetadata(ExtractionContext context) throws SQLException {
 		boolean any = context.getQueryResults(TABLE, null, ResultSet::next);
-		return any ? context.getQueryResults(SEQUENCES, null, DqliteSequenceInformationExtractor::read) : List.of();
+		// a sequence hides the counter of the same name
+		String query = any ? SEQUENCES + " union all " + COUNTERS
+				+ " and t.name || '_' || c.name || '_seq' collate nocase not in (select name from main.dqlite_sequence)"
+				: COUNTERS;
+		return context.getQueryResults(query + " order by 1", null, DqliteSequenceInformationExtractor::read);
 	}
 
 	private static List<SequenceInformation> read(ResultSet rows) throws SQLException {

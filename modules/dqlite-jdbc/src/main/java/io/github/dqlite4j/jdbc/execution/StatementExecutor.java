@@ -19,7 +19,6 @@ import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.internal.nesting.Recording;
 import io.github.dqlite4j.jdbc.internal.nesting.ReservedKeys;
 import io.github.dqlite4j.jdbc.sql.DeclaredTypeGuard;
-import io.github.dqlite4j.jdbc.sql.ForeignSql;
 import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementGuard;
@@ -383,7 +382,6 @@ public final class StatementExecutor {
 	 */
 	public String text(SqlStatement statement) throws SQLException {
 		if (statement.kind() == StatementKind.DEFINITION && !statement.has(SqlStatement.Trait.STORED)) {
-			ForeignSql.requireUnderstood(statement);
 			String sql = this.sessions.cluster().options().declaredTypeGuard() ? DeclaredTypeGuard.rewrite(statement)
 					: statement.sql();
 			return GeneratedIds.rewrite(statement, sql);

@@ -6,9 +6,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
-import io.github.dqlite4j.jdbc.sql.EnumColumn;
-import org.jspecify.annotations.Nullable;
 import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
+import io.github.dqlite4j.jdbc.internal.stored.EnumColumn;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Queries the columns of tables, and the columns that identify a row.

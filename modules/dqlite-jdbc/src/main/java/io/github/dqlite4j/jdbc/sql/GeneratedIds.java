@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
  * {@code AUTO_INCREMENT}, {@code GENERATED … AS IDENTITY} and {@code IDENTITY}. The
  * engine reads the first two as type names and leaves the id of every row NULL. The
  * driver replaces them with {@code INTEGER PRIMARY KEY AUTOINCREMENT} if the column is
- * the only one of the primary key. Otherwise the statement is rejected, because the
- * engine can't generate ids for other columns.
+ * the only one of the primary key. The engine can't generate ids for other columns: they
+ * get a sequence before the statement comes here, or it is rejected.
  * <p>
  * A start above 1 stays in the definition as a comment before the type, for a RESTART and
  * for copies of the table.

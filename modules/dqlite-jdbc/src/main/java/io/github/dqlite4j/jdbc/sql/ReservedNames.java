@@ -8,18 +8,8 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
  * Quotes names that SQLite reserves and PostgreSQL does not, such as a table
  * {@code transaction} or a column {@code index}.
  */
-public final class ReservedNames {
+final class ReservedNames {
 
-	/**
-	 * All of them. Most are keywords in queries too, so they can only be quoted where a
-	 * definition must have a name.
-	 */
-	public static final Set<String> WORDS = Set.of("INDEX", "TRANSACTION", "COMMIT", "AUTOINCREMENT", "ADD", "ALTER",
-			"DROP", "NOTHING", "ESCAPE", "EXISTS", "BETWEEN", "DELETE", "INSERT", "UPDATE", "SET", "VALUES");
-
-	/**
-	 * Those that {@link #quote} finds.
-	 */
 	static final Set<String> COMMON = Set.of("INDEX", "TRANSACTION", "COMMIT");
 
 	private static final Set<String> WITH_NAMES = Set.of("SELECT", "WITH", "INSERT", "REPLACE", "UPDATE", "DELETE",

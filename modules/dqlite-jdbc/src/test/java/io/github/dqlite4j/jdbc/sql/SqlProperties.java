@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.columns.TypedText;
+import io.github.dqlite4j.jdbc.internal.definitions.ForeignDefinitions;
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
@@ -143,7 +144,7 @@ final class SqlProperties {
 			String sql = rewrite(written.get(i), statement::sql);
 			rewrite(sql, () -> {
 				ForeignSql.hint(sql);
-				ForeignSql.requireUnderstood(statement);
+				ForeignDefinitions.plan(statement);
 				GeneratedIds.startsLater(statement);
 				GeneratedIds.requireSupported(statement);
 				return GeneratedIds.rewrite(statement, DeclaredTypeGuard.rewrite(statement));

@@ -1,13 +1,19 @@
 package io.github.dqlite4j.versions.sql;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.alter.Affected;
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
+import io.github.dqlite4j.jdbc.internal.stored.EnumColumn;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.versions.history.TableChange;
 
 /**
@@ -18,10 +24,13 @@ import io.github.dqlite4j.versions.history.TableChange;
  */
 record TableChanges(Connection connection) {
 
+	private static final String ENUMS = "SELECT t.name, c.type FROM sqlite_schema t CROSS JOIN pragma_table_info(t.name) c "
+			+ "WHERE t.type = 'table' AND instr(t.sql, '%1$s') AND c.type GLOB '%1$s *'".formatted(EnumColumn.TYPE);
+
 	static boolean concern(SqlStatement statement) {
 		List<String> words = statement.words();
 		return words.size() > 1 && switch (words.get(0)) {
-			case "ALTER", "DROP", "RENAME" -> words.get(1).equals("TABLE");
+			case "ALTER", "DROP", "RENAME" -> words.get(1).equals("TABLE") || words.get(1).equals("TYPE");
 			case "CREATE" -> words.get(1).equals("UNIQUE") || words.get(1).equals("TRIGGER")
 					|| words.size() > 3 && words.subList(1, 4).equals(List.of("OR", "REPLACE", "TRIGGER"));
 			default -> false;
@@ -31,6 +40,9 @@ record TableChanges(Connection connection) {
 	void run(SqlText text, Execution execution) throws SQLException {
 		Affected affected = Affected.of(execution.statement());
 		try (TableChange change = new TableChange(this.connection)) {
+			if (text.has(1, "type")) {
+				beforeChangeOfEnum(text);
+			}
 			for (String table : affected.tables()) {
 				if (!affected.onlyAppends() && !onlyRenames(text)) {
 					TableChange.saveRows(this.connection, table);
@@ -41,6 +53,25 @@ record TableChanges(Connection connection) {
 			}
 			execution.proceed();
 			change.complete();
+		}
+	}
+
+	/**
+	 * Save the rows of the tables with an enum that a statement names, because the driver
+	 * changes them with it.
+	 */
+	private void beforeChangeOfEnum(SqlText text) throws SQLException {
+		Set<String> tables = new LinkedHashSet<>();
+		try (Statement statement = this.connection.createStatement(); ResultSet rows = statement.executeQuery(ENUMS)) {
+			while (rows.next()) {
+				String type = EnumColumn.name(rows.getString(2));
+				if (SqlTokens.all(text.sql()).stream().anyMatch((token) -> token.name().equalsIgnoreCase(type))) {
+					tables.add(rows.getString(1));
+				}
+			}
+		}
+		for (String table : tables) {
+			TableChange.saveRows(this.connection, table);
 		}
 	}
 

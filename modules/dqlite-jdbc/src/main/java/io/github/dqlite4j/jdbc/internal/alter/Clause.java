@@ -3,8 +3,8 @@ package io.github.dqlite4j.jdbc.internal.alter;
 import java.util.List;
 import java.util.Objects;
 
+import io.github.dqlite4j.jdbc.internal.stored.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.EnumColumn;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import org.jspecify.annotations.Nullable;

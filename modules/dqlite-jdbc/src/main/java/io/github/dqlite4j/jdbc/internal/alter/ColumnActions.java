@@ -10,10 +10,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.columns.SqlType;
+import io.github.dqlite4j.jdbc.internal.stored.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.TableDefinition;
-import io.github.dqlite4j.jdbc.sql.TimeTrigger;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 

@@ -6,8 +6,8 @@ import java.util.Locale;
 
 import io.github.dqlite4j.jdbc.internal.columns.SqlType;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
+import io.github.dqlite4j.jdbc.internal.stored.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.EnumColumn;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**

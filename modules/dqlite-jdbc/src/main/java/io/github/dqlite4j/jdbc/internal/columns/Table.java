@@ -10,17 +10,17 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
+import io.github.dqlite4j.jdbc.internal.stored.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.stored.StoredDefault;
+import io.github.dqlite4j.jdbc.internal.stored.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
-import io.github.dqlite4j.jdbc.sql.EnumColumn;
 import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import io.github.dqlite4j.jdbc.sql.StoredDefault;
 import io.github.dqlite4j.jdbc.sql.TableDefinition;
-import io.github.dqlite4j.jdbc.sql.TimeTrigger;
 import org.jspecify.annotations.Nullable;
 
 /**

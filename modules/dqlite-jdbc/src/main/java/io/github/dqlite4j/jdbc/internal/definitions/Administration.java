@@ -35,10 +35,10 @@ final class Administration {
 	 */
 	static @Nullable SchemaChange plan(String sql) throws SQLException {
 		SqlTokens tokens = new SqlTokens(sql);
-		if (tokens.isAny(Set.of("GRANT", "REVOKE", "RESET", "USE")) || tokens.isAt("COMMENT", "ON")
+		if (tokens.isAny(Set.of("GRANT", "REVOKE", "RESET", "USE", "CLUSTER")) || tokens.isAt("COMMENT", "ON")
 				|| tokens.isAt("FLUSH", "PRIVILEGES") || tokens.isAt("UNLOCK", "TABLES")
-				|| tokens.isAt("ALTER", "DEFAULT", "PRIVILEGES") || tokens.isAt("DROP", "EXTENSION")
-				|| changesOwner(sql)) {
+				|| tokens.isAt("ALTER", "DEFAULT", "PRIVILEGES") || tokens.isAt("CREATE", "STATISTICS")
+				|| tokens.isAt("DROP", "EXTENSION") || changesOwner(sql)) {
 			return SchemaChange.NOTHING;
 		}
 		if (tokens.skip("LOCK")) {

@@ -21,8 +21,8 @@ final class Casts {
 	 */
 	static List<ColumnType> skip(SqlTokens tokens) {
 		List<ColumnType> types = new ArrayList<>();
-		while (tokens.text().equals("::")) {
-			tokens.next();
+		while (tokens.skip(':')) {
+			tokens.skip(':');
 			types.add(ColumnType.take(tokens));
 		}
 		return types;

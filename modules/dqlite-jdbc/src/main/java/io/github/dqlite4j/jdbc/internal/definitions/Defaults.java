@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.stored.StoredDefault;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import io.github.dqlite4j.jdbc.sql.StoredDefault;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +32,7 @@ final class Defaults {
 	private static final Set<String> ORDERED_UUIDS = Set.of("UUIDV7", "UUID_GENERATE_V7");
 
 	private static final Set<String> LITERAL_PREFIXES = Set.of("N", "_UTF8", "_UTF8MB3", "_UTF8MB4", "DATE", "TIME",
-			"TIMESTAMP", "TIMESTAMPTZ", "JSON", "UUID");
+			"TIMESTAMP", "TIMESTAMPTZ", "JSON", "UUID", "INTERVAL");
 
 	private static final String END_OF_UUID = " || substr(hex(randomblob(2)), 2) || '-' || substr('89ab', 1 + (random() & 3), 1)"
 			+ " || substr(hex(randomblob(2)), 2) || '-' || hex(randomblob(6)))";

@@ -73,6 +73,7 @@ public final class ForeignDefinitions {
 				throw Refusals.unsupported(command, TriggerFunction.REMEDY);
 			case "CREATE MATERIALIZED" -> throw Refusals.unsupported("A materialized view",
 					"use CREATE VIEW, or CREATE TABLE name AS SELECT … for a table that the application refreshes");
+			case "DROP MATERIALIZED" -> (session) -> session.execute(sql.replaceFirst("(?i)MATERIALIZED", ""));
 			case "CREATE POLICY" -> throw Refusals.unsupported(command,
 					"there are no users: put the condition into the queries, or into a view");
 			case "CREATE CAST" -> planCast(sql);

@@ -45,6 +45,10 @@ public record ForeignTable(String sql, List<String> before, List<String> after) 
 		SqlTokens tokens = new SqlTokens(sql);
 		Edits edits = new Edits(sql);
 		String name = takeHead(tokens, edits);
+		if (tokens.isAt("SELECT")) {
+			// MySQL needs no AS
+			edits.replace(tokens.start(), tokens.start(), "AS");
+		}
 		if (tokens.skip("AS")) {
 			Views.takeQuery(tokens, edits);
 		}
@@ -53,7 +57,7 @@ public record ForeignTable(String sql, List<String> before, List<String> after) 
 		}
 		TableDefinition table = TableDefinition.parse(sql);
 		int end = table.body().end();
-		if (end == sql.length() || table.items().stream().anyMatch((item) -> item.span().of(sql).isEmpty())) {
+		if (end == sql.length() || lacksItem(sql, table, surroundings)) {
 			// the engine names the mistake
 			return new ForeignTable(sql, List.of(), List.of());
 		}
@@ -64,6 +68,16 @@ public record ForeignTable(String sql, List<String> before, List<String> after) 
 		head = head.substring(0, head.length() - (sql.length() - table.body().start()));
 		return new ForeignTable(head + body(sql, table, parts) + ")" + parts.options().kept(), parts.before(),
 				parts.after());
+	}
+
+	/**
+	 * Return whether a comma has nothing before or behind it. H2 used to allow one at the
+	 * end.
+	 */
+	private static boolean lacksItem(String sql, TableDefinition table, Surroundings surroundings) {
+		List<String> items = table.items().stream().map((item) -> item.span().of(sql)).toList();
+		int empty = items.indexOf("");
+		return empty >= 0 && (empty == 0 || empty < items.size() - 1 || surroundings.isStrict());
 	}
 
 	private static String takeHead(SqlTokens tokens, Edits edits) throws SQLException {

@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.ReservedNames;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
@@ -53,7 +52,7 @@ record IndexTerm(String expression, String column, String prefix, String order) 
 
 	private static IndexTerm of(String expression, String order) {
 		SqlTokens tokens = new SqlTokens(expression);
-		String written = tokens.isAny(ReservedNames.WORDS) ? Quoting.identifier(tokens.text()) : tokens.text();
+		String written = tokens.isAny(ForeignColumn.RESERVED) ? Quoting.identifier(tokens.text()) : tokens.text();
 		String name = tokens.takeName();
 		List<String> arguments = tokens.takeItems();
 		boolean prefixed = arguments.size() == 1 && arguments.get(0).matches("\\d+");

@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.ReservedNames;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
@@ -96,12 +95,12 @@ final class Indexes {
 		note(tokens.skip("CONCURRENTLY"));
 		this.conditional = tokens.skip("IF", "NOT", "EXISTS");
 		if (!note(tokens.isAt("ON"))) {
-			note(tokens.isAny(ReservedNames.WORDS));
+			note(tokens.isAny(ForeignColumn.RESERVED));
 			this.name = tokens.takeQualifiedName();
 		}
 		readMethod();
 		boolean complete = tokens.skip("ON");
-		note(tokens.skip("ONLY") || tokens.isAny(ReservedNames.WORDS));
+		note(tokens.skip("ONLY") || tokens.isAny(ForeignColumn.RESERVED));
 		int position = tokens.position();
 		this.table = tokens.takeQualifiedName();
 		note(tokens.position() > position + 1);

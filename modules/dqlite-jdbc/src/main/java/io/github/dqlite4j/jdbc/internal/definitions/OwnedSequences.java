@@ -110,6 +110,20 @@ public final class OwnedSequences {
 		}
 	}
 
+	/**
+	 * Let a serial column take its values from a sequence, which can have options that
+	 * the counter of the engine lacks. The sequence continues behind the last value.
+	 */
+	public static void replaceCounter(SchemaSession session, String table, String column, String sequence, long start)
+			throws SQLException {
+		List<String> last = session.texts("SELECT seq FROM main.sqlite_sequence WHERE name = ? AND seq >= ?", table,
+				start);
+		session.executeWithoutRules("CREATE SEQUENCE " + Quoting.name(sequence) + " START WITH " + start
+				+ (last.isEmpty() ? "" : " RESTART AFTER " + last.get(0)));
+		own(session, sequence, table);
+		session.execute(new Use(table, column, "").alter() + " SET DEFAULT " + Defaults.nextValue(sequence));
+	}
+
 	private static void own(SchemaSession session, String sequence, String table) throws SQLException {
 		if (table.isEmpty()) {
 			owners(session).remove(sequence);

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.stored.TimeTrigger.Condition;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import io.github.dqlite4j.jdbc.sql.TimeTrigger.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**

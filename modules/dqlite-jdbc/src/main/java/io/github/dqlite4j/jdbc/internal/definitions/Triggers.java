@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.stored.TimeTrigger;
+import io.github.dqlite4j.jdbc.internal.stored.TimeTrigger.Condition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.metadata.CatalogType;
 import io.github.dqlite4j.jdbc.sql.ForeignSql;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import io.github.dqlite4j.jdbc.sql.TimeTrigger;
-import io.github.dqlite4j.jdbc.sql.TimeTrigger.Condition;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 

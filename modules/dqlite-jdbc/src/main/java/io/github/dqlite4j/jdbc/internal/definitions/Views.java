@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -96,7 +97,8 @@ final class Views {
 	 */
 	static @Nullable SchemaChange planDrop(String sql) throws SQLException {
 		DropList drop = DropList.of(sql, DROP);
-		if (drop.names().size() == 1 && !drop.cascades() && !drop.restricts()) {
+		if (drop.names().size() == 1 && !drop.cascades() && !drop.restricts()
+				&& !sql.toUpperCase(Locale.ROOT).endsWith("EXISTS")) {
 			return null;
 		}
 		return (session) -> {

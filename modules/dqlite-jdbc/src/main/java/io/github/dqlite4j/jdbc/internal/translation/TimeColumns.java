@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.columns.Table;
+import io.github.dqlite4j.jdbc.internal.stored.TimeTrigger;
+import io.github.dqlite4j.jdbc.internal.stored.TimeTrigger.Condition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.TimeTrigger;
-import io.github.dqlite4j.jdbc.sql.TimeTrigger.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**

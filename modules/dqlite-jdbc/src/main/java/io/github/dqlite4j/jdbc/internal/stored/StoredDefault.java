@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.sql;
+package io.github.dqlite4j.jdbc.internal.stored;
 
 import org.jspecify.annotations.Nullable;
 

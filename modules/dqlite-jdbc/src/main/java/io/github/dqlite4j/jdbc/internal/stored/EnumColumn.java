@@ -1,10 +1,11 @@
-package io.github.dqlite4j.jdbc.sql;
+package io.github.dqlite4j.jdbc.internal.stored;
 
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.TableDefinition.Column;
 import io.github.dqlite4j.jdbc.sql.TableDefinition.Constraint;
 import io.github.dqlite4j.jdbc.sql.TableDefinition.Span;
