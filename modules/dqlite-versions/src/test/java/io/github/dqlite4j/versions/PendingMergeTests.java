@@ -75,6 +75,7 @@ class PendingMergeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void resolutionDoesNotCoverLaterChangesOfTheOtherBranch() throws SQLException {
 		Shop shop = withConflict("UPDATE t SET a = 5 WHERE id = 1", "UPDATE t SET a = 6 WHERE id = 1");
 		shop.main().setAutoCommit(false);
@@ -91,6 +92,17 @@ class PendingMergeTests {
 	}
 
 	@Test
+	void conflictsOfTheLastReleaseAreCompletedByACommit() throws SQLException {
+		Shop shop = withConflict("UPDATE t SET a = 5 WHERE id = 1", "UPDATE t SET a = 6");
+		run(node.connect(""), "DROP TABLE vc_merge", "DROP TABLE vc_contested", "DROP TRIGGER dolt_resolved_t");
+		shop.assertRefused("CALL dolt_commit('--allow-empty', '-m', 'x')", "has open conflicts in t");
+		shop.run("DELETE FROM dolt_conflicts_t", "CALL dolt_commit('-am', 'x')");
+		assertThat(shop.rows()).containsExactly("1 5 one", "2 6 two");
+		assertThat(shop.query("SELECT * FROM dolt_status")).isEmpty();
+	}
+
+	@Test
+	@Tag("slow")
 	void optionsOfAMergeOutlastItsConflicts() throws SQLException {
 		Shop shop = withConflict("UPDATE t SET a = 5 WHERE id = 1", "UPDATE t SET a = 6 WHERE id = 1");
 		shop.run("CALL dolt_reset('--hard')");
@@ -142,6 +154,7 @@ class PendingMergeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void mergeWithoutACommitIsCommittedOrAborted() throws SQLException {
 		Shop shop = Shop.create(node);
 		run(shop.f(), "CREATE TABLE u (id INTEGER PRIMARY KEY)", "INSERT INTO u VALUES (1)",

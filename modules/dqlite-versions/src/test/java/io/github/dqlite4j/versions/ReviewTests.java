@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the review of a branch before it is merged.
  */
+@Tag("slow")
 class ReviewTests {
 
 	@RegisterExtension
@@ -52,6 +54,11 @@ class ReviewTests {
 		assertThat(shop.versions().diff("main...f")).extracting(RowChange::table).containsExactly("t", "u");
 		assertThat(shop.versions().diffSummary("main...f")).contains(new TableDiff("u", "added", true, true));
 		assertThat(shop.versions().log("f..")).containsExactly(shop.versions().resolve("HEAD"));
+		shop.run("CALL dolt_commit('--allow-empty', '-m', 'x', '--date', '2020-01-01T09:00:00Z')");
+		for (String log : List.of("dolt_log", "dolt_log('main')")) {
+			assertThat(shop.query("SELECT message FROM " + log + " WHERE date < '2020-01-01 10:00:00'"))
+				.containsExactly("x");
+		}
 		shop.assertRefused("SELECT * FROM dolt_diff('f', 't')", "is not a range");
 	}
 

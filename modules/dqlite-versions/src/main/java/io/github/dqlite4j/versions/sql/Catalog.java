@@ -56,6 +56,10 @@ record Catalog(VersionedConnection connection) {
 	 * Run {@code SHOW [FULL] TABLES [LIKE pattern]}.
 	 */
 	void show(SqlText text, Execution execution) throws SQLException {
+		if (!this.connection.past().isEmpty()) {
+			throw new SQLSyntaxErrorException("SHOW can't list the tables of an earlier state: compare it with "
+					+ "dolt_diff_summary on a connection without at=…", "42000");
+		}
 		boolean full = text.has(1, "full");
 		int end = full ? 3 : 2;
 		if (!text.has(end - 1, "tables") || end < text.size() && !(text.has(end, "like") && end + 2 == text.size())) {

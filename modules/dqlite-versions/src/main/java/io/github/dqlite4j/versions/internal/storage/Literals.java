@@ -1,5 +1,6 @@
 package io.github.dqlite4j.versions.internal.storage;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -12,6 +13,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.type.TemporalText;
 
 /**
  * Converts values to SQL literals, for statements that contain rows of another database.
@@ -31,6 +33,10 @@ public final class Literals {
 	public static String of(@Nullable Object value) {
 		if (value instanceof Double number && number.isInfinite()) {
 			return (number > 0) ? "9e999" : "-9e999";
+		}
+		if (value instanceof Instant instant) {
+			// as in the stored views, so that comparisons have the same result
+			return Quoting.literal(TemporalText.of(instant));
 		}
 		if (value == null || value instanceof Number) {
 			return String.valueOf(value);

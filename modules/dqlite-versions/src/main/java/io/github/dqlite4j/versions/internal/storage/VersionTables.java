@@ -120,8 +120,8 @@ final class VersionTables {
 		Map<Integer, String> detached = new TreeMap<>(all);
 		detached.keySet().removeAll(histories.keySet());
 		String working = """
-				SELECT r.name, (SELECT iif(type = 'table' AND history = 0, NULL, 0) FROM vc_live
-					WHERE name = r.name COLLATE NOCASE UNION ALL SELECT 0) AS data, 1 AS definition FROM vc_redefined r"""
+				SELECT r.name, iif(r.name IN (SELECT name FROM vc_live WHERE type = 'table' AND history = 0), NULL, 0)
+					AS data, 1 AS definition FROM vc_redefined r"""
 				+ unionAll(histories, "SELECT %2$s, 1, 0 WHERE EXISTS (SELECT 1 FROM vc_w_%1$d)")
 				+ unionAll(detached, """
 						SELECT name, 1, 0 FROM vc_schema WHERE history = %1$d AND gone IS NULL
