@@ -73,6 +73,16 @@ public final class CalendarSql {
 	}
 
 	/**
+	 * Return the whole months from one time to another.
+	 */
+	public static String monthsBetween(String from, String to) {
+		String months = "(%2$s - %1$s) * 12 + %4$s - %3$s".formatted(part(from, 1, 4), part(to, 1, 4), part(from, 6, 2),
+				part(to, 6, 2));
+		return "(%s + CASE WHEN %s >= %s THEN -(%4$s < %5$s) ELSE %4$s > %5$s END)".formatted(months, to, from,
+				part(to, 9, 21), part(from, 9, 21));
+	}
+
+	/**
 	 * Return the microseconds since 1970.
 	 */
 	static String microseconds(String time) {

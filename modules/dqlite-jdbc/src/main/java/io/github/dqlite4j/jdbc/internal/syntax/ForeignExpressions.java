@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -197,9 +198,9 @@ final class ForeignExpressions {
 	 */
 	@Nullable Expression operand(String word) throws SQLException {
 		int start = this.cursor.start();
-		if (isAtArray()) {
-			this.cursor.respelling();
-			throw Unsupported.array();
+		if (isAtArray() || word.equals("(") && this.cursor.is(1, SqlToken.Type.SYMBOL)
+				&& Objects.requireNonNull(this.cursor.peek(1)).text().equalsIgnoreCase("ARRAY[")) {
+			return element(start);
 		}
 		boolean zoned = this.cursor.is(2, "TIME") && this.cursor.is(3, "ZONE") && this.cursor.isText(4);
 		if (TYPES_OF_LITERALS.contains(word) && (this.cursor.isText(1) || zoned)) {
@@ -224,6 +225,26 @@ final class ForeignExpressions {
 			return respelled(start, "", this.cursor.take().text());
 		}
 		return null;
+	}
+
+	/**
+	 * Read an array that is only written to pick one of its items. The scanner takes the
+	 * subscript for a name.
+	 */
+	private Expression element(int start) throws SQLException {
+		this.cursor.respelling();
+		List<String> items = array();
+		SqlToken subscript = this.cursor.peek(0);
+		if (subscript == null || !subscript.text().startsWith("[") || subscript.text().contains("?")
+				|| items.isEmpty()) {
+			throw Unsupported.array();
+		}
+		StringBuilder choice = new StringBuilder(
+				"CASE " + cast(StatementParser.respellExpression(this.cursor.take().name()), "integer"));
+		for (int i = 0; i < items.size(); i++) {
+			choice.append(" WHEN ").append(i + 1).append(" THEN ").append(items.get(i));
+		}
+		return respelled(start, "array", choice + " END");
 	}
 
 	private @Nullable Expression interval(int start) throws SQLException {
@@ -264,6 +285,9 @@ final class ForeignExpressions {
 			this.cursor.expect(')');
 			return new Expression.Name(this.cursor.since(start), null, "");
 		}
+		if (name.equals("MAKE_INTERVAL")) {
+			return intervalOfParts(start);
+		}
 		if (name.equals("POSITION")) {
 			String part = this.cursor.text(this.expressions.operandOfTest());
 			Cursor.require(this.cursor.skip("IN") || this.cursor.skip(','));
@@ -278,6 +302,18 @@ final class ForeignExpressions {
 					function + "(" + ((!blanks && this.cursor.skip("FROM")) ? next() + ", " : "") + first);
 		}
 		return null;
+	}
+
+	private Expression intervalOfParts(int start) throws SQLException {
+		List<String> parts = new ArrayList<>();
+		do {
+			String unit = this.cursor.name();
+			this.cursor.expect('=');
+			this.cursor.expect('>');
+			parts.add(cast("(" + next() + ") || " + Quoting.literal(" " + unit), "interval"));
+		}
+		while (this.cursor.skip(','));
+		return finish(start, "make_interval", "(" + String.join(" + ", parts));
 	}
 
 	/**

@@ -72,6 +72,11 @@ final class QueryParser {
 	}
 
 	List<Expression> limit() throws SQLException {
+		if (this.cursor.is(0, "LIMIT") && this.cursor.is(1, "ALL")) {
+			int start = this.cursor.take().start();
+			this.cursor.take();
+			this.cursor.respell(start, this.cursor.isAtOffset() ? "" : "LIMIT -1");
+		}
 		if (this.cursor.isAtOffset()) {
 			int start = this.cursor.take().start();
 			Expression offset = this.expressions.expression();

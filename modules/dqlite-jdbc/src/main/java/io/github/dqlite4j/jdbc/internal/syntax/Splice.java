@@ -48,6 +48,15 @@ public final class Splice {
 	}
 
 	/**
+	 * Return a text with the same replacements, to which others can be added.
+	 */
+	public Splice copy() {
+		Splice copy = new Splice(this.whole);
+		copy.replacements.addAll(this.replacements);
+		return copy;
+	}
+
+	/**
 	 * Return the text with all replacements.
 	 */
 	public String text() throws SQLException {

@@ -24,8 +24,7 @@ public final class Unsupported {
 	 * Return the exception for an array.
 	 */
 	public static SQLException array() {
-		return of("An array outside of ANY, ALL and unnest",
-				"Keep a list as JSON: write json_array(1, 2), and read it with json_each");
+		return of("An array as a value", "Keep a list as JSON: write json_array(1, 2), and read it with json_each");
 	}
 
 }

@@ -280,7 +280,11 @@ final class Expressions {
 				put(text, condition);
 			}
 		}
-		List<Value> results = Coercions.unify(this.context, of(choice.results()));
+		List<Value> given = of(choice.results());
+		if (given.stream().allMatch((value) -> value.interval() != null)) {
+			return Intervals.choice(given, (parts) -> text.copy().put(choice.results(), parts).text());
+		}
+		List<Value> results = Coercions.unify(this.context, given);
 		return results.get(0).like(text.put(choice.results(), results.stream().map(Value::sql).toList()).text());
 	}
 

@@ -109,6 +109,8 @@ final class ForeignCalls {
 		add("EXTRACT DATE_PART", 2, 2, (call) -> call.times().extract());
 		add("YEAR QUARTER MONTH DAY HOUR MINUTE", 1, 1, (call) -> call.times().field());
 		add("DATE_TRUNC", 2, 2, (call) -> call.times().truncate());
+		add("AGE", 1, 2, (call) -> call.times().age());
+		add("MAKE_DATE", 3, 3, ForeignCalls::date);
 		add("TIMEZONE", 2, 2, (call) -> call.times().inZone());
 		add("TO_CHAR", 2, 2, (call) -> call.times().format());
 		add("TO_DATE", 2, 2, (call) -> call.times().parse());
@@ -138,6 +140,8 @@ final class ForeignCalls {
 				(call) -> text(
 						call.context.hasFunctions() ? TextSql.initcap(call.text(0), "dqlite_lower", "dqlite_upper")
 								: TextSql.initcap(call.text(0), "lower", "upper")));
+		add("ASCII", 1, 1,
+				(call) -> Value.of("ifnull(unicode(%1$s), length(%1$s))".formatted(call.text(0)), Kind.INTEGER));
 		add("CHR", 1, 1, (call) -> text("(char(" + call.sql(0) + ") || substr('', " + call.sql(0) + "))"));
 		add("MD5", 1, 1, ForeignCalls::md5);
 		add("REGEXP_LIKE", 2, 3, (call) -> Value
@@ -324,6 +328,12 @@ final class ForeignCalls {
 			throw SqlExceptions
 				.data("The text '" + ColumnReader.shorten(text) + "' is not " + literal(1) + ". Correct it", "22023");
 		}
+	}
+
+	private Value date() throws SQLException {
+		String text = "(printf('%%04d-%%02d-%%02d', %1$s, %2$s, %3$s) || substr('', (%1$s) + (%2$s) + (%3$s)))"
+			.formatted(sql(0), sql(1), sql(2));
+		return Coercions.exactCast(this.context, text(text), "date");
 	}
 
 	private Value substring() throws SQLException {

@@ -2,6 +2,8 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.math.BigDecimal;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -125,6 +127,31 @@ final class Intervals {
 				: Value.of(LEFT_OVER, Kind.UNKNOWN);
 	}
 
+	/**
+	 * Translate a CASE of intervals, which becomes one for each part.
+	 */
+	static Value choice(List<Value> results, Choice choice) throws SQLException {
+		List<String> parts = new ArrayList<>();
+		for (Function<Interval, String> part : List.<Function<Interval, String>>of(Interval::months, Interval::days,
+				Interval::microseconds)) {
+			List<String> each = results.stream()
+				.map((value) -> part.apply(Objects.requireNonNull(value.interval())))
+				.toList();
+			parts.add(each.stream().allMatch("0"::equals) ? "0" : "(" + choice.of(each) + ")");
+		}
+		boolean none = parts.stream().allMatch("0"::equals);
+		return of(new Interval(parts.get(0), parts.get(1),
+				none ? "(" + choice.of(Collections.nCopies(results.size(), "0")) + ")" : parts.get(2)));
+	}
+
+	/**
+	 * Translate {@code age}, of which only the years and months can be used.
+	 */
+	static Value age(Context context, Value from, Value to) {
+		return of(new Interval(CalendarSql.monthsBetween(TimeCalls.wall(context, from), TimeCalls.wall(context, to)),
+				LEFT_OVER, LEFT_OVER));
+	}
+
 	static Value negated(Interval interval) {
 		return of(interval.times("-1"));
 	}
@@ -196,6 +223,13 @@ final class Intervals {
 		}
 		return sum.like("iif(" + time.sql() + " IS NULL, NULL, coalesce(" + sum.sql()
 				+ ", dqlite_fail('22008', 'A time with its interval is beyond the year 9999. Use an earlier one')))");
+	}
+
+	@FunctionalInterface
+	interface Choice {
+
+		String of(List<String> results) throws SQLException;
+
 	}
 
 }

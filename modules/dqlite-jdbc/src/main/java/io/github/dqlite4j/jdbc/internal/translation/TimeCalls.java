@@ -224,6 +224,12 @@ final class TimeCalls {
 		return this.context.add(new Slot(0, (none) -> table, null));
 	}
 
+	Value age() {
+		Value today = Value.of("substr(" + TimeSql.localNow(this.context) + ", 1, 10)", Kind.DATE);
+		return Intervals.age(this.context, this.arguments.get(this.arguments.size() - 1),
+				(this.arguments.size() == 2) ? this.arguments.get(0) : today);
+	}
+
 	Value format() throws SQLException {
 		String format = literal(1, "format");
 		Value time = this.arguments.get(0);
