@@ -83,7 +83,7 @@ public final class DqliteFunctions {
 
 	private void registerText() {
 		this.factory.concat_pipeOperator();
-		this.factory.leftRight_substr();
+		this.factory.leftRight();
 		this.factory.substring_substr();
 		this.factory.characterLength_length("length(?1)");
 		this.factory.octetLength_pattern("length(cast(?1 as blob))");

@@ -217,7 +217,9 @@ final class ExpressionParser {
 				return new Expression.Unary(this.cursor.since(start), word, operand);
 			}
 			case "(", "EXISTS" -> {
-				return (word.equals("(") && !this.cursor.isAtQuery(1)) ? group() : subquery();
+				Expression element = this.foreign.operand(word);
+				return (element != null) ? element
+						: (word.equals("(") && !this.cursor.isAtQuery(1)) ? group() : subquery();
 			}
 			case "CASE" -> {
 				return choice();

@@ -9,6 +9,7 @@ import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.columns.SqlType;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.functions.TextSql;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
@@ -88,12 +89,25 @@ final class Calls {
 			if (name.equals("COUNT")) {
 				sql.add(this.call.distinct() ? Comparisons.group(this.context, argument) : argument.sql());
 			}
+			else if (argument.is(Kind.BYTEA) && (positions || name.equals("LENGTH"))) {
+				sql.add(argument.sql());
+			}
 			else if ((textual || name.equals("LENGTH")) && !(positions && !sql.isEmpty())) {
 				sql.add(Texts.text(this.context, argument));
 			}
 			else {
 				sql.add(DecimalSql.loose(this.context, argument));
 			}
+		}
+		if (positions && sql.size() >= 2 && sql.size() <= 3) {
+			Value.Known start = this.arguments.get(1).known();
+			boolean fromEnd = start == null || !(start.literal() instanceof Long number) || number < 1;
+			// SQLite counts a negative start from the end, and only it has negative
+			// lengths
+			boolean backwards = sql.size() == 3 && sql.get(2).startsWith("-");
+			String part = (fromEnd && !backwards && this.context.isStrict() && !this.context.isIndexed(this.call))
+					? TextSql.substring(sql.get(0), sql.get(1), (sql.size() == 3) ? sql.get(2) : null) : write(sql);
+			return Value.of(part, first().is(Kind.BYTEA) ? Kind.BYTEA : Kind.TEXT);
 		}
 		return Value.of(write(sql), textual ? Kind.TEXT
 				: INTEGERS.contains(name) ? Kind.INTEGER : DOUBLES.contains(name) ? Kind.DOUBLE : Kind.UNKNOWN);

@@ -123,7 +123,10 @@ final class ForeignCalls {
 	private static void addTexts() {
 		add("BTRIM", 1, 2, (call) -> text("trim(" + call.text(0) + (call.has(1) ? ", " + call.text(1) : "") + ")"));
 		add("CHAR_LENGTH CHARACTER_LENGTH", 1, 1, (call) -> Value.of("length(" + call.text(0) + ")", Kind.INTEGER));
-		add("STRPOS", 2, 2, (call) -> Value.of("instr(" + call.text(0) + ", " + call.text(1) + ")", Kind.INTEGER));
+		add("STRPOS", 2, 2,
+				(call) -> Value.of("instr(" + (call.arguments.get(0).is(Kind.BYTEA)
+						? call.sql(0) + ", " + Coercions.exactCast(call.context, call.arguments.get(1), "bytea").sql()
+						: call.text(0) + ", " + call.text(1)) + ")", Kind.INTEGER));
 		add("LOCATE", 2, 2, (call) -> Value.of("instr(" + call.text(1) + ", " + call.text(0) + ")", Kind.INTEGER));
 		add("STARTS_WITH", 2, 2,
 				(call) -> Value.of("(instr(" + call.text(0) + ", " + call.text(1) + ") = 1)", Kind.BOOLEAN));
@@ -340,7 +343,9 @@ final class ForeignCalls {
 		if (this.arguments.get(1).is(Kind.TEXT)) {
 			throw Unsupported.of("substring with a regular expression", "Use split_part, or position with substring");
 		}
-		return text(TextSql.substring(text(0), sql(1), has(2) ? sql(2) : null));
+		boolean bytes = this.arguments.get(0).is(Kind.BYTEA);
+		return Value.of(TextSql.substring(bytes ? sql(0) : text(0), sql(1), has(2) ? sql(2) : null),
+				bytes ? Kind.BYTEA : Kind.TEXT);
 	}
 
 	private Value replace() throws SQLException {

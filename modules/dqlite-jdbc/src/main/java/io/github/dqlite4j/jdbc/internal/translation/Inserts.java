@@ -2,12 +2,14 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import io.github.dqlite4j.jdbc.internal.columns.Slot;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
@@ -61,7 +63,11 @@ final class Inserts {
 	}
 
 	void translate() throws SQLException {
-		this.names.addAll(this.insert.columns());
+		Query query = this.insert.query();
+		List<Expression.Group> rows = (query != null && query.with().isEmpty() && query.parts().size() == 1
+				&& query.parts().get(0) instanceof Query.Values values) ? values.rows() : List.of();
+		BitSet generated = generatedPositions(rows);
+		this.names.addAll(without(generated, this.insert.columns()));
 		Place list = this.insert.names();
 		for (Table.Column column : (this.table != null) ? this.table.columns() : List.<Table.Column>of()) {
 			if (list == null && !column.generated()) {
@@ -76,22 +82,61 @@ final class Inserts {
 			.stream()
 			.map((column) -> Quoting.identifier(column.name()))
 			.collect(Collectors.joining(", "));
-		Query query = this.insert.query();
+		if (list != null && !generated.isEmpty()) {
+			this.text.put(list, this.names.stream().map(Quoting::identifier).collect(Collectors.joining(", ")));
+		}
 		this.context.sequences().number(SequenceCalls.ONCE);
 		if (list != null && !this.defaults.isEmpty()) {
 			this.text.put((query != null) ? list.behind() : list, (query != null) ? ", " + added
 					: "(" + added + ") VALUES (" + String.join(", ", defaultValues()) + ")");
 		}
-		if (query != null && query.with().isEmpty() && query.parts().size() == 1
-				&& query.parts().get(0) instanceof Query.Values values) {
-			for (Expression.Group row : values.rows()) {
-				row(row.items(), (list == null) ? values.rows().get(0).items().size() : -1);
-			}
+		for (Expression.Group row : rows) {
+			row(without(generated, row.items()),
+					(list == null) ? rows.get(0).items().size() - generated.cardinality() : -1);
+			remove(generated, row.items());
 		}
-		else if (query != null) {
+		if (query != null && rows.isEmpty()) {
 			select(query);
 		}
 		this.context.sequences().number(null);
+	}
+
+	/**
+	 * Return where all rows have DEFAULT for a generated column, which the engine must
+	 * not be given.
+	 */
+	private BitSet generatedPositions(List<Expression.Group> rows) {
+		BitSet positions = new BitSet();
+		if (this.table == null || rows.isEmpty()) {
+			return positions;
+		}
+		List<String> written = (this.insert.names() != null) ? this.insert.columns()
+				: this.table.columns().stream().map(Table.Column::name).toList();
+		for (int i = 0; i < written.size(); i++) {
+			int index = i;
+			Table.Column column = this.table.column(written.get(i));
+			positions.set(i, column != null && column.generated() && rows.stream()
+				.allMatch((row) -> index < row.items().size() && Assignments.isDefault(row.items().get(index))));
+		}
+		boolean nothingLeft = rows.stream().anyMatch((row) -> row.items().size() == positions.cardinality());
+		return nothingLeft ? new BitSet() : positions;
+	}
+
+	private static <T> List<T> without(BitSet positions, List<T> all) {
+		return positions.isEmpty() ? all
+				: IntStream.range(0, all.size()).filter((i) -> !positions.get(i)).mapToObj(all::get).toList();
+	}
+
+	/**
+	 * Remove values from a row, each with one comma.
+	 */
+	private void remove(BitSet positions, List<Expression> items) {
+		positions.stream().forEach((i) -> {
+			Place item = items.get(i).place();
+			boolean leading = i < positions.nextClearBit(0);
+			this.text.put(leading ? new Place(item.sql(), item.start(), items.get(i + 1).place().start())
+					: new Place(item.sql(), items.get(i - 1).place().end(), item.end()), "");
+		});
 	}
 
 	private void addDefault(Table.Column column) throws SQLException {
