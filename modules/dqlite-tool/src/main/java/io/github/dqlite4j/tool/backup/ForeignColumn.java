@@ -15,6 +15,7 @@ import java.time.OffsetDateTime;
 import java.time.OffsetTime;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Set;
 
 import io.github.dqlite4j.jdbc.type.ParameterConverter;
 import io.github.dqlite4j.tool.cli.Output;
@@ -30,12 +31,14 @@ import org.jspecify.annotations.Nullable;
  * @param required whether it is declared NOT NULL
  * @param origin where its values come from
  * @param expression the default, or what computes it, in the SQL of that database
- * @param specialType the declaration of an enum or a UUID, which JDBC has no type for
+ * @param specialType the declaration of a type that JDBC does not have, such as an enum
  */
 record ForeignColumn(String name, int type, int size, int scale, boolean required, Origin origin,
 		@Nullable String expression, @Nullable String specialType) {
 
 	private static final int LONGEST_VARCHAR = 65_535;
+
+	private static final Set<String> SPECIAL_TYPES = Set.of("uuid", "citext", "varchar_ignorecase");
 
 	private static final int MOST_DIGITS = 1_000;
 
@@ -50,7 +53,8 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 				: "YES".equals(row.getString("IS_GENERATEDCOLUMN")) ? Origin.COMPUTED : Origin.GIVEN;
 		return new ForeignColumn(row.getString("COLUMN_NAME"), type(row.getInt("DATA_TYPE"), typeName, size), size,
 				row.getInt("DECIMAL_DIGITS"), row.getInt("NULLABLE") == DatabaseMetaData.columnNoNulls, origin,
-				row.getString("COLUMN_DEF"), typeName.equals("uuid") ? "UUID" : enumType);
+				row.getString("COLUMN_DEF"),
+				SPECIAL_TYPES.contains(typeName) ? typeName.toUpperCase(Locale.ROOT) : enumType);
 	}
 
 	private static int type(int type, String name, int size) {

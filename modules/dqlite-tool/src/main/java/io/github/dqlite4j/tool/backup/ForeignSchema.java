@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -229,8 +230,10 @@ final class ForeignSchema {
 			boolean isKey = tables.stream()
 				.anyMatch((table) -> table.name().equals(counter[0]) && table.primaryKey().equals(List.of(counter[1])));
 			if (isKey && counter[2] != null && Long.parseLong(counter[2]) > 1) {
-				statements.add("ALTER TABLE " + ForeignTable.quote(counter[0]) + " ALTER COLUMN "
-						+ ForeignTable.quote(counter[1]) + " RESTART WITH " + counter[2]);
+				// a RESTART would go to the copy of the sequence of a serial column
+				String table = Quoting.literal(ForeignTable.declared(counter[0]));
+				statements.add(SqlParser.verbatim("DELETE FROM sqlite_sequence WHERE name = " + table
+						+ "; INSERT INTO sqlite_sequence VALUES (" + table + ", " + counter[2] + " - 1)"));
 			}
 		}
 		return statements;

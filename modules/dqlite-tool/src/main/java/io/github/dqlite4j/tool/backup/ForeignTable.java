@@ -73,7 +73,11 @@ record ForeignTable(String name, List<ForeignColumn> columns, List<String> prima
 	 * converted to lower case. SQLite ignores case but displays the name as declared.
 	 */
 	static String quote(String name) {
-		return Quoting.name(name.equals(name.toUpperCase(Locale.ROOT)) ? name.toLowerCase(Locale.ROOT) : name);
+		return Quoting.name(declared(name));
+	}
+
+	static String declared(String name) {
+		return name.equals(name.toUpperCase(Locale.ROOT)) ? name.toLowerCase(Locale.ROOT) : name;
 	}
 
 }
