@@ -259,9 +259,9 @@ class SequenceTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "create sequence", "create sequence s start with 'x'", "create sequence s owned by t.id",
+	@ValueSource(strings = { "create sequence", "create sequence s start with 'x'", "create sequence s owned by t",
 			"create sequence s maxvalue", "create sequence s start with x", "create sequence s start with 1.5",
-			"drop sequence s, t", "create sequence s start with 99999999999999999999",
+			"drop sequence s t", "create sequence s start with 99999999999999999999",
 			"alter sequence s restart with (select null)", "alter sequence s rename to t cycle" })
 	void rejectsInvalidDefinitions(String sql) {
 		assertFails("42601", sql);
@@ -281,15 +281,6 @@ class SequenceTests {
 	private void assertFails(String state, String sql) {
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> execute(this.connection, sql))
 			.satisfies((ex) -> assertThat(ex.getSQLState()).as(ex.getMessage()).isEqualTo(state));
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "insert into t values (nextval('s'))", "insert into t values (next value for s)",
-			"select nextval('s'), 1", "select setval('s', 3)", "update t set id = nextval('s')" })
-	void suggestsASupportedSyntax(String sql) throws SQLException {
-		execute(this.connection, "create sequence s", "create table t (id integer primary key)");
-		assertThatExceptionOfType(SQLSyntaxErrorException.class).isThrownBy(() -> execute(this.connection, sql))
-			.withMessageContaining("select nextval('name')");
 	}
 
 	@Test

@@ -39,8 +39,7 @@ public final class ForeignSql {
 					^CREATE (?>.*?TRIGGER ).* SET NEW\\. => a trigger can't assign to NEW: declare the column with ON UPDATE \
 					CURRENT_TIMESTAMP or a DEFAULT, or write AFTER UPDATE … BEGIN UPDATE … ; END
 					(?<![A-Z_0-9.])ARRAY_AGG ?\\( => use json_group_array(value)
-					(?<![A-Z_0-9.])TO_TSVECTOR ?\\( => search words in a table of FTS5: CREATE VIRTUAL TABLE name USING fts5(column)
-					DISTINCT ON ?\\( => number the rows with row_number() OVER (PARTITION BY …), and select the first ones""");
+					(?<![A-Z_0-9.])TO_TSVECTOR ?\\( => search words in a table of FTS5: CREATE VIRTUAL TABLE name USING fts5(column)""");
 
 	private ForeignSql() {
 	}

@@ -208,7 +208,7 @@ final class Identities {
 			alteration.session()
 				.execute("CREATE SEQUENCE IF NOT EXISTS " + Quoting.name(sequenceName(alteration.name(), column))
 						+ " START WITH " + alteration.catalog().content(alteration.table()).nextId() + " OWNED BY "
-						+ Quoting.name(alteration.name()) + "." + Quoting.name(column.name()));
+						+ Quoting.name(alteration.name()) + ".rowid");
 			drop(alteration, column);
 		}
 	}

@@ -163,7 +163,7 @@ final class ForeignColumn {
 			String sequence = this.table.surroundings().freeSequenceName(this.table.name() + "_" + this.name + "_seq");
 			this.table.before()
 				.add("CREATE SEQUENCE " + Quoting.name(sequence) + " " + this.sequenceOptions + " OWNED BY "
-						+ Quoting.name(this.table.name()) + "." + Quoting.name(this.name));
+						+ Quoting.name(this.table.name()) + ".rowid");
 			this.added.add(0, (this.notNull ? "" : "NOT NULL ") + "DEFAULT " + Defaults.nextValue(sequence));
 		}
 		return this.edits.text() + this.added.stream().map((clause) -> " " + clause).collect(Collectors.joining());

@@ -58,14 +58,29 @@ public final class OwnedSequences {
 			throw SqlExceptions.syntax("OWNED BY needs table.column or NONE, not '" + column + "'", "42601");
 		}
 		String owner = table;
+		String ownerColumn = column;
 		String rest = sql.substring(0, start) + sql.substring(tokens.previousEnd());
 		return (session) -> {
+			requireOwner(session, owner, ownerColumn);
 			boolean skipped = creates && conditional && exists(session, name);
 			session.executeWithoutRules(rest);
 			if (!skipped && exists(session, name)) {
 				own(session, name, owner);
 			}
 		};
+	}
+
+	/**
+	 * The driver itself names the rowid, also before it creates the table.
+	 */
+	private static void requireOwner(SchemaSession session, String table, String column) throws SQLException {
+		if (!table.isEmpty() && !column.equals("rowid")
+				&& session.rows("SELECT 1 FROM pragma_table_info(?) WHERE name = ? COLLATE NOCASE", table, column)
+					.isEmpty()) {
+			throw SqlExceptions.syntax(
+					"OWNED BY names the column " + table + "." + column + ", which does not exist: create it first",
+					"42P01");
+		}
 	}
 
 	/**
