@@ -51,8 +51,10 @@ class SqlParserSplittingTests {
 	}
 
 	@Test
-	void unterminatedCommentIsDropped() {
-		assertThat(split("SELECT 1 /* ; SELECT 2")).containsExactly("SELECT 1");
+	void unterminatedCommentIsDroppedUnlessItHidesAStatement() {
+		assertThat(split("SELECT 1 /* note")).containsExactly("SELECT 1");
+		assertThat(SqlParser.parse("SELECT 1 /* ; SELECT 2")).singleElement()
+			.matches((statement) -> statement.has(SqlStatement.Trait.UNCLOSED_COMMENT));
 	}
 
 	@ParameterizedTest
