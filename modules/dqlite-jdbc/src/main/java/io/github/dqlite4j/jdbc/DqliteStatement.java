@@ -141,7 +141,9 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 					Translations.Translated translated = null;
 					try {
 						translated = this.connection.translations().of(statement, arguments, deadline);
-						this.results.add(runOne(translated, arguments, deadline));
+						boolean generates = !translated.translation().generation().steps().isEmpty();
+						this.results.add(generates ? runWithGeneratedValues(translated, arguments, deadline)
+								: runOne(translated, translated.bind(arguments), deadline));
 					}
 					catch (SQLException ex) {
 						this.connection.translations().recover(ex, translated, attempts);
@@ -257,11 +259,8 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 		}
 	}
 
-	private StatementResult runOne(Translations.Translated translated, @Nullable Object[] arguments, Deadline deadline)
-			throws SQLException {
-		if (translated.translation().generation().steps().isEmpty()) {
-			return runOne(translated, translated.bind(arguments), deadline);
-		}
+	private StatementResult runWithGeneratedValues(Translations.Translated translated, @Nullable Object[] arguments,
+			Deadline deadline) throws SQLException {
 		return this.connection.sequences()
 			.values()
 			.run(translated, arguments, deadline, (parameters) -> runOne(translated, parameters, deadline));
