@@ -65,19 +65,19 @@ class ArchitectureTests {
 					"jdbc.internal.stored jdbc.internal.functions jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.values jdbc.internal.syntax "
 							+ "jdbc.internal.columns"),
 			Map.entry("jdbc.internal.stored", "jdbc.sql jdbc.internal.text"),
-			Map.entry("jdbc.internal.schema", "jdbc.sql"),
-			Map.entry("jdbc.internal.hook", "client jdbc.type jdbc.sql jdbc.internal.text"),
+			Map.entry("jdbc.internal.schema", "jdbc.sql"), Map.entry("jdbc.internal.session", ""),
+			Map.entry("jdbc.internal.hook", "jdbc.internal.session client jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.definitions",
 					"jdbc.internal.stored jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.internal.schema"),
 			Map.entry("jdbc.internal.alter",
 					"jdbc.internal.stored jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.columns jdbc.internal.schema "
 							+ "jdbc.internal.definitions"),
 			Map.entry("jdbc.execution",
-					"protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.nesting"),
+					"jdbc.internal.session protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.nesting"),
 			Map.entry("jdbc.internal.identity",
 					"protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.execution"),
 			Map.entry("jdbc",
-					"jdbc.internal.stored jdbc.internal.identity protocol client.tls client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution jdbc.internal.alter "
+					"jdbc.internal.session jdbc.internal.stored jdbc.internal.identity protocol client.tls client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution jdbc.internal.alter "
 							+ "jdbc.internal.hook jdbc.internal.columns jdbc.internal.translation jdbc.internal.schema "
 							+ "jdbc.internal.definitions jdbc.internal.nesting"));
 

@@ -44,6 +44,7 @@ import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
 import io.github.dqlite4j.jdbc.internal.hook.StatementHook;
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
+import io.github.dqlite4j.jdbc.internal.session.SessionCheck;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.JdbcEscapes;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -186,7 +187,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 
 	@Override
 	public void moveTo(Connection other) throws SQLException {
-		Cluster target = other.unwrap(DqliteConnection.class).sessions.cluster();
+		SessionHolder target = other.unwrap(DqliteConnection.class).sessions;
 		locked(() -> {
 			if (this.executor.transaction().isActive()) {
 				throw SqlExceptions.state("The database can't change in a transaction: commit or roll back", "25001");
@@ -199,6 +200,11 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 			this.sessions.moveTo(target);
 			return true;
 		});
+	}
+
+	@Override
+	public void checkNewSessions(SessionCheck check) {
+		this.sessions.checkNewSessions(check);
 	}
 
 	/**

@@ -10,6 +10,7 @@ import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.UnsentException;
+import io.github.dqlite4j.jdbc.internal.session.SessionCheck;
 import io.github.dqlite4j.jdbc.sql.Pragma;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,8 @@ public final class SessionHolder {
 
 	private @Nullable String applicationName;
 
+	private @Nullable SessionCheck check;
+
 	private boolean mayIdle;
 
 	private boolean functions;
@@ -70,12 +73,20 @@ public final class SessionHolder {
 	/**
 	 * Continue on another database, with the same settings. There must be no transaction.
 	 */
-	public void moveTo(Cluster other) {
+	public void moveTo(SessionHolder other) {
 		discard();
 		this.statements = List.of();
 		this.state.forgetTemporaryTables();
 		this.state.defined(false);
-		this.cluster = other;
+		this.cluster = other.cluster;
+		this.check = other.check;
+	}
+
+	/**
+	 * Check each further session before it is used.
+	 */
+	public void checkNewSessions(SessionCheck check) {
+		this.check = check;
 	}
 
 	public Duration readTimeout() {
@@ -186,7 +197,7 @@ public final class SessionHolder {
 					new IOException("the node lost leadership or the connection broke"));
 		}
 		try {
-			Session opened = open(deadline);
+			Session opened = checked(open(deadline));
 			opened.prepareOnNextUse(this.statements);
 			this.session = opened;
 			this.functions = opened.hasFunctions();
@@ -199,6 +210,19 @@ public final class SessionHolder {
 		}
 		catch (IOException ex) {
 			throw SqlExceptions.cannotConnect(ex);
+		}
+	}
+
+	private Session checked(Session opened) throws SQLException {
+		try {
+			if (this.check != null) {
+				this.check.check();
+			}
+			return opened;
+		}
+		catch (SQLException ex) {
+			opened.close();
+			throw ex;
 		}
 	}
 

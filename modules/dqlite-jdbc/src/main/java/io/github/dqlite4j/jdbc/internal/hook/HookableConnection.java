@@ -3,6 +3,8 @@ package io.github.dqlite4j.jdbc.internal.hook;
 import java.sql.Connection;
 import java.sql.SQLException;
 
+import io.github.dqlite4j.jdbc.internal.session.SessionCheck;
+
 /**
  * A connection of the driver, as a {@link StatementHook} needs it.
  */
@@ -27,5 +29,11 @@ public interface HookableConnection extends Connection {
 	 * @throws SQLException if a transaction is open
 	 */
 	void moveTo(Connection other) throws SQLException;
+
+	/**
+	 * Check each further session before it runs a statement. The check belongs to the
+	 * database, so {@link #moveTo} takes over that of the other connection.
+	 */
+	void checkNewSessions(SessionCheck check);
 
 }
