@@ -217,6 +217,25 @@ class AuthorTests {
 	}
 
 	@Test
+	void historyOfARowReadsOnlyThePointsOfEachChange() throws SQLException {
+		assertThat(query(this.main, "EXPLAIN QUERY PLAN SELECT * FROM dolt_history_t WHERE id = 1"))
+			.anyMatch((step) -> step.endsWith("SEARCH p USING INTEGER PRIMARY KEY (rowid>? AND rowid<?)"))
+			.noneMatch((step) -> step.contains("SEARCH h USING INDEX vc_x_1 (id=? AND vc_gen>?)")
+					|| step.contains("base>?"));
+	}
+
+	@Test
+	void typesOfTheDriverAreCommittedWithTheirTables() throws SQLException {
+		run(this.main, "CREATE TYPE mood AS ENUM ('sad', 'glad')", "ALTER TABLE t ADD COLUMN mood mood",
+				"CALL dolt_commit('-am', 'mood')");
+		Connection branch = branch();
+		commit(branch, "Ann", "ALTER TYPE mood ADD VALUE 'calm'", "ALTER TABLE t ALTER COLUMN a TYPE TEXT");
+		mergeAndDelete(", '--no-ff'");
+		run(this.main, "CREATE TABLE u (mood mood)", "INSERT INTO u VALUES ('calm')", "UPDATE t SET mood = 'calm'");
+		assertThat(query(this.main, BLAME)).containsExactly("1 Eve", "2 Eve");
+	}
+
+	@Test
 	void newerFormatIsRefused() throws SQLException {
 		run(this.main, "UPDATE vc_format SET number = number + 1", "UPDATE t SET a = 9");
 		for (String sql : List.of("CALL dolt_commit('-am', 'x')", "CALL dolt_reset('--hard')", "CALL dolt_branch('f')",

@@ -8,7 +8,9 @@ import java.util.Map;
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
+import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.history.TableChange;
+import io.github.dqlite4j.versions.internal.storage.Database;
 
 /**
  * Decides who runs a statement that has to do with versions.
@@ -54,7 +56,11 @@ final class Interpreter {
 				this.known.put(statement.sql(), concerned);
 			}
 		}
-		return concerned;
+		return concerned || insertsOnBranch(statement);
+	}
+
+	private boolean insertsOnBranch(SqlStatement statement) {
+		return !this.connection.versions().branch().equals(Versions.MAIN) && Inserts.concern(statement);
 	}
 
 	void execute(Execution execution) throws SQLException {
@@ -79,11 +85,20 @@ final class Interpreter {
 				TableChange.requireKeysForVacuum(this.connection.connection());
 			}
 			String sql = rewriter.rewrite(text);
-			if (sql.equals(text.sql())) {
-				execution.proceed();
+			Database.Work<Boolean> proceed = () -> {
+				if (sql.equals(text.sql())) {
+					execution.proceed();
+				}
+				else {
+					execution.proceed(sql);
+				}
+				return true;
+			};
+			if (insertsOnBranch(execution.statement()) && this.connection.past().isEmpty()) {
+				new Inserts(this.connection.idRanges()).run(text.sql(), execution, proceed);
 			}
 			else {
-				execution.proceed(sql);
+				proceed.run();
 			}
 		}
 	}

@@ -35,7 +35,7 @@ final class Procedures {
 
 	private static final Set<String> PROCEDURES = Set.of("dolt_add", "dolt_commit", "dolt_branch", "dolt_checkout",
 			"dolt_merge", "dolt_conflicts_resolve", "dolt_clean", "dolt_reset", "dolt_revert", "dolt_cherry_pick",
-			"dolt_gc", "dolt_tag");
+			"dolt_gc", "dolt_tag", "dolt_rm");
 
 	/**
 	 * The procedures that are a part of the application's transaction.
@@ -106,6 +106,17 @@ final class Procedures {
 				yield status();
 			}
 			case "dolt_reset" -> reset(Arguments.parse(name, arguments, "hard", "soft"));
+			case "dolt_rm" -> {
+				Arguments given = Arguments.parse(name, arguments, "cached").atMost(1);
+				if (!given.has("cached")) {
+					throw new SQLException(
+							"dolt_rm needs the option --cached, with which a table keeps its rows and loses "
+									+ "its history. To delete the table, use DROP TABLE",
+							"55000");
+				}
+				this.connection.unversion(given.name(0, "the table"));
+				yield status();
+			}
 			case "dolt_gc" -> {
 				versions().forget(instant(Arguments.parse(name, arguments).atMost(1).name(0, "the instant")));
 				yield status();

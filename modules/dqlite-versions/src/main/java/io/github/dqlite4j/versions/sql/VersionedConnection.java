@@ -19,6 +19,8 @@ import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.history.BranchVersions;
+import io.github.dqlite4j.versions.internal.branches.Branches;
+import io.github.dqlite4j.versions.internal.branches.IdRanges;
 import io.github.dqlite4j.versions.internal.storage.Database;
 
 /**
@@ -98,6 +100,20 @@ final class VersionedConnection implements StatementHook {
 
 	BranchVersions versions() {
 		return this.versions;
+	}
+
+	IdRanges idRanges() {
+		return new IdRanges(new Branches(this.databases, database()), new Database(this.connection));
+	}
+
+	/**
+	 * Let a table leave the versions of all branches.
+	 */
+	void unversion(String table) throws SQLException {
+		if (this.connection.isReadOnly()) {
+			throw new SQLException("The connection is read-only, so it can't delete the history of a table", "25006");
+		}
+		new Branches(this.databases, database()).unversion(table);
 	}
 
 	Map<String, String> past() {

@@ -22,6 +22,7 @@ import io.github.dqlite4j.versions.MergeOptions;
 import io.github.dqlite4j.versions.MergePreview;
 import io.github.dqlite4j.versions.MergeResult;
 import io.github.dqlite4j.versions.RowChange;
+import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.internal.merging.DefinitionConflictException;
 import io.github.dqlite4j.versions.internal.merging.Difference;
 import io.github.dqlite4j.versions.internal.merging.Merge;
@@ -33,6 +34,7 @@ import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Staging;
+import io.github.dqlite4j.versions.internal.storage.VirtualTables;
 
 /**
  * Merges into a branch, resets it and applies commits to it. Each change runs in its own
@@ -83,7 +85,7 @@ public record BranchChanges(Branches branches, String branch) {
 				repository.database().run("PRAGMA foreign_keys=OFF");
 				return repository.database().atomically(() -> {
 					Map<String, Long> ids = GeneratedIds.last(repository.database());
-					T result = change.apply(repository);
+					T result = new VirtualTables(repository.database()).following(() -> change.apply(repository));
 					GeneratedIds.separate(this.branches, this.branch, repository.database(), ids);
 					return result;
 				});
@@ -255,10 +257,28 @@ public record BranchChanges(Branches branches, String branch) {
 		String commit = merge.commit();
 		String other = merge.source().equals(commit) ? branchWith(merge.source()) : merge.source();
 		return this.branches.read(other, (theirs) -> {
+			mergeVirtualTables(ours, theirs, other);
 			try (States states = new States(this.branches, theirs, ours)) {
 				return use.apply(new BranchMerge(ours, theirs, states, commit));
 			}
 		});
+	}
+
+	/**
+	 * Take over new search indexes, and reject rows of virtual tables that would be left
+	 * behind. Those of the main branch are never lost.
+	 */
+	private static void mergeVirtualTables(Repository ours, Repository theirs, String other) throws SQLException {
+		VirtualTables own = new VirtualTables(ours.database());
+		VirtualTables their = new VirtualTables(theirs.database());
+		own.addIndexesOf(their);
+		Set<String> changed = other.equals(Versions.MAIN) ? Set.of() : own.changedIn(their);
+		if (!changed.isEmpty()) {
+			throw new SQLException("Nothing was changed: the branch '" + other + "' has changed the virtual tables "
+					+ changed
+					+ ", which have no versions. Make the same changes here, or leave them behind by adding the tables to "
+					+ "dolt_ignore. A search index with content='table' follows its table", "0A000");
+		}
 	}
 
 	/**

@@ -11,6 +11,7 @@ import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.versions.Tag;
 import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.internal.storage.Repository;
+import io.github.dqlite4j.versions.internal.storage.VirtualTables;
 
 /**
  * Creates and deletes branches for a connection. What concerns several branches is
@@ -42,7 +43,7 @@ public record BranchList(Repository present, String branch, Branches branches) {
 		List<String> created = new ArrayList<>();
 		try {
 			for (Map.Entry<String, String> next : refs.entrySet()) {
-				this.branches.create(next.getKey(), committed(next.getValue()));
+				this.branches.create(next.getKey(), committed(next.getValue()), this.branch);
 				created.add(next.getKey());
 			}
 		}
@@ -94,7 +95,10 @@ public record BranchList(Repository present, String branch, Branches branches) {
 	 */
 	public void requireMerged(String name) throws SQLException {
 		this.branches.read(name, (other) -> {
-			if (!other.status().isEmpty() || !this.present.log().contains(other.log().head())) {
+			if (!other.status().isEmpty()
+					|| !new VirtualTables(this.present.database()).changedIn(new VirtualTables(other.database()))
+						.isEmpty()
+					|| !this.present.log().contains(other.log().head())) {
 				throw new SQLException(
 						"The branch '" + name + "' has changes that are not committed or not merged into '"
 								+ this.branch + "': commit and merge them, or delete it with the option -D",

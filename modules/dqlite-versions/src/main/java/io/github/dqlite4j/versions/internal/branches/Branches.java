@@ -2,7 +2,7 @@ package io.github.dqlite4j.versions.internal.branches;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
+import java.sql.SQLNonTransientConnectionException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,8 +12,11 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import io.github.dqlite4j.jdbc.ConnectionExtension.Databases;
+import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Tag;
 import io.github.dqlite4j.versions.Versions;
@@ -24,6 +27,8 @@ import io.github.dqlite4j.versions.internal.storage.CommitLog;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Database.SqlFunction;
 import io.github.dqlite4j.versions.internal.storage.Repository;
+import io.github.dqlite4j.versions.internal.storage.Unversioning;
+import io.github.dqlite4j.versions.internal.storage.VirtualTables;
 
 /**
  * The branches and tags of a database. Each branch except the main one has a separate
@@ -37,16 +42,14 @@ public final class Branches {
 				since TIMESTAMP(9) NOT NULL)""", """
 			CREATE TABLE IF NOT EXISTS tag (name TEXT PRIMARY KEY, hash TEXT NOT NULL, tagger TEXT NOT NULL,
 				email TEXT NOT NULL, date TIMESTAMP(9) NOT NULL, message TEXT NOT NULL) WITHOUT ROWID""",
-			"CREATE TABLE IF NOT EXISTS generated_id (name TEXT PRIMARY KEY, start INTEGER NOT NULL) WITHOUT ROWID");
+			"CREATE TABLE IF NOT EXISTS generated_id (name TEXT PRIMARY KEY, start INTEGER NOT NULL) WITHOUT ROWID",
+			// the databases of deleted branches that still take memory
+			"CREATE TABLE IF NOT EXISTS occupied (number INTEGER PRIMARY KEY)");
 
-	private static final Pattern NAME = Pattern.compile("(?!(HEAD|WORKING)$)(?! )[^~^:?*\\[\\\\]+(?<! )");
+	private static final Pattern NAME = Pattern
+		.compile("(?!(?i:HEAD|WORKING|STAGED)$|[0-9a-f]{32}$|[- ]|.*[.][.])[^~^:?*\\[\\\\\\x00]+(?<! )");
 
-	/**
-	 * How long to wait before the database of a deleted branch is reused, because
-	 * databases can't be deleted. Connection pools have closed their connections to the
-	 * old branch by then.
-	 */
-	private static final Duration REUSE_DELAY = Duration.ofHours(1);
+	private static final Logger logger = LoggerFactory.getLogger(Branches.class);
 
 	private final Databases databases;
 
@@ -93,7 +96,7 @@ public final class Branches {
 	 * @throws SQLException if there is no such branch
 	 */
 	public Connection connect(String branch) throws SQLException {
-		return this.databases.open(database(branch));
+		return connect(branch, this.databases::open);
 	}
 
 	/**
@@ -101,7 +104,46 @@ public final class Branches {
 	 * thread.
 	 */
 	Connection connectAlone(String branch) throws SQLException {
-		return this.databases.openAlone(database(branch));
+		return connect(branch, this.databases::openAlone);
+	}
+
+	/**
+	 * Open a connection that never reaches another branch. A database is not reused while
+	 * it has a session, so each session is checked once it is open.
+	 */
+	private Connection connect(String branch, SqlFunction<String, Connection> open) throws SQLException {
+		if (branch.equals(Versions.MAIN)) {
+			return open.apply(this.main);
+		}
+		return withRegistry((registry) -> {
+			List<Place> places = registry.query((row) -> new Place(row.getInt(1), row.getString(2)),
+					"SELECT number, CAST(since AS TEXT) FROM branch WHERE name = ? AND ready", branch);
+			if (places.isEmpty()) {
+				throw noBranch(branch);
+			}
+			Place place = places.get(0);
+			Connection connection = open.apply(database(place.number()));
+			try {
+				if (!place.isTaken(registry)) {
+					throw noBranch(branch);
+				}
+				connection.unwrap(HookableConnection.class).checkNewSessions(() -> requireSame(branch, place));
+				return connection;
+			}
+			catch (SQLException ex) {
+				connection.close();
+				throw ex;
+			}
+		});
+	}
+
+	private void requireSame(String branch, Place place) throws SQLException {
+		if (!new Branches(this.databases, this.main).withRegistry(place::isTaken)) {
+			throw new SQLNonTransientConnectionException(
+					"The branch '" + branch
+							+ "' of this connection was deleted. Nothing was executed: open another connection",
+					"08004");
+		}
 	}
 
 	private String database(String branch) throws SQLException {
@@ -208,7 +250,11 @@ public final class Branches {
 	}
 
 	private String database(int number) {
-		return ".branch-" + number + "-" + this.main;
+		return storage().name(number);
+	}
+
+	private BranchDatabases storage() {
+		return new BranchDatabases(this.databases, this.main);
 	}
 
 	/**
@@ -217,32 +263,36 @@ public final class Branches {
 	 * ones.
 	 * @param name the name
 	 * @param hash the hash of the commit to start from
+	 * @param current the branch that is most likely to have it
 	 */
-	public void create(String name, String hash) throws SQLException {
+	public void create(String name, String hash, String current) throws SQLException {
 		Instant now = Instant.now();
-		BranchChanges.repeat(() -> withRegistry((registry) -> registry
-			.atomically(() -> new Branches(this.databases, this.main, registry).create(name, hash, now, registry))));
+		BranchChanges.repeat(() -> withRegistry((registry) -> registry.atomically(
+				() -> new Branches(this.databases, this.main, registry).create(name, hash, current, now, registry))));
 	}
 
-	private boolean create(String name, String hash, Instant now, Database registry) throws SQLException {
+	private boolean create(String name, String hash, String current, Instant now, Database registry)
+			throws SQLException {
 		if (registry.exists("SELECT 1 FROM branch WHERE name = ? AND since = ?", name, now)) {
 			// only the response to COMMIT was lost
 			return true;
 		}
 		requireUnused(name);
-		String source = findSource(name, hash);
-		int number = Objects.requireNonNull(registry.value(Integer.class, """
-				SELECT coalesce((SELECT min(number) FROM branch WHERE NOT ready AND since < ?),
-					(SELECT coalesce(max(number), 0) + 1 FROM branch))""", now.minus(REUSE_DELAY)));
-		this.databases.copy(database(source), database(number));
+		String source = findSource(name, hash, current);
+		int number = storage().copy(database(source), registry);
 		try (Connection connection = this.databases.open(database(number))) {
 			Database copy = new Database(connection);
 			new MergeState(copy).clear();
 			Repository repository = Repository.open(copy);
-			repository.startFrom(hash, () -> {
+			VirtualTables virtual = new VirtualTables(copy);
+			if (source.equals(Versions.MAIN)) {
+				virtual.rememberStart();
+			}
+			repository.startFrom(hash, () -> virtual.following(() -> {
 				MergedHistory.reset(repository, hash);
 				return true;
-			});
+			}));
+			copy.run("DELETE FROM vc_id_range");
 			GeneratedIds.separate(this, name, copy, Map.of());
 		}
 		registry.update("INSERT OR REPLACE INTO branch VALUES (?, ?, 1, ?)", number, name, now);
@@ -254,8 +304,10 @@ public final class Branches {
 	 */
 	private static void requireValid(String name) throws SQLException {
 		if (!NAME.matcher(name).matches()) {
-			throw new SQLException("The name '" + name + "' is invalid: it must not be empty, HEAD or "
-					+ "WORKING, begin or end with a space, or contain any of ~ ^ : ? * [ \\", "55000");
+			throw new SQLException(
+					"The name '" + name + "' is invalid: it must not be empty, HEAD, WORKING, STAGED or a hash, "
+							+ "begin with - or a space, end with a space, or contain .. or any of ~ ^ : ? * [ \\",
+					"55000");
 		}
 	}
 
@@ -265,24 +317,36 @@ public final class Branches {
 			throw new SQLException("The branch '" + name + "' already exists: delete it or choose another name",
 					"55000");
 		}
+		if (withRegistry((registry) -> registry.exists("SELECT 1 FROM tag WHERE name = ?", name))) {
+			throw new SQLException("The tag '" + name + "' already exists: delete it or choose another name", "55000");
+		}
 	}
 
 	/**
-	 * Return a branch that has the state of a commit.
+	 * Return a branch that has the state of a commit. The others are only read if the
+	 * likely ones lack it, or if copies of these would fill half of the space.
 	 * @throws SQLException if there is none, or no space for its copy
 	 */
-	private String findSource(String copy, String hash) throws SQLException {
-		Map<String, Source> sources = readAll(
-				(repository) -> new Source(repository.hasState(hash), repository.database().size()));
-		String source = sources.entrySet()
-			.stream()
-			.filter((each) -> each.getValue().hasState())
-			.map(Map.Entry::getKey)
-			.findFirst()
-			.orElseThrow(() -> CommitLog.noState(hash));
-		Capacity.require("The branch '" + copy + "'", Objects.requireNonNull(sources.get(source)).size(),
-				sources.values().stream().mapToLong(Source::size).sum());
-		return source;
+	private String findSource(String copy, String hash, String current) throws SQLException {
+		SqlFunction<Repository, Source> describe = (repository) -> new Source(repository.hasState(hash),
+				repository.database().size(), Capacity.of(repository.database()));
+		Source first = read(Versions.MAIN, describe);
+		String likely = first.hasState() ? Versions.MAIN : current;
+		Source source = likely.equals(Versions.MAIN) ? first : read(likely, describe);
+		long estimate = Math.max(first.size(), source.size()) * (names().size() + 1);
+		if (source.hasState() && estimate <= first.capacity().limit() / 2) {
+			return likely;
+		}
+		Map<String, Source> sources = readAll(describe);
+		for (Map.Entry<String, Source> branch : sources.entrySet()) {
+			if (branch.getValue().hasState()) {
+				first.capacity()
+					.require("The branch '" + copy + "'", branch.getValue().size(),
+							sources.values().stream().mapToLong(Source::size).sum());
+				return branch.getKey();
+			}
+		}
+		throw CommitLog.noState(hash);
 	}
 
 	/**
@@ -291,6 +355,7 @@ public final class Branches {
 	public void delete(String name) throws SQLException {
 		Instant now = Instant.now();
 		int number = number(name);
+		MergedHistory.keepBeforeDeleting(this, name);
 		BranchChanges.repeat(() -> {
 			try (Connection connection = this.databases.openAlone(database(number))) {
 				Database database = new Database(connection);
@@ -301,16 +366,70 @@ public final class Branches {
 							WHERE number = ?2 AND (name = ?3 OR since = ?1)""", now, number, name)) == 0) {
 						throw noBranch(name);
 					}
+					withRegistry((registry) -> registry.update("INSERT OR IGNORE INTO occupied VALUES (?)", number));
 					database.define(database.query(
 							(row) -> "DROP " + row.getString(1) + " IF EXISTS " + Database.quote(row.getString(2)),
 							"SELECT type, name FROM sqlite_schema WHERE type IN ('view', 'table') "
 									+ "AND name NOT GLOB 'sqlite_*' ORDER BY type DESC"));
 					return true;
 				});
-				database.run("VACUUM");
 				return true;
 			}
 		});
+		try {
+			withRegistry((registry) -> registry.atomically(() -> free(number, registry)));
+		}
+		catch (SQLException ex) {
+			logger.warn("The branch '{}' is deleted, but keeps its memory until another one is created or deleted: {}",
+					name, ex.getMessage());
+		}
+	}
+
+	private boolean free(int number, Database registry) throws SQLException {
+		if (!storage().empty(number, registry)) {
+			try (Connection connection = this.databases.openAlone(database(number))) {
+				new Database(connection).run("VACUUM");
+			}
+		}
+		return true;
+	}
+
+	/**
+	 * Let a table leave the versions of all branches. Each keeps its rows.
+	 */
+	public void unversion(String table) throws SQLException {
+		Map<String, Boolean> versioned = readAll((repository) -> new Unversioning(repository).isNeeded(table));
+		if (!versioned.containsValue(true)) {
+			throw new SQLException("There is no table '" + table + "' with versions", "55000");
+		}
+		for (String branch : versioned.keySet()) {
+			try {
+				new BranchChanges(this, branch).change((repository) -> new Unversioning(repository).run(table));
+			}
+			catch (SQLException ex) {
+				throw new SQLException("Table '" + table + "' may have left the versions of some branches, but not of '"
+						+ branch + "'. Call dolt_rm again before you merge: " + ex.getMessage(), ex.getSQLState(), ex);
+			}
+		}
+	}
+
+	/**
+	 * Return the ID before the range that was reserved last for a table, or {@code 0}.
+	 */
+	long lastReserved(String table) throws SQLException {
+		return withRegistry((registry) -> Objects.requireNonNullElse(
+				registry.value(Long.class, "SELECT start FROM generated_id WHERE name = ?", table), 0L));
+	}
+
+	/**
+	 * Return the main branch and the newest other one, whose ranges of IDs are the
+	 * highest.
+	 */
+	List<String> mainAndNewest() throws SQLException {
+		List<String> names = new ArrayList<>(List.of(Versions.MAIN));
+		names.addAll(withRegistry(
+				(registry) -> registry.strings("SELECT name FROM branch WHERE ready ORDER BY since DESC LIMIT 1")));
+		return names;
 	}
 
 	/**
@@ -342,7 +461,7 @@ public final class Branches {
 	 * Add a tag.
 	 */
 	public void add(Tag tag) throws SQLException {
-		requireValid(tag.name());
+		requireUnused(tag.name());
 		if (withRegistry((registry) -> registry.update("INSERT OR IGNORE INTO tag VALUES (?, ?, ?, ?, ?, ?)",
 				tag.name(), tag.hash(), tag.author().name(), tag.author().email(), tag.date(), tag.message())) == 0) {
 			throw new SQLException("The tag '" + tag.name() + "' already exists: delete it or choose another name",
@@ -363,9 +482,9 @@ public final class Branches {
 		if (this.registry != null) {
 			return use.apply(this.registry);
 		}
-		try (Connection connection = this.databases.open(".versions-" + this.main)) {
+		try (Connection connection = this.databases.open(storage().registry())) {
 			Database opened = new Database(connection);
-			if (!opened.exists("SELECT 1 FROM sqlite_schema WHERE name = 'generated_id'")) {
+			if (!opened.exists("SELECT 1 FROM sqlite_schema WHERE name = 'occupied'")) {
 				opened.define(TABLES);
 			}
 			return use.apply(opened);
@@ -377,8 +496,24 @@ public final class Branches {
 	 *
 	 * @param hasState whether it has the state of the commit
 	 * @param size the size of its database in bytes
+	 * @param capacity its limit
 	 */
-	private record Source(boolean hasState, long size) {
+	private record Source(boolean hasState, long size, Capacity capacity) {
+	}
+
+	/**
+	 * The entry of a branch in the registry.
+	 *
+	 * @param number the number of its database
+	 * @param since when it was created
+	 */
+	private record Place(int number, String since) {
+
+		boolean isTaken(Database registry) throws SQLException {
+			return registry.exists("SELECT 1 FROM branch WHERE number = ? AND ready AND CAST(since AS TEXT) = ?",
+					this.number, this.since);
+		}
+
 	}
 
 }

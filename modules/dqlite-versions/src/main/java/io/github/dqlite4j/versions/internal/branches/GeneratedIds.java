@@ -3,6 +3,7 @@ package io.github.dqlite4j.versions.internal.branches;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -11,11 +12,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.versions.internal.storage.Database;
+import io.github.dqlite4j.versions.internal.storage.IdCounters;
 
 /**
  * Prevents branches from generating the same IDs. The engine continues after the highest
  * ID that a table has had. Therefore, each branch gets its own range for each table, and
- * a new one when a merge has added rows from the range of another branch.
+ * a new one when a merge has added rows from the range of another branch. This needs no
+ * lock, and holds for all clients. {@link IdRanges} keeps the ranges from running into
+ * each other.
  */
 final class GeneratedIds {
 
@@ -23,7 +27,7 @@ final class GeneratedIds {
 	 * How many rows the other branches can add to a table before they reach the range of
 	 * the newest one. A column of 32 bits has space for thousands of ranges.
 	 */
-	private static final long RANGE = 100_000;
+	static final long RANGE = 100_000;
 
 	private GeneratedIds() {
 	}
@@ -57,11 +61,26 @@ final class GeneratedIds {
 	static void separate(Branches branches, String branch, Database database, Map<String, Long> before)
 			throws SQLException {
 		Map<String, Long> changed = last(database);
+		IdCounters counters = new IdCounters(database);
+		for (Map.Entry<String, Long> table : before.entrySet()) {
+			IdCounters.Table recreated = changed.containsKey(table.getKey()) ? null : counters.find(table.getKey());
+			if (recreated != null) {
+				counters.set(recreated, Math.max(table.getValue(), counters.last(recreated)));
+			}
+		}
 		changed.entrySet().removeAll(before.entrySet());
 		if (changed.isEmpty()) {
 			return;
 		}
-		Map<String, Map<String, Long>> all = branches.readAll((repository) -> last(repository.database()));
+		Map<String, Map<String, Long>> all = new HashMap<>();
+		for (String name : branches.mainAndNewest()) {
+			try {
+				all.put(name, branches.read(name, (repository) -> last(repository.database())));
+			}
+			catch (SQLException ex) {
+				branches.rethrowUnlessDeleted(name, ex);
+			}
+		}
 		List<List<@Nullable Object>> ranges = new ArrayList<>();
 		for (Map.Entry<String, Long> table : changed.entrySet()) {
 			Long former = before.get(table.getKey());

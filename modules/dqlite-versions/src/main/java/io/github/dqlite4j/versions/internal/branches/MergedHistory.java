@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.versions.Commit;
+import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.internal.merging.Difference;
 import io.github.dqlite4j.versions.internal.merging.Merge;
 import io.github.dqlite4j.versions.internal.storage.CommitGraph;
@@ -66,6 +67,22 @@ record MergedHistory(Repository ours, States states) {
 				new MergedHistory(ours, states).afterMerge(merged, missing,
 						BranchMerge.since(states, graph, graph.bases(merge.parents().get(0), merged), merged));
 			}
+		}
+	}
+
+	/**
+	 * Let the main branch store the commits of a branch that it has merged in format 1.
+	 */
+	static void keepBeforeDeleting(Branches branches, String name) throws SQLException {
+		Set<String> commits = new HashSet<>(branches.read(Versions.MAIN, (main) -> main.log().mergedInFormat1()));
+		commits.retainAll(branches.read(name,
+				(other) -> commits.isEmpty() ? Set.<String>of() : other.log().graph().points().keySet()));
+		if (!commits.isEmpty()) {
+			new BranchChanges(branches, Versions.MAIN).change((main) -> {
+				try (States states = new States(branches, main)) {
+					return new MergedHistory(main, states).keep(commits);
+				}
+			});
 		}
 	}
 

@@ -1,15 +1,52 @@
 package io.github.dqlite4j.versions.internal.storage;
 
+import java.lang.management.ManagementFactory;
 import java.sql.SQLException;
+
+import com.sun.management.OperatingSystemMXBean;
+
+import io.github.dqlite4j.client.internal.SettingText;
 
 /**
  * Limits the size of all branches, because every node keeps them in memory.
+ *
+ * @param limit the limit in bytes
  */
-public final class Capacity {
+public record Capacity(long limit) {
 
-	private static final long LIMIT = 450L * 1024 * 1024;
+	private static final long LOWEST_DEFAULT = 450L << 20;
 
-	private Capacity() {
+	/**
+	 * A node needs three times the size of its databases to start.
+	 */
+	private static final int PARTS_OF_MEMORY = 4;
+
+	/**
+	 * A smaller copy is never refused, because it does not decide whether the memory is
+	 * sufficient.
+	 */
+	private static final long NEGLIGIBLE = 1L << 20;
+
+	/**
+	 * Return the limit that is set in a database. By default, it follows the memory of
+	 * this machine or container, on which an embedded node runs.
+	 */
+	public static Capacity of(Database database) throws SQLException {
+		String value = (StoredFormat.of(database) < StoredFormat.CURRENT) ? null
+				: database.value(String.class, "SELECT value FROM dolt_settings WHERE name = 'size_limit'");
+		try {
+			return (value != null) ? new Capacity(SettingText.size(value))
+					: forMemory(ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize());
+		}
+		catch (IllegalArgumentException ex) {
+			throw new SQLException(
+					"The size_limit '" + value + "' in dolt_settings is invalid: set a size such as '2GB'", "22023",
+					ex);
+		}
+	}
+
+	static Capacity forMemory(long bytes) {
+		return new Capacity(Math.max(LOWEST_DEFAULT, bytes / PARTS_OF_MEMORY));
 	}
 
 	/**
@@ -18,11 +55,15 @@ public final class Capacity {
 	 * @param copy the size of the copy in bytes
 	 * @param present the size of the existing data in bytes
 	 */
-	public static void require(String what, long copy, long present) throws SQLException {
-		if (copy + present > LIMIT) {
+	public void require(String what, long copy, long present) throws SQLException {
+		if (copy >= NEGLIGIBLE && copy + present > this.limit) {
 			throw new SQLException(what + " needs " + mebibytes(copy) + " MiB in addition to the existing "
-					+ mebibytes(present) + " MiB, but all branches together are limited to " + mebibytes(LIMIT)
-					+ " MiB: delete branches, or delete old history with dolt_gc", "53000");
+					+ mebibytes(present) + " MiB, but all branches together are limited to " + mebibytes(this.limit)
+					+ " MiB. If the nodes have the memory, raise the limit: INSERT OR REPLACE INTO dolt_settings VALUES "
+					+ "('size_limit', '" + 2 * mebibytes(copy + present)
+					+ "MB'). Otherwise delete branches, delete old "
+					+ "history with dolt_gc, or let a table leave the versions with dolt_rm('--cached', table)",
+					"53000");
 		}
 	}
 

@@ -55,6 +55,22 @@ public final class CommitLog {
 	}
 
 	/**
+	 * Return the commits of the log that were merged without storing their states.
+	 */
+	public List<String> mergedInFormat1() throws SQLException {
+		String lacking = "hash NOT IN (SELECT hash FROM vc_point) AND height > (SELECT c.height FROM vc_point p "
+				+ "JOIN vc_commit c USING (hash) ORDER BY p.gen LIMIT 1)";
+		if (StoredFormat.of(this.database) > 1) {
+			if (!this.database.exists("SELECT 1 FROM vc_format WHERE upgraded")) {
+				return List.of();
+			}
+			lacking += " AND hash NOT IN (SELECT hash FROM vc_merged)";
+		}
+		return this.database
+			.strings("SELECT hash FROM vc_commit WHERE " + lacking + " AND hash IN (SELECT commit_hash FROM dolt_log)");
+	}
+
+	/**
 	 * Return the first point of a commit that has one.
 	 */
 	public long firstPoint(String hash) throws SQLException {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 
 /**
@@ -198,6 +199,26 @@ public final class Database {
 	public long size() throws SQLException {
 		Long size = value(Long.class, "SELECT page_count * page_size FROM pragma_page_count, pragma_page_size");
 		return (size != null) ? size : 0;
+	}
+
+	/**
+	 * Replace the definition of a table by one that stores its rows in the same way.
+	 */
+	void redefine(String table, String sql) throws SQLException {
+		setWritableSchema("ON");
+		try {
+			update("UPDATE sqlite_schema SET sql = ? WHERE type = 'table' AND name = ?", sql, table);
+		}
+		finally {
+			setWritableSchema("RESET");
+		}
+	}
+
+	private void setWritableSchema(String value) throws SQLException {
+		try (PreparedStatement pragma = this.connection.unwrap(CatalogConnection.class)
+			.prepareCatalogQuery("PRAGMA writable_schema = " + value, 0)) {
+			pragma.execute();
+		}
 	}
 
 	boolean isReadOnly() throws SQLException {

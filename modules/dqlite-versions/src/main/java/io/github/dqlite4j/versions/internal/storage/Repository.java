@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -222,7 +223,8 @@ public final class Repository {
 				Long size = this.database.value(Long.class,
 						"SELECT pageno * page_size FROM dbstat, pragma_page_size WHERE name = ? AND aggregate = 1",
 						object.name());
-				Capacity.require("The old state of table " + table, (size != null) ? size : 0, this.database.size());
+				Capacity.of(this.database)
+					.require("The old state of table " + table, (size != null) ? size : 0, this.database.size());
 				this.database.atomically(() -> {
 					new Attachments(this.database).detach(object);
 					return true;
@@ -248,9 +250,14 @@ public final class Repository {
 		});
 	}
 
-	private Optional<Commit> commit(List<String> tables, Set<String> redefined, Draft draft) throws SQLException {
-		if (tables.isEmpty() && !draft.allowsEmpty()) {
+	private Optional<Commit> commit(List<String> chosen, Set<String> redefined, Draft draft) throws SQLException {
+		if (chosen.isEmpty() && !draft.allowsEmpty()) {
 			return Optional.empty();
+		}
+		Set<String> tables = new LinkedHashSet<>(chosen);
+		if (chosen.stream().anyMatch(redefined::contains)) {
+			// definitions may use the driver's types and functions
+			tables.addAll(this.database.strings("SELECT table_name FROM dolt_status WHERE table_name GLOB 'dqlite_*'"));
 		}
 		this.schema.record(this.log.lastPoint() + 1, redefined.isEmpty() ? tables : this.schema.withOtherNames(tables),
 				redefined);

@@ -19,10 +19,12 @@ public final class StoredFormat {
 	/**
 	 * In place of a format, for a database without versions.
 	 */
-	static final int NONE = 0;
+	public static final int NONE = 0;
 
-	private static final List<String> FORMAT_2 = List.of("CREATE TABLE vc_format (number INTEGER NOT NULL)",
-			"INSERT INTO vc_format VALUES (2)",
+	private static final List<String> FORMAT_2 = List.of(
+			"CREATE TABLE vc_format (number INTEGER NOT NULL, upgraded INTEGER NOT NULL)",
+			"INSERT INTO vc_format SELECT 2, EXISTS (SELECT 1 FROM vc_commit)", "DROP VIEW vc_live", VersionTables.LIVE,
+			"CREATE TABLE vc_id_range (name TEXT PRIMARY KEY, first INTEGER NOT NULL, last INTEGER NOT NULL) WITHOUT ROWID",
 			"CREATE TABLE IF NOT EXISTS dolt_settings (name TEXT PRIMARY KEY CHECK (name IN ('size_limit')), value TEXT NOT NULL) WITHOUT ROWID",
 			"CREATE TABLE vc_virtual_start (name TEXT PRIMARY KEY, digest TEXT NOT NULL) WITHOUT ROWID",
 			// lends its types to the columns of earlier states

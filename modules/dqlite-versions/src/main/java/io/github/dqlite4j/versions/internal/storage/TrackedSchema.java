@@ -246,11 +246,13 @@ public final class TrackedSchema {
 		Set<String> names = new HashSet<>();
 		target.forEach((object) -> names.add(object.name()));
 		Set<SchemaObject> live = live();
+		Set<SchemaObject> keepers = new VirtualTables(this.database).keepers(target);
 		boolean dropped = false;
 		for (SchemaObject object : live) {
 			// if a table was renamed, its indexes still occupy their names
 			boolean concerned = tables.contains(object.table()) || names.contains(object.name());
-			if (concerned && !object.isTable() && (object.type().equals("trigger") || !target.contains(object))) {
+			if (concerned && !object.isTable() && !keepers.contains(object)
+					&& (object.type().equals("trigger") || !target.contains(object))) {
 				this.database.run(object.drop());
 				dropped = true;
 			}
@@ -260,19 +262,29 @@ public final class TrackedSchema {
 				if (table.history() != 0) {
 					this.attachments.detach(table);
 				}
+				if (keepers.stream()
+					.anyMatch((trigger) -> trigger.table().equalsIgnoreCase(table.name()) && live.contains(trigger))) {
+					this.database.run("DELETE FROM " + Database.quote(table.name()));
+				}
 				this.database.run(table.drop());
 				dropped = true;
 			}
 		}
 		List<SchemaObject> missing = new ArrayList<>(target);
 		missing.removeAll(dropped ? live() : live);
+		keepers.retainAll(missing);
+		missing.removeAll(keepers);
 		for (String type : List.of("table", "index", "view", "trigger")) {
 			if (type.equals("trigger")) {
+				for (SchemaObject keeper : keepers) {
+					this.database.run(keeper.sql());
+				}
 				rows.run();
 			}
 			for (SchemaObject object : missing) {
 				if (object.type().equals(type)) {
 					this.database.run(object.sql());
+					createOn(object.name(), keepers);
 					if (!replaced.contains(object.name())) {
 						fill(object, point);
 					}
@@ -283,6 +295,18 @@ public final class TrackedSchema {
 		Set<String> redefined = redefined();
 		redefined.retainAll(tables);
 		return redefined;
+	}
+
+	/**
+	 * Create those of some triggers that belong to a table, and remove them from the set.
+	 */
+	private void createOn(String table, Set<SchemaObject> triggers) throws SQLException {
+		for (SchemaObject trigger : List.copyOf(triggers)) {
+			if (trigger.table().equalsIgnoreCase(table)) {
+				this.database.run(trigger.sql());
+				triggers.remove(trigger);
+			}
+		}
 	}
 
 	/**

@@ -30,6 +30,22 @@ final class VersionTables {
 			"ALTER TABLE vc_point ADD COLUMN since TIMESTAMP(9) NOT NULL DEFAULT ''",
 			"UPDATE vc_point SET since = (SELECT date FROM vc_commit c WHERE c.hash = vc_point.hash)", CONFLICT);
 
+	/**
+	 * The present definitions that have versions.
+	 */
+	static final String LIVE = """
+			CREATE VIEW vc_live AS WITH
+				own AS MATERIALIZED (SELECT tbl_name, CAST(substr(name, 4) AS INTEGER) AS history FROM sqlite_schema
+					WHERE type = 'trigger' AND name GLOB 'vc_[0-9]*_d')
+			SELECT s.type, s.name, s.tbl_name, replace(s.sql, '%s', '') AS sql, coalesce(o.history, 0) AS history
+				FROM sqlite_schema s LEFT JOIN own o ON s.type = 'table' AND o.tbl_name = s.name
+				WHERE s.sql IS NOT NULL AND s.name NOT GLOB 'vc_*' AND s.name NOT GLOB 'sqlite_*'
+				AND s.tbl_name NOT GLOB 'dolt_*' AND s.tbl_name NOT GLOB 'vc_*'
+				AND s.tbl_name NOT IN (SELECT name FROM vc_virtual)
+				AND (s.tbl_name IN (SELECT tbl_name FROM own) OR NOT coalesce((SELECT i.ignored FROM dolt_ignore i
+					WHERE s.tbl_name GLOB replace(i.pattern, '%%', '*') ORDER BY length(i.pattern) DESC LIMIT 1), 0))"""
+		.formatted(IdCounters.MARK);
+
 	static final List<String> CREATE = List.of("""
 			CREATE TABLE vc_point (gen INTEGER PRIMARY KEY, hash TEXT NOT NULL, live INTEGER NOT NULL,
 				since TIMESTAMP(9) NOT NULL)""", "CREATE INDEX vc_point_hash ON vc_point (hash)", """
@@ -51,18 +67,7 @@ final class VersionTables {
 						OR s.name GLOB v.name || '_*' AND substr(s.name, length(v.name) + 2) IN ('data', 'idx', 'content',
 							'docsize', 'config', 'segments', 'segdir', 'stat', 'node', 'rowid', 'parent')
 						WHERE v.sql LIKE 'CREATE VIRTUAL TABLE%'""",
-			"""
-					CREATE VIEW vc_live AS WITH
-						own AS MATERIALIZED (SELECT tbl_name, CAST(substr(name, 4) AS INTEGER) AS history FROM sqlite_schema
-							WHERE type = 'trigger' AND name GLOB 'vc_[0-9]*_d')
-					SELECT s.type, s.name, s.tbl_name, s.sql, coalesce(o.history, 0) AS history
-						FROM sqlite_schema s LEFT JOIN own o ON s.type = 'table' AND o.tbl_name = s.name
-						WHERE s.sql IS NOT NULL AND s.name NOT GLOB 'vc_*' AND s.name NOT GLOB 'sqlite_*'
-						AND s.tbl_name NOT GLOB 'dolt_*' AND s.tbl_name NOT GLOB 'vc_*'
-						AND s.tbl_name NOT IN (SELECT name FROM vc_virtual)
-						AND (s.tbl_name IN (SELECT tbl_name FROM own) OR NOT coalesce((SELECT i.ignored FROM dolt_ignore i
-							WHERE s.tbl_name GLOB replace(i.pattern, '%', '*') ORDER BY length(i.pattern) DESC LIMIT 1), 0))""",
-			"""
+			LIVE, """
 					CREATE VIEW vc_redefined AS SELECT DISTINCT tbl_name COLLATE NOCASE AS name FROM (
 						SELECT type, name, tbl_name, sql, history FROM vc_live
 						UNION ALL SELECT type, name, tbl_name, sql, history FROM vc_schema WHERE gone IS NULL)

@@ -1,0 +1,112 @@
+package io.github.dqlite4j.versions.internal.storage;
+
+import java.sql.SQLException;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.sql.TableDefinition;
+
+/**
+ * The counters after which the engine continues the IDs of tables. A plain
+ * {@code INTEGER PRIMARY KEY} has none, so it gets an {@code AUTOINCREMENT} with a mark,
+ * which the versions of its definition leave out. This changes no row.
+ *
+ * @param database the database of the branch
+ */
+public record IdCounters(Database database) {
+
+	static final String MARK = " /* for branches */ AUTOINCREMENT";
+
+	/**
+	 * Return the table if the engine generates its key, otherwise {@code null}.
+	 */
+	public @Nullable Table find(String name) throws SQLException {
+		SchemaObject stored = this.database.first(SchemaObject::read, """
+				SELECT type, name, tbl_name, sql, 0 FROM sqlite_schema
+				WHERE type = 'table' AND name = ? COLLATE NOCASE AND sql NOT LIKE 'CREATE VIRTUAL%'""", name);
+		if (stored == null) {
+			return null;
+		}
+		TableDefinition definition = TableDefinition.parse(stored.sql());
+		List<TableDefinition.Column> columns = definition.columns()
+			.stream()
+			.filter((column) -> column.generated() == null)
+			.toList();
+		for (int i = 0; i < columns.size(); i++) {
+			if (definition.isRowid(columns.get(i))) {
+				return new Table(stored.name(), stored.sql(), columns.get(i).name(), i);
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * Return the ID after which a table continues.
+	 */
+	public long last(Table table) throws SQLException {
+		String highest = "SELECT max(" + Database.quote(table.key()) + ") AS id FROM " + Database.quote(table.name());
+		Long last = table.hasCounter()
+				? this.database.value(Long.class,
+						"SELECT max(id) FROM (" + highest
+								+ " UNION ALL SELECT seq FROM sqlite_sequence WHERE name = ?)",
+						table.name())
+				: this.database.value(Long.class, highest);
+		return (last != null) ? last : 0;
+	}
+
+	/**
+	 * Let a table continue after an ID, in the open transaction.
+	 */
+	public void set(Table table, long last) throws SQLException {
+		if (!table.hasCounter()) {
+			// creates sqlite_sequence, and lets other connections read the definitions
+			// again
+			this.database.run("CREATE TABLE vc_counter (id INTEGER PRIMARY KEY AUTOINCREMENT)",
+					"DROP TABLE vc_counter");
+			this.database.redefine(table.name(), withCounter(table.sql()));
+		}
+		this.database.update("DELETE FROM sqlite_sequence WHERE name = ?", table.name());
+		this.database.update("INSERT INTO sqlite_sequence VALUES (?, ?)", table.name(), last);
+	}
+
+	private static String withCounter(String sql) {
+		SqlTokens tokens = new SqlTokens(sql);
+		while (!tokens.isAtEnd() && !tokens.skip("PRIMARY", "KEY")) {
+			tokens.next();
+		}
+		if (tokens.skip('(')) {
+			while (!tokens.isAtEnd() && !tokens.is(')')) {
+				tokens.next();
+			}
+		}
+		else {
+			tokens.skip("ASC");
+			if (tokens.skip("ON", "CONFLICT")) {
+				tokens.next();
+			}
+		}
+		return sql.substring(0, tokens.previousEnd()) + MARK + sql.substring(tokens.previousEnd());
+	}
+
+	/**
+	 * A table whose key the engine generates.
+	 *
+	 * @param name its name
+	 * @param sql its definition
+	 * @param key the column of the key
+	 * @param place the index of the key among the columns that can be inserted
+	 */
+	public record Table(String name, String sql, String key, int place) {
+
+		/**
+		 * Return whether the table has {@code AUTOINCREMENT}.
+		 */
+		public boolean hasCounter() {
+			return SqlTokens.all(this.sql).stream().anyMatch((token) -> token.text().equalsIgnoreCase("AUTOINCREMENT"));
+		}
+
+	}
+
+}
