@@ -356,6 +356,35 @@
 			</build>
 		</profile>
 		<profile>
+			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pversions-growth: how the cost of versions grows -->
+			<id>versions-growth</id>
+			<properties>
+				<!-- the multiple of the usual size, and the parts -->
+				<growth.args>1</growth.args>
+			</properties>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>exec-maven-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>run-versions-growth-check</id>
+								<phase>verify</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+								<configuration>
+									<executable>java</executable>
+									<commandlineArgs>-cp %classpath io.github.dqlite4j.benchmarks.VersionsGrowthCheck ${growth.args}</commandlineArgs>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
 			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pstreaming: millions of rows in a small heap -->
 			<id>streaming</id>
 			<build>

@@ -148,6 +148,36 @@ final class NodeProcess implements AutoCloseable {
 	}
 
 	/**
+	 * Return the resident memory of the node in bytes.
+	 */
+	long memory() throws IOException {
+		return Files.readAllLines(Path.of("/proc", Long.toString(this.process.pid()), "status"))
+			.stream()
+			.filter((line) -> line.startsWith("VmRSS:"))
+			.mapToLong((line) -> Long.parseLong(line.replaceAll("\\D", "")) * 1024)
+			.sum();
+	}
+
+	/**
+	 * Return the number of the node's file descriptors, without those of connections.
+	 */
+	long openFiles() throws IOException {
+		try (Stream<Path> files = Files.list(Path.of("/proc", Long.toString(this.process.pid()), "fd"))) {
+			return files.filter(NodeProcess::isFile).count();
+		}
+	}
+
+	private static boolean isFile(Path descriptor) {
+		try {
+			return !Files.readSymbolicLink(descriptor).toString().startsWith("socket:");
+		}
+		catch (IOException ex) {
+			// closed in the meantime
+			return false;
+		}
+	}
+
+	/**
 	 * Return the most resident memory that the node has had since the last call.
 	 * @return the memory in bytes
 	 * @throws IOException if the process has ended
