@@ -80,6 +80,17 @@ class ConfigurationTests {
 	}
 
 	@Test
+	void versionsWorkInSql() {
+		this.plain.withPropertyValues("spring.r2dbc.url=" + this.url.replace("jdbc:", "r2dbc:") + "?versions=true")
+			.run((context) -> {
+				DatabaseClient client = context.getBean(DatabaseClient.class);
+				await(client.sql("create table note (id integer primary key)").then());
+				await(client.sql("call dolt_commit('-Am', :message)").bind("message", "Add notes").then());
+				assertThat(value(context, "select count(*) from dolt_log where message = 'Add notes'")).isEqualTo(1L);
+			});
+	}
+
+	@Test
 	void liquibaseMigrates() {
 		this.plain.withConfiguration(AutoConfigurations.of(LiquibaseAutoConfiguration.class))
 			.withPropertyValues("spring.datasource.url=" + this.url, "spring.liquibase.analytics-enabled=false")
