@@ -19,6 +19,7 @@ import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.R2dbcRollbackException;
 import io.r2dbc.spi.R2dbcTimeoutException;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -182,6 +183,7 @@ class CancellationTests {
 	 * Each transaction inserts a pair of rows, and is cancelled after a random time.
 	 */
 	@Test
+	@Tag("slow")
 	void cancellingAtAnyMomentLeavesWholeTransactionsAndNoLock() throws SQLException {
 		Random random = new Random(Long.getLong("dqlite.test.seed", 1));
 		for (int pair = 0; pair < Integer.getInteger("dqlite.test.repetitions", 100); pair++) {

@@ -8,6 +8,7 @@ import io.r2dbc.spi.test.TestKit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 
 import org.springframework.jdbc.core.JdbcOperations;
@@ -30,6 +31,7 @@ class TestKitTests {
 	}
 
 	@Nested
+	@Tag("slow")
 	class Development extends Kit {
 
 		private DevelopmentNode node;

@@ -30,6 +30,7 @@ import io.github.dqlite4j.testing.Awaiting;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.r2dbc.pool.ConnectionPool;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -229,6 +230,7 @@ class ApplicationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void hundredsOfTransactionsAtOnceLoseNoUpdate() {
 		Product total = await(save("total", "0"));
 		Mono<Product> raise = this.catalog.findFirstByName("total")

@@ -12,9 +12,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import io.github.dqlite4j.client.Cluster;
-import io.github.dqlite4j.client.ConnectionOptions;
-import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
+import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.protocol.NodeRole;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.r2dbc.spi.R2dbcException;
@@ -67,15 +68,15 @@ class KilledLeaderTests {
 			.run("--spring.r2dbc.url=r2dbc:dqlite://" + hosts + "/shop?leaderTimeout=4m")) {
 			DatabaseClient client = context.getBean(DatabaseClient.class);
 			TransactionalOperator transactions = context.getBean(TransactionalOperator.class);
-			ConnectionOptions options = context.getBean(DqliteConnectionDetails.class).getConnectionOptions();
 			await(client.sql("create table entry (number integer)").then());
 			AtomicBoolean killed = new AtomicBoolean();
 			await(Flux.range(0, TRANSACTIONS).flatMap((number) -> {
 				Mono<Void> insert = client.sql("insert into entry values (:number)").bind("number", number).then();
-				Mono<Void> kill = Mono.<Void>fromRunnable(() -> {
+				Mono<Void> kill = Mono.<Void>fromCallable(() -> {
 					if (number >= TRANSACTIONS / 2 && !killed.getAndSet(true)) {
-						killLeader(options);
+						killLeader();
 					}
+					return null;
 				}).subscribeOn(Schedulers.boundedElastic());
 				return repeated(number, transactions.transactional(insert.then(kill).then(insert)));
 			}, TRANSACTIONS));
@@ -107,11 +108,18 @@ class KilledLeaderTests {
 					NodeProcess.launch(this.directory.resolve(name), "--address", FreePort.address(), "--join", first));
 		}
 		this.nodes.forEach(NodeProcess::awaitReady);
+		Awaiting.until("all nodes vote",
+				() -> administration().members().stream().filter((node) -> node.role() == NodeRole.VOTER).count() == 3);
 		return this.nodes.stream().map(NodeProcess::address).collect(Collectors.joining(","));
 	}
 
-	private void killLeader(ConnectionOptions options) {
-		String leader = String.valueOf(Cluster.shared(options).lastLeader());
+	private ClusterAdministration administration() {
+		return new ClusterAdministration(this.nodes.stream().map((node) -> NodeAddress.parse(node.address())).toList(),
+				Awaiting.DEADLINE);
+	}
+
+	private void killLeader() throws IOException {
+		String leader = administration().leader().toString();
 		this.nodes.stream().filter((node) -> node.address().equals(leader)).findAny().orElseThrow().kill();
 	}
 
