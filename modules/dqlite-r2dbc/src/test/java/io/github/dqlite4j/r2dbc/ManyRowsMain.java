@@ -24,7 +24,9 @@ final class ManyRowsMain {
 						.concatMap((result) -> result
 							.map((row) -> Map.entry(row.get(0, Long.class), row.get(1, String.class)))),
 					Connection::close)
-			.publishOn(Schedulers.single(), 4096)
+			.buffer(1000)
+			.publishOn(Schedulers.single(), 8)
+			.flatMapIterable((rows) -> rows, 8)
 			.collect(() -> new long[2], (sums, row) -> {
 				sums[0]++;
 				sums[1] += row.getKey();
