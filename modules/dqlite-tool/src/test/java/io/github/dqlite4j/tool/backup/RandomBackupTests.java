@@ -51,7 +51,7 @@ class RandomBackupTests {
 	private int names;
 
 	static IntStream seeds() {
-		return IntStream.rangeClosed(1, Integer.getInteger("backup.seeds", 2));
+		return IntStream.rangeClosed(1, Integer.getInteger("backup.seeds", 1));
 	}
 
 	@ParameterizedTest

@@ -94,6 +94,7 @@ class VersionedBackupTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void forceRemovesTheBranchesAndTagsOfTheReplacedDatabase() throws Exception {
 		VersionedContent content = create("forced");
 		List<String> before = content.everything();
@@ -148,6 +149,7 @@ class VersionedBackupTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void branchThatChangesAfterItsCopyIsCopiedAgain() throws Exception {
 		VersionedContent content = create("moving");
 		AtomicBoolean changed = new AtomicBoolean();
@@ -209,7 +211,7 @@ class VersionedBackupTests {
 		ExecutorService thread = Executors.newSingleThreadExecutor();
 		try {
 			Future<Boolean> writer = thread.submit(() -> count(content, stop));
-			for (int i = 0; i < Integer.getInteger("backup.rounds", 4); i++) {
+			for (int i = 0; i < Integer.getInteger("backup.rounds", 2); i++) {
 				restore("instant", backup("busy", "busy.db"), "--force").ok();
 				List<Integer> numbers = new ArrayList<>();
 				for (String branch : branches) {

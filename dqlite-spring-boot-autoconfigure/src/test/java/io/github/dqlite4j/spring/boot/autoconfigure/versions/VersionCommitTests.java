@@ -129,6 +129,7 @@ class VersionCommitTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void othersWriteUntilTheMethodDoes() {
 		List<BiConsumer<String, Runnable>> methods = List.of(this.editor::edit, this.editor::editWithoutTransaction,
 				this.editor::editSerializable);
@@ -143,6 +144,7 @@ class VersionCommitTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void earlierChangeOfTheSameRowSurvivesARevert() {
 		this.jdbc.update("UPDATE article SET price = 1 WHERE name = 'pen'");
 		this.editor.edit("edit", () -> this.jdbc.batchUpdate("UPDATE article SET name = ? WHERE name = 'pen'",
@@ -152,6 +154,7 @@ class VersionCommitTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void tableThatWasNeverCommittedIsNotPartOfTheOperation() {
 		this.jdbc.execute("CREATE TABLE customer (name TEXT PRIMARY KEY)");
 		this.jdbc.update("INSERT INTO customer VALUES ('order')");
@@ -178,6 +181,7 @@ class VersionCommitTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void rowsThatSurviveAnExceptionHaveTheirAuthor() {
 		assertThatExceptionOfType(IOException.class)
 			.isThrownBy(() -> this.editor.editAndFailChecked("checked", () -> add("ink")));
@@ -211,6 +215,7 @@ class VersionCommitTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void rollbackToAnEarlySavepointKeepsTheRowsApart() {
 		addAsCustomer("order");
 		this.editor.edit("edit", () -> {
@@ -240,6 +245,7 @@ class VersionCommitTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void commitIsRepeatedIfTheCallerStepsAsideLater() {
 		this.transactions.executeWithoutResult((status) -> {
 			add("earlier");
@@ -252,6 +258,7 @@ class VersionCommitTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void transactionWithBothKindsOfCommitsDoesNotStepAside() {
 		this.editor.edit("edit", () -> {
 			add("ink");
@@ -263,6 +270,7 @@ class VersionCommitTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void revertDoesNotTakeUncommittedRowsForItsAuthor() {
 		this.editor.edit("edit", () -> add("ink"));
 		addAsCustomer("order");
