@@ -25,7 +25,6 @@ import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
-import io.github.dqlite4j.spring.boot.autoconfigure.r2dbc.DqliteR2dbcDialect;
 import io.github.dqlite4j.testing.Awaiting;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.r2dbc.pool.ConnectionPool;
@@ -45,21 +44,16 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.annotation.Bean;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.data.annotation.Id;
 import org.springframework.data.domain.PageRequest;
 import org.springframework.data.domain.Sort;
-import org.springframework.data.r2dbc.convert.IdGeneratingEntityCallback;
 import org.springframework.data.r2dbc.core.R2dbcEntityTemplate;
-import org.springframework.data.r2dbc.mapping.R2dbcMappingContext;
 import org.springframework.data.relational.core.mapping.Sequence;
 import org.springframework.data.relational.core.query.Criteria;
 import org.springframework.data.relational.core.query.Query;
-import org.springframework.r2dbc.core.DatabaseClient;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.reactive.TransactionalOperator;
@@ -273,19 +267,6 @@ class ApplicationTests {
 
 	private static String words(String text) {
 		return text.strip().replaceAll("\\s+", " ");
-	}
-
-	/**
-	 * Boot does not register the callback for sequences, whatever the database.
-	 */
-	@TestConfiguration(proxyBeanMethods = false)
-	static class Sequences {
-
-		@Bean
-		IdGeneratingEntityCallback sequences(R2dbcMappingContext mapping, DatabaseClient client) {
-			return new IdGeneratingEntityCallback(mapping, DqliteR2dbcDialect.INSTANCE, client);
-		}
-
 	}
 
 	record Ticket(@Id @Sequence("ticket_seq") Long id, String note) {

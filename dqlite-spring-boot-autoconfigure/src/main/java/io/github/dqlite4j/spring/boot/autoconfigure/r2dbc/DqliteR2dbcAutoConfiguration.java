@@ -10,6 +10,7 @@ import io.r2dbc.spi.ConnectionFactory;
 import liquibase.integration.spring.SpringLiquibase;
 import org.flywaydb.core.Flyway;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -31,6 +32,8 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.data.r2dbc.convert.IdGeneratingEntityCallback;
+import org.springframework.data.r2dbc.mapping.R2dbcMappingContext;
 import org.springframework.data.relational.core.sql.Segment;
 import org.springframework.r2dbc.core.DatabaseClient;
 
@@ -80,6 +83,26 @@ public final class DqliteR2dbcAutoConfiguration {
 		@Bean
 		static LazyInitializationExcludeFilter dqliteR2dbcLazyInitializationExcludeFilter() {
 			return LazyInitializationExcludeFilter.forBeanTypes(ConnectionFactory.class);
+		}
+
+	}
+
+	/**
+	 * Spring Data ignores {@code @Sequence} without this callback, which Boot does not
+	 * register.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass({ DatabaseClient.class, IdGeneratingEntityCallback.class })
+	@ConditionalOnBean(DqliteR2dbcConnectionDetails.class)
+	static class SequenceConfiguration {
+
+		@Bean
+		@Lazy
+		@ConditionalOnMissingBean
+		IdGeneratingEntityCallback dqliteIdGeneratingEntityCallback(ObjectProvider<R2dbcMappingContext> mapping,
+				ConnectionFactory connectionFactory) {
+			return new IdGeneratingEntityCallback(mapping.getIfUnique(R2dbcMappingContext::new),
+					DqliteR2dbcDialect.INSTANCE, DatabaseClient.create(connectionFactory));
 		}
 
 	}
