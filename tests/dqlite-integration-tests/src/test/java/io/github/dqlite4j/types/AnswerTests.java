@@ -124,6 +124,18 @@ class AnswerTests {
 		}
 	}
 
+	@Test
+	void bothSpellingsOfAUuidAreFoundByTheIndex() throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url + "binary")) {
+			check(connection, "create table t (id binary(16) primary key, n integer)");
+			for (String condition : List.of("id = ?", "? = id", "id in (?, ?)", "(id, n) = (?, 1)")) {
+				String bound = condition.replace("?", "?[uuid 0a000000-0000-4000-8000-000000000001]");
+				assertThat(run(connection, "explain query plan select n from t where " + bound)).as(condition)
+					.contains("SEARCH t USING INDEX");
+			}
+		}
+	}
+
 	private static void check(Connection connection, String step) throws SQLException {
 		String[] parts = step.split(" =>", -1);
 		String expected = (parts.length > 1) ? parts[1].strip() : null;

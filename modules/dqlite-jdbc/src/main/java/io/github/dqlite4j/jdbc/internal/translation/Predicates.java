@@ -29,7 +29,7 @@ final class Predicates {
 	String translate(Expression predicate) throws SQLException {
 		if (predicate instanceof Expression.Between between) {
 			Splice text = new Splice(between.place());
-			List<Value> values = operands(text, List.of(between.value(), between.low(), between.high()), true);
+			List<Value> values = operands(text, List.of(between.value(), between.low(), between.high()), true, false);
 			return (between.negated() || values.isEmpty()) ? text.text() : Comparisons.indexedBetween(this.context,
 					values.get(0), values.get(1), values.get(2), text.text());
 		}
@@ -47,7 +47,7 @@ final class Predicates {
 			return text.put(binary.left(), this.expressions.of(binary.left()).sql()).text();
 		}
 		boolean orders = !operator.equals("<>") && "<>".indexOf(operator.charAt(0)) >= 0;
-		List<Value> values = operands(text, List.of(binary.left(), binary.right()), orders);
+		List<Value> values = operands(text, List.of(binary.left(), binary.right()), orders, false);
 		if (values.isEmpty()) {
 			return text.text();
 		}
@@ -64,9 +64,11 @@ final class Predicates {
 
 	/**
 	 * Put values or rows into forms that can be compared.
+	 * @param listed whether all but the first are the list of IN
 	 * @return the values, or the first of each row; none if the operands do not match
 	 */
-	private List<Value> operands(Splice text, List<Expression> operands, boolean orders) throws SQLException {
+	private List<Value> operands(Splice text, List<Expression> operands, boolean orders, boolean listed)
+			throws SQLException {
 		int width = items(operands.get(0)).size();
 		List<Value> firsts = List.of();
 		if (operands.stream().anyMatch((operand) -> items(operand).size() != width)) {
@@ -84,7 +86,8 @@ final class Predicates {
 			if (orders && values.size() == 2 && values.get(1).is(Kind.DECIMAL) && values.get(1).known() != null) {
 				values.set(0, this.expressions.fraction(column.get(0), values.get(0)));
 			}
-			text.put(column, Comparisons.forms(this.context, values, orders));
+			List<String> forms = Comparisons.forms(this.context, values, orders);
+			text.put(column, orders ? forms : Comparisons.uuidForms(this.context, values, forms, listed && width == 1));
 			firsts = (i == 0) ? values : firsts;
 		}
 		return firsts;
@@ -94,8 +97,11 @@ final class Predicates {
 		Splice text = new Splice(in.place());
 		List<Expression> operands = new ArrayList<>(List.of(in.value()));
 		operands.addAll(in.items());
-		List<Value> values = operands(text, operands, false);
-		return (in.negated() || values.isEmpty()) ? text.text()
+		List<Value> values = operands(text, operands, false, true);
+		// a list with both spellings of each UUID uses the index as it is
+		boolean complete = values.size() > 1 && items(in.value()).size() == 1
+				&& Comparisons.isBinaryUuid(this.context, values.get(0), values.get(1));
+		return (in.negated() || values.isEmpty() || complete) ? text.text()
 				: Comparisons.indexedIn(this.context, values.get(0), values.subList(1, values.size()), text.text());
 	}
 
