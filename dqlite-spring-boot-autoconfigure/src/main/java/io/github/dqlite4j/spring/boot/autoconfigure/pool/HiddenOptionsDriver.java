@@ -7,6 +7,7 @@ import java.util.Properties;
 
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.DqliteDriver;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.DelegatingDriver;
 import org.jspecify.annotations.Nullable;
 
 /**

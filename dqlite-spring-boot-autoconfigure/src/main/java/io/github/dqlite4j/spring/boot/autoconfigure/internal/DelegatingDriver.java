@@ -1,4 +1,4 @@
-package io.github.dqlite4j.spring.boot.autoconfigure.pool;
+package io.github.dqlite4j.spring.boot.autoconfigure.internal;
 
 import java.sql.Connection;
 import java.sql.Driver;
@@ -13,11 +13,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Passes all calls to another driver.
  */
-abstract class DelegatingDriver implements Driver {
+public abstract class DelegatingDriver implements Driver {
 
 	private final Driver driver;
 
-	DelegatingDriver(Driver driver) {
+	/**
+	 * Create a driver.
+	 * @param driver the one that gets the calls
+	 */
+	protected DelegatingDriver(Driver driver) {
 		this.driver = driver;
 	}
 
