@@ -33,7 +33,7 @@ class DeletedDatabaseTests {
 				DqliteNode follower = builder("follower").join(List.of(leader.address())).start()) {
 			ClusterAdministration cluster = new ClusterAdministration(List.of(NodeAddress.parse(leader.address())),
 					Awaiting.DEADLINE);
-			cluster.assign(follower.id(), NodeRole.VOTER);
+			assign(cluster, follower, NodeRole.VOTER);
 			try (RawClient client = new RawClient(leader.address()).open("app")) {
 				for (String sql : List.of("CREATE TABLE old (a)", "BEGIN IMMEDIATE", "PRAGMA delete_database",
 						"COMMIT")) {
@@ -43,19 +43,32 @@ class DeletedDatabaseTests {
 			// later entries tell the follower to apply these
 			Sql.execute("jdbc:dqlite://" + leader.address() + "/other", "CREATE TABLE a (a)", "CREATE TABLE b (a)");
 			// a spare receives no entries
-			cluster.assign(follower.id(), NodeRole.SPARE);
+			assign(cluster, follower, NodeRole.SPARE);
 			for (int i = 0; i < 40; i++) {
 				Sql.execute(url(leader), "CREATE TABLE t" + i + " (a)");
 			}
 			Awaiting.until("the leader has dropped entries", () -> snapshots(leader) > 1);
-			cluster.assign(follower.id(), NodeRole.VOTER);
+			assign(cluster, follower, NodeRole.VOTER);
 			assertThat(snapshots(follower)).isPositive();
 			Awaiting.until("the follower leads", () -> {
+				assign(cluster, follower, NodeRole.VOTER);
 				cluster.transferLeadership(follower.id());
 				return cluster.leader().toString().equals(follower.address());
 			});
 			assertThat(Sql.rows(url(follower), "SELECT name FROM sqlite_schema")).hasSize(40).doesNotContain("old");
 		}
+	}
+
+	/**
+	 * The leader adjusts the roles once after a node has joined, at a moment of its own.
+	 */
+	private static void assign(ClusterAdministration cluster, DqliteNode node, NodeRole role) {
+		Awaiting.until(node.address() + " is a " + role, () -> {
+			if (cluster.members().stream().noneMatch((member) -> member.id() == node.id() && member.role() == role)) {
+				cluster.assign(node.id(), role);
+			}
+			return true;
+		});
 	}
 
 	private DqliteNode.Builder builder(String name) {
