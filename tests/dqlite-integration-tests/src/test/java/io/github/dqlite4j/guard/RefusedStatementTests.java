@@ -92,7 +92,7 @@ class RefusedStatementTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { ":memory:", "", "file:x?mode=memory", "file:x%3Fmode=memory", "../x", "a/b", ".", "a b",
+	@ValueSource(strings = { ":memory:", "", "file:x?mode=memory", "file:x%3Fmode=memory", "../x", "a%2Fb", ".", "a b",
 			"x;y", "\u0000", "app-wal", "app-journal" })
 	void refusesTheDatabaseName(String name) throws SQLException {
 		node.attempt((connection) -> assertThatExceptionOfType(SQLNonTransientConnectionException.class)
