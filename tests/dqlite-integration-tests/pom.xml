@@ -17,6 +17,7 @@
 	<properties>
 		<!-- most of the tests wait for nodes, which two can do side by side; those that compare times run alone -->
 		<forkCount>2</forkCount>
+		<development-node.phase>none</development-node.phase>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<sqlline.version>1.12.0</sqlline.version>
 	</properties>
@@ -108,10 +109,12 @@
 					<execution>
 						<!-- the tests that need one node, once more on the one that stands in for the engine -->
 						<id>development-node</id>
+						<phase>${development-node.phase}</phase>
 						<goals>
 							<goal>test</goal>
 						</goals>
 						<configuration>
+							<groups>any() | none()</groups>
 							<systemPropertyVariables>
 								<dqlite.test.node>development</dqlite.test.node>
 							</systemPropertyVariables>
@@ -146,10 +149,18 @@
 
 	<profiles>
 		<profile>
+			<!-- also runs the tests on the development node -->
+			<id>slow</id>
+			<properties>
+				<development-node.phase>test</development-node.phase>
+			</properties>
+		</profile>
+		<profile>
 			<!-- longer runs: 20,000 writes, every failure of a leader 20 times; about half an hour -->
 			<id>soak</id>
 			<properties>
 				<test.tags>any() | none()</test.tags>
+				<development-node.phase>test</development-node.phase>
 				<forkCount>1</forkCount>
 				<argLine>-Ddqlite.test.rows-per-writer=200 -Ddqlite.test.repetitions=20
 					-Ddqlite.test.least-ratio=1 -Ddqlite.test.longest-failover-millis=1000</argLine>
@@ -178,10 +189,6 @@
 									<!-- a sanitizer makes these too slow, or changes what they count -->
 									<excludedGroups>alone,cost</excludedGroups>
 								</configuration>
-							</execution>
-							<execution>
-								<id>development-node</id>
-								<phase>none</phase>
 							</execution>
 							<execution>
 								<id>alone</id>

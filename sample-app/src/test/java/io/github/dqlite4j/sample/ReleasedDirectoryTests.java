@@ -11,6 +11,7 @@ import javax.sql.DataSource;
 import com.jayway.jsonpath.JsonPath;
 import io.github.dqlite4j.testing.Fixtures;
 import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that the sample starts on the data directories of all its releases.
  */
+@Tag("slow")
 class ReleasedDirectoryTests {
 
 	@ParameterizedTest

@@ -44,6 +44,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for migrations on a cluster of three nodes whose leader is killed.
  */
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class ClusterMigrationTests {
 
 	private static final int STEPS = 6;
@@ -96,7 +97,6 @@ class ClusterMigrationTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void rollsBackAMigrationWhenTheLeaderIsKilledBeforeTheCommit() throws SQLException {
 		this.database.script("V1__log.sql", "create table log(entry text)")
 			.script("V3__after.sql", "insert into log values ('after')")
@@ -119,7 +119,6 @@ class ClusterMigrationTests {
 	 * The leader is killed at a random time.
 	 */
 	@RepeatedTest(2)
-	@Tag("slow")
 	void migrationsAreAtomicWhenTheLeaderIsKilled(RepetitionInfo repetition) throws Exception {
 		for (int version = 1; version <= STEPS; version++) {
 			String insert = "insert into step" + version + " values (1);\n";

@@ -12,6 +12,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 import org.flywaydb.core.api.FlywayException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 @ExtendWith(TestDatabaseExtension.class)
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class ConcurrentMigrationTests {
 
 	private static final String[] VERSIONS = { "1", "2", "3", "4", "5", "6" };

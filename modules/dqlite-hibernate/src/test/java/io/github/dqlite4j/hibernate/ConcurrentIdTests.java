@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.testing.JavaProcess;
 import org.hibernate.SessionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @ExtendWith(DqliteExtension.class)
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class ConcurrentIdTests {
 
 	private static final int THREADS = 16;

@@ -3,6 +3,7 @@ package io.github.dqlite4j.hibernate;
 import java.util.Map;
 
 import org.hibernate.community.dialect.SQLiteDialect;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -15,6 +16,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  * {@code hibernate-community-dialects}.
  */
 @ExtendWith(DqliteExtension.class)
+@Tag("slow")
 class StockDialectTests {
 
 	@ParameterizedTest

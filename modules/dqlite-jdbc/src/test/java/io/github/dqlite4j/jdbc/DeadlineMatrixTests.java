@@ -16,6 +16,7 @@ import io.github.dqlite4j.client.ServerKeys;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -29,6 +30,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  * Tests each timeout with each {@link Delay} of a node, with and without TLS. After a
  * timeout the socket is not used again, and no thread, socket or write permit remains.
  */
+@Tag("slow")
 class DeadlineMatrixTests extends ScriptedTests {
 
 	@TempDir

@@ -16,6 +16,7 @@ import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ScriptedServer;
 import io.github.dqlite4j.client.ServerKeys;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * dqlite.test.leak-rounds} sets the number of failures.
  */
 @Timeout(600)
+@Tag("slow")
 class LeakTests extends ScriptedTests {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger(LeakTests.class);

@@ -14,6 +14,7 @@ import liquibase.Scope;
 import liquibase.database.Database;
 import liquibase.exception.LiquibaseException;
 import liquibase.lockservice.LockServiceFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -26,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 @ExtendWith(TestDatabaseExtension.class)
 @Timeout(value = 2, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class ChangeLogLockTests {
 
 	private static final String STARTED = "begun";

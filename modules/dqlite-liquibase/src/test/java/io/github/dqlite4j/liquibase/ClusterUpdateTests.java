@@ -15,6 +15,7 @@ import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.testing.NodeProcess;
 import liquibase.exception.LiquibaseException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Test for an update on a cluster of three nodes.
  */
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class ClusterUpdateTests {
 
 	@TempDir

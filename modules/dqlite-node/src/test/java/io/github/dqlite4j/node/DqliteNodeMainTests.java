@@ -13,6 +13,7 @@ import io.github.dqlite4j.node.transport.TcpAddress;
 import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.JavaProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag("slow")
 class DqliteNodeMainTests {
 
 	private static final int TERMINATED = 128 + 15;

@@ -28,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * A node stops before its disk is full and restarts when space is free. The free space is
  * simulated, the reserve is real.
  */
+@Tag("slow")
 class NearlyFullDiskTests {
 
 	private static final long MEBIBYTE = 1024L * 1024;
@@ -97,7 +98,6 @@ class NearlyFullDiskTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void reportsWhyItCannotRestart() throws Exception {
 		DqliteNode node = start("a", this.left);
 		this.left.set(0);

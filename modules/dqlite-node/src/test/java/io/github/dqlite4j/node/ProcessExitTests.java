@@ -34,6 +34,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
  * not prevent it.
  */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class ProcessExitTests {
 
 	private static final int MEMBERS = 3;
@@ -76,7 +77,6 @@ class ProcessExitTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, exit", "2, end", "0, term" })
-	@Tag("slow")
 	void exitsWhileTheClusterIsInUse(int index, String how) throws Exception {
 		end(this.processes.get(index), how);
 		awaitProgress();
@@ -88,7 +88,6 @@ class ProcessExitTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void endsWhileConnectingToALostNode() throws Exception {
 		endWhileConnectingToALostNode("end");
 	}

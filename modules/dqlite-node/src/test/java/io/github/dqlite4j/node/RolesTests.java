@@ -34,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for the roles in a cluster of five nodes, with three voters and one standby.
  */
 @Timeout(value = 4, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class RolesTests {
 
 	private static final int NODES = 5;
@@ -78,7 +79,6 @@ class RolesTests {
 	 * one could fail.
 	 */
 	@Test
-	@Tag("slow")
 	void votersAreNotDemotedWithoutReplacement() throws Exception {
 		startAll();
 		Map<NodeRole, List<String>> addresses = addresses();
@@ -102,7 +102,6 @@ class RolesTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void pausedVoterIsReplaced() throws Exception {
 		startAll();
 		String victim = follower();
@@ -116,7 +115,6 @@ class RolesTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void votesAreSpreadOverFailureDomains() throws Exception {
 		List<String> domains = List.of("a", "a", "a", "b", "c");
 		for (String domain : domains) {

@@ -31,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that {@link RaftDirectory} finds the same entries as the engine.
  */
+@Tag("slow")
 class RaftDirectoryTests {
 
 	/**
@@ -71,7 +72,6 @@ class RaftDirectoryTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void readsSnapshotAndOpenSegments() throws Exception {
 		Path data = this.directory.resolve("killed");
 		try (NodeProcess server = Servers.start(data)) {

@@ -10,6 +10,7 @@ import java.util.jar.JarFile;
 
 import io.github.dqlite4j.testing.JavaProcess;
 import io.github.dqlite4j.tool.cli.ExitStatus;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the packaged jar.
  */
+@Tag("slow")
 class RunnableJarTests {
 
 	private static final String JAR = System.getProperty("dqlite.tool.jar");

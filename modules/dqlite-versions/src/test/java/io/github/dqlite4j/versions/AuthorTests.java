@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests that blame and history name those who have changed the rows, and that all commits
  * of the log can be read.
  */
+@Tag("slow")
 class AuthorTests {
 
 	private static final String BLAME = "SELECT id, committer FROM dolt_blame_t ORDER BY id";

@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for repeated merges between two branches that both change rows and columns.
  */
+@Tag("slow")
 class RandomSchemaMergeTests {
 
 	private static final int ROUNDS = 6;
@@ -47,7 +48,6 @@ class RandomSchemaMergeTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void rowsWithDifferentColumnsAreMergedInMoreHistories() {
 		runHistories(8);
 	}

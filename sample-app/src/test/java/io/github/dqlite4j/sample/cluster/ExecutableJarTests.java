@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.testing.JavaProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import static org.awaitility.Awaitility.await;
  * Tests for the executable jar with its node in a separate process. Runs after the jar
  * was packaged.
  */
+@Tag("slow")
 class ExecutableJarTests {
 
 	private static final Pattern STARTED = Pattern.compile("Tomcat started on port (\\d+)");

@@ -19,6 +19,7 @@ import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.sample.SampleApplication;
 import io.github.dqlite4j.sample.employee.EmployeeRepository;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -41,6 +42,7 @@ import static org.awaitility.Awaitility.await;
  */
 @ExtendWith(OutputCaptureExtension.class)
 @DisabledIfSystemProperty(named = "spring.profiles.active", matches = "h2")
+@Tag("slow")
 class ShutdownOrderTests {
 
 	private static final Duration DEADLINE = SampleInstance.DEADLINE;

@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Runs about a minute of chaos. {@code -Ddqlite.chaos.seed} repeats the random decisions
  * of another run.
  */
+@Tag("slow")
 class ChaosTests {
 
 	private static final Logger logger = LoggerFactory.getLogger(ChaosTests.class);
@@ -46,7 +47,6 @@ class ChaosTests {
 		}
 	}
 
-	@Tag("slow")
 	@ParameterizedTest
 	@CsvSource({ "WRITE_CACHES, POWER", "PLAIN, DAMAGED_QUORUM", "SMALL_LIMITS, RUNAWAY", "SMALL_LIMITS, PAUSED_CLIENT",
 			"SMALL_LIMITS, KILLED_CLIENT", "SMALL_LIMITS, LARGE_TRANSACTION" })

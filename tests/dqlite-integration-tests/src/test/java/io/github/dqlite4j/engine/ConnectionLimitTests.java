@@ -28,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The limits of a node on the memory, the idle time and the reads of its clients.
  */
+@Tag("slow")
 class ConnectionLimitTests {
 
 	private static final String WITHOUT_END = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) ";
@@ -243,7 +244,6 @@ class ConnectionLimitTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void zeroLiftsTheLimits() throws Exception {
 		WatchedNode unlimited = new WatchedNode(
 				nodes.launch("--statement-memory", "0", "--idle-transaction-timeout", "0", "--reader-backlog", "0")
@@ -262,7 +262,6 @@ class ConnectionLimitTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void idleTransactionIsRolledBackByDefault() throws Exception {
 		WatchedNode usual = new WatchedNode(nodes.single());
 		try (RawClient idle = usual.client("forgetful")) {
@@ -273,7 +272,6 @@ class ConnectionLimitTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void runawayIsStoppedByDefault() throws Exception {
 		try (RawClient client = new WatchedNode(nodes.single()).client("runaway")) {
 			assertThat(client.query(SORT)).startsWith(TOO_MUCH_MEMORY).contains("512 MB");

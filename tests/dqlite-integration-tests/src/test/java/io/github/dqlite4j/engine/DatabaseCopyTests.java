@@ -13,6 +13,7 @@ import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Nodes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for copies of databases, which the edit {@code copied-databases} adds to the
  * engine.
  */
+@Tag("slow")
 class DatabaseCopyTests {
 
 	private static final DatabaseName SOURCE = new DatabaseName("app");

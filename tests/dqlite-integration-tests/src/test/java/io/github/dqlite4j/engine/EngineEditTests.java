@@ -53,6 +53,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * unchanged engine. The file {@code series} there names the tests of the other edits.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
+@Tag("slow")
 class EngineEditTests {
 
 	private static final String MANY_ROWS = "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n"
@@ -88,7 +89,6 @@ class EngineEditTests {
 	 * kept-follower: otherwise a follower reads the whole schema for each write.
 	 */
 	@Test
-	@Tag("slow")
 	void followersUseLessCpuThanTheLeader() throws Exception {
 		ClusterProcesses cluster = this.nodes.cluster();
 		try (Connection connection = DriverManager.getConnection(cluster.url("app"));
@@ -378,7 +378,6 @@ class EngineEditTests {
 	@ParameterizedTest
 	@Tag("cost")
 	@ValueSource(strings = { "SELECT count(*) FROM n", "INSERT INTO t SELECT i FROM n WHERE i < 0" })
-	@Tag("slow")
 	void slowStatementDoesNotBlockOthers(String sql) throws Exception {
 		String url = url();
 		try (Connection connection = DriverManager.getConnection(url);

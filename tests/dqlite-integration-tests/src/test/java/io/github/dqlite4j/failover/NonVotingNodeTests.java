@@ -11,6 +11,7 @@ import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Nodes;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -21,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * URLs that only name a node that does not vote. A standby knows the members of its
  * cluster, an unused spare knows none.
  */
+@Tag("slow")
 class NonVotingNodeTests {
 
 	@RegisterExtension

@@ -2,6 +2,7 @@ package io.github.dqlite4j.testing;
 
 import java.sql.SQLException;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -12,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link Nodes}.
  */
+@Tag("slow")
 class NodesTests {
 
 	@RegisterExtension

@@ -9,6 +9,7 @@ import java.sql.Statement;
 import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Nodes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * The leader changes during a transaction, which is lost with it. The driver must not
  * send later statements to the new leader, where they would commit immediately.
  */
+@Tag("slow")
 class LeaderLostInTransactionTests {
 
 	@RegisterExtension

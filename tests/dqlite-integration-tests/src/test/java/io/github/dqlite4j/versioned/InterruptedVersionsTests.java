@@ -26,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Commits, merges and branches that are interrupted exist once or not at all.
  */
+@Tag("slow")
 class InterruptedVersionsTests {
 
 	private static final Author AUTHOR = new Author("Ada", "");
@@ -52,7 +53,6 @@ class InterruptedVersionsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void mergesOnceDespiteTransfersOfLeadership() throws SQLException {
 		ClusterProcesses cluster = this.nodes.cluster();
 		try (Connection main = connect(cluster.url("db"))) {
@@ -89,7 +89,6 @@ class InterruptedVersionsTests {
 	 * The first steps read all branches, in a transaction of their registry.
 	 */
 	@Test
-	@Tag("slow")
 	void createsABranchDespiteATransferOfLeadership() throws SQLException {
 		ClusterProcesses cluster = this.nodes.cluster();
 		try (Connection main = connect(cluster.url("db"))) {

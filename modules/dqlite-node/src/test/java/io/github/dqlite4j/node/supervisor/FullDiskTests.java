@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.testing.JavaProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
  * Tests with a full disk: a file system in memory, which an application mounts in its own
  * user namespace. They are skipped where this is not allowed.
  */
+@Tag("slow")
 class FullDiskTests {
 
 	private static final long SECONDS = 120;

@@ -9,6 +9,7 @@ import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.JavaProcess;
 import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for {@link SupervisedNode}.
  */
+@Tag("slow")
 class SupervisedNodeTests {
 
 	@TempDir

@@ -24,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for {@link SupervisedNode} with TLS.
  */
+@Tag("slow")
 class SupervisedTlsTests {
 
 	@TempDir
@@ -42,7 +43,6 @@ class SupervisedTlsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void keepsRenewedCertificatesWhenItsProcessIsRestarted() throws Exception {
 		RenewableSslContext context = context("node", "root");
 		try (SupervisedNode node = builder(context).start()) {

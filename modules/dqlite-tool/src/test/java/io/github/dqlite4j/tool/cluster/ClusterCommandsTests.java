@@ -28,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the cluster commands with three nodes.
  */
+@Tag("slow")
 class ClusterCommandsTests {
 
 	private static final int TRANSFERS = 8;
@@ -166,7 +167,6 @@ class ClusterCommandsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void restoreSurvivesALeaderChange(@TempDir Path directory) throws Exception {
 		Path file = directory.resolve("rows.db");
 		Content.create(file, "CREATE TABLE r (id INTEGER PRIMARY KEY, data BLOB)",

@@ -25,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the recovery of a cluster from one node.
  */
+@Tag("slow")
 class RecoverTests {
 
 	private static final int ROWS = 200;
@@ -55,7 +56,6 @@ class RecoverTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void recoversFromTheOnlySurvivor() throws Exception {
 		NodeProcess one = Servers.start(this.directory.resolve("one"));
 		NodeProcess two = Servers.start(this.directory.resolve("two"), "--join", one.address());
@@ -126,7 +126,6 @@ class RecoverTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void rejectsUnnecessaryRecoveries() throws Exception {
 		recover("--yes").failed(ExitStatus.FAILED, "No data directory");
 		try (NodeProcess alone = Servers.start(this.directory.resolve("alone"))) {

@@ -18,6 +18,7 @@ import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.TlsProxy;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -36,6 +37,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
  */
 @ExtendWith(CertificatesExtension.class)
 @Timeout(120)
+@Tag("slow")
 class TlsFailureTests {
 
 	@RegisterExtension

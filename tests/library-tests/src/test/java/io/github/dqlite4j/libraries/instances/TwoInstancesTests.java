@@ -6,6 +6,7 @@ import java.util.stream.IntStream;
 import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.JavaProcess;
 import io.github.dqlite4j.testing.Nodes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Two instances of an application have the same jobs. Each job runs once, even if the
  * leader fails.
  */
+@Tag("slow")
 class TwoInstancesTests {
 
 	@RegisterExtension

@@ -6,6 +6,7 @@ import java.util.Objects;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.node.DqliteNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for applications with other pools, or without one.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class PoolApplicationTests {
 
 	@TempDir

@@ -15,6 +15,7 @@ import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -30,6 +31,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Evaluates the alarm "missing voter" of {@code docs/monitoring.md} on three nodes.
  */
+@Tag("slow")
 class MissingVoterAlarmTests {
 
 	private static final String RESPONDING = "dqlite.cluster.members.responding";

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 
 import io.github.dqlite4j.testing.JavaProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileCopyUtils;
@@ -26,6 +27,7 @@ import static org.awaitility.Awaitility.await;
  * with a new class loader after a class has changed. The node, the driver and the engine
  * are in jars, whose class loader stays. H2 is on the class path as well.
  */
+@Tag("slow")
 class RestartTests {
 
 	private static final Duration DEADLINE = Duration.ofMinutes(4);

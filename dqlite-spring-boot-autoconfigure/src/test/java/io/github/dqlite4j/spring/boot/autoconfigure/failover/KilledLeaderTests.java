@@ -60,6 +60,7 @@ import static org.awaitility.Awaitility.await;
  * of the leader is killed.
  */
 @Timeout(180)
+@Tag("slow")
 class KilledLeaderTests {
 
 	private static final Duration DEADLINE = Duration.ofSeconds(60);
@@ -104,7 +105,6 @@ class KilledLeaderTests {
 		repeatsATransactionThatHasWritten(Access.JPA, "com.zaxxer.hikari.HikariDataSource");
 	}
 
-	@Tag("slow")
 	@ParameterizedTest
 	@CsvSource({ "JDBC, com.zaxxer.hikari.HikariDataSource", "JDBC, org.apache.tomcat.jdbc.pool.DataSource",
 			"JPA, org.apache.commons.dbcp2.BasicDataSource" })
@@ -117,7 +117,6 @@ class KilledLeaderTests {
 		assertOutcome(2, 2);
 	}
 
-	@Tag("slow")
 	@ParameterizedTest
 	@EnumSource
 	void repeatsATransactionThatOnlyHadToCommit(Access access) throws Exception {
@@ -129,7 +128,6 @@ class KilledLeaderTests {
 		assertOutcome(2, 1);
 	}
 
-	@Tag("slow")
 	@Test
 	void repeatsATransactionWhoseFailureSpringDoesNotTranslate() throws Exception {
 		Till till = start(Access.JPA);
@@ -143,7 +141,6 @@ class KilledLeaderTests {
 		assertOutcome(2, 1);
 	}
 
-	@Tag("slow")
 	@Test
 	void repeatsATransactionThatFailsInANestedOne() throws Exception {
 		Till till = start(Access.JDBC);
@@ -155,7 +152,6 @@ class KilledLeaderTests {
 		assertOutcome(2, 2);
 	}
 
-	@Tag("slow")
 	@Test
 	void doesNotNoticeAfterABulkUpdateAndKeepsTheSettingsOfThePool() throws Exception {
 		Till till = start(Access.JPA, "spring.datasource.hikari.maximum-pool-size=1",
@@ -171,7 +167,6 @@ class KilledLeaderTests {
 		assertOutcome(1, 2);
 	}
 
-	@Tag("slow")
 	@ParameterizedTest
 	@EnumSource
 	void repeatsATransactionThatGotNoConnection(Access access) throws Exception {
@@ -188,7 +183,6 @@ class KilledLeaderTests {
 		assertOutcome(1, 1);
 	}
 
-	@Tag("slow")
 	@ParameterizedTest
 	@EnumSource
 	void repeatsATransactionThatFoundNoLeader(Access access) throws Exception {
@@ -207,7 +201,6 @@ class KilledLeaderTests {
 	/**
 	 * The connection ends with the COMMIT, as when the leader is killed just then.
 	 */
-	@Tag("slow")
 	@ParameterizedTest
 	@EnumSource
 	void neverRepeatsACommitInDoubt(Access access) throws Exception {

@@ -22,6 +22,7 @@ import io.github.dqlite4j.testing.FreePort;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +50,7 @@ import static org.awaitility.Awaitility.await;
  * Tests for all supported pools on three nodes when the leader changes.
  */
 @Timeout(120)
+@Tag("slow")
 class PoolFailoverTests {
 
 	private static final Duration DEADLINE = Duration.ofSeconds(60);

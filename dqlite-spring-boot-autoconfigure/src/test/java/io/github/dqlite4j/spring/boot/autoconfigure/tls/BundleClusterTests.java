@@ -14,6 +14,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.endpoint.DqliteEndpoint;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -32,6 +33,7 @@ import static org.awaitility.Awaitility.await;
  * Tests for applications with an SSL bundle: every connection is encrypted.
  */
 @Timeout(120)
+@Tag("slow")
 class BundleClusterTests {
 
 	private static final Duration DEADLINE = Duration.ofSeconds(60);

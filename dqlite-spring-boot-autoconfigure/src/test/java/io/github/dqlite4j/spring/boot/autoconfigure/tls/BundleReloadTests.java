@@ -34,6 +34,7 @@ import static org.awaitility.Awaitility.await;
  */
 @Timeout(120)
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class BundleReloadTests {
 
 	private static final Duration DEADLINE = Duration.ofSeconds(60);
@@ -113,7 +114,6 @@ class BundleReloadTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void nodeInASeparateProcessIsRenewed() throws Exception {
 		ConfigurableApplicationContext application = start("node.isolation=process");
 		JdbcTemplate jdbc = application.getBean(JdbcTemplate.class);

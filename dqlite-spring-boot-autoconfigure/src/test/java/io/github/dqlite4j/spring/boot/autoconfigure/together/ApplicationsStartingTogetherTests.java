@@ -7,6 +7,7 @@ import java.util.List;
 
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.testing.JavaProcess;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -19,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * All must start, and every migration must be applied once. The profile {@code soak}
  * starts more of them.
  */
+@Tag("slow")
 class ApplicationsStartingTogetherTests {
 
 	private static final int PROCESSES = Integer.getInteger("dqlite.test.processes", 3);
