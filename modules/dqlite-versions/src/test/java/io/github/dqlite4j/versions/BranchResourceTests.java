@@ -74,8 +74,19 @@ class BranchResourceTests {
 		assertThat(query(plain, "PRAGMA integrity_check")).containsExactly("ok");
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void takingIdsKeepsTheLastInsertedOne(boolean autoCommit) throws SQLException {
+		Connection branch = begin("CREATE TABLE parent (id INTEGER PRIMARY KEY)",
+				"CREATE TABLE child (id INTEGER PRIMARY KEY, parent)");
+		branch.setAutoCommit(autoCommit);
+		run(branch, "INSERT INTO parent DEFAULT VALUES", "INSERT INTO child (parent) VALUES (last_insert_rowid())");
+		assertThat(query(branch, "SELECT parent FROM child")).isEqualTo(query(branch, "SELECT id FROM parent"));
+		assertThat(query(branch, "SELECT last_insert_rowid()")).isEqualTo(query(branch, "SELECT id FROM child"));
+		assertThat(query(branch, "SELECT name FROM sqlite_sequence")).contains("parent", "child").doesNotContain("");
+	}
+
 	@Test
-	@org.junit.jupiter.api.Tag("slow")
 	void noNumberOfRowsReachesTheIdsOfAnotherBranch() throws SQLException {
 		Connection branch = begin("CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, a)");
 		run(branch, "INSERT INTO t (a) VALUES (0)");

@@ -59,11 +59,24 @@ public record IdRanges(Branches branches, Database database) {
 				|| !this.database.exists("SELECT 1 FROM vc_schema WHERE gone IS NULL AND name = ?", table.name())) {
 			return false;
 		}
+		Long lastInserted = this.database.value(Long.class, "SELECT last_insert_rowid()");
 		Repository.open(this.database);
 		return this.database.atomically(() -> {
 			IdCounters.Table locked = Objects.requireNonNullElse(find(table.name()), table);
-			return hasSpace(locked, MARGIN) || take(locked, GeneratedIds.RANGE);
+			boolean hasRange = hasSpace(locked, MARGIN) || take(locked, GeneratedIds.RANGE);
+			setLastInserted(lastInserted);
+			return hasRange;
 		});
+	}
+
+	/**
+	 * The insert that follows may ask for {@code last_insert_rowid()}. Only another
+	 * insert can set it, and a rollback leaves it.
+	 */
+	private void setLastInserted(@Nullable Long rowid) throws SQLException {
+		this.database.run("SAVEPOINT vc_rowid");
+		this.database.update("INSERT OR REPLACE INTO sqlite_sequence (rowid, name, seq) VALUES (?, '', 0)", rowid);
+		this.database.run("ROLLBACK TO vc_rowid", "RELEASE vc_rowid");
 	}
 
 	private boolean hasSpace(IdCounters.Table table, long count) throws SQLException {
