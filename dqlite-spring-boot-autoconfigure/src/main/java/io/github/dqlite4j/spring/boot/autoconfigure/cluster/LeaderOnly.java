@@ -11,7 +11,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 /**
  * Runs a method only on the instance whose embedded node is the leader. On other
  * instances, a call does nothing. Typically used together with
- * {@link Scheduled @Scheduled}.
+ * {@link Scheduled @Scheduled}. A method that returns a {@code Mono} or a {@code Flux} is
+ * called for each subscriber on the leader, and is empty on other instances.
  * <p>
  * A running method is not stopped when the leader changes, so the next leader may run it
  * at the same time.

@@ -2,6 +2,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
 
 import java.io.IOException;
 import java.lang.reflect.Method;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException;
@@ -11,6 +12,7 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -22,6 +24,8 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 final class LeaderOnlyInterceptor extends StaticMethodMatcherPointcut implements MethodInterceptor {
 
 	private static final Logger logger = LoggerFactory.getLogger(LeaderOnlyInterceptor.class);
+
+	private static final Set<String> PUBLISHERS = Set.of("reactor.core.publisher.Mono", "reactor.core.publisher.Flux");
 
 	private final ListableBeanFactory beans;
 
@@ -44,9 +48,9 @@ final class LeaderOnlyInterceptor extends StaticMethodMatcherPointcut implements
 			return false;
 		}
 		String name = "The method " + targetClass.getSimpleName() + "." + method.getName() + " is @LeaderOnly, but ";
-		if (method.getReturnType() != void.class) {
+		if (method.getReturnType() != void.class && !isReactive(method)) {
 			throw new DqliteConfigurationException(name + "returns a value, which the other instances don't have.",
-					"Change its return type to void.");
+					"Change its return type to void, Mono or Flux.");
 		}
 		if (this.beans.getBeanNamesForType(LocalNode.class, true, false).length == 0) {
 			throw new DqliteConfigurationException(
@@ -58,7 +62,16 @@ final class LeaderOnlyInterceptor extends StaticMethodMatcherPointcut implements
 
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-		return (!this.usesCluster.getAsBoolean() || isLeader(invocation.getMethod())) ? invocation.proceed() : null;
+		Method method = invocation.getMethod();
+		BooleanSupplier runsHere = () -> !this.usesCluster.getAsBoolean() || isLeader(method);
+		if (isReactive(method)) {
+			return ReactiveLeaderOnly.invoke((ProxyMethodInvocation) invocation, runsHere);
+		}
+		return runsHere.getAsBoolean() ? invocation.proceed() : null;
+	}
+
+	private static boolean isReactive(Method method) {
+		return PUBLISHERS.contains(method.getReturnType().getName());
 	}
 
 	private boolean isLeader(Method method) {
