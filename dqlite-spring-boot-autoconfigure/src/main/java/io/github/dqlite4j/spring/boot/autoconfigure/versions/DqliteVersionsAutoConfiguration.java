@@ -4,6 +4,7 @@ import javax.sql.DataSource;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteVersionsProperties;
+import io.github.dqlite4j.spring.boot.autoconfigure.versions.R2dbcVersionsConfiguration.OwnConnections;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Versions;
 import liquibase.integration.spring.SpringLiquibase;
@@ -33,7 +34,9 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.function.SingletonSupplier;
@@ -43,9 +46,11 @@ import org.springframework.util.function.SingletonSupplier;
  * {@link VersionCommit}. Runs after the auto-configuration of transactions, so that a
  * version is committed within the transaction of its method.
  */
-@AutoConfiguration(after = TransactionAutoConfiguration.class)
+@AutoConfiguration(after = TransactionAutoConfiguration.class,
+		afterName = "org.springframework.boot.r2dbc.autoconfigure.R2dbcAutoConfiguration")
 @ConditionalOnClass(Versions.class)
 @Conditional(OnVersionsEnabledCondition.class)
+@Import(R2dbcVersionsConfiguration.class)
 public final class DqliteVersionsAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(DqliteVersionsAutoConfiguration.class);
@@ -114,8 +119,9 @@ public final class DqliteVersionsAutoConfiguration {
 	static class LiquibaseConfiguration {
 
 		@Bean
-		static LiquibaseCommit dqliteLiquibaseCommit(ObjectProvider<DataSource> dataSource) {
-			return new LiquibaseCommit(dataSource);
+		static LiquibaseCommit dqliteLiquibaseCommit(ObjectProvider<DataSource> dataSource,
+				ObjectProvider<OwnConnections> own) {
+			return new LiquibaseCommit(() -> dataSource.getIfAvailable(() -> own.getObject().dataSource()));
 		}
 
 	}
@@ -170,8 +176,15 @@ public final class DqliteVersionsAutoConfiguration {
 		@Bean
 		@ConditionalOnMissingBean
 		@ConditionalOnAvailableEndpoint
-		VersionsEndpoint dqliteVersionsEndpoint(VersionsTemplate versions) {
-			return new VersionsEndpoint(versions);
+		VersionsEndpoint dqliteVersionsEndpoint(ObjectProvider<VersionsTemplate> versions,
+				ObjectProvider<OwnConnections> own, AuthorProvider authors, ApplicationEventPublisher publisher) {
+			OwnConnections connections = own.getIfAvailable();
+			if (connections == null) {
+				return new VersionsEndpoint(versions.getObject());
+			}
+			DataSource source = connections.dataSource();
+			return new VersionsEndpoint(
+					new VersionsTemplate(source, new JdbcTransactionManager(source), authors, publisher));
 		}
 
 	}

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
@@ -12,7 +13,6 @@ import io.github.dqlite4j.versions.Versions;
 import liquibase.integration.spring.SpringLiquibase;
 
 import org.springframework.beans.factory.BeanInitializationException;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 
 /**
@@ -23,7 +23,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
  * @param dataSource the data source of the application, because the one of Liquibase may
  * be closed
  */
-record LiquibaseCommit(ObjectProvider<DataSource> dataSource) implements BeanPostProcessor {
+record LiquibaseCommit(Supplier<DataSource> dataSource) implements BeanPostProcessor {
 
 	private static final Author LIQUIBASE = new Author("Liquibase", "");
 
@@ -31,7 +31,7 @@ record LiquibaseCommit(ObjectProvider<DataSource> dataSource) implements BeanPos
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		if (bean instanceof SpringLiquibase liquibase) {
 			String table = liquibase.getDatabaseChangeLogTable();
-			try (Connection connection = this.dataSource.getObject().getConnection()) {
+			try (Connection connection = this.dataSource.get().getConnection()) {
 				if (connection.isWrapperFor(Versions.class)) {
 					commit(connection, (table != null) ? table : "DATABASECHANGELOG");
 				}
