@@ -2,51 +2,26 @@ package io.github.dqlite4j.spring.boot.autoconfigure.data;
 
 import java.util.Collection;
 
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.RelationalDialect;
+
 import org.springframework.data.jdbc.core.dialect.JdbcDialect;
-import org.springframework.data.relational.core.dialect.AbstractDialect;
-import org.springframework.data.relational.core.dialect.AnsiDialect;
 import org.springframework.data.relational.core.dialect.IdGeneration;
-import org.springframework.data.relational.core.dialect.InsertRenderContext;
-import org.springframework.data.relational.core.dialect.InsertRenderContexts;
 import org.springframework.data.relational.core.dialect.LimitClause;
-import org.springframework.data.relational.core.dialect.LockClause;
-import org.springframework.data.relational.core.sql.IdentifierProcessing;
-import org.springframework.data.relational.core.sql.IdentifierProcessing.LetterCasing;
-import org.springframework.data.relational.core.sql.IdentifierProcessing.Quoting;
 import org.springframework.data.relational.core.sql.SqlIdentifier;
 import org.springframework.data.relational.core.sql.render.PostgresUpsertRenderContext;
 import org.springframework.data.relational.core.sql.render.UpsertRenderContext;
 
 /**
- * Spring Data JDBC dialect for dqlite, which uses SQLite's SQL. Identifiers are quoted
- * and keep their case, although the engine ignores it.
+ * Spring Data JDBC dialect for dqlite, which uses SQLite's SQL.
  */
-public final class DqliteJdbcDialect extends AbstractDialect implements JdbcDialect {
+public sealed class DqliteJdbcDialect extends RelationalDialect implements JdbcDialect {
 
 	/**
 	 * The shared instance, which has no state.
 	 */
-	public static final DqliteJdbcDialect INSTANCE = new DqliteJdbcDialect();
-
-	private static final IdentifierProcessing IDENTIFIERS = IdentifierProcessing.create(Quoting.ANSI,
-			LetterCasing.AS_IS);
+	public static final DqliteJdbcDialect INSTANCE = HAS_UPSERT ? new WithUpsert() : new DqliteJdbcDialect();
 
 	private DqliteJdbcDialect() {
-	}
-
-	/**
-	 * Return the name of the dialect with the same upsert syntax. Spring Data 4.1 uses
-	 * the name only for this purpose. For unknown names it generates {@code MERGE}, which
-	 * SQLite does not support.
-	 */
-	@Override
-	public String getName() {
-		return "Postgres";
-	}
-
-	@Override
-	public IdentifierProcessing getIdentifierProcessing() {
-		return IDENTIFIERS;
 	}
 
 	@Override
@@ -55,28 +30,8 @@ public final class DqliteJdbcDialect extends AbstractDialect implements JdbcDial
 	}
 
 	@Override
-	public LockClause lock() {
-		return AnsiDialect.INSTANCE.lock();
-	}
-
-	@Override
 	public LimitClause limit() {
 		return Limit.INSTANCE;
-	}
-
-	/**
-	 * {@inheritDoc}
-	 * <p>
-	 * Named after SQL Server, but this is the standard {@code DEFAULT VALUES} clause.
-	 */
-	@Override
-	public InsertRenderContext getInsertRenderContext() {
-		return InsertRenderContexts.MS_SQL_SERVER;
-	}
-
-	@Override
-	public UpsertRenderContext getUpsertRenderContext() {
-		return PostgresUpsertRenderContext.INSTANCE;
 	}
 
 	/**
@@ -108,14 +63,9 @@ public final class DqliteJdbcDialect extends AbstractDialect implements JdbcDial
 			return true;
 		}
 
-		/**
-		 * {@inheritDoc}
-		 * <p>
-		 * The driver accepts the name as it is. A quoted name keeps its case.
-		 */
 		@Override
 		public String createSequenceQuery(SqlIdentifier sequenceName) {
-			return "SELECT NEXT VALUE FOR " + sequenceName.toSql(IDENTIFIERS);
+			return nextValueQuery(sequenceName);
 		}
 
 	}
@@ -142,6 +92,15 @@ public final class DqliteJdbcDialect extends AbstractDialect implements JdbcDial
 		@Override
 		public Position getClausePosition() {
 			return Position.AFTER_ORDER_BY;
+		}
+
+	}
+
+	private static final class WithUpsert extends DqliteJdbcDialect {
+
+		@Override
+		public UpsertRenderContext getUpsertRenderContext() {
+			return PostgresUpsertRenderContext.INSTANCE;
 		}
 
 	}

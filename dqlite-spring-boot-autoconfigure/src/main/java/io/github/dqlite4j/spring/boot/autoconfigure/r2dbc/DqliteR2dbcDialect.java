@@ -20,48 +20,29 @@ import java.util.UUID;
 import java.util.function.Function;
 
 import io.github.dqlite4j.jdbc.type.TemporalText;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.RelationalDialect;
 
 import org.springframework.data.convert.ConverterBuilder;
 import org.springframework.data.r2dbc.dialect.R2dbcDialect;
-import org.springframework.data.relational.core.dialect.AbstractDialect;
 import org.springframework.data.relational.core.dialect.AnsiDialect;
 import org.springframework.data.relational.core.dialect.IdGeneration;
-import org.springframework.data.relational.core.dialect.InsertRenderContext;
-import org.springframework.data.relational.core.dialect.InsertRenderContexts;
 import org.springframework.data.relational.core.dialect.LimitClause;
-import org.springframework.data.relational.core.dialect.LockClause;
-import org.springframework.data.relational.core.sql.IdentifierProcessing;
-import org.springframework.data.relational.core.sql.IdentifierProcessing.LetterCasing;
-import org.springframework.data.relational.core.sql.IdentifierProcessing.Quoting;
 import org.springframework.data.relational.core.sql.SqlIdentifier;
 import org.springframework.data.relational.core.sql.render.PostgresUpsertRenderContext;
 import org.springframework.data.relational.core.sql.render.UpsertRenderContext;
 import org.springframework.r2dbc.core.binding.BindMarkersFactory;
 
 /**
- * Spring Data R2DBC dialect for dqlite. Identifiers are quoted and keep their case,
- * although the engine ignores it.
+ * Spring Data R2DBC dialect for dqlite.
  */
-public final class DqliteR2dbcDialect extends AbstractDialect implements R2dbcDialect {
+public sealed class DqliteR2dbcDialect extends RelationalDialect implements R2dbcDialect {
 
 	/**
 	 * The shared instance, which has no state.
 	 */
-	public static final DqliteR2dbcDialect INSTANCE = new DqliteR2dbcDialect();
-
-	private static final IdentifierProcessing IDENTIFIERS = IdentifierProcessing.create(Quoting.ANSI,
-			LetterCasing.AS_IS);
+	public static final DqliteR2dbcDialect INSTANCE = HAS_UPSERT ? new WithUpsert() : new DqliteR2dbcDialect();
 
 	private DqliteR2dbcDialect() {
-	}
-
-	/**
-	 * Return the name of the dialect with the same upsert syntax, which is all that
-	 * Spring Data uses the name for.
-	 */
-	@Override
-	public String getName() {
-		return "Postgres";
 	}
 
 	@Override
@@ -70,25 +51,15 @@ public final class DqliteR2dbcDialect extends AbstractDialect implements R2dbcDi
 	}
 
 	@Override
-	public IdentifierProcessing getIdentifierProcessing() {
-		return IDENTIFIERS;
-	}
-
-	@Override
 	public IdGeneration getIdGeneration() {
 		return new IdGeneration() {
 
 			@Override
 			public String createSequenceQuery(SqlIdentifier sequenceName) {
-				return "SELECT NEXT VALUE FOR " + sequenceName.toSql(IDENTIFIERS);
+				return nextValueQuery(sequenceName);
 			}
 
 		};
-	}
-
-	@Override
-	public LockClause lock() {
-		return AnsiDialect.INSTANCE.lock();
 	}
 
 	/**
@@ -97,19 +68,6 @@ public final class DqliteR2dbcDialect extends AbstractDialect implements R2dbcDi
 	@Override
 	public LimitClause limit() {
 		return AnsiDialect.INSTANCE.limit();
-	}
-
-	/**
-	 * Named after SQL Server, but this is the standard {@code DEFAULT VALUES} clause.
-	 */
-	@Override
-	public InsertRenderContext getInsertRenderContext() {
-		return InsertRenderContexts.MS_SQL_SERVER;
-	}
-
-	@Override
-	public UpsertRenderContext getUpsertRenderContext() {
-		return PostgresUpsertRenderContext.INSTANCE;
 	}
 
 	@Override
@@ -150,6 +108,15 @@ public final class DqliteR2dbcDialect extends AbstractDialect implements R2dbcDi
 
 	private static <S, T> Object read(Class<S> stored, Class<T> property, Function<S, T> conversion) {
 		return ConverterBuilder.reading(stored, property, conversion);
+	}
+
+	private static final class WithUpsert extends DqliteR2dbcDialect {
+
+		@Override
+		public UpsertRenderContext getUpsertRenderContext() {
+			return PostgresUpsertRenderContext.INSTANCE;
+		}
+
 	}
 
 }

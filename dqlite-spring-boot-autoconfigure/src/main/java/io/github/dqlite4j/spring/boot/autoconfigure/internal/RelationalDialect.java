@@ -1,0 +1,66 @@
+package io.github.dqlite4j.spring.boot.autoconfigure.internal;
+
+import org.springframework.data.relational.core.dialect.AbstractDialect;
+import org.springframework.data.relational.core.dialect.AnsiDialect;
+import org.springframework.data.relational.core.dialect.InsertRenderContext;
+import org.springframework.data.relational.core.dialect.InsertRenderContexts;
+import org.springframework.data.relational.core.dialect.LockClause;
+import org.springframework.data.relational.core.sql.IdentifierProcessing;
+import org.springframework.data.relational.core.sql.IdentifierProcessing.LetterCasing;
+import org.springframework.data.relational.core.sql.IdentifierProcessing.Quoting;
+import org.springframework.data.relational.core.sql.SqlIdentifier;
+import org.springframework.util.ClassUtils;
+
+/**
+ * The SQL that Spring Data JDBC and Spring Data R2DBC write for dqlite. Identifiers are
+ * quoted and keep their case, although the engine ignores it.
+ */
+public abstract class RelationalDialect extends AbstractDialect {
+
+	/**
+	 * Whether Spring Data has upserts, as it does from Boot 4.1 on. Before that, a class
+	 * can't be loaded if one of its methods names their types.
+	 */
+	protected static final boolean HAS_UPSERT = ClassUtils.isPresent(
+			"org.springframework.data.relational.core.sql.render.UpsertRenderContext",
+			AbstractDialect.class.getClassLoader());
+
+	private static final IdentifierProcessing IDENTIFIERS = IdentifierProcessing.create(Quoting.ANSI,
+			LetterCasing.AS_IS);
+
+	/**
+	 * Return the name of the dialect with the same upsert syntax. Spring Data 4.1 uses
+	 * the name only for this purpose. For unknown names it generates {@code MERGE}, which
+	 * SQLite does not support.
+	 */
+	@Override
+	public String getName() {
+		return "Postgres";
+	}
+
+	@Override
+	public IdentifierProcessing getIdentifierProcessing() {
+		return IDENTIFIERS;
+	}
+
+	@Override
+	public LockClause lock() {
+		return AnsiDialect.INSTANCE.lock();
+	}
+
+	/**
+	 * Named after SQL Server, but this is the standard {@code DEFAULT VALUES} clause.
+	 */
+	@Override
+	public InsertRenderContext getInsertRenderContext() {
+		return InsertRenderContexts.MS_SQL_SERVER;
+	}
+
+	/**
+	 * Return the query for the next value of a sequence. A quoted name keeps its case.
+	 */
+	protected static String nextValueQuery(SqlIdentifier sequence) {
+		return "SELECT NEXT VALUE FOR " + sequence.toSql(IDENTIFIERS);
+	}
+
+}
