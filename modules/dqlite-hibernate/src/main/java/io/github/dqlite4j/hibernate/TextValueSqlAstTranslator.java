@@ -1,12 +1,12 @@
 package io.github.dqlite4j.hibernate;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.hibernate.function.MomentComparison;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.query.sqm.ComparisonOperator;
-import org.hibernate.query.sqm.tree.expression.NumericTypeCategory;
 import org.hibernate.sql.ast.Clause;
 import org.hibernate.sql.ast.spi.AbstractSqlAstTranslator;
 import org.hibernate.sql.ast.spi.SqlSelection;
@@ -197,7 +197,7 @@ abstract class TextValueSqlAstTranslator<T extends JdbcOperation> extends Abstra
 	@Override
 	public <N extends Number> void visitUnparsedNumericLiteral(UnparsedNumericLiteral<N> literal) {
 		String digits = literal.getUnparsedLiteralValue();
-		if (literal.getTypeCategory() == NumericTypeCategory.BIG_DECIMAL && digits.contains(".")) {
+		if (digits.contains(".") && literal.getLiteralValue() instanceof BigDecimal) {
 			appendSql(NUMBER_PREFIX + "'" + digits + "'" + NUMBER_SUFFIX);
 		}
 		else {

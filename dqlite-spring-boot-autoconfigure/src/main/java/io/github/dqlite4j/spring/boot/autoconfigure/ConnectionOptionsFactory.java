@@ -103,7 +103,7 @@ final class ConnectionOptionsFactory {
 	 */
 	private static RuntimeException invalidUrl(String url, IllegalArgumentException cause) {
 		if (DqliteUrl.redact(url).equals(url)) {
-			return new InvalidConfigurationPropertyValueException(DatabaseSelection.URL, url, sentence(cause), cause);
+			return new InvalidConfigurationPropertyValueException(DatabaseSelection.URL, url, sentence(cause));
 		}
 		return new DqliteConfigurationException(
 				"The value of " + DatabaseSelection.URL + " is not valid. " + sentence(cause), "Correct the value.",
@@ -170,7 +170,7 @@ final class ConnectionOptionsFactory {
 		}
 		catch (IllegalArgumentException ex) {
 			throw new InvalidConfigurationPropertyValueException(property, String.join(",", values),
-					StringUtils.capitalize(sentence(ex)), ex);
+					StringUtils.capitalize(sentence(ex)));
 		}
 	}
 

@@ -58,7 +58,7 @@ public final class DqliteBackupAutoConfiguration {
 		}
 		catch (IllegalArgumentException ex) {
 			throw new InvalidConfigurationPropertyValueException(PREFIX + ".schedule", text,
-					StringUtils.capitalize(String.valueOf(ex.getMessage())) + ".", ex);
+					StringUtils.capitalize(String.valueOf(ex.getMessage())) + ".");
 		}
 	}
 
