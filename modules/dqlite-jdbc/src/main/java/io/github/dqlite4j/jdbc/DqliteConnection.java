@@ -343,6 +343,17 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	}
 
 	/**
+	 * Return whether the statements of a text are one transaction in auto-commit mode, as
+	 * in PostgreSQL. A procedure of a hook may need a transaction of its own.
+	 */
+	boolean commitsTogether(List<SqlStatement> text) {
+		return text.size() > 1 && options().strict() && text.stream().anyMatch(SqlStatement::needsWriteLock)
+				&& text.stream()
+					.allMatch((statement) -> statement.fitsInTransaction()
+							&& !(hookFor(statement) != null && returnsRows(statement)));
+	}
+
+	/**
 	 * Run a batch. In auto-commit mode, either all executions are committed or none. If
 	 * one fails, all are rolled back and reported as failed.
 	 * @param size the number of executions

@@ -345,8 +345,26 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	 * @return whether the first result has rows
 	 */
 	private boolean runText(String sql, GeneratedKeys keys) throws SQLException {
-		run(parse(sql), NO_ARGUMENTS, keys);
+		runText(parse(sql), keys);
 		return current().rows() != null;
+	}
+
+	private void runText(List<SqlStatement> statements, GeneratedKeys keys) throws SQLException {
+		if (!this.connection.commitsTogether(statements)) {
+			run(statements, NO_ARGUMENTS, keys);
+			return;
+		}
+		requireOpen();
+		boolean outermost = enter();
+		try {
+			this.connection.atomically(deadline(), () -> {
+				run(statements, NO_ARGUMENTS, keys);
+				return true;
+			});
+		}
+		finally {
+			leave(outermost);
+		}
 	}
 
 	private StatementResult current() {
@@ -401,7 +419,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 
 	private long update(String sql, GeneratedKeys keys) throws SQLException {
 		List<SqlStatement> statements = parse(sql);
-		run(statements, NO_ARGUMENTS, forUpdate(statements, keys));
+		runText(statements, forUpdate(statements, keys));
 		return updateCount();
 	}
 

@@ -1,7 +1,11 @@
 package io.github.dqlite4j.jdbc;
 
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Properties;
 
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Test;
@@ -37,6 +41,45 @@ class FailedStatementTests extends AbstractMetadataTests {
 		assertFails("insert into l values (5); bad");
 		Sql.execute(this.connection, "commit");
 		assertThat(Sql.rows(this.metadata.getURL(), "select a from l")).containsExactly("5");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			true  | insert into l values (1); insert into l values (1)                        | 0
+			true  | insert into l values (1) returning a; select 1; select nothing from l     | 0
+			true  | insert into l values (1); create table m (a); selec 1                     | 0
+			true  | insert into l values (1); alter table l add b text not null               | 0
+			true  | insert into l values (1); pragma foreign_keys = on; insert into l values (1) | 1
+			true  | insert into l values (1); set foreign_key_checks = 0; selec 1              | 0
+			true  | insert into l values (1); vacuum; insert into l values (1)                | 1
+			false | insert into l values (1); insert into l values (1)                        | 1
+			""")
+	void strictTextIsAppliedAsAWhole(boolean strict, String text, long rows) throws SQLException {
+		Sql.execute(this.connection, "create table l (a integer unique)");
+		try (Connection other = connect(strict)) {
+			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> Sql.execute(other, text));
+			assertThat(Sql.number(this.connection, "select count(*) from l")).isEqualTo(rows);
+			Sql.execute(other, "create table m (a); insert into m values (1); insert into l values (2)");
+			assertThat(Sql.number(this.connection, "select count(*) from m, l")).isEqualTo(rows + 1);
+		}
+	}
+
+	@Test
+	void strictTextReturnsAllItsResults() throws SQLException {
+		try (Connection other = connect(true); Statement statement = other.createStatement()) {
+			statement.execute("create table l (a); insert into l values (1), (2); select sum(a) from l");
+			assertThat(statement.getMoreResults()).isFalse();
+			assertThat(statement.getUpdateCount()).isEqualTo(2);
+			assertThat(statement.getMoreResults()).isTrue();
+			assertThat(statement.getResultSet().next()).isTrue();
+			assertThat(statement.getResultSet().getInt(1)).isEqualTo(3);
+		}
+	}
+
+	private Connection connect(boolean strict) throws SQLException {
+		Properties properties = new Properties();
+		properties.setProperty("strict", String.valueOf(strict));
+		return DriverManager.getConnection(this.metadata.getURL(), properties);
 	}
 
 	private void assertFails(String text) {

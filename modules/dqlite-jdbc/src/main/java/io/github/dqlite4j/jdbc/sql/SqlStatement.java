@@ -120,6 +120,17 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 	}
 
 	/**
+	 * Return whether the statement does the same inside a transaction as outside.
+	 */
+	public boolean fitsInTransaction() {
+		return switch (this.kind) {
+			case QUERY, INSERT, UPDATE, RETURNING, SEQUENCE_DEFINITION, SEQUENCE_QUERY, OTHER -> true;
+			case DEFINITION -> this.words.indexOf("VACUUM") != 0;
+			default -> false;
+		};
+	}
+
+	/**
 	 * Return the same statement with another SQL text.
 	 * @param text the SQL text
 	 * @return the statement
