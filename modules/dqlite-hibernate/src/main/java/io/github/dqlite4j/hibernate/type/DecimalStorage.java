@@ -1,5 +1,6 @@
 package io.github.dqlite4j.hibernate.type;
 
+import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +18,6 @@ public enum DecimalStorage {
 	/** Text: more digits than a number in SQLite can store. */
 	TEXT;
 
-	private static final int EXACT_DIGITS_OF_A_DOUBLE = 15;
-
 	private static final int EXACT_DIGITS_OF_AN_INTEGER = 18;
 
 	/**
@@ -34,7 +33,7 @@ public enum DecimalStorage {
 			return TEXT;
 		}
 		boolean integral = scale != null && scale == 0;
-		return (precision <= (integral ? EXACT_DIGITS_OF_AN_INTEGER : EXACT_DIGITS_OF_A_DOUBLE)) ? NUMBER : TEXT;
+		return (precision <= (integral ? EXACT_DIGITS_OF_AN_INTEGER : Decimals.DOUBLE_DIGITS)) ? NUMBER : TEXT;
 	}
 
 }

@@ -7,6 +7,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
+import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import org.hibernate.dialect.Dialect;
 import org.hibernate.sql.ast.spi.SqlAppender;
 import org.hibernate.type.descriptor.WrapperOptions;
@@ -29,8 +30,6 @@ import org.jspecify.annotations.Nullable;
 public final class ExactDecimalJdbcType extends DqliteJdbcType<BigDecimal> implements AdjustableJdbcType {
 
 	private static final long serialVersionUID = 1L;
-
-	private static final int EXACT_DIGITS_OF_A_DOUBLE = 15;
 
 	private final DecimalStorage storage;
 
@@ -85,7 +84,7 @@ public final class ExactDecimalJdbcType extends DqliteJdbcType<BigDecimal> imple
 	}
 
 	private static void appendLiteral(SqlAppender appender, Dialect dialect, BigDecimal value) {
-		if (value.precision() <= EXACT_DIGITS_OF_A_DOUBLE) {
+		if (value.precision() <= Decimals.DOUBLE_DIGITS) {
 			appender.appendSql(value.toPlainString());
 		}
 		else {
@@ -119,8 +118,8 @@ public final class ExactDecimalJdbcType extends DqliteJdbcType<BigDecimal> imple
 		Number value = resultSet.getObject(index, Number.class);
 		BigDecimal decimal = resultSet.getBigDecimal(index);
 		if (value instanceof Double number && Double.isFinite(number)
-				&& BigDecimal.valueOf(number).precision() > EXACT_DIGITS_OF_A_DOUBLE) {
-			decimal = decimal.round(new MathContext(EXACT_DIGITS_OF_A_DOUBLE)).stripTrailingZeros();
+				&& BigDecimal.valueOf(number).precision() > Decimals.DOUBLE_DIGITS) {
+			decimal = decimal.round(new MathContext(Decimals.DOUBLE_DIGITS)).stripTrailingZeros();
 		}
 		boolean lostZeros = (value instanceof Long || value instanceof Double) && decimal.scale() < this.scale;
 		return lostZeros ? decimal.setScale(this.scale, RoundingMode.UNNECESSARY) : decimal;

@@ -23,11 +23,6 @@ import org.jspecify.annotations.Nullable;
 public record StoredValues(SqlType type, String name, boolean strict) implements Slot.Conversion {
 
 	/**
-	 * The number of decimal digits that a double always preserves.
-	 */
-	private static final int DIGITS_OF_A_DOUBLE = 15;
-
-	/**
 	 * PostgreSQL has no more digits after the seconds.
 	 */
 	private static final int MICROSECONDS = 6;
@@ -117,7 +112,7 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 	private @Nullable Object integer(Object value) throws SQLException {
 		Object plain = TypedText.plain(value);
 		boolean decimal = TypedText.kindOf(value) == Kind.DECIMAL;
-		if (decimal || !this.strict && plain instanceof String text && text.length() > DIGITS_OF_A_DOUBLE
+		if (decimal || !this.strict && plain instanceof String text && text.length() > Decimals.DOUBLE_DIGITS
 				&& isNumber(text)) {
 			plain = Decimals.number(Decimals.fit(Decimals.of(plain), 0, decimal ? 0 : -1, "exact", this.name));
 		}

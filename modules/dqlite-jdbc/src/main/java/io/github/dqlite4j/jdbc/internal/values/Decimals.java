@@ -17,6 +17,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Decimals {
 
+	/**
+	 * The significant decimal digits that a double always keeps.
+	 */
+	public static final int DOUBLE_DIGITS = 15;
+
 	static final Refusal NOT_A_NUMBER = new Refusal("22P02", "is not a number: write it like -1234.56");
 
 	private static final Refusal TOO_LONG = new Refusal("22003",
@@ -26,8 +31,6 @@ public final class Decimals {
 			"has more than the 15 digits that its column keeps: round it or declare the column as DECIMAL_TEXT(p,s)");
 
 	private static final int MOST_DIGITS = 1000;
-
-	private static final int DOUBLE_DIGITS = 15;
 
 	private static final int DOUBLE_EXPONENT = 307;
 
