@@ -27,5 +27,10 @@
 			<groupId>io.netty</groupId>
 			<artifactId>netty-pkitesting</artifactId>
 		</dependency>
+		<dependency>
+			<groupId>org.junit.jupiter</groupId>
+			<artifactId>junit-jupiter-api</artifactId>
+			<scope>provided</scope>
+		</dependency>
 	</dependencies>
 </project>

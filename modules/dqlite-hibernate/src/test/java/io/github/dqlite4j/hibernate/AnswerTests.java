@@ -17,11 +17,11 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.testing.RestoresTimeZone;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Query;
 import org.assertj.core.api.SoftAssertions;
 import org.hibernate.SessionFactory;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -34,18 +34,12 @@ import static org.assertj.core.api.Assertions.assertThat;
  * HQL gives the answers of PostgreSQL that {@code answers.txt} lists.
  */
 @ExtendWith(DqliteExtension.class)
+@RestoresTimeZone
 class AnswerTests {
 
 	private static final Pattern PARAMETER = Pattern.compile("\\{([^}]*)}");
 
 	private static final List<String> ZONES = List.of("UTC", "Europe/Berlin");
-
-	private final TimeZone original = TimeZone.getDefault();
-
-	@AfterEach
-	void restoreZone() {
-		TimeZone.setDefault(this.original);
-	}
 
 	@Test
 	void inAGeneratedTable(TestDatabase database) throws IOException {

@@ -12,6 +12,7 @@ import java.util.TimeZone;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
+import io.github.dqlite4j.testing.RestoresTimeZone;
 import jakarta.persistence.criteria.CriteriaBuilder;
 import jakarta.persistence.criteria.CriteriaQuery;
 import jakarta.persistence.criteria.CriteriaUpdate;
@@ -21,7 +22,6 @@ import jakarta.persistence.criteria.Root;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.hibernate.JDBCException;
 import org.hibernate.SessionFactory;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,13 +41,12 @@ import static org.assertj.core.api.Assertions.within;
 @ExtendWith(DqliteExtension.class)
 @ParameterizedClass
 @CsvSource({ "WRITTEN, UTC", "WRITTEN, Europe/Berlin", "GENERATED, UTC", "GENERATED, Europe/Berlin" })
+@RestoresTimeZone
 class ItemTests {
 
 	private static final Instant NOON = Instant.parse("2024-03-01T12:00:00Z");
 
 	private static final Duration MARGIN = Duration.ofMinutes(5);
-
-	private final TimeZone original = TimeZone.getDefault();
 
 	@Parameter(0)
 	ItemTable table;
@@ -58,11 +57,6 @@ class ItemTests {
 	@BeforeEach
 	void setZone() {
 		TimeZone.setDefault(TimeZone.getTimeZone(this.zone));
-	}
-
-	@AfterEach
-	void restoreZone() {
-		TimeZone.setDefault(this.original);
 	}
 
 	@Test

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TimeZone;
 
+import io.github.dqlite4j.testing.RestoresTimeZone;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import org.hibernate.SessionFactory;
@@ -28,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * and their indexes.
  */
 @ExtendWith(DqliteExtension.class)
+@RestoresTimeZone
 class ReleasedTableTests {
 
 	private final List<String> statements = new ArrayList<>();
@@ -73,27 +75,21 @@ class ReleasedTableTests {
 
 	@Test
 	void instantsStayInUtcBesideAColumnOfANewerRelease(TestDatabase database) {
-		TimeZone zone = TimeZone.getDefault();
 		TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
-		try {
-			database.execute("create table Stay (id integer primary key, arrived timestamp)");
-			database.execute("create index by_arrival on Stay (arrived)");
-			SessionFactory factory = build(database, Stay.class);
-			assertThat(database.query("select lower(type) from pragma_table_info('Stay') where name = 'departed'"))
-				.containsExactly("timestamp with time zone");
-			factory.inTransaction((session) -> {
-				session.persist(new Stay());
-				session.createMutationQuery("update Stay set arrived = departed").executeUpdate();
-			});
-			assertThat(database.query("select arrived from Stay")).containsExactly("2024-03-01 12:00:00.000000000Z");
-			assertThat(select(factory, "select id from Stay where arrived = departed")).containsExactly(1L);
-			assertThat(select(factory, "select id from Stay where arrived < current_timestamp - 1 day"))
-				.containsExactly(1L);
-			assertThat(plan(factory)).contains("SEARCH", "by_arrival");
-		}
-		finally {
-			TimeZone.setDefault(zone);
-		}
+		database.execute("create table Stay (id integer primary key, arrived timestamp)");
+		database.execute("create index by_arrival on Stay (arrived)");
+		SessionFactory factory = build(database, Stay.class);
+		assertThat(database.query("select lower(type) from pragma_table_info('Stay') where name = 'departed'"))
+			.containsExactly("timestamp with time zone");
+		factory.inTransaction((session) -> {
+			session.persist(new Stay());
+			session.createMutationQuery("update Stay set arrived = departed").executeUpdate();
+		});
+		assertThat(database.query("select arrived from Stay")).containsExactly("2024-03-01 12:00:00.000000000Z");
+		assertThat(select(factory, "select id from Stay where arrived = departed")).containsExactly(1L);
+		assertThat(select(factory, "select id from Stay where arrived < current_timestamp - 1 day"))
+			.containsExactly(1L);
+		assertThat(plan(factory)).contains("SEARCH", "by_arrival");
 	}
 
 	private SessionFactory build(TestDatabase database, Class<?> entity) {

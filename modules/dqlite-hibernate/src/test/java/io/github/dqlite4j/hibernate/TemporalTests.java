@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.TimeZone;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.testing.RestoresTimeZone;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Version;
@@ -25,7 +26,6 @@ import org.hibernate.annotations.SourceType;
 import org.hibernate.annotations.TimeZoneStorage;
 import org.hibernate.annotations.TimeZoneStorageType;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,16 +34,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 @ExtendWith(DqliteExtension.class)
+@RestoresTimeZone
 class TemporalTests {
 
 	private static final Instant NOON = Instant.parse("2026-11-20T12:00:00.000000001Z");
-
-	private final TimeZone original = TimeZone.getDefault();
-
-	@AfterEach
-	void restoreZone() {
-		TimeZone.setDefault(this.original);
-	}
 
 	@Test
 	void storesIsoTextOfFixedWidth(TestDatabase database) {
@@ -59,35 +53,27 @@ class TemporalTests {
 
 	@Test
 	void storesInstantsInUtc(TestDatabase database) {
-		TimeZone zone = TimeZone.getDefault();
 		TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
-		try {
-			SessionFactory factory = database.create(Event.class);
-			Event event = new Event(1, NOON);
-			event.zoned = NOON.atZone(ZoneId.of("America/New_York"));
-			// does not exist on the clocks of Berlin
-			event.dateTime = LocalDateTime.of(2026, 3, 29, 2, 30);
-			factory.inTransaction((session) -> session.persist(event));
-			assertThat(database.query("select instant || ' | ' || zoned || ' | ' || dateTime from Event"))
-				.containsExactly(
-						"2026-11-20 12:00:00.000000001Z | 2026-11-20 12:00:00.000000001Z | 2026-03-29 02:30:00.000000000");
-			factory.inSession((session) -> {
-				Event read = session.find(Event.class, 1L);
-				assertThat(read.instant).isEqualTo(NOON);
-				assertThat(read.zoned).isNotNull();
-				assertThat(read.zoned.toInstant()).isEqualTo(NOON);
-				assertThat(read.dateTime).isEqualTo(event.dateTime);
-				assertThat(session
-					.createSelectionQuery("select id from Event e where e.instant = :i and e.instant < :later",
-							Long.class)
-					.setParameter("i", NOON)
-					.setParameter("later", NOON.plusNanos(1))
-					.list()).containsExactly(1L);
-			});
-		}
-		finally {
-			TimeZone.setDefault(zone);
-		}
+		SessionFactory factory = database.create(Event.class);
+		Event event = new Event(1, NOON);
+		event.zoned = NOON.atZone(ZoneId.of("America/New_York"));
+		// does not exist on the clocks of Berlin
+		event.dateTime = LocalDateTime.of(2026, 3, 29, 2, 30);
+		factory.inTransaction((session) -> session.persist(event));
+		assertThat(database.query("select instant || ' | ' || zoned || ' | ' || dateTime from Event")).containsExactly(
+				"2026-11-20 12:00:00.000000001Z | 2026-11-20 12:00:00.000000001Z | 2026-03-29 02:30:00.000000000");
+		factory.inSession((session) -> {
+			Event read = session.find(Event.class, 1L);
+			assertThat(read.instant).isEqualTo(NOON);
+			assertThat(read.zoned).isNotNull();
+			assertThat(read.zoned.toInstant()).isEqualTo(NOON);
+			assertThat(read.dateTime).isEqualTo(event.dateTime);
+			assertThat(session
+				.createSelectionQuery("select id from Event e where e.instant = :i and e.instant < :later", Long.class)
+				.setParameter("i", NOON)
+				.setParameter("later", NOON.plusNanos(1))
+				.list()).containsExactly(1L);
+		});
 	}
 
 	@Test

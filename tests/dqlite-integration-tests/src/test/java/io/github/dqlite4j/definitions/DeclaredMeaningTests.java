@@ -16,6 +16,7 @@ import java.util.TimeZone;
 import java.util.UUID;
 
 import io.github.dqlite4j.testing.InProcessNode;
+import io.github.dqlite4j.testing.RestoresTimeZone;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -28,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for what a program sees of translated definitions: values, keys and metadata.
  */
 @Isolated("changes the time zone")
+@RestoresTimeZone
 class DeclaredMeaningTests {
 
 	@RegisterExtension
@@ -38,33 +40,26 @@ class DeclaredMeaningTests {
 
 	@Test
 	void timesAreInTheZoneOfTheApplication() throws SQLException {
-		TimeZone usual = TimeZone.getDefault();
 		TimeZone.setDefault(TimeZone.getTimeZone("Asia/Kathmandu"));
-		try {
-			Connection connection = node.connect();
-			execute(connection, FUNCTION,
-					"create table t (n int, created timestamp default now(), changed timestamp, "
-							+ "edited datetime on update now(), moment timestamptz default now(), "
-							+ "utc timestamp default (now() at time zone 'utc'))",
-					"create trigger stamp before update on t for each row execute function touch()");
-			Instant before = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-			execute(connection, "insert into t (n) values (1)", "update t set n = 2");
-			Instant after = Instant.now();
-			try (Statement statement = connection.createStatement();
-					ResultSet row = statement.executeQuery("select * from t")) {
-				row.next();
-				for (String column : List.of("created", "changed", "edited")) {
-					LocalDateTime time = row.getObject(column, LocalDateTime.class);
-					assertThat(time.toInstant(ZoneOffset.of("+05:45"))).as(column).isBetween(before, after);
-					assertThat(finds(connection, column, time)).as(column).isTrue();
-				}
-				assertThat(row.getObject("moment", OffsetDateTime.class).toInstant()).isBetween(before, after);
-				assertThat(row.getObject("utc", LocalDateTime.class).toInstant(ZoneOffset.UTC)).isBetween(before,
-						after);
+		Connection connection = node.connect();
+		execute(connection, FUNCTION,
+				"create table t (n int, created timestamp default now(), changed timestamp, "
+						+ "edited datetime on update now(), moment timestamptz default now(), "
+						+ "utc timestamp default (now() at time zone 'utc'))",
+				"create trigger stamp before update on t for each row execute function touch()");
+		Instant before = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+		execute(connection, "insert into t (n) values (1)", "update t set n = 2");
+		Instant after = Instant.now();
+		try (Statement statement = connection.createStatement();
+				ResultSet row = statement.executeQuery("select * from t")) {
+			row.next();
+			for (String column : List.of("created", "changed", "edited")) {
+				LocalDateTime time = row.getObject(column, LocalDateTime.class);
+				assertThat(time.toInstant(ZoneOffset.of("+05:45"))).as(column).isBetween(before, after);
+				assertThat(finds(connection, column, time)).as(column).isTrue();
 			}
-		}
-		finally {
-			TimeZone.setDefault(usual);
+			assertThat(row.getObject("moment", OffsetDateTime.class).toInstant()).isBetween(before, after);
+			assertThat(row.getObject("utc", LocalDateTime.class).toInstant(ZoneOffset.UTC)).isBetween(before, after);
 		}
 	}
 

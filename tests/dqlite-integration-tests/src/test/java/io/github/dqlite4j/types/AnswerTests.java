@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.testing.Nodes;
+import io.github.dqlite4j.testing.RestoresTimeZone;
 import io.github.dqlite4j.testing.Sql;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -45,6 +45,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * {@code ?[class value]} is a parameter. {@code old:} runs a statement as earlier
  * releases did, and {@code text:} reads with {@code getString}.
  */
+@RestoresTimeZone
 class AnswerTests {
 
 	private static final String ITEM = """
@@ -65,8 +66,6 @@ class AnswerTests {
 
 	private static String url;
 
-	private final TimeZone zone = TimeZone.getDefault();
-
 	@BeforeAll
 	static void createTables() throws SQLException {
 		url = "jdbc:dqlite://" + nodes.single().address() + "/answers";
@@ -75,11 +74,6 @@ class AnswerTests {
 		for (int i = 0; i < INDEXED.size(); i++) {
 			Sql.execute(url + true, "create index item" + i + " on item (" + INDEXED.get(i) + ")");
 		}
-	}
-
-	@AfterEach
-	void restoreZone() {
-		TimeZone.setDefault(this.zone);
 	}
 
 	static List<Arguments> cases() throws IOException {

@@ -7,14 +7,13 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TimeZone;
 import java.util.concurrent.CompletableFuture;
 
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import io.github.dqlite4j.oracle.Verdict.Outcome;
+import io.github.dqlite4j.testing.RestoresTimeZone;
 import io.github.dqlite4j.testing.SharedNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Asks PostgreSQL and the engine the same random questions. Runs with {@code -Poracle}.
  */
 @EnabledIfSystemProperty(named = "oracle.cases", matches = "\\d+")
+@RestoresTimeZone
 class OracleTests {
 
 	/**
@@ -31,13 +31,6 @@ class OracleTests {
 	private static final int EXAMPLES = Integer.getInteger("oracle.examples", 30);
 
 	private final Report report = new Report();
-
-	private final TimeZone zone = TimeZone.getDefault();
-
-	@AfterEach
-	void restoreZone() {
-		TimeZone.setDefault(this.zone);
-	}
 
 	@Test
 	void noCaseDiffersInSilence() throws Exception {

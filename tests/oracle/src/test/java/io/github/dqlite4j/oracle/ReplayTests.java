@@ -7,15 +7,14 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.TimeZone;
 
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.github.dqlite4j.development.DevelopmentNode;
 import io.github.dqlite4j.oracle.Verdict.Outcome;
+import io.github.dqlite4j.testing.RestoresTimeZone;
 import io.github.dqlite4j.testing.SharedNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,14 +22,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Asks both of our nodes the cases whose answers were recorded from PostgreSQL.
  */
+@RestoresTimeZone
 class ReplayTests {
-
-	private final TimeZone zone = TimeZone.getDefault();
-
-	@AfterEach
-	void restoreZone() {
-		TimeZone.setDefault(this.zone);
-	}
 
 	@Test
 	void theEngineGivesTheRecordedAnswers() throws Exception {

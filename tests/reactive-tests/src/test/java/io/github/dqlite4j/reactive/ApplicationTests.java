@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.RestoresTimeZone;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.r2dbc.pool.ConnectionPool;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,6 +69,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
  */
 @SpringBootTest(properties = { "management.endpoints.web.exposure.include=health",
 		"management.endpoint.health.show-details=always" })
+@RestoresTimeZone
 class ApplicationTests {
 
 	@Autowired
@@ -140,9 +142,15 @@ class ApplicationTests {
 	@Test
 	void keysComeFromSequencesAndDefaults() {
 		assertThat(await(this.template.insert(new Ticket(null, "first"))).id()).isEqualTo(100);
-		await(this.template.upsert(new Ticket(100L, "second")));
-		assertThat(await(this.template.select(Ticket.class).one())).isEqualTo(new Ticket(100L, "second"));
 		assertThat(await(this.template.insert(new Token(null))).id()).isEqualTo(1);
+	}
+
+	@Test
+	@Tag("boot-4.1")
+	void upsertInsertsAndUpdates() {
+		await(this.template.upsert(new Ticket(7L, "first")).then(this.template.upsert(new Ticket(7L, "second"))));
+		assertThat(await(this.template.selectOne(Query.query(Criteria.where("id").is(7)), Ticket.class)))
+			.isEqualTo(new Ticket(7L, "second"));
 	}
 
 	/**
@@ -150,40 +158,33 @@ class ApplicationTests {
 	 */
 	@Test
 	void allTypesComeBackUnchanged() {
-		TimeZone zone = TimeZone.getDefault();
 		TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
-		try {
-			Instant instant = Instant.parse("2026-10-25T01:30:00.123456Z");
-			Sample full = new Sample(null, true, (byte) -8, (short) 16, 32, Long.MAX_VALUE, BigInteger.TEN.pow(18),
-					0.1f, 0.1, new BigDecimal("12345678.1200"), 'ä', "text 😀", new byte[] { 0, -1 },
-					ByteBuffer.wrap(new byte[] { 7 }), new UUID(1, 2), DayOfWeek.MONDAY, LocalDate.of(2026, 3, 29),
-					LocalTime.of(2, 30, 0, 1000), OffsetTime.parse("14:30+01:00"),
-					LocalDateTime.parse("2026-03-29T02:30:00.000001"), new Date(1_700_000_000_123L), instant, instant,
-					instant.atOffset(ZoneOffset.UTC), instant.atZone(ZoneOffset.UTC), Year.of(2026),
-					YearMonth.of(2026, 11), MonthDay.of(11, 21), new Timestamp(1_700_000_000_123L),
-					java.sql.Date.valueOf("2026-11-21"), java.sql.Time.valueOf("14:30:00"));
-			Sample empty = new Sample(null, false, null, null, null, null, null, null, null, null, null, null, null,
-					null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null,
-					null, null);
-			await(Flux.concat(this.template.insert(empty), this.template.insert(full).flatMap(this.template::update)));
-			assertThat(await(this.template.select(Query.empty().sort(Sort.by("id")), Sample.class).collectList()))
-				.usingRecursiveFieldByFieldElementComparatorIgnoringFields("id")
-				.containsExactly(empty, full);
-			Criteria same = Criteria.where("instant")
-				.is(instant)
-				.and("local")
-				.is(full.local())
-				.and("uuid")
-				.is(full.uuid())
-				.and("day")
-				.is(full.day())
-				.and("flag")
-				.isTrue();
-			assertThat(await(this.template.count(Query.query(same), Sample.class))).isEqualTo(1);
-		}
-		finally {
-			TimeZone.setDefault(zone);
-		}
+		Instant instant = Instant.parse("2026-10-25T01:30:00.123456Z");
+		Sample full = new Sample(null, true, (byte) -8, (short) 16, 32, Long.MAX_VALUE, BigInteger.TEN.pow(18), 0.1f,
+				0.1, new BigDecimal("12345678.1200"), 'ä', "text 😀", new byte[] { 0, -1 },
+				ByteBuffer.wrap(new byte[] { 7 }), new UUID(1, 2), DayOfWeek.MONDAY, LocalDate.of(2026, 3, 29),
+				LocalTime.of(2, 30, 0, 1000), OffsetTime.parse("14:30+01:00"),
+				LocalDateTime.parse("2026-03-29T02:30:00.000001"), new Date(1_700_000_000_123L), instant, instant,
+				instant.atOffset(ZoneOffset.UTC), instant.atZone(ZoneOffset.UTC), Year.of(2026), YearMonth.of(2026, 11),
+				MonthDay.of(11, 21), new Timestamp(1_700_000_000_123L), java.sql.Date.valueOf("2026-11-21"),
+				java.sql.Time.valueOf("14:30:00"));
+		Sample empty = new Sample(null, false, null, null, null, null, null, null, null, null, null, null, null, null,
+				null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null);
+		await(Flux.concat(this.template.insert(empty), this.template.insert(full).flatMap(this.template::update)));
+		assertThat(await(this.template.select(Query.empty().sort(Sort.by("id")), Sample.class).collectList()))
+			.usingRecursiveFieldByFieldElementComparatorIgnoringFields("id")
+			.containsExactly(empty, full);
+		Criteria same = Criteria.where("instant")
+			.is(instant)
+			.and("local")
+			.is(full.local())
+			.and("uuid")
+			.is(full.uuid())
+			.and("day")
+			.is(full.day())
+			.and("flag")
+			.isTrue();
+		assertThat(await(this.template.count(Query.query(same), Sample.class))).isEqualTo(1);
 	}
 
 	@Test

@@ -9,7 +9,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.TimeZone;
 
-import org.junit.jupiter.api.AfterEach;
+import io.github.dqlite4j.testing.RestoresTimeZone;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
@@ -29,9 +29,8 @@ import static org.assertj.core.api.Assertions.within;
 @DataJdbcSlice
 @ParameterizedClass
 @ValueSource(strings = { "UTC", "Europe/Berlin" })
+@RestoresTimeZone
 class ItemRepositoryTests {
-
-	private final TimeZone original = TimeZone.getDefault();
 
 	@Parameter
 	ZoneId zone;
@@ -45,11 +44,6 @@ class ItemRepositoryTests {
 	@BeforeEach
 	void setZone() {
 		TimeZone.setDefault(TimeZone.getTimeZone(this.zone));
-	}
-
-	@AfterEach
-	void restoreZone() {
-		TimeZone.setDefault(this.original);
 	}
 
 	@Test

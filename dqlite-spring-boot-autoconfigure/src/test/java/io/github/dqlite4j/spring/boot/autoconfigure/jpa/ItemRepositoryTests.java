@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.TimeZone;
 import java.util.UUID;
 
+import io.github.dqlite4j.testing.RestoresTimeZone;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.PersistenceConfiguration;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,14 +39,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Import(BookRepositoryTests.Auditing.class)
 @ParameterizedClass
 @CsvSource({ "false, UTC", "false, Europe/Berlin", "true, UTC", "true, Europe/Berlin" })
+@RestoresTimeZone
 class ItemRepositoryTests {
 
 	private static final String TABLE = """
 			create table Item (id bigint not null primary key, name varchar(20), price numeric(12,2),
 			total numeric(38,2), active boolean, created timestamp default current_timestamp,
 			seen timestamp with time zone default current_timestamp, ref uuid)""";
-
-	private final TimeZone original = TimeZone.getDefault();
 
 	@Parameter(0)
 	boolean generated;
@@ -67,11 +66,6 @@ class ItemRepositoryTests {
 			execute("drop table item");
 			execute(TABLE);
 		}
-	}
-
-	@AfterEach
-	void restoreZone() {
-		TimeZone.setDefault(this.original);
 	}
 
 	@Test
