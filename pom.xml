@@ -309,35 +309,6 @@
 				</executions>
 			</plugin>
 			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-checkstyle-plugin</artifactId>
-				<version>3.6.0</version>
-				<dependencies>
-					<dependency>
-						<groupId>com.puppycrawl.tools</groupId>
-						<artifactId>checkstyle</artifactId>
-						<version>${checkstyle.version}</version>
-					</dependency>
-				</dependencies>
-				<executions>
-					<execution>
-						<id>checkstyle-validation</id>
-						<phase>validate</phase>
-						<goals>
-							<goal>check</goal>
-						</goals>
-						<configuration>
-							<configLocation>${maven.multiModuleProjectDirectory}/build/checkstyle.xml</configLocation>
-							<suppressionsLocation>${maven.multiModuleProjectDirectory}/build/checkstyle-suppressions.xml</suppressionsLocation>
-							<propertiesLocation>${maven.multiModuleProjectDirectory}/build/old-files.properties</propertiesLocation>
-							<includeTestSourceDirectory>true</includeTestSourceDirectory>
-							<violationSeverity>warning</violationSeverity>
-							<consoleOutput>true</consoleOutput>
-						</configuration>
-					</execution>
-				</executions>
-			</plugin>
-			<plugin>
 				<groupId>org.springframework.boot</groupId>
 				<artifactId>spring-boot-maven-plugin</artifactId>
 				<configuration>
@@ -401,11 +372,72 @@
 			</build>
 		</profile>
 		<profile>
+			<!-- mvn validate -Plint: Checkstyle, which .ci/run adds to mvn verify -->
+			<id>lint</id>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-checkstyle-plugin</artifactId>
+						<version>3.6.0</version>
+						<dependencies>
+							<dependency>
+								<groupId>com.puppycrawl.tools</groupId>
+								<artifactId>checkstyle</artifactId>
+								<version>${checkstyle.version}</version>
+							</dependency>
+						</dependencies>
+						<executions>
+							<execution>
+								<id>checkstyle-validation</id>
+								<phase>validate</phase>
+								<goals>
+									<goal>check</goal>
+								</goals>
+								<configuration>
+									<configLocation>${maven.multiModuleProjectDirectory}/build/checkstyle.xml</configLocation>
+									<suppressionsLocation>${maven.multiModuleProjectDirectory}/build/checkstyle-suppressions.xml</suppressionsLocation>
+									<propertiesLocation>${maven.multiModuleProjectDirectory}/build/old-files.properties</propertiesLocation>
+									<includeTestSourceDirectory>true</includeTestSourceDirectory>
+									<violationSeverity>warning</violationSeverity>
+									<consoleOutput>true</consoleOutput>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
 			<!-- mvn verify -Pslow: only the tests with this tag, which .ci/run adds to mvn verify -->
 			<id>slow</id>
 			<properties>
 				<test.tags>slow</test.tags>
 			</properties>
+		</profile>
+		<profile>
+			<!-- mvn test -Pboot-4.0, after a build: its classes and their tests with the libraries of the oldest supported Boot -->
+			<id>boot-4.0</id>
+			<properties>
+				<spring-boot.version>4.0.10</spring-boot.version>
+				<test>**/dqlite4j/hibernate/**/*Tests, **/dqlite4j/flyway/**/*Tests, **/dqlite4j/liquibase/**/*Tests,
+					**/dqlite4j/spring/**/*Tests, **/dqlite4j/reactive/**/*Tests</test>
+				<test.tags>!slow &amp; !boot-4.1</test.tags>
+				<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+				<enforcer.skip>true</enforcer.skip>
+			</properties>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-compiler-plugin</artifactId>
+						<configuration>
+							<skipMain>true</skipMain>
+							<skip>true</skip>
+						</configuration>
+					</plugin>
+				</plugins>
+			</build>
 		</profile>
 		<profile>
 			<!-- mvn verify -Pbrowser: only the tests of the sample's page, which need Chromium -->

@@ -3,6 +3,7 @@ package io.github.dqlite4j.hibernate;
 import java.util.Map;
 
 import org.hibernate.SessionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for HQL functions, with the results of other databases.
  */
 @ExtendWith(DqliteExtension.class)
+@Tag("slow")
 class FunctionTests {
 
 	@ParameterizedTest

@@ -38,6 +38,7 @@ import org.hibernate.annotations.NaturalId;
 import org.hibernate.annotations.ParamDef;
 import org.hibernate.annotations.SoftDelete;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -120,6 +121,7 @@ class MappingTests {
 	}
 
 	@Test
+	@Tag("boot-4.1")
 	void compositeAndNaturalIds(TestDatabase database) {
 		SessionFactory factory = database.create(Seat.class, Room.class);
 		factory.inTransaction((session) -> {

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 
 import liquibase.exception.LiquibaseException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for changes of a table with rows and with references from other tables.
  */
 @ExtendWith(TestDatabaseExtension.class)
+@Tag("slow")
 class TableChangeTests {
 
 	private final TestDatabase database;

@@ -9,6 +9,7 @@ import java.util.Map;
 
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for merges of two branches with changes. Both start with a table of three people.
  */
+@Tag("slow")
 class MergeTests {
 
 	private static final Author AUTHOR = new Author("Ada", "ada@example.com");

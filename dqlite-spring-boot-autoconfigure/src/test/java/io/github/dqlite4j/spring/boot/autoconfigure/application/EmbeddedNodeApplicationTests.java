@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.testing.FreePort;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for a complete application with an embedded node.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class EmbeddedNodeApplicationTests {
 
 	@TempDir

@@ -11,6 +11,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.testing.CuttingProxy;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -34,6 +35,7 @@ import static org.mockito.Mockito.mock;
 @JdbcTest(properties = "spring.flyway.enabled=false")
 @ContextConfiguration(classes = ServiceConnectionTests.class)
 @DirtiesContext
+@Tag("slow")
 class ServiceConnectionTests {
 
 	@ServiceConnection

@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.dao.DataIntegrityViolationException;
@@ -109,6 +110,7 @@ class AggregateTests {
 	}
 
 	@Test
+	@Tag("boot-4.1")
 	void upsertInsertsAndUpdates() {
 		UUID id = UUID.randomUUID();
 		this.template.upsert(Document.create(id, "Draft"));

@@ -36,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for applications with a development node, which is configured or replaces the
  * engine on other systems. Those are simulated.
  */
+@Tag("slow")
 class DevelopmentNodeTests {
 
 	private static final String WARNING = "The application uses a development node instead of the dqlite engine";
