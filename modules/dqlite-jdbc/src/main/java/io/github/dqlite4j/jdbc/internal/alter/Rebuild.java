@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -82,11 +83,13 @@ final class Rebuild {
 			script.add("DROP TABLE " + copyName());
 		}
 		if (filled) {
+			this.session.executeStored(plain(this.table.indexes()).map(SchemaObject::drop).toList());
 			refill();
 		}
 		else {
 			script.addAll(replacement());
 		}
+		plain(this.indexes).forEach((index) -> script.add(index.create()));
 		this.table.triggers().forEach((trigger) -> script.add(trigger.create()));
 		this.session.executeStored(script);
 		String definition = this.draft.toString();
@@ -108,13 +111,21 @@ final class Rebuild {
 	}
 
 	/**
-	 * The indexes come before the rows, because a foreign key can refer to one.
+	 * Return the indexes that check nothing. They are absent while the rows are deleted
+	 * and inserted, because sorting once is much faster than changing them for each row.
+	 */
+	private static Stream<SchemaObject> plain(List<SchemaObject> indexes) {
+		return indexes.stream().filter((index) -> !index.isUniqueIndex());
+	}
+
+	/**
+	 * Unique indexes come before the rows, because a foreign key can refer to one.
 	 */
 	private List<String> replacement() {
 		List<String> script = new ArrayList<>();
 		script.add(this.table.object().drop());
 		script.add(this.table.object().withSql(this.draft.toString()).create());
-		this.indexes.forEach((index) -> script.add(index.create()));
+		this.indexes.stream().filter(SchemaObject::isUniqueIndex).forEach((index) -> script.add(index.create()));
 		return script;
 	}
 
