@@ -1,5 +1,5 @@
 #!/bin/sh
-# Tests the upgrade from the previous version: builds that one, and runs UpgradeCheck with instances of both.
+# Tests the upgrade from the previous version: builds that one, and runs the checks with instances of both.
 #
 # usage: [PREVIOUS=commit] build/upgrade-check.sh [option of Maven ...]
 set -eu
@@ -14,5 +14,5 @@ if [ ! -d "$work/lib" ]; then
 	(cd "$work/source" && mvn -q package -pl :dqlite-tool -am -DskipTests "$@")
 	(cd "$work" && jar -xf "$(find source -path '*/target/dqlite-tool-*.jar')" BOOT-INF/lib && mv BOOT-INF/lib lib)
 fi
-exec mvn verify -pl :dqlite-integration-tests -am -Dtest=UpgradeCheck -Dsurefire.failIfNoSpecifiedTests=false \
+exec mvn verify -pl :dqlite-integration-tests -am '-Dtest=*UpgradeCheck' -Dsurefire.failIfNoSpecifiedTests=false \
 	"-Ddqlite.test.previous=$work/lib" "$@"

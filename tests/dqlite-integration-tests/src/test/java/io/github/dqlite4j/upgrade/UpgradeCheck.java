@@ -50,12 +50,11 @@ class UpgradeCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(UpgradeCheck.class);
 
-	private static final String PREVIOUS_VERSION = Stream
-		.of(InstanceMain.class, HikariDataSource.class, LeashedMain.class)
+	static final String PREVIOUS_VERSION = Stream.of(InstanceMain.class, HikariDataSource.class, LeashedMain.class)
 		.map((type) -> type.getProtectionDomain().getCodeSource().getLocation().getPath())
 		.reduce(System.getProperty("dqlite.test.previous") + "/*", (path, next) -> path + ":" + next);
 
-	private static final String THIS_VERSION = System.getProperty("java.class.path");
+	static final String THIS_VERSION = System.getProperty("java.class.path");
 
 	/**
 	 * The exit status after SIGTERM.
