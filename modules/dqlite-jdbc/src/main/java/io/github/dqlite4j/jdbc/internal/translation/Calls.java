@@ -148,7 +148,7 @@ final class Calls {
 	private Value extreme() throws SQLException {
 		EnumOrder labels = EnumOrder.forComparing(this.arguments);
 		if (labels != null) {
-			return first().like(labels.label(write(List.of(labels.position(first().sql())))));
+			return first().picked(labels.label(write(List.of(labels.position(first().sql())))));
 		}
 		Value value = first();
 		Value ordered = (value.isIndexedColumn() && !value.is(Form.DIGITS)) ? value
@@ -165,12 +165,13 @@ final class Calls {
 		for (Value result : results) {
 			sql.add(compares ? Comparisons.distinct(this.context, result).sql() : result.sql());
 		}
-		return results.isEmpty() ? Value.of(write(sql), Kind.UNKNOWN) : results.get(0).like(write(sql));
+		return results.isEmpty() ? Value.of(write(sql), Kind.UNKNOWN)
+				: compares ? results.get(0).like(write(sql)) : results.get(0).picked(write(sql));
 	}
 
 	private Value nullIf() throws SQLException {
 		List<String> forms = Comparisons.forms(this.context, this.arguments, false);
-		return first().like(forms.get(0).equals(first().sql()) ? write(forms)
+		return first().picked(forms.get(0).equals(first().sql()) ? write(forms)
 				: "CASE WHEN (" + forms.get(0) + ") = (" + forms.get(1) + ") THEN NULL ELSE " + first().sql() + " END");
 	}
 
@@ -183,7 +184,7 @@ final class Calls {
 			sql.set(0, result.sql());
 			sql.set(2, both.get(1).sql());
 		}
-		return result.like(write(sql));
+		return result.picked(write(sql));
 	}
 
 	private @Nullable Value absolute() throws SQLException {

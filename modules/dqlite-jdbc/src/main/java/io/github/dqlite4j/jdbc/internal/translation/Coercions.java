@@ -191,7 +191,8 @@ final class Coercions {
 			return unchanged(value, declared);
 		}
 		if (type.kind() == Kind.TEXT && type.size() < 0 && !declared.matches("(?i)char(acter)?")
-				&& (value.text() != null || value.is(Kind.TEXT) && value.column() != null)) {
+				&& (value.text() != null || value.is(Kind.TEXT) && value.column() != null)
+				&& EnumOrder.forSorting(value) == null) {
 			// an index on the column or on lower(column) still fits
 			return value;
 		}
@@ -288,6 +289,7 @@ final class Coercions {
 							&& (value.is(Kind.TEXT) || widest.is(Kind.BOOLEAN) && value.is(Kind.INTEGER)
 									|| widest.is(Kind.BYTEA) && value.is(Kind.BINARY)));
 		Value common = alike ? Value.of("", SqlType.of(widest.kind()), widest.form()) : Value.of("", Kind.UNKNOWN);
+		common = common.sortedBy(EnumOrder.forChoice(values));
 		List<Value> unified = new ArrayList<>();
 		for (Value value : values) {
 			boolean other = value.kind() != widest.kind() || value.is(Form.NOW);

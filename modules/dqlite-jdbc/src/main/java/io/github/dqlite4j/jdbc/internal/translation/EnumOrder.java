@@ -1,9 +1,11 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
@@ -17,12 +19,11 @@ import org.jspecify.annotations.Nullable;
 record EnumOrder(List<String> labels) {
 
 	/**
-	 * Return the order for ORDER BY, or {@code null} if a value is not a column of an
-	 * enum.
+	 * Return the order for ORDER BY, or {@code null} if a value is not of an enum.
 	 */
 	static @Nullable EnumOrder forSorting(Value value) {
 		Table.Column column = value.column();
-		return (column != null && !column.labels().isEmpty()) ? new EnumOrder(column.labels()) : null;
+		return (column != null && !column.labels().isEmpty()) ? new EnumOrder(column.labels()) : value.labels();
 	}
 
 	/**
@@ -30,13 +31,22 @@ record EnumOrder(List<String> labels) {
 	 * Only the named enums of PostgreSQL have one: MySQL compares the texts.
 	 */
 	static @Nullable EnumOrder forComparing(List<Value> values) {
-		for (Value value : values) {
-			Table.Column column = value.column();
-			if (column != null && column.namedEnum()) {
-				return forSorting(value);
-			}
-		}
-		return null;
+		return values.stream().map(Value::labels).filter(Objects::nonNull).findFirst().orElse(null);
+	}
+
+	/**
+	 * Return the order of an expression that picks one of the values, or {@code null}.
+	 * Beside other texts, an enum is a text.
+	 */
+	static @Nullable EnumOrder forChoice(List<Value> values) {
+		EnumOrder order = forComparing(values);
+		return (order != null && values.stream().allMatch(order::fits)) ? order : null;
+	}
+
+	private boolean fits(Value value) {
+		String literal = value.text();
+		return (literal != null) ? this.labels.contains(literal)
+				: equals(value.labels()) || value.known() != null || value.is(Kind.NULL);
 	}
 
 	/**

@@ -285,7 +285,7 @@ final class Expressions {
 			return Intervals.choice(given, (parts) -> text.copy().put(choice.results(), parts).text());
 		}
 		List<Value> results = Coercions.unify(this.context, given);
-		return results.get(0).like(text.put(choice.results(), results.stream().map(Value::sql).toList()).text());
+		return results.get(0).picked(text.put(choice.results(), results.stream().map(Value::sql).toList()).text());
 	}
 
 	private Value subquery(Expression.Subquery subquery) throws SQLException {
@@ -300,7 +300,7 @@ final class Expressions {
 		}
 		String text = new Splice(subquery.place()).put(subquery.query().place(), sql).text();
 		return subquery.exists() ? Value.of(text, Kind.BOOLEAN)
-				: single ? rows.relation().at(0).like(text) : Value.of(text, Kind.UNKNOWN);
+				: single ? rows.relation().at(0).picked(text) : Value.of(text, Kind.UNKNOWN);
 	}
 
 }

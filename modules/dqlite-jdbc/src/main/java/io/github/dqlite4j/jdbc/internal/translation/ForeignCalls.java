@@ -264,18 +264,21 @@ final class ForeignCalls {
 		List<Value> values = Coercions.unify(this.context, this.arguments);
 		List<String> forms = new ArrayList<>();
 		Value first = Comparisons.distinct(this.context, values.get(0));
+		EnumOrder labels = first.labels();
 		for (Value value : values) {
-			forms.add(Comparisons.distinct(this.context, value).sql());
+			forms
+				.add((labels != null) ? labels.position(value.sql()) : Comparisons.distinct(this.context, value).sql());
 		}
 		if (forms.size() == 1) {
-			return first.like("(" + first.sql() + ")");
+			return first.picked("(" + first.sql() + ")");
 		}
 		List<String> operands = new ArrayList<>();
 		for (int i = 0; i < forms.size(); i++) {
 			operands.add("coalesce(" + String.join(", ", forms) + ")");
 			Collections.rotate(forms, -1);
 		}
-		return first.like(function + "(" + String.join(", ", operands) + ")");
+		String extreme = function + "(" + String.join(", ", operands) + ")";
+		return first.picked((labels != null) ? labels.label(extreme) : extreme);
 	}
 
 	private Value count(String test) {

@@ -12,6 +12,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -200,7 +201,23 @@ final class Rows {
 		}
 		this.relation = this.parts.get(0).relation();
 		if (this.query.parts().size() > 1) {
+			refuseOrderByEnum();
 			orderByPosition();
+		}
+	}
+
+	/**
+	 * The engine sorts a compound query only by its columns as they are.
+	 */
+	private void refuseOrderByEnum() throws SQLException {
+		for (Expression term : this.query.order()) {
+			Value value = (term instanceof Expression.Name name) ? this.relation.find(name.name())
+					: (position(term) >= 0) ? this.relation.at(position(term)) : null;
+			if (value != null && value.labels() != null) {
+				throw SqlExceptions
+					.state("ORDER BY " + term.place().text() + " can't sort the enum of a UNION, INTERSECT "
+							+ "or EXCEPT: write SELECT * FROM (…) AS u ORDER BY " + term.place().text(), "0A000");
+			}
 		}
 	}
 

@@ -19,25 +19,27 @@ import org.jspecify.annotations.Nullable;
  * other form
  * @param indexed the expression as it was written, if an index has it
  * @param interval its parts, if it is an interval
+ * @param labels its order, if it is of a named enum
  */
 record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable Column column, @Nullable Known known,
-		@Nullable Value inner, @Nullable String indexed, @Nullable Interval interval) {
+		@Nullable Value inner, @Nullable String indexed, @Nullable Interval interval, @Nullable EnumOrder labels) {
 
 	static Value of(String sql, Kind kind) {
 		return of(sql, SqlType.of(kind), Form.STORED);
 	}
 
 	static Value of(String sql, SqlType type, Form form) {
-		return new Value(sql, type, form, false, null, null, null, null, null);
+		return new Value(sql, type, form, false, null, null, null, null, null, null);
 	}
 
 	static Value of(Table.Column column) {
 		boolean digits = column.type().kind() == Kind.DECIMAL && column.type().keepsText();
-		return new Value("", column.type(), digits ? Form.DIGITS : Form.STORED, false, column, null, null, null, null);
+		return new Value("", column.type(), digits ? Form.DIGITS : Form.STORED, false, column, null, null, null, null,
+				column.namedEnum() ? new EnumOrder(column.labels()) : null);
 	}
 
 	static Value of(String sql, Interval interval) {
-		return new Value(sql, SqlType.UNKNOWN, Form.STORED, false, null, null, null, null, interval);
+		return new Value(sql, SqlType.UNKNOWN, Form.STORED, false, null, null, null, null, interval, null);
 	}
 
 	Kind kind() {
@@ -61,7 +63,7 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 	 */
 	Value at(String text) {
 		return new Value(text, this.type, this.form, this.soft, this.column, this.known, this.inner, this.indexed,
-				this.interval);
+				this.interval, this.labels);
 	}
 
 	/**
@@ -77,15 +79,27 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 	}
 
 	/**
+	 * Return an expression that picks this value or another one of its type.
+	 */
+	Value picked(String text) {
+		return like(text).sortedBy(this.labels);
+	}
+
+	Value sortedBy(@Nullable EnumOrder order) {
+		return new Value(this.sql, this.type, this.form, this.soft, this.column, this.known, this.inner, this.indexed,
+				this.interval, order);
+	}
+
+	/**
 	 * Return this value as an outer query sees it.
 	 */
 	Value fromOutside() {
-		return (this.column != null) ? this : like("");
+		return (this.column != null) ? this : picked("");
 	}
 
 	Value softIf(boolean isSoft) {
 		return new Value(this.sql, this.type, this.form, isSoft, this.column, this.known, this.inner, this.indexed,
-				this.interval);
+				this.interval, this.labels);
 	}
 
 	/**
@@ -96,16 +110,16 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 	}
 
 	Value knownAs(Known source) {
-		return new Value(this.sql, this.type, this.form, this.soft, null, source, null, null, null);
+		return new Value(this.sql, this.type, this.form, this.soft, null, source, null, null, null, null);
 	}
 
 	Value around(Value argument) {
-		return new Value(this.sql, this.type, this.form, this.soft, null, null, argument, null, null);
+		return new Value(this.sql, this.type, this.form, this.soft, null, null, argument, null, null, null);
 	}
 
 	Value indexedAs(String text) {
 		return new Value(this.sql, this.type, this.form, this.soft, this.column, this.known, this.inner, text,
-				this.interval);
+				this.interval, this.labels);
 	}
 
 	/**
