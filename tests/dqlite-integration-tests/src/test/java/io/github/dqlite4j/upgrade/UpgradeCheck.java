@@ -104,10 +104,7 @@ class UpgradeCheck {
 		Map<String, Integer> rows = rows(leader);
 		compareWithRecords(new HashMap<>(rows));
 		for (NodeInfo member : cluster.members()) {
-			if (!cluster.leader().toString().equals(member.address())) {
-				cluster.transferLeadership(member.id());
-			}
-			assertThat(cluster.leader()).hasToString(member.address());
+			makeLeader(cluster, member);
 			assertThat(rows(member.address())).as("rows at " + member).isEqualTo(rows);
 		}
 	}
@@ -122,8 +119,8 @@ class UpgradeCheck {
 		upgrade(instance);
 		// by itself it only takes over from a leader of the first release
 		for (NodeInfo member : cluster.members()) {
-			if (member.address().equals(instance.address()) && !cluster.leader().toString().equals(member.address())) {
-				cluster.transferLeadership(member.id());
+			if (member.address().equals(instance.address())) {
+				makeLeader(cluster, member);
 			}
 		}
 		assertThat(cluster.leader()).hasToString(instance.address());
@@ -154,6 +151,18 @@ class UpgradeCheck {
 		Awaiting.until("the index has both rows",
 				() -> Sql.number(url, "SELECT count(*) FROM t WHERE cast(v AS text) = cast(1e0 / 3 AS text)") == 2);
 		assertThat(Sql.rows(url, "PRAGMA integrity_check")).containsExactly("ok");
+	}
+
+	/**
+	 * A transfer fails while the member has not caught up.
+	 */
+	private static void makeLeader(ClusterAdministration cluster, NodeInfo member) {
+		Awaiting.until(member + " leads", () -> {
+			if (!cluster.leader().toString().equals(member.address())) {
+				cluster.transferLeadership(member.id());
+			}
+			return cluster.leader().toString().equals(member.address());
+		});
 	}
 
 	private static void writeAtOldLeader(ClusterAdministration cluster, String sql) throws Exception {
