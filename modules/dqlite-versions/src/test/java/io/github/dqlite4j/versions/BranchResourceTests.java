@@ -100,6 +100,23 @@ class BranchResourceTests {
 		assertThat(query(this.main, "SELECT id FROM t").stream().filter(ids::contains).limit(3)).isEmpty();
 	}
 
+	/**
+	 * The trigger stands for an insert that has found its range, and then waits for the
+	 * write lock of the merge.
+	 */
+	@Test
+	void branchHasARangeAsSoonAsAMergeHasMovedItsIds() throws SQLException {
+		Connection branch = begin("CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, a)",
+				"CREATE TABLE u (k TEXT PRIMARY KEY)",
+				"CREATE TRIGGER copy AFTER INSERT ON u BEGIN INSERT INTO t (a) VALUES ('waited'); END");
+		run(branch, "INSERT INTO t (a) VALUES ('first')", "CALL dolt_commit('-am', 'theirs')");
+		run(this.main, "INSERT INTO t (a) VALUES ('main')", "CALL dolt_commit('-am', 'ours')");
+		run(branch, "CALL dolt_merge('main')", "INSERT INTO u VALUES ('k')");
+		run(this.main, MANY.formatted(100_001));
+		String id = query(branch, "SELECT id FROM t WHERE a = 'waited'").get(0);
+		assertThat(query(this.main, "SELECT a FROM t WHERE id = " + id)).isEmpty();
+	}
+
 	@Test
 	void databaseOfADeletedBranchIsEmptiedAndReused() throws SQLException {
 		String file = "SELECT file FROM pragma_database_list WHERE name = 'main'";

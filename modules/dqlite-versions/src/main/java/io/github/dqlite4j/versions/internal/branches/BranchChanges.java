@@ -87,6 +87,9 @@ public record BranchChanges(Branches branches, String branch) {
 					Map<String, Long> ids = GeneratedIds.last(repository.database());
 					T result = new VirtualTables(repository.database()).following(() -> change.apply(repository));
 					GeneratedIds.separate(this.branches, this.branch, repository.database(), ids);
+					if (!this.branch.equals(Versions.MAIN) && !ids.isEmpty()) {
+						new IdRanges(this.branches, repository.database()).renew();
+					}
 					return result;
 				});
 			}

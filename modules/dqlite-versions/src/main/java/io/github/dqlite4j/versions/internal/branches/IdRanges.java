@@ -70,6 +70,25 @@ public record IdRanges(Branches branches, Database database) {
 	}
 
 	/**
+	 * Replace the ranges that a change has left, in its transaction. An insert that waits
+	 * for the write lock has already looked at its range.
+	 */
+	void renew() throws SQLException {
+		if (StoredFormat.of(this.database) != StoredFormat.CURRENT) {
+			return;
+		}
+		for (String name : this.database.strings("""
+				SELECT name FROM vc_id_range JOIN sqlite_sequence USING (name)
+				WHERE seq NOT BETWEEN first AND last""")) {
+			this.database.update("DELETE FROM vc_id_range WHERE name = ?", name);
+			IdCounters.Table table = find(name);
+			if (table != null) {
+				take(table, GeneratedIds.RANGE);
+			}
+		}
+	}
+
+	/**
 	 * The insert that follows may ask for {@code last_insert_rowid()}. Only another
 	 * insert can set it, and a rollback leaves it.
 	 */
