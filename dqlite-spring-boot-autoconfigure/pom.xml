@@ -301,6 +301,7 @@
 									<artifactId>spring-boot-devtools</artifactId>
 									<version>${spring-boot.version}</version>
 									<destFileName>spring-boot-devtools.jar</destFileName>
+									<overWrite>true</overWrite>
 								</artifactItem>
 							</artifactItems>
 							<outputDirectory>${project.build.directory}/devtools</outputDirectory>
