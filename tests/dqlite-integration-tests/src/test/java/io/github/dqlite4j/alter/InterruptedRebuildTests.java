@@ -53,8 +53,9 @@ class InterruptedRebuildTests {
 				Connection connection = DriverManager
 					.getConnection("jdbc:dqlite://" + relay.address() + "/db?allowedNodes=")) {
 			SQLException failure = catchThrowableOfType(SQLException.class, () -> Sql.execute(connection, ALTER));
-			assertThat(leader.isAlive()).as("the leader after %s", failure).isFalse();
 			assertThat(failure.getSQLState()).as(failure.toString()).isEqualTo(state);
+			// its sockets close before the process is gone
+			leader.awaitEnd();
 		}
 		cluster.awaitOtherLeader(leader);
 		assertThat(Sql.rows(url, "select name from sqlite_schema order by name")).containsExactly("c", "p",
