@@ -135,17 +135,40 @@ public final class Cluster {
 	}
 
 	/**
-	 * Begin with the leader that is known from another database of the same nodes.
+	 * Begin with the leader and the members that are known from another database of the
+	 * same nodes.
 	 */
 	private void adoptLeader() {
 		if (this.leader == null) {
 			for (WeakReference<Cluster> reference : shared.values()) {
 				Cluster other = reference.get();
-				if (other != null && other.leader != null && other.options.nodes().equals(this.options.nodes())) {
-					this.leader = other.leader;
+				if (other != null && other.options.nodes().equals(this.options.nodes())) {
+					adopt(other);
 				}
 			}
 		}
+	}
+
+	private void adopt(Cluster other) {
+		if (!other.expected().isEmpty()) {
+			expect(other.expected());
+		}
+		if (other.leader != null) {
+			this.leader = other.leader;
+		}
+	}
+
+	/**
+	 * Say which cluster is meant, in case a node now belongs to another one. Each new
+	 * session replaces the list with that of its leader.
+	 * @param members the last known members
+	 */
+	public void expect(List<NodeInfo> members) {
+		this.probe.expect(members);
+	}
+
+	List<NodeInfo> expected() {
+		return this.probe.expected();
 	}
 
 	/**
@@ -338,7 +361,7 @@ public final class Cluster {
 					return connection;
 				}
 			}
-			NodeConnection connection = new LeaderSearch(this.probe).run(knownNodes(), deadline);
+			NodeConnection connection = new LeaderSearch(this.probe, this.options.nodes()).run(knownNodes(), deadline);
 			found(connection);
 			return connection;
 		}
@@ -433,6 +456,7 @@ public final class Cluster {
 		}
 		this.members = List.copyOf(addresses);
 		this.voters = List.copyOf(voting);
+		expect(nodes);
 	}
 
 	private static @Nullable NodeAddress addressOf(NodeInfo node) {

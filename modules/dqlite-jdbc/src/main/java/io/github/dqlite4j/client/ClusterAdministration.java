@@ -3,13 +3,11 @@ package io.github.dqlite4j.client;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 
 import io.github.dqlite4j.client.internal.LeaderReport;
 import io.github.dqlite4j.client.internal.NodeReport;
@@ -50,7 +48,9 @@ public final class ClusterAdministration {
 
 	private static final int UNKNOWN_REQUEST = 1005;
 
-	private final Supplier<? extends Collection<NodeAddress>> nodes;
+	private final List<NodeAddress> nodes;
+
+	private final @Nullable Cluster cluster;
 
 	private final NodeConnector connector;
 
@@ -72,8 +72,8 @@ public final class ClusterAdministration {
 	 * @param tls encrypts the connections, or {@code null} for plain text
 	 */
 	public ClusterAdministration(List<NodeAddress> nodes, Duration timeout, @Nullable ClientTls tls) {
-		List<NodeAddress> fixed = List.copyOf(nodes);
-		this.nodes = () -> fixed;
+		this.nodes = List.copyOf(nodes);
+		this.cluster = null;
 		this.connector = new NodeConnector(MAX_MESSAGE_SIZE, tls, null);
 		this.timeout = timeout;
 	}
@@ -84,7 +84,8 @@ public final class ClusterAdministration {
 	 * @param timeout the timeout of one operation
 	 */
 	public ClusterAdministration(Cluster cluster, Duration timeout) {
-		this.nodes = cluster::knownNodes;
+		this.nodes = cluster.options().nodes();
+		this.cluster = cluster;
 		this.connector = cluster.connector();
 		this.timeout = timeout;
 	}
@@ -109,7 +110,11 @@ public final class ClusterAdministration {
 	 * @throws EngineException if it rejects the request
 	 */
 	public List<NodeInfo> members() throws IOException, EngineException {
-		return request(Request.members(), Response.Members.class).nodes();
+		List<NodeInfo> members = request(Request.members(), Response.Members.class).nodes();
+		if (this.cluster != null) {
+			this.cluster.expect(members);
+		}
+		return members;
 	}
 
 	/**
@@ -416,7 +421,12 @@ public final class ClusterAdministration {
 	private NodeConnection connect(Deadline deadline) throws IOException {
 		this.connector.prepare();
 		LeaderProbe probe = new LeaderProbe(CONNECT_TIMEOUT, this.connector);
-		return new LeaderSearch(probe).run(this.nodes.get(), deadline);
+		LeaderSearch search = new LeaderSearch(probe, this.nodes);
+		if (this.cluster == null) {
+			return search.run(this.nodes, deadline);
+		}
+		probe.expect(this.cluster.expected());
+		return search.run(this.cluster.knownNodes(), deadline);
 	}
 
 }

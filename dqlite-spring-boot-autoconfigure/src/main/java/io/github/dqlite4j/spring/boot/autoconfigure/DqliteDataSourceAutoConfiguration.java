@@ -161,7 +161,9 @@ public final class DqliteDataSourceAutoConfiguration {
 				strays.beforeNewNode(settings.node().dataDirectory(), options.database());
 			}
 			EmbeddedNode node = EmbeddedNodeRegistry.SHARED.acquire(settings);
-			node.holdBackWritersOf(options.forEmbeddedNode(node.address(), node.tls()).database().value());
+			ConnectionOptions connections = options.forEmbeddedNode(node.address(), node.tls());
+			node.holdBackWritersOf(connections.database().value());
+			node.keepInCluster(connections);
 			return node;
 		}
 

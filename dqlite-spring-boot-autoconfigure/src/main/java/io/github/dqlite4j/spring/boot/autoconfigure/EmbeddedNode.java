@@ -2,7 +2,10 @@ package io.github.dqlite4j.spring.boot.autoconfigure;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.node.directory.MembersFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +20,11 @@ final class EmbeddedNode implements NodeStatus, AutoCloseable {
 	private final Runnable release;
 
 	private final AtomicBoolean closed = new AtomicBoolean();
+
+	/**
+	 * Referenced so that its knowledge lasts until the first connection.
+	 */
+	private @Nullable Cluster cluster;
 
 	EmbeddedNode(StartedNode started, @Nullable BundleTls tls, Runnable release) {
 		this.started = started;
@@ -46,6 +54,16 @@ final class EmbeddedNode implements NodeStatus, AutoCloseable {
 	 */
 	LocalNode local() {
 		return new LocalNode(address(), this.started.node().dataDirectory(), this.started.node().engineVersion());
+	}
+
+	/**
+	 * Keep connections in the cluster of this node: an address to join may belong to
+	 * another cluster by now.
+	 * @param options the options of the connections
+	 */
+	void keepInCluster(ConnectionOptions options) {
+		this.cluster = Cluster.shared(options);
+		this.cluster.expect(new MembersFile(this.started.node().dataDirectory()).read());
 	}
 
 	/**

@@ -2,7 +2,9 @@ package io.github.dqlite4j.client.leader;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.dqlite4j.client.net.Deadline;
@@ -12,6 +14,7 @@ import io.github.dqlite4j.client.net.NodeConnection;
 import io.github.dqlite4j.client.net.NodeConnector;
 import io.github.dqlite4j.client.net.RefusedNodeException;
 import io.github.dqlite4j.client.tls.TlsException;
+import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
@@ -23,10 +26,20 @@ import io.github.dqlite4j.protocol.Response;
  * itself. It is the leader if the connection uses that address, or if that identifier was
  * found at the address before. If neither is known, the node must prove its leadership
  * once: only a leader processes SQL.
+ * <p>
+ * Clusters have no identifier. A leader is that of another one if it lists no known
+ * member, but a founder: all members of the known cluster may have been replaced, but no
+ * founder can have joined it.
  */
 public final class LeaderProbe {
 
 	private static final int NO_DATABASE_OPENED = 12;
+
+	/**
+	 * The identifiers that the first node of every cluster has, with this project and
+	 * with go-dqlite. All others are random.
+	 */
+	private static final Set<Long> FOUNDERS = Set.of(1L, 0x2dc171858c3155beL);
 
 	private final Duration connectTimeout;
 
@@ -37,6 +50,8 @@ public final class LeaderProbe {
 	 * advertised address because of DNS names, NAT or a TLS proxy.
 	 */
 	private final Map<NodeAddress, Long> identities = new ConcurrentHashMap<>();
+
+	private volatile List<NodeInfo> expected = List.of();
 
 	/**
 	 * Create a probe.
@@ -50,6 +65,21 @@ public final class LeaderProbe {
 
 	public void learn(NodeAddress address, long id) {
 		this.identities.put(address, id);
+	}
+
+	/**
+	 * Accept only leaders of one cluster from now on.
+	 * @param members its last known members; empty to accept any cluster
+	 */
+	public void expect(List<NodeInfo> members) {
+		this.expected = List.copyOf(members);
+	}
+
+	/**
+	 * Return the members of the cluster whose leaders are accepted.
+	 */
+	public List<NodeInfo> expected() {
+		return this.expected;
 	}
 
 	/**
@@ -67,6 +97,7 @@ public final class LeaderProbe {
 	 * @param deadline when to give up in any case
 	 * @return a connection to the leader, with its identity
 	 * @throws LeaderUnknownException if the node knows no leader
+	 * @throws OtherClusterException if the leader is not that of the expected cluster
 	 * @throws IOException if the node can't be reached, or if the named leader does not
 	 * confirm its leadership
 	 */
@@ -111,6 +142,9 @@ public final class LeaderProbe {
 		ConnectedNode introduction;
 		try {
 			introduction = connectAndAsk(leader, attempt);
+		}
+		catch (OtherClusterException ex) {
+			throw ex;
 		}
 		catch (RefusedNodeException ex) {
 			throw new RefusedNodeException("names a leader that is not allowed: " + ex.getMessage());
@@ -163,10 +197,28 @@ public final class LeaderProbe {
 		boolean leads = node.toString().equalsIgnoreCase(leader.address())
 				|| ((known != null) ? known == leader.id() : provesLeadership(connection, attempt));
 		if (leads) {
+			requireExpectedCluster(connection, leader, attempt);
 			learn(node, leader.id());
 			connection.identify(leader);
 		}
 		return leads;
+	}
+
+	private void requireExpectedCluster(NodeConnection connection, Response.Leader leader, Deadline attempt)
+			throws IOException {
+		if (this.expected.isEmpty() || isExpected(leader.id(), leader.address())) {
+			return;
+		}
+		List<NodeInfo> members = ask(connection, Request.members(), Response.Members.class, attempt).nodes();
+		if (members.stream().noneMatch((member) -> isExpected(member.id(), member.address()))
+				&& members.stream().anyMatch((member) -> FOUNDERS.contains(member.id()))) {
+			throw new OtherClusterException(leader, members);
+		}
+	}
+
+	private boolean isExpected(long id, String address) {
+		return this.expected.stream()
+			.anyMatch((member) -> member.id() == id && (!FOUNDERS.contains(id) || member.address().equals(address)));
 	}
 
 	/**

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
@@ -22,6 +23,8 @@ import io.github.dqlite4j.client.net.RefusedNodeException;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.protocol.NodeInfo;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Searches for the leader. All known nodes are asked in parallel, and again after a
@@ -30,8 +33,14 @@ import org.jspecify.annotations.Nullable;
  * If a node knows no leader, which is possible for nodes that do not vote, the members
  * that it lists are asked as well. The list may be outdated or wrong, but the leader must
  * confirm its leadership in any case.
+ * <p>
+ * The leader of another cluster than the expected one is passed over, unless more than
+ * half of the configured nodes belong to that cluster: then it has replaced the previous
+ * one.
  */
 public final class LeaderSearch {
+
+	private static final Logger logger = LoggerFactory.getLogger(LeaderSearch.class);
 
 	private static final ExecutorService PROBES = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 5, TimeUnit.SECONDS,
 			new SynchronousQueue<>(), LeaderSearch::newThread);
@@ -65,6 +74,8 @@ public final class LeaderSearch {
 
 	private final LeaderProbe probe;
 
+	private final List<NodeAddress> configured;
+
 	private final Map<NodeAddress, Candidate> candidates = new LinkedHashMap<>();
 
 	private final BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
@@ -75,8 +86,14 @@ public final class LeaderSearch {
 
 	private volatile boolean finished;
 
-	public LeaderSearch(LeaderProbe probe) {
+	/**
+	 * Create a search.
+	 * @param probe asks the nodes
+	 * @param configured the nodes that the user has named
+	 */
+	public LeaderSearch(LeaderProbe probe, List<NodeAddress> configured) {
 		this.probe = probe;
+		this.configured = configured;
 	}
 
 	private static Thread newThread(Runnable task) {
@@ -114,6 +131,9 @@ public final class LeaderSearch {
 				if (answer != null && answer.failure() != null) {
 					recordFailure(answer.node(), answer.failure(), answer.waited());
 					addMembers(answer.node(), answer.failure(), nodes.size() + MAX_LISTED);
+					if (answer.failure() instanceof OtherClusterException other) {
+						acceptIfReplacement(other);
+					}
 					if (this.candidates.values().stream().allMatch((candidate) -> candidate.failedPermanently)) {
 						throw NoLeaderException.permanent(this.reasons);
 					}
@@ -175,6 +195,7 @@ public final class LeaderSearch {
 	private void recordFailure(NodeAddress node, IOException failure, Duration waited) {
 		Candidate candidate = this.candidates.get(node);
 		candidate.asking = false;
+		candidate.otherCluster = (failure instanceof OtherClusterException other) ? other : null;
 		long half = pauseMillis() / 2;
 		candidate.dueAt = System.nanoTime()
 				+ TimeUnit.MILLISECONDS.toNanos(half + ThreadLocalRandom.current().nextLong(half + 1));
@@ -185,6 +206,23 @@ public final class LeaderSearch {
 			candidate.failedPermanently = failure instanceof TlsException || failure instanceof RefusedNodeException;
 			this.reasons.put(node.toString(), describe(failure));
 		}
+	}
+
+	private void acceptIfReplacement(OtherClusterException other) {
+		long belonging = this.configured.stream().filter((node) -> belongsTo(other, node)).count();
+		if (2 * belonging > this.configured.size() && !this.probe.expected().equals(other.members())) {
+			logger.warn(
+					"The nodes {} now belong to another dqlite cluster, which is used from now on. Its members are"
+							+ " {}, those of the previous one were {}",
+					this.configured, other.members(), this.probe.expected());
+			this.probe.expect(other.members());
+		}
+	}
+
+	private boolean belongsTo(OtherClusterException cluster, NodeAddress node) {
+		Candidate candidate = this.candidates.get(node);
+		OtherClusterException answer = (candidate != null) ? candidate.otherCluster : null;
+		return cluster.hasMember(node) || (answer != null && answer.isSameCluster(cluster));
 	}
 
 	private static boolean isTimeout(IOException failure) {
@@ -238,6 +276,11 @@ public final class LeaderSearch {
 		 * Whether a retry would not help.
 		 */
 		private boolean failedPermanently;
+
+		/**
+		 * The last answer, if it has led to another cluster.
+		 */
+		private @Nullable OtherClusterException otherCluster;
 
 	}
 
