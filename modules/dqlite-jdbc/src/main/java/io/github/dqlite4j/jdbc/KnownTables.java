@@ -17,6 +17,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
+import io.github.dqlite4j.jdbc.internal.stored.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.stored.TimeTrigger;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.protocol.Parameters;
@@ -39,6 +40,9 @@ final class KnownTables {
 			SELECT 'main' AS place, * FROM sqlite_schema UNION ALL SELECT 'temp', * FROM sqlite_temp_schema)
 			ON tbl_name = ? COLLATE NOCASE AND (type <> 'trigger' OR instr(sql, '%s')) AND sql IS NOT NULL"""
 		.formatted(TimeTrigger.MARK), 1);
+
+	private static final SqlStatement TABLES_WITH_TEXT = SqlStatement
+		.ofCatalog("SELECT name FROM main.sqlite_schema WHERE type = 'table' AND instr(lower(sql), lower(?))", 1);
 
 	private static final long TRUSTED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -129,6 +133,33 @@ final class KnownTables {
 		}
 		return (schema != null) ? found.get(schema.toLowerCase(Locale.ROOT))
 				: found.getOrDefault("temp", found.get("main"));
+	}
+
+	/**
+	 * Return the labels of an enum. They are taken from a column, because only then the
+	 * version of the schema changes with them.
+	 */
+	List<String> labels(String type, Deadline deadline) throws SQLException {
+		if (find("main", "dqlite_definition", deadline) == null) {
+			return List.of();
+		}
+		RowStream rows = this.executor.query(TABLES_WITH_TEXT, Parameters.of(EnumColumn.type(type)), deadline);
+		List<String> names = new ArrayList<>();
+		this.executor.reading(() -> {
+			while (rows.next()) {
+				names.add(rows.row().getText(0));
+			}
+			return names;
+		});
+		for (String name : names) {
+			Table table = find("main", name, deadline);
+			for (Table.Column column : (table != null) ? table.columns() : List.<Table.Column>of()) {
+				if (type.equalsIgnoreCase(column.enumName()) && !column.labels().isEmpty()) {
+					return column.labels();
+				}
+			}
+		}
+		return List.of();
 	}
 
 	private @Nullable Map<String, Table> adopt(String key) {

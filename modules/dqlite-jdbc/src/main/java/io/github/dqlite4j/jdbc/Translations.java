@@ -15,6 +15,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -62,8 +63,6 @@ final class Translations {
 	private long generation;
 
 	private boolean functions;
-
-	private boolean usesTables;
 
 	/**
 	 * Create the translations of a connection.
@@ -136,21 +135,17 @@ final class Translations {
 	Translated strictly(SqlStatement statement, Deadline deadline) throws SQLException {
 		this.tables.outdated();
 		this.tables.check(deadline);
-		Translator translator = new Translator((schema, name) -> this.tables.find(schema, name, deadline),
-				this.sessions.hasFunctions(), true);
+		Translator translator = new Translator(new Reading(this.tables, deadline), this.sessions.hasFunctions(), true);
 		return new Translated(translator.translate(statement, new Object[0], null), statement, -1);
 	}
 
 	private Translated translate(SqlStatement statement, @Nullable Object[] arguments, List<Translated> earlier,
 			Deadline deadline) throws SQLException {
-		this.usesTables = false;
-		Translation translation = new Translator((schema, name) -> {
-			this.usesTables = true;
-			return this.tables.find(schema, name, deadline);
-		}, this.functions, this.sessions.cluster().options().strict()).translate(statement, arguments,
-				earlier.isEmpty() ? null : earlier.get(0).translation);
+		Reading catalog = new Reading(this.tables, deadline);
+		Translation translation = new Translator(catalog, this.functions, this.sessions.cluster().options().strict())
+			.translate(statement, arguments, earlier.isEmpty() ? null : earlier.get(0).translation);
 		Translated translated = new Translated(translation, statement,
-				(this.usesTables && this.functions) ? (int) this.tables.version() : -1);
+				(catalog.used && this.functions) ? (int) this.tables.version() : -1);
 		if (statement.sql().length() <= MAX_CACHED_LENGTH && statement.kind() != StatementKind.DEFINITION
 				&& arguments.length == statement.parameterCount()) {
 			if (this.cache.size() >= MAX_CACHED) {
@@ -214,6 +209,36 @@ final class Translations {
 			Thread.currentThread().interrupt();
 			throw SqlExceptions.timedOut("The thread was interrupted while it waited for a change of the schema", ex);
 		}
+	}
+
+	/**
+	 * The schema as one translation reads it.
+	 */
+	private static final class Reading implements Translator.Catalog {
+
+		private final KnownTables tables;
+
+		private final Deadline deadline;
+
+		private boolean used;
+
+		Reading(KnownTables tables, Deadline deadline) {
+			this.tables = tables;
+			this.deadline = deadline;
+		}
+
+		@Override
+		public @Nullable Table table(@Nullable String schema, String name) throws SQLException {
+			this.used = true;
+			return this.tables.find(schema, name, this.deadline);
+		}
+
+		@Override
+		public List<String> labels(String type) throws SQLException {
+			this.used = true;
+			return this.tables.labels(type, this.deadline);
+		}
+
 	}
 
 	/**

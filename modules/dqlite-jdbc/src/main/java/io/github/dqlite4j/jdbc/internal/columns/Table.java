@@ -148,7 +148,7 @@ public final class Table {
 				(value != null) ? Objects.requireNonNullElse(StoredDefault.original(value.of(sql)), value.of(sql))
 						: null,
 				column.generated() != null, key && !rowid && !column.notNull(), use, leads,
-				EnumColumn.labels(sql, column), EnumColumn.name(column.declaredType()) != null);
+				EnumColumn.labels(sql, column), EnumColumn.name(column.declaredType()));
 	}
 
 	/**
@@ -246,10 +246,10 @@ public final class Table {
 	 * @param use its place in indexes
 	 * @param leads whether an index begins with it
 	 * @param labels those of its enum in their order; none for other types
-	 * @param namedEnum whether CREATE TYPE has defined its type
+	 * @param enumName the name of its type, if CREATE TYPE has defined it
 	 */
 	public record Column(String table, String name, SqlType type, @Nullable String defaultValue, boolean generated,
-			boolean nullableKey, Use use, boolean leads, List<String> labels, boolean namedEnum) {
+			boolean nullableKey, Use use, boolean leads, List<String> labels, @Nullable String enumName) {
 
 		/**
 		 * Return the name with that of the table, for messages.

@@ -148,7 +148,7 @@ final class Calls {
 	private Value extreme() throws SQLException {
 		EnumOrder labels = EnumOrder.forComparing(this.arguments);
 		if (labels != null) {
-			return first().picked(labels.label(write(List.of(labels.position(first().sql())))));
+			return labels.label(write(labels.positions(this.arguments)), first());
 		}
 		Value value = first();
 		Value ordered = (value.isIndexedColumn() && !value.is(Form.DIGITS)) ? value
@@ -160,6 +160,10 @@ final class Calls {
 	 * Translate a function that returns one of its arguments.
 	 */
 	private Value choice(int from, boolean compares) throws SQLException {
+		EnumOrder labels = compares ? EnumOrder.forChoice(this.arguments) : null;
+		if (labels != null) {
+			return labels.label(write(labels.positions(this.arguments)), first());
+		}
 		List<Value> results = Coercions.unify(this.context, this.arguments.subList(from, this.arguments.size()));
 		List<String> sql = new ArrayList<>(this.arguments.subList(0, from).stream().map(Value::sql).toList());
 		for (Value result : results) {

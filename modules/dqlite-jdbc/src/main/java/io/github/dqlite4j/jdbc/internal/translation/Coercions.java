@@ -17,6 +17,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -188,7 +189,7 @@ final class Coercions {
 		SqlType type = SqlType.declared(declared);
 		Value value = TimeCalls.precise(context, textOf(context, given));
 		if (isOfOtherDatabase(declared, type)) {
-			return unchanged(value, declared);
+			return unchanged(context, value, declared);
 		}
 		if (type.kind() == Kind.TEXT && type.size() < 0 && !declared.matches("(?i)char(acter)?")
 				&& (value.text() != null || value.is(Kind.TEXT) && value.column() != null)
@@ -224,7 +225,7 @@ final class Coercions {
 	 * Translate a cast to such a type. Its values are checked by the column that gets
 	 * them.
 	 */
-	static Value unchanged(Value value, String declared) throws SQLException {
+	static Value unchanged(Context context, Value value, String declared) throws SQLException {
 		if (declared.endsWith("]")) {
 			throw Unsupported.array();
 		}
@@ -232,7 +233,9 @@ final class Coercions {
 			throw Unsupported.of("The type " + declared,
 					"Keep such values as TEXT or JSON, and calculate in the application");
 		}
-		return (value.known() != null || value.column() != null) ? value : value.at("(" + value.sql() + ")");
+		Value same = (value.known() != null || value.column() != null) ? value : value.at("(" + value.sql() + ")");
+		List<String> labels = context.labels(new SqlTokens(declared).takeQualifiedName());
+		return labels.isEmpty() ? same : same.sortedBy(new EnumOrder(labels));
 	}
 
 	private static Value textOf(Context context, Value value) throws SQLException {

@@ -58,7 +58,7 @@ final class Comparisons {
 	static List<String> forms(Context context, List<Value> operands, boolean orders) throws SQLException {
 		EnumOrder labels = orders ? EnumOrder.forComparing(operands) : null;
 		if (labels != null) {
-			return operands.stream().map((value) -> labels.position(value.sql())).toList();
+			return labels.positions(operands);
 		}
 		List<String> lengths = Intervals.forms(operands);
 		if (lengths != null) {

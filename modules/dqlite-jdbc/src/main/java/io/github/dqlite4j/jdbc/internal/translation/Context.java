@@ -162,6 +162,10 @@ final class Context {
 		return table;
 	}
 
+	List<String> labels(String type) throws SQLException {
+		return this.translator.catalog().labels(type);
+	}
+
 	boolean isIndexed(Expression expression) {
 		return !this.indexedExpressions.isEmpty() && !(expression instanceof Expression.Name)
 				&& expression.place().end() - expression.place().start() < LONGEST_INDEXED

@@ -58,13 +58,20 @@ record EnumOrder(List<String> labels) {
 			.collect(Collectors.joining("", "CASE " + label, " END"));
 	}
 
+	List<String> positions(List<Value> values) {
+		return values.stream().map((value) -> position(value.sql())).toList();
+	}
+
 	/**
-	 * Return the SQL for the label at a position.
+	 * Return the label at a position.
+	 * @param position the SQL for the position
+	 * @param sample a value of the enum
 	 */
-	String label(String position) {
-		return IntStream.range(0, this.labels.size())
+	Value label(String position, Value sample) {
+		String sql = IntStream.range(0, this.labels.size())
 			.mapToObj((i) -> " WHEN " + i + " THEN " + Quoting.literal(this.labels.get(i)))
 			.collect(Collectors.joining("", "CASE " + position, " END"));
+		return sample.like(sql).sortedBy(this);
 	}
 
 }

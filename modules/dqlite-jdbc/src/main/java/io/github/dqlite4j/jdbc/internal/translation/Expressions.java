@@ -149,8 +149,9 @@ final class Expressions {
 		}
 		SqlType type = SqlType.declared(declared);
 		Value value = of(cast.operand());
-		return Coercions.isOfOtherDatabase(declared, type) ? Coercions.unchanged(value, declared) : Coercions
-			.cast(this.context, value, type, (operand) -> new Splice(cast.place()).put(cast.operand(), operand).text());
+		return Coercions.isOfOtherDatabase(declared, type) ? Coercions.unchanged(this.context, value, declared)
+				: Coercions.cast(this.context, value, type,
+						(operand) -> new Splice(cast.place()).put(cast.operand(), operand).text());
 	}
 
 	private Value name(Expression.Name name) throws SQLException {

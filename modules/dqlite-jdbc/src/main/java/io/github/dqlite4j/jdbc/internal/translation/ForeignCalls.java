@@ -262,23 +262,29 @@ final class ForeignCalls {
 	 */
 	private Value extreme(String function) throws SQLException {
 		List<Value> values = Coercions.unify(this.context, this.arguments);
-		List<String> forms = new ArrayList<>();
 		Value first = Comparisons.distinct(this.context, values.get(0));
-		EnumOrder labels = first.labels();
-		for (Value value : values) {
-			forms
-				.add((labels != null) ? labels.position(value.sql()) : Comparisons.distinct(this.context, value).sql());
-		}
-		if (forms.size() == 1) {
+		if (values.size() == 1) {
 			return first.picked("(" + first.sql() + ")");
 		}
-		List<String> operands = new ArrayList<>();
-		for (int i = 0; i < forms.size(); i++) {
-			operands.add("coalesce(" + String.join(", ", forms) + ")");
-			Collections.rotate(forms, -1);
+		EnumOrder labels = first.labels();
+		if (labels != null) {
+			return labels.label(ignoringNull(function, labels.positions(values)), first);
 		}
-		String extreme = function + "(" + String.join(", ", operands) + ")";
-		return first.picked((labels != null) ? labels.label(extreme) : extreme);
+		List<String> forms = new ArrayList<>();
+		for (Value value : values) {
+			forms.add(Comparisons.distinct(this.context, value).sql());
+		}
+		return first.like(ignoringNull(function, forms));
+	}
+
+	private static String ignoringNull(String function, List<String> values) {
+		List<String> rotated = new ArrayList<>(values);
+		List<String> operands = new ArrayList<>();
+		for (int i = 0; i < values.size(); i++) {
+			operands.add("coalesce(" + String.join(", ", rotated) + ")");
+			Collections.rotate(rotated, -1);
+		}
+		return function + "(" + String.join(", ", operands) + ")";
 	}
 
 	private Value count(String test) {

@@ -135,6 +135,16 @@ public record Translator(Catalog catalog, boolean functions, boolean strict) {
 		 */
 		@Nullable Table table(@Nullable String schema, String name) throws SQLException;
 
+		/**
+		 * Return the labels of an enum.
+		 * @param type its name, in any case
+		 * @return the labels in their order; none if no column has this type
+		 * @throws SQLException if the schema can't be read
+		 */
+		default List<String> labels(String type) throws SQLException {
+			return List.of();
+		}
+
 	}
 
 	private record Keys(Catalog catalog) implements TableKeys {

@@ -35,7 +35,7 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 	static Value of(Table.Column column) {
 		boolean digits = column.type().kind() == Kind.DECIMAL && column.type().keepsText();
 		return new Value("", column.type(), digits ? Form.DIGITS : Form.STORED, false, column, null, null, null, null,
-				(column.namedEnum() && !column.labels().isEmpty()) ? new EnumOrder(column.labels()) : null);
+				(column.enumName() != null && !column.labels().isEmpty()) ? new EnumOrder(column.labels()) : null);
 	}
 
 	static Value of(String sql, Interval interval) {
