@@ -50,6 +50,11 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 
 	private Duration queryTimeout = Duration.ZERO;
 
+	/**
+	 * The end of the query timeout of a batch or text, while its parts run.
+	 */
+	private @Nullable Deadline wholeDeadline;
+
 	private long maxRows;
 
 	private int fetchSize;
@@ -208,11 +213,21 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	 * Run a batch, which can be cancelled as a whole.
 	 */
 	final long[] runBatch(int size, Deadline deadline, DqliteConnection.Action<long[]> action) throws SQLException {
+		return runAsOne(deadline, () -> this.connection.runBatch(size, deadline, action));
+	}
+
+	/**
+	 * Run several statements as one execution, with one query timeout.
+	 */
+	private <T> T runAsOne(Deadline deadline, DqliteConnection.Action<T> action) throws SQLException {
 		boolean outermost = enter();
+		Deadline outer = this.wholeDeadline;
+		this.wholeDeadline = deadline;
 		try {
-			return this.connection.runBatch(size, deadline, action);
+			return action.run();
 		}
 		finally {
+			this.wholeDeadline = outer;
 			leave(outermost);
 		}
 	}
@@ -355,16 +370,11 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 			return;
 		}
 		requireOpen();
-		boolean outermost = enter();
-		try {
-			this.connection.atomically(deadline(), () -> {
-				run(statements, NO_ARGUMENTS, keys);
-				return true;
-			});
-		}
-		finally {
-			leave(outermost);
-		}
+		Deadline deadline = deadline();
+		runAsOne(deadline, () -> this.connection.atomically(deadline, () -> {
+			run(statements, NO_ARGUMENTS, keys);
+			return true;
+		}));
 	}
 
 	private StatementResult current() {
@@ -630,7 +640,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	 * Return the deadline of an execution that starts now.
 	 */
 	final Deadline deadline() {
-		return Deadline.after(this.queryTimeout);
+		return (this.wholeDeadline != null) ? this.wholeDeadline : Deadline.after(this.queryTimeout);
 	}
 
 	/**

@@ -90,6 +90,18 @@ class StatementEndTests extends AbstractStatementEndTests {
 		assertCancelled(start(() -> batch ? statement.executeBatch() : statement.execute()));
 	}
 
+	@Tag("slow")
+	@Test
+	void timeoutAppliesToAWholeBatch() throws Exception {
+		Statement statement = this.connection.createStatement();
+		statement.setQueryTimeout(1);
+		for (int i = 0; i < 300; i++) {
+			statement.addBatch("INSERT INTO t " + NUMBERS + "SELECT count(*) FROM (SELECT i FROM n LIMIT 300000)");
+		}
+		assertCancelled(start(statement::executeBatch));
+		assertEndedWithoutRows();
+	}
+
 	@Test
 	void endedTransactionDoesNotBlockTheWritersOfItsProcess() throws Exception {
 		Connection forgotten = connect("");
