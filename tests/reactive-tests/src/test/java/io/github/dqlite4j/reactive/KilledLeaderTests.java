@@ -28,6 +28,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 import reactor.util.retry.Retry;
 
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.DataAccessException;
@@ -65,6 +66,7 @@ class KilledLeaderTests {
 	void nothingIsLostOrDoubled() throws Exception {
 		String hosts = startCluster();
 		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(ShopApplication.class)
+			.web(WebApplicationType.NONE)
 			.run("--spring.r2dbc.url=r2dbc:dqlite://" + hosts + "/shop?leaderTimeout=4m")) {
 			DatabaseClient client = context.getBean(DatabaseClient.class);
 			TransactionalOperator transactions = context.getBean(TransactionalOperator.class);

@@ -170,6 +170,17 @@ public final class DqliteVersionsAutoConfiguration {
 	}
 
 	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+	static class ReactiveWebConfiguration {
+
+		@Bean
+		ReactiveBranchRefusal dqliteBranchRefusal(DqliteProperties properties) {
+			return new ReactiveBranchRefusal(properties.getVersions());
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass({ Endpoint.class, ConditionalOnAvailableEndpoint.class })
 	static class EndpointConfiguration {
 
