@@ -137,6 +137,18 @@ class MemberLifeTests {
 		DqliteNode.builder(this.directory.resolve("other")).start().close();
 	}
 
+	@Test
+	void startsWithoutALeaderBesideAFormerMemberThatRunsAlone() throws Exception {
+		DqliteNode founder = start("a");
+		DqliteNode second = start("b");
+		second.close();
+		founder.close();
+		DqliteNode former = keep(DqliteNode.builder(this.directory.resolve("former")).start());
+		DqliteNode again = keep(builder("b").join(List.of(founder.address(), former.address())).start());
+		assertThat(again.members()).extracting(NodeInfo::address)
+			.containsExactlyInAnyOrder(founder.address(), second.address());
+	}
+
 	private DqliteNode start(String name) throws IOException {
 		return keep(builder(name).address(FreePort.address())
 			.join(this.nodes.stream().map(DqliteNode::address).toList())

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 /**
  * An address that a client knows belongs to a node of another cluster.
@@ -79,13 +79,20 @@ class OtherClusterTests {
 		startOtherCluster();
 		this.own.close();
 		for (String database : List.of(this.url, this.url.replace("/app", "/unused"))) {
-			assertThatExceptionOfType(SQLException.class)
-				.isThrownBy(() -> Sql.execute(database + "?leaderTimeout=2s", "CREATE TABLE lost (a)"))
-				.withMessageContaining(this.second + ": belongs to another cluster")
-				.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("08001"));
+			// on a busy machine, the other node may not answer within one attempt
+			Awaiting.until("the other cluster is named",
+					() -> refusal(database).contains(this.second + ": belongs to another cluster"));
 		}
 		start("own", this.own.address());
 		assertThat(Sql.rows(this.url, "SELECT a FROM t")).containsExactly("own");
+	}
+
+	private static String refusal(String url) {
+		SQLException failure = catchThrowableOfType(SQLException.class,
+				() -> Sql.execute(url + "?leaderTimeout=500ms", "CREATE TABLE lost (a)"));
+		assertThat((Throwable) failure).isNotNull();
+		assertThat(failure.getSQLState()).isEqualTo("08001");
+		return failure.getMessage();
 	}
 
 	@Test
@@ -112,7 +119,7 @@ class OtherClusterTests {
 			.nodes(List.of(NodeAddress.parse(this.second.replace("127.0.0.1", "localhost"))))
 			.database("app")
 			.build());
-		behindOneName.expect(this.own.members());
+		behindOneName.expect(new ClusterAdministration(this.cluster, Awaiting.DEADLINE).members());
 		behindOneName.openSession(Deadline.NEVER).close();
 		assertThat(behindOneName.knownNodes()).contains(NodeAddress.parse(this.second));
 	}

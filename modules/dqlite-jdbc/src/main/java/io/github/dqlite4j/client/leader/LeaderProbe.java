@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.github.dqlite4j.client.internal.KnownMembers;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
@@ -26,20 +26,10 @@ import io.github.dqlite4j.protocol.Response;
  * itself. It is the leader if the connection uses that address, or if that identifier was
  * found at the address before. If neither is known, the node must prove its leadership
  * once: only a leader processes SQL.
- * <p>
- * Clusters have no identifier. A leader is that of another one if it lists no known
- * member, but a founder: all members of the known cluster may have been replaced, but no
- * founder can have joined it.
  */
 public final class LeaderProbe {
 
 	private static final int NO_DATABASE_OPENED = 12;
-
-	/**
-	 * The identifiers that the first node of every cluster has, with this project and
-	 * with go-dqlite. All others are random.
-	 */
-	private static final Set<Long> FOUNDERS = Set.of(1L, 0x2dc171858c3155beL);
 
 	private final Duration connectTimeout;
 
@@ -206,19 +196,14 @@ public final class LeaderProbe {
 
 	private void requireExpectedCluster(NodeConnection connection, Response.Leader leader, Deadline attempt)
 			throws IOException {
-		if (this.expected.isEmpty() || isExpected(leader.id(), leader.address())) {
+		KnownMembers known = new KnownMembers(this.expected);
+		if (known.members().isEmpty() || known.contains(leader.id(), leader.address())) {
 			return;
 		}
 		List<NodeInfo> members = ask(connection, Request.members(), Response.Members.class, attempt).nodes();
-		if (members.stream().noneMatch((member) -> isExpected(member.id(), member.address()))
-				&& members.stream().anyMatch((member) -> FOUNDERS.contains(member.id()))) {
+		if (known.isOtherCluster(members)) {
 			throw new OtherClusterException(leader, members);
 		}
-	}
-
-	private boolean isExpected(long id, String address) {
-		return this.expected.stream()
-			.anyMatch((member) -> member.id() == id && (!FOUNDERS.contains(id) || member.address().equals(address)));
 	}
 
 	/**

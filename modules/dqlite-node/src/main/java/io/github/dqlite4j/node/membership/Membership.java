@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.client.internal.KnownMembers;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.directory.MembersFile;
 import io.github.dqlite4j.node.directory.NodeIdentity;
@@ -129,7 +130,18 @@ public final class Membership {
 	 * @return the members, or empty if no leader is known at the moment
 	 */
 	public Optional<List<NodeInfo>> ask(List<NodeInfo> further) {
-		return leaders(further).map(this::askLeader).filter((list) -> list != null && !list.isEmpty()).findFirst();
+		return leaders(further).map(this::askLeader)
+			.filter((list) -> list != null && !list.isEmpty() && !isOtherCluster(list))
+			.findFirst();
+	}
+
+	/**
+	 * A former member may have founded a cluster at its address. A node that is alone
+	 * does not pass over one: it was told to join it, and must report that it can't.
+	 */
+	private boolean isOtherCluster(List<NodeInfo> listed) {
+		List<NodeInfo> known = this.members;
+		return known.size() > 1 && new KnownMembers(known).isOtherCluster(listed);
 	}
 
 	/**
