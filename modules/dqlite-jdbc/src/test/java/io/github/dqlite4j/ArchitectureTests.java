@@ -46,7 +46,7 @@ class ArchitectureTests {
 	 */
 	private static final Map<String, String> ARROWS = Map.ofEntries(Map.entry("protocol", ""),
 			Map.entry("client.tls", ""), Map.entry("client.net", "protocol client.tls"),
-			Map.entry("client.leader", "protocol client.tls client.net"),
+			Map.entry("client.leader", "protocol client.tls client.net client.internal"),
 			Map.entry("client", "protocol client.tls client.net client.leader client.internal"),
 			Map.entry("client.internal", "protocol"),
 			Map.entry("client.backup", "protocol client.net client client.backup.internal"),
