@@ -2,12 +2,10 @@ package io.github.dqlite4j.spring.boot.autoconfigure.versions;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 
 import io.github.dqlite4j.client.DataVersion;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteVersionsProperties;
-import io.github.dqlite4j.versions.Versions;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -15,7 +13,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.json.JsonWriter;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.http.HttpHeaders;
@@ -35,14 +32,11 @@ final class BranchFilter extends OncePerRequestFilter {
 
 	private final ObjectProvider<VersionsTemplate> versions;
 
-	private final @Nullable String header;
-
-	private final @Nullable String parameter;
+	private final BranchSelector selector;
 
 	BranchFilter(ObjectProvider<VersionsTemplate> versions, DqliteVersionsProperties properties) {
 		this.versions = versions;
-		this.header = properties.getBranchHeader();
-		this.parameter = properties.getBranchParameter();
+		this.selector = new BranchSelector(properties);
 	}
 
 	/**
@@ -57,11 +51,12 @@ final class BranchFilter extends OncePerRequestFilter {
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
-		if (this.header != null && !isAsyncDispatch(request)) {
+		String header = this.selector.header();
+		if (header != null && !isAsyncDispatch(request)) {
 			// also without the header: a cache must not use this response for a branch
-			response.addHeader(HttpHeaders.VARY, this.header);
+			response.addHeader(HttpHeaders.VARY, header);
 		}
-		List<String> names = names(request);
+		List<String> names = this.selector.names(request::getHeader, request::getParameter);
 		String branch = names.isEmpty() ? null : find(names, request);
 		if (names.isEmpty()) {
 			chain.doFilter(request, response);
@@ -70,10 +65,7 @@ final class BranchFilter extends OncePerRequestFilter {
 			String detail = "There is no branch '" + names.get(names.size() - 1) + "'";
 			response.setStatus(HttpStatus.NOT_FOUND.value());
 			response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
-			response.getOutputStream()
-				.write(JsonWriter.standard()
-					.write(Map.of("status", 404, "title", "Not Found", "detail", detail))
-					.toByteArray());
+			response.getOutputStream().write(BranchSelector.problem(HttpStatus.NOT_FOUND, detail));
 		}
 		else {
 			DataVersion version = new DataVersion(branch, null);
@@ -86,22 +78,6 @@ final class BranchFilter extends OncePerRequestFilter {
 				VersionedDataSource.use(former);
 			}
 		}
-	}
-
-	/**
-	 * Return the names that a request can mean, or none for the main branch.
-	 */
-	private List<String> names(HttpServletRequest request) {
-		String value = (this.header != null) ? request.getHeader(this.header) : null;
-		if (value != null) {
-			return selectsAnother(value) ? HeaderText.readings(value) : List.of();
-		}
-		String name = (this.parameter != null) ? request.getParameter(this.parameter) : null;
-		return (name != null && selectsAnother(name)) ? List.of(name) : List.of();
-	}
-
-	private static boolean selectsAnother(String branch) {
-		return !branch.isEmpty() && !branch.equals(Versions.MAIN);
 	}
 
 	private @Nullable String find(List<String> names, HttpServletRequest request) {

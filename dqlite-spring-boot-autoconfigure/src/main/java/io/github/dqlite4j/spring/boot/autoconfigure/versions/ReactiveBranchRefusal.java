@@ -1,13 +1,10 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.versions;
 
-import java.util.Map;
+import java.util.List;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteVersionsProperties;
-import io.github.dqlite4j.versions.Versions;
-import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
-import org.springframework.boot.json.JsonWriter;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -23,38 +20,32 @@ import org.springframework.web.server.WebFilterChain;
  */
 final class ReactiveBranchRefusal implements WebFilter {
 
-	private final @Nullable String header;
-
-	private final @Nullable String parameter;
+	private final BranchSelector selector;
 
 	ReactiveBranchRefusal(DqliteVersionsProperties properties) {
-		this.header = properties.getBranchHeader();
-		this.parameter = properties.getBranchParameter();
+		this.selector = new BranchSelector(properties);
 	}
 
 	@Override
 	public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
 		ServerHttpResponse response = exchange.getResponse();
-		if (this.header != null) {
-			response.getHeaders().add(HttpHeaders.VARY, this.header);
+		String header = this.selector.header();
+		if (header != null) {
+			response.getHeaders().add(HttpHeaders.VARY, header);
 		}
-		String branch = selected(exchange.getRequest());
-		if (branch == null || branch.isEmpty() || branch.equals(Versions.MAIN)) {
+		ServerHttpRequest request = exchange.getRequest();
+		List<String> names = this.selector.names(request.getHeaders()::getFirst,
+				(name) -> request.getQueryParams().getFirst(name));
+		if (names.isEmpty()) {
 			return chain.filter(exchange);
 		}
+		String branch = names.get(0);
 		String detail = "The request selects the branch '" + branch + "', which works with Spring MVC but not with"
 				+ " WebFlux. Nothing was executed. Select the branch in the handler, with VersionsTemplate.on";
 		response.setStatusCode(HttpStatus.NOT_IMPLEMENTED);
 		response.getHeaders().setContentType(MediaType.APPLICATION_PROBLEM_JSON);
-		byte[] body = JsonWriter.standard()
-			.write(Map.of("status", 501, "title", "Not Implemented", "detail", detail))
-			.toByteArray();
+		byte[] body = BranchSelector.problem(HttpStatus.NOT_IMPLEMENTED, detail);
 		return response.writeWith(Mono.just(response.bufferFactory().wrap(body)));
-	}
-
-	private @Nullable String selected(ServerHttpRequest request) {
-		String value = (this.header != null) ? request.getHeaders().getFirst(this.header) : null;
-		return (value != null || this.parameter == null) ? value : request.getQueryParams().getFirst(this.parameter);
 	}
 
 }
