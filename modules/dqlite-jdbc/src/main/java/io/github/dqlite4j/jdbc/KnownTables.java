@@ -61,6 +61,8 @@ final class KnownTables {
 	 */
 	private final Map<String, Map<String, Table>> tables = new HashMap<>();
 
+	private final Map<String, List<String>> labels = new HashMap<>();
+
 	private long version = NONE;
 
 	private long generation;
@@ -89,6 +91,7 @@ final class KnownTables {
 
 	private void forget() {
 		this.tables.clear();
+		this.labels.clear();
 		this.version = NONE;
 		this.generation++;
 	}
@@ -98,7 +101,7 @@ final class KnownTables {
 	 */
 	void check(Deadline deadline) throws SQLException {
 		long changes = this.sessions.schemaChanges();
-		if (changes != this.ownChanges || this.tables.size() > MAX_TABLES) {
+		if (changes != this.ownChanges || this.tables.size() > MAX_TABLES || this.labels.size() > MAX_TABLES) {
 			this.ownChanges = changes;
 			forget();
 		}
@@ -140,6 +143,19 @@ final class KnownTables {
 	 * version of the schema changes with them.
 	 */
 	List<String> labels(String type, Deadline deadline) throws SQLException {
+		List<String> found = this.labels.get(type);
+		if (found == null) {
+			long before = this.generation;
+			found = readLabels(type, deadline);
+			// otherwise the tables were read from two versions of the schema
+			if (this.generation == before) {
+				this.labels.put(type, found);
+			}
+		}
+		return found;
+	}
+
+	private List<String> readLabels(String type, Deadline deadline) throws SQLException {
 		if (find("main", "dqlite_definition", deadline) == null) {
 			return List.of();
 		}
