@@ -29,15 +29,18 @@ static void append_name(sqlite3_str *json, char before, const char *name)
 	sqlite3_str_appendchar(json, 1, '"');
 }
 
+/* A column that a recursive query takes from itself has a name and a table, but no database. */
 static void append_origin(sqlite3_str *json, sqlite3_stmt *stmt, int i)
 {
+	const char *database = sqlite3_column_database_name(stmt, i);
+	const char *table = sqlite3_column_table_name(stmt, i);
 	const char *column = sqlite3_column_origin_name(stmt, i);
-	if (column == NULL) {
+	if (database == NULL || table == NULL || column == NULL) {
 		sqlite3_str_appendall(json, "null");
 		return;
 	}
-	append_name(json, '[', sqlite3_column_database_name(stmt, i));
-	append_name(json, ',', sqlite3_column_table_name(stmt, i));
+	append_name(json, '[', database);
+	append_name(json, ',', table);
 	append_name(json, ',', column);
 	sqlite3_str_appendchar(json, 1, ']');
 }

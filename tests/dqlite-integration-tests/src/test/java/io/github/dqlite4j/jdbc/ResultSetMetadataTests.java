@@ -66,6 +66,27 @@ class ResultSetMetadataTests extends AbstractMetadataTests {
 				"book.size INT=4(10,0) null read-only");
 	}
 
+	/**
+	 * SQLite names a column that the recursive part hands on, but no database for it.
+	 */
+	@Test
+	void treeQueryAnswers() throws SQLException {
+		execute("create table unit (id bigint primary key, parent_id bigint)",
+				"insert into unit values (1, null), (2, 1), (3, 2), (4, null)");
+		List<List<Object>> tree = new ArrayList<>();
+		try (Statement statement = this.connection.createStatement(); ResultSet rows = statement.executeQuery("""
+				with recursive t as (select id, id as root from unit where parent_id is null
+					union all select u.id, t.root from unit u join t on u.parent_id = t.id)
+				select id, root from t order by id""")) {
+			while (rows.next()) {
+				tree.add(List.of(rows.getObject("id"), rows.getObject("root")));
+			}
+			assertThat(rows.getMetaData().getTableName(1)).isEqualTo("unit");
+			assertThat(rows.getMetaData().getTableName(2)).isEmpty();
+		}
+		assertThat(tree).containsExactly(List.of(1L, 1L), List.of(2L, 1L), List.of(3L, 1L), List.of(4L, 4L));
+	}
+
 	@Test
 	void columnsAreIndependentOfRowsAndResultType() throws SQLException {
 		String sql = "select id, name, born, rich, fee, photo from author";
