@@ -1,8 +1,6 @@
 #include "client.h"
 
-#include <arpa/inet.h>
 #include <inttypes.h>
-#include <netinet/tcp.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -36,45 +34,13 @@ uint64_t client_now(const struct gateway *g)
 	return uv_now(&node_of(g)->loop);
 }
 
-static void note_address(struct client *client, const uv_tcp_t *tcp)
-{
-	struct sockaddr_storage peer;
-	int length = sizeof peer;
-	char host[INET6_ADDRSTRLEN];
-	if (uv_tcp_getpeername(tcp, (struct sockaddr *)&peer, &length) == 0 &&
-	    uv_ip_name((struct sockaddr *)&peer, host, sizeof host) == 0) {
-		const bool is_v6 = peer.ss_family == AF_INET6;
-		const in_port_t port = is_v6 ? ((struct sockaddr_in6 *)&peer)->sin6_port : ((struct sockaddr_in *)&peer)->sin_port;
-		snprintf(client->address, sizeof client->address, is_v6 ? "[%s]:%u" : "%s:%u", host, ntohs(port));
-	}
-}
-
-/* After a third of the time in silence, the system sends four probes. It counts in seconds. */
-static void keep_alive(const uv_tcp_t *tcp, uint64_t milliseconds)
-{
-	enum { PROBES = 4 };
-	const int seconds = (int)(milliseconds / 1000);
-	const int interval = seconds >= 6 ? seconds / 6 : 1;
-	const int idle = seconds > PROBES * interval ? seconds - PROBES * interval : 1;
-	int fd;
-	if (milliseconds > 0 && uv_fileno((const uv_handle_t *)tcp, &fd) == 0) {
-		setsockopt(fd, IPPROTO_TCP, TCP_KEEPIDLE, &idle, sizeof idle);
-		setsockopt(fd, IPPROTO_TCP, TCP_KEEPINTVL, &interval, sizeof interval);
-		setsockopt(fd, IPPROTO_TCP, TCP_KEEPCNT, &(int){ PROBES }, sizeof(int));
-		setsockopt(fd, SOL_SOCKET, SO_KEEPALIVE, &(int){ 1 }, sizeof(int));
-	}
-}
-
 void client_connected(struct conn *c)
 {
 	struct gateway *g = &c->gateway;
 	g->client.id = ++node_of(g)->watch.connections;
 	g->client.lock_wait = UINT64_MAX;
 	g->client.connected_at = client_now(g);
-	if (c->transport.stream->type == UV_TCP) {
-		note_address(&g->client, (uv_tcp_t *)c->transport.stream);
-		keep_alive((uv_tcp_t *)c->transport.stream, g->config->limits.keepalive);
-	}
+	client_machine_connected(c);
 }
 
 void client_opened(struct gateway *g)
@@ -174,6 +140,17 @@ bool client_is_sending(const struct gateway *g)
 bool client_is_waiting(const struct gateway *g)
 {
 	return g->leader != NULL && g->leader->exec != NULL && g->leader->exec->timer.handle != NULL;
+}
+
+bool client_claims_write_lock(const struct gateway *g)
+{
+	return g->leader->db->active_leader == g->leader || g->client.waiting_since_ns != 0;
+}
+
+bool client_blocks_writers(const struct gateway *g, uint64_t since)
+{
+	const struct db *db = g->leader->db;
+	return !queue_empty(&db->pending_queue) || db->lock.last_wanted_ns / 1000000 > since;
 }
 
 void client_end(struct gateway *g, int code, const char *format, ...)

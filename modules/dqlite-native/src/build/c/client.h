@@ -7,6 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "client_machine.h"
 #include "schema_mark.h"
 #include "statement_run.h"
 
@@ -18,13 +19,14 @@ struct handle;
 struct leader;
 struct vfsMainFile;
 
-enum { CLIENT_NAME_SIZE = 128, CLIENT_STATEMENT_SIZE = 256, CLIENT_TEXT_SIZE = 768 };
+enum { CLIENT_ADDRESS_SIZE = 64, CLIENT_NAME_SIZE = 128, CLIENT_STATEMENT_SIZE = 256, CLIENT_TEXT_SIZE = 768 };
 
 /* Times are those of the loop, in milliseconds. */
 struct client {
 	uint64_t id;
 	char name[CLIENT_NAME_SIZE];
-	char address[64];
+	char address[CLIENT_ADDRESS_SIZE];
+	struct client_machine machine;
 	bool is_introduced;
 	bool may_idle;
 	uint64_t lock_wait; /* the longest that it wants to wait for the write lock */
@@ -78,6 +80,12 @@ void client_statement(const struct gateway *g, char text[CLIENT_STATEMENT_SIZE])
 
 /* Whether it waits for the write lock, or for the end of a pause of reads. */
 bool client_is_waiting(const struct gateway *g);
+
+/* Whether it holds or awaits the write lock of its database. */
+bool client_claims_write_lock(const struct gateway *g);
+
+/* For a client that claims the write lock: whether a writer waits for the lock, or has wanted it since that time. */
+bool client_blocks_writers(const struct gateway *g, uint64_t since);
 
 /* Whether it waits until the client reads. */
 bool client_is_sending(const struct gateway *g);

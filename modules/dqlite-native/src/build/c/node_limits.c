@@ -18,6 +18,7 @@ int dqlite_node_set_limit(dqlite_node *node, const char *name, uint64_t value)
 		{ "idle-transaction-timeout", &limits->idle_transaction_timeout },
 		{ "reader-backlog", &limits->reader_backlog },
 		{ "keepalive", &limits->keepalive },
+		{ "lost-writer-timeout", &limits->lost_writer_timeout },
 		{ "shared-commit", &limits->shared_commit },
 		{ "processors", &limits->processors },
 	};

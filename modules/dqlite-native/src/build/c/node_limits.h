@@ -16,6 +16,7 @@ struct node_limits {
 	uint64_t idle_transaction_timeout;
 	uint64_t reader_backlog;
 	uint64_t keepalive;
+	uint64_t lost_writer_timeout;
 	uint64_t processors; /* that slow queries share; 0 counts as 1 */
 	uint64_t shared_commit; /* whether transactions share entries of the log */
 };
@@ -30,6 +31,7 @@ enum {
 	FAILURE_OLD_READER = 9 | 102 << 8,
 	FAILURE_ENDED_BY_OPERATOR = 9 | 103 << 8,
 	FAILURE_CANCELLED = 9 | 104 << 8,
+	FAILURE_LOST_WRITER = 9 | 110 << 8,
 
 	/* The statement was not applied, and its transaction may be rolled back. */
 	FAILURE_STATEMENT_MEMORY = 13 | 101 << 8,

@@ -32,8 +32,7 @@ static void watch_writer(struct gateway *g, uint64_t now)
 	if (db->active_leader != g->leader || limit == 0 || g->client.may_idle || !is_idle || now - g->client.active_at < limit) {
 		return;
 	}
-	const bool blocks_writers = !queue_empty(&db->pending_queue) || db->lock.last_wanted_ns / 1000000 > g->client.active_at;
-	if (blocks_writers) {
+	if (client_blocks_writers(g, g->client.active_at)) {
 		char why[160];
 		snprintf(why, sizeof why,
 			 "was rolled back, because it was idle for %" PRIu64 " ms and blocked other writers"
@@ -42,6 +41,23 @@ static void watch_writer(struct gateway *g, uint64_t now)
 		warn(g, "transaction", why);
 		client_end(g, FAILURE_IDLE_TRANSACTION, "the transaction %s. Do slow work before or after a transaction", why);
 	}
+}
+
+static bool end_if_lost(struct conn *c, uint64_t now)
+{
+	struct gateway *g = &c->gateway;
+	const uint64_t silence = client_machine_watch(c, now);
+	if (silence == 0) {
+		return false;
+	}
+	char why[200];
+	snprintf(why, sizeof why,
+		 "was rolled back, because its machine did not answer for %" PRIu64 " ms while it held or awaited the write lock"
+		 " (lost-writer-timeout is %" PRIu64 " ms)",
+		 silence, g->config->limits.lost_writer_timeout);
+	warn(g, "transaction", why);
+	client_end(g, FAILURE_LOST_WRITER, "the transaction %s. Repeat it, and check the network", why);
+	return true;
 }
 
 /* A reader is only ended if the log goes on growing after the warning. One large commit alone does not end it. */
@@ -81,6 +97,8 @@ static void watch_client(struct conn *c, struct file_state file, uint64_t now)
 		}
 	} else if (g->req != NULL && has_hung_up(c->transport.stream)) {
 		client_end(g, FAILURE_CANCELLED, "the statement was cancelled, and its transaction is rolled back");
+	} else if (end_if_lost(c, now)) {
+		return;
 	} else if (g->leader->db->active_leader == g->leader) {
 		watch_writer(g, now);
 	} else {

@@ -91,6 +91,15 @@ public enum NodeKey {
 	KEEPALIVE("keepalive", timeLimit("The keepalive time"), "30s",
 			"Time after which the connection to a client's machine that does not respond is closed, 0 for no limit."),
 
+	LOST_WRITER_TIMEOUT("lost-writer-timeout",
+			ValueType.time(
+					(time) -> time.isZero()
+							|| time.compareTo(Duration.ofSeconds(2)) >= 0 && time.compareTo(Duration.ofDays(1)) <= 0,
+					"The lost writer timeout must be 0, or between 2 s and 24 hours"),
+			"2s",
+			"Time after which a transaction is rolled back if its client's machine does not respond and other"
+					+ " writers wait, 0 for no limit."),
+
 	SHARED_COMMIT("shared-commit", ValueType.flag(), "true",
 			"Whether the next writer begins while a commit is replicated, so that transactions share a disk write.");
 

@@ -96,7 +96,7 @@ final class NodeLauncher {
 		for (NodeKey size : List.of(NodeKey.TRANSACTION_SIZE, NodeKey.LOG_SIZE, NodeKey.READER_BACKLOG)) {
 			node.setLimit(size.key(), this.settings.number(size));
 		}
-		for (NodeKey time : List.of(NodeKey.IDLE_TRANSACTION_TIMEOUT, NodeKey.KEEPALIVE)) {
+		for (NodeKey time : List.of(NodeKey.IDLE_TRANSACTION_TIMEOUT, NodeKey.KEEPALIVE, NodeKey.LOST_WRITER_TIMEOUT)) {
 			node.setLimit(time.key(), this.settings.time(time).toMillis());
 		}
 	}

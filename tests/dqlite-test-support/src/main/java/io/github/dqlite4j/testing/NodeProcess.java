@@ -101,6 +101,13 @@ public final class NodeProcess implements AutoCloseable {
 	}
 
 	/**
+	 * Return the ID of the process.
+	 */
+	public long pid() {
+		return this.process.pid();
+	}
+
+	/**
 	 * Return the CPU time of the process.
 	 * @return the time in clock ticks of the system
 	 */

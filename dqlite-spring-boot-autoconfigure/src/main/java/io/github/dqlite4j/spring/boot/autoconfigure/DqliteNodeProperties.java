@@ -140,6 +140,12 @@ public class DqliteNodeProperties {
 	private Duration keepalive = Duration.ofSeconds(30);
 
 	/**
+	 * Time after which a transaction is rolled back if the machine of its client does not
+	 * respond and other writers wait. Zero lifts the limit.
+	 */
+	private Duration lostWriterTimeout = Duration.ofSeconds(2);
+
+	/**
 	 * Whether the next writer begins while a commit is replicated, so that transactions
 	 * share a disk write.
 	 */
@@ -326,6 +332,14 @@ public class DqliteNodeProperties {
 
 	public void setKeepalive(Duration keepalive) {
 		this.keepalive = keepalive;
+	}
+
+	public Duration getLostWriterTimeout() {
+		return this.lostWriterTimeout;
+	}
+
+	public void setLostWriterTimeout(Duration lostWriterTimeout) {
+		this.lostWriterTimeout = lostWriterTimeout;
 	}
 
 	public boolean isSharedCommit() {

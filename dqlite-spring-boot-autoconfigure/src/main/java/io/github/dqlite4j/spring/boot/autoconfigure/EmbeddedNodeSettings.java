@@ -59,6 +59,7 @@ record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeI
 			case IDLE_TRANSACTION_TIMEOUT -> properties.getIdleTransactionTimeout();
 			case READER_BACKLOG -> properties.getReaderBacklog();
 			case KEEPALIVE -> properties.getKeepalive();
+			case LOST_WRITER_TIMEOUT -> properties.getLostWriterTimeout();
 			case SHARED_COMMIT -> properties.isSharedCommit();
 		};
 	}

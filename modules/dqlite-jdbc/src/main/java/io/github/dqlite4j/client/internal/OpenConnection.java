@@ -15,7 +15,7 @@ import io.github.dqlite4j.protocol.RowBatch;
  * @param node the address of the node that serves it
  * @param id its number, which only means something to that node
  * @param client the name that the client has given, or empty
- * @param address where it comes from; empty behind TLS
+ * @param address where it comes from, or empty
  * @param database the database
  * @param age the time since it was opened
  * @param state what it does, such as {@code idle in transaction}

@@ -29,6 +29,8 @@ public interface LibC extends Library {
 
 	int socketpair(int family, int type, int protocol, int[] descriptors);
 
+	int bind(int socket, Pointer address, int length);
+
 	int connect(int socket, Pointer address, int length);
 
 	int setsockopt(int socket, int level, int option, Pointer value, int length);

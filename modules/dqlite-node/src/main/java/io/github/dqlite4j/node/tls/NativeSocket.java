@@ -17,6 +17,7 @@ import com.sun.jna.Native;
 import com.sun.jna.NativeLong;
 import com.sun.jna.Pointer;
 import io.github.dqlite4j.node.engine.LibC;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A connected local socket of the C library. One thread can read and another one can
@@ -79,23 +80,44 @@ public final class NativeSocket implements Closeable {
 	 * @throws IOException if there is no listener
 	 */
 	public static NativeSocket connect(String name) throws IOException {
+		return connect(name, null);
+	}
+
+	/**
+	 * Connect to an abstract local address.
+	 * @param name the address, without the leading NUL
+	 * @param ownName the address that the listener sees, or {@code null} for none
+	 * @return the connected socket
+	 * @throws IOException if there is no listener
+	 */
+	static NativeSocket connect(String name, @Nullable String ownName) throws IOException {
 		LibC library = LibC.INSTANCE;
 		int descriptor = library.socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
 		if (descriptor < 0) {
 			throw failure("a local socket could not be created");
 		}
-		byte[] path = name.getBytes(StandardCharsets.US_ASCII);
-		try (Memory address = new Memory(Short.BYTES + 1L + path.length)) {
-			address.clear();
-			address.setShort(0, (short) AF_UNIX);
-			address.write(Short.BYTES + 1L, path, 0, path.length);
+		try (Memory address = address(name); Memory own = (ownName != null) ? address(ownName) : null) {
+			if (own != null && library.bind(descriptor, own, (int) own.size()) != 0) {
+				throw failure("a local socket could not be named @" + ownName);
+			}
 			if (library.connect(descriptor, address, (int) address.size()) != 0) {
-				SocketException failure = failure("nothing listens on the local socket @" + name);
-				library.close(descriptor);
-				throw failure;
+				throw failure("nothing listens on the local socket @" + name);
 			}
 		}
+		catch (SocketException ex) {
+			library.close(descriptor);
+			throw ex;
+		}
 		return new NativeSocket(descriptor);
+	}
+
+	private static Memory address(String name) {
+		byte[] path = name.getBytes(StandardCharsets.US_ASCII);
+		Memory address = new Memory(Short.BYTES + 1L + path.length);
+		address.clear();
+		address.setShort(0, (short) AF_UNIX);
+		address.write(Short.BYTES + 1L, path, 0, path.length);
+		return address;
 	}
 
 	/**

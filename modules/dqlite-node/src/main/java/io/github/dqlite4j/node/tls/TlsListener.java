@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.client.tls.TlsException;
@@ -97,7 +98,7 @@ final class TlsListener implements Closeable {
 		boolean linked = false;
 		try {
 			TlsChannel channel = this.handshakes.run(socket);
-			TlsLink link = new TlsLink(peer, channel, NativeSocket.connect(this.engine), this.links);
+			TlsLink link = new TlsLink(peer, channel, NativeSocket.connect(this.engine, nameOf(socket)), this.links);
 			this.links.remember(link);
 			this.links.start(link::encrypt, "dqlite-tls-to-" + socket.getPort());
 			linked = true;
@@ -115,6 +116,18 @@ final class TlsListener implements Closeable {
 				close(socket);
 			}
 		}
+	}
+
+	/**
+	 * Name the local socket after the connection that it carries. The engine lists the
+	 * client by this address, and finds the client's socket by it to see whether its
+	 * machine answers ({@code client_machine.c}). The random end keeps other processes
+	 * from taking the name.
+	 */
+	private static String nameOf(Socket socket) {
+		String hostWithoutScope = socket.getInetAddress().getHostAddress().replaceFirst("%.*", "");
+		return "client " + socket.getLocalPort() + " " + hostWithoutScope + " " + socket.getPort() + " "
+				+ UUID.randomUUID();
 	}
 
 	private void close(Socket socket) {

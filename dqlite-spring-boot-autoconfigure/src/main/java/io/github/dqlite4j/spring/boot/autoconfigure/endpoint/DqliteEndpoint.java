@@ -99,7 +99,7 @@ public class DqliteEndpoint {
 	 *
 	 * @param id its number on this leader
 	 * @param client the name that the client has given
-	 * @param address where it comes from; empty behind TLS
+	 * @param address where it comes from, or empty
 	 * @param database the database
 	 * @param ageMillis the time since it was opened
 	 * @param state what it does
