@@ -181,6 +181,7 @@ final class ClientConnection {
 				this.client.introduce(name, request.hasMore() ? request.getLong() : Long.MAX_VALUE);
 				this.response.putLong(FUNCTIONS_AND_MARKS).send(8);
 			}
+			case 106 -> sendDatabases();
 			default -> throw new RequestFailure(MALFORMED, "unrecognized request type");
 		}
 	}
@@ -247,6 +248,13 @@ final class ClientConnection {
 		byte[] file = database.dump();
 		this.response.putLong(2).putText(name).putLong(file.length).putBytes(file);
 		this.response.putText(name + "-wal").putLong(0).send(9);
+	}
+
+	private void sendDatabases() throws IOException {
+		List<String> names = this.directory.names();
+		this.response.putLong(1).putText("name");
+		names.forEach((name) -> this.response.putRow(new Object[] { name }, new String[] { "" }));
+		this.response.putLong(LAST_BATCH).send(ROWS);
 	}
 
 	private void sendConnections() throws IOException {

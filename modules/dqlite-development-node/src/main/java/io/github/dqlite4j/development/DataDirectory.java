@@ -6,8 +6,10 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
@@ -25,6 +27,8 @@ final class DataDirectory implements AutoCloseable {
 
 	/** The identity file of a node with the dqlite engine. */
 	private static final String ENGINE_IDENTITY = "dqlite-node.properties";
+
+	private static final String SUFFIX = ".sqlite";
 
 	private static final Logger logger = LoggerFactory.getLogger(DataDirectory.class);
 
@@ -92,11 +96,23 @@ final class DataDirectory implements AutoCloseable {
 	}
 
 	/**
+	 * Return the names of the databases that have a file.
+	 */
+	List<String> names() throws IOException {
+		try (Stream<Path> files = Files.list(this.path)) {
+			return files.map((file) -> file.getFileName().toString())
+				.filter((file) -> file.endsWith(SUFFIX))
+				.map((file) -> file.substring(0, file.length() - SUFFIX.length()).replace("^", ""))
+				.toList();
+		}
+	}
+
+	/**
 	 * Return the file of a database. Names that differ only in case get different files,
 	 * even if the file system ignores case.
 	 */
 	private Path file(DatabaseName name) {
-		return this.path.resolve(name.value().replaceAll("[A-Z]", "^$0") + ".sqlite");
+		return this.path.resolve(name.value().replaceAll("[A-Z]", "^$0") + SUFFIX);
 	}
 
 	@Override

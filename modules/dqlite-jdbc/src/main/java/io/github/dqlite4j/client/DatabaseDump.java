@@ -7,9 +7,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.net.NodeConnection;
 import io.github.dqlite4j.protocol.DatabaseName;
@@ -19,6 +22,7 @@ import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.ProtocolException;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
+import io.github.dqlite4j.protocol.RowBatch;
 
 /**
  * Copies database files from the leader, in constant memory. The copy contains every
@@ -31,6 +35,8 @@ import io.github.dqlite4j.protocol.Response;
 public final class DatabaseDump implements Closeable {
 
 	private static final int NO_SUCH_DATABASE = 1002;
+
+	private static final int UNKNOWN_REQUEST = 1005;
 
 	private static final int BUFFER_SIZE = 64 * 1024;
 
@@ -86,6 +92,29 @@ public final class DatabaseDump implements Closeable {
 	 */
 	public NodeAddress node() {
 		return this.connection.address();
+	}
+
+	/**
+	 * Return the names of all databases. They include the driver's own, and may include
+	 * empty ones.
+	 * @return the names; empty if the leader runs an engine that can't list them
+	 * @throws IOException if the node rejects the request or the connection breaks
+	 */
+	public Optional<List<String>> databases() throws IOException {
+		try {
+			RowBatch rows = this.connection.exchange(Request.databases(), RowBatch.class, deadline());
+			List<String> names = new ArrayList<>();
+			while (rows.next()) {
+				names.add(rows.getText(0));
+			}
+			return Optional.of(names);
+		}
+		catch (EngineException ex) {
+			if (ex.code() == UNKNOWN_REQUEST) {
+				return Optional.empty();
+			}
+			throw new IOException("The node " + node() + " refused to list the databases: " + ex.getMessage(), ex);
+		}
 	}
 
 	/**

@@ -138,6 +138,14 @@ public record Request(int type, int schema, Consumer<FrameWriter> body) {
 	}
 
 	/**
+	 * Ask for the names of all databases. Only accepted by the leader, and only by the
+	 * bundled engine. Answered by one {@link RowBatch}.
+	 */
+	public static Request databases() {
+		return new Request(106, (writer) -> writer.putLong(0));
+	}
+
+	/**
 	 * Copy a database to another one, which is replaced. Only accepted by the leader, and
 	 * only by the bundled engine. Answered by {@link Response.Empty}.
 	 */
