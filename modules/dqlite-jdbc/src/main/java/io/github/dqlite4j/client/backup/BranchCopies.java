@@ -128,10 +128,10 @@ final class BranchCopies implements Closeable {
 
 	/**
 	 * Check the copies and write them to one file.
-	 * @param mainFile the copy of the main branch
+	 * @param checksum the checksum of the copy of the main branch
 	 * @param target the file to write
 	 */
-	void write(Path mainFile, Path target) throws IOException {
+	void write(String checksum, Path target) throws IOException {
 		SortedMap<Integer, Path> files = new TreeMap<>();
 		for (Map.Entry<Integer, Copy> each : this.copies.entrySet()) {
 			Copy copy = each.getValue();
@@ -141,7 +141,7 @@ final class BranchCopies implements Closeable {
 			}
 		}
 		Path registry = files.remove(REGISTRY);
-		new BranchArchive(BranchArchive.checksumOf(mainFile), this.lastCommit, registry, files).write(target);
+		new BranchArchive(checksum, this.lastCommit, registry, files).write(target);
 	}
 
 	@Override

@@ -10,6 +10,8 @@ import java.nio.file.StandardOpenOption;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.DatabaseDump;
+import io.github.dqlite4j.client.backup.internal.BackupSeal;
+import io.github.dqlite4j.client.backup.internal.BranchArchive;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.DatabaseName;
@@ -26,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * If the database has versions, the file is its main branch. All other branches and the
  * tags are written to a third file, as they were at the same instant. Writers of the main
  * branch never wait. Those of other branches wait if they write during the backup.
+ * <p>
+ * The first file ends with the checksums of all three, which SQLite ignores.
  */
 public final class DatabaseBackup {
 
@@ -119,12 +123,19 @@ public final class DatabaseBackup {
 						+ "', or it has no tables. Check the name.");
 			}
 			boolean withSequences = sequences.complete();
+			BackupSeal.mark(main.path());
+			String pages = BranchArchive.checksumOf(main.path());
 			if (branches.isVersioned()) {
-				branches.write(main.path(), archive.path());
+				branches.write(pages, archive.path());
 			}
+			new BackupSeal(null, pages, withSequences ? BranchArchive.checksumOf(sequences.path()) : null,
+					branches.isVersioned() ? BranchArchive.checksumOf(archive.path()) : null)
+				.appendTo(main.path());
 			main.force();
 			sequences.force();
 			archive.force();
+			// another process may have taken the name meanwhile
+			check(file);
 			publish(file, main, withSequences ? sequences : null, branches.isVersioned() ? archive : null);
 			return new BackupResult(node, file, Files.size(file), withSequences ? sequencesOf(file) : null,
 					branches.isVersioned() ? branchesOf(file) : null);

@@ -54,7 +54,7 @@ final class BranchesRestore {
 	 * Unpack the branches and tags of a backup.
 	 * @param source the file with the main branch
 	 * @param directory an empty directory
-	 * @param unchecked whether to accept an archive that was written for another file
+	 * @param unchecked whether to skip the check that it was written for this file
 	 */
 	void unpack(SourceFile source, Path directory, boolean unchecked) throws IOException, SQLException {
 		Path file = DatabaseBackup.branchesOf(source.path());

@@ -19,6 +19,7 @@ import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.client.backup.internal.VersionDatabases;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.internal.backup.FileCheck;
+import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.tool.cli.ClusterOptions;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;
@@ -75,7 +76,8 @@ public final class RestoreCommand implements Callable<Integer> {
 	private boolean force;
 
 	@Option(names = "--no-check",
-			description = "Do not check the indexes of the file, and restore it also if it is damaged.")
+			description = "Do not check the indexes of the file, and restore it also if it is damaged or fails"
+					+ " its checksum.")
 	private boolean unchecked;
 
 	@Option(names = "--convert-dates",
@@ -141,10 +143,13 @@ public final class RestoreCommand implements Callable<Integer> {
 
 	private int restore(ConnectionOptions options, Path file, String name) throws IOException, SQLException {
 		Progress progress = new Progress(this.output.err(), this.output.isJson());
+		boolean verified = new Checksums(!this.withoutCounters, !this.withoutBranches, this.unchecked, this::warn)
+			.verify(file);
 		try (SourceFile source = SourceFile.open(file);
 				TemporaryDirectory unpacked = TemporaryDirectory.create();
 				RestoreTarget target = new RestoreTarget(new DqliteDataSource(options))) {
 			TargetEngines engines = new TargetEngines(new Cluster(options), this.cluster.timeout());
+			requireBackup(source, options.database());
 			check(source, engines);
 			if (this.convertDates) {
 				source.convertDates();
@@ -153,7 +158,7 @@ public final class RestoreCommand implements Callable<Integer> {
 			int counters = sequences.size();
 			BranchesRestore branches = new BranchesRestore(options);
 			if (BranchesRestore.hasVersions(source)) {
-				findBranches(source, branches, unpacked.path(), engines);
+				findBranches(source, branches, unpacked.path(), engines, verified);
 				sequences.clear();
 			}
 			prepare(target, branches, options);
@@ -168,7 +173,7 @@ public final class RestoreCommand implements Callable<Integer> {
 			BranchesRestore.Counts restored = branches.count();
 			target.finish();
 			progress.clear();
-			report(options, result, counters, restored);
+			report(options, result, counters, restored, verified);
 			return ExitStatus.OK;
 		}
 		finally {
@@ -194,11 +199,11 @@ public final class RestoreCommand implements Callable<Integer> {
 	 * Find and check all other files of a backup with versions, before anything is
 	 * changed.
 	 */
-	private void findBranches(SourceFile source, BranchesRestore branches, Path directory, TargetEngines engines)
-			throws IOException, SQLException {
+	private void findBranches(SourceFile source, BranchesRestore branches, Path directory, TargetEngines engines,
+			boolean verified) throws IOException, SQLException {
 		Path archive = DatabaseBackup.branchesOf(source.path());
 		if (!this.withoutBranches && Files.exists(archive)) {
-			branches.unpack(source, directory, this.unchecked);
+			branches.unpack(source, directory, this.unchecked || verified);
 		}
 		else if (!this.withoutBranches && source.hasTable(VersionDatabases.FORMAT_TABLE)) {
 			throw new CommandFailure("Nothing was restored: " + source.path() + " has versions, but the file with its"
@@ -217,6 +222,28 @@ public final class RestoreCommand implements Callable<Integer> {
 				check(part, engines);
 				restarts(part, source);
 			}
+		}
+	}
+
+	/**
+	 * Refuse files that pass SQLite's checks although no backup looks like them. SQLite
+	 * takes an empty file for an empty database, and fills a last page that is cut off
+	 * with zeros.
+	 */
+	private void requireBackup(SourceFile source, DatabaseName database) throws IOException, SQLException {
+		String refusal = "Nothing was restored: the file " + source.path();
+		long size = Files.size(source.path());
+		if (source.number("SELECT count(*) FROM sqlite_schema WHERE name NOT LIKE 'sqlite\\_%' ESCAPE '\\'") == 0) {
+			throw new CommandFailure(refusal + " has " + size + " bytes and no tables, so it can't be a backup."
+					+ " Check the name, and whether it was copied completely.");
+		}
+		if (!this.unchecked && size % source.number("PRAGMA page_size") != 0) {
+			throw new CommandFailure(refusal + " is damaged: its " + size + " bytes end within a page."
+					+ " Copy it again, or use --no-check to restore it anyway.");
+		}
+		if (!database.isReserved() && SequencesRestore.hasOnlyCounters(source)) {
+			throw new CommandFailure(refusal + " has only the counters of a backup's sequences."
+					+ " Name the file without -sequences; the restore finds this one next to it.");
 		}
 	}
 
@@ -260,8 +287,8 @@ public final class RestoreCommand implements Callable<Integer> {
 		}
 	}
 
-	private void report(ConnectionOptions options, RestoreResult result, int sequences,
-			BranchesRestore.Counts versions) {
+	private void report(ConnectionOptions options, RestoreResult result, int sequences, BranchesRestore.Counts versions,
+			boolean verified) {
 		Map<String, Object> row = new LinkedHashMap<>();
 		row.put("database", options.database().value());
 		row.put("tables", result.tables());
@@ -271,6 +298,7 @@ public final class RestoreCommand implements Callable<Integer> {
 		row.put("branches", versions.branches());
 		row.put("tags", versions.tags());
 		row.put("foreign_key_violations", result.violations());
+		row.put("checksum_verified", verified);
 		this.output.row(row);
 	}
 

@@ -22,6 +22,14 @@ final class SequencesRestore {
 	}
 
 	/**
+	 * Return whether a file is the one with the counters of a backup.
+	 */
+	static boolean hasOnlyCounters(SourceFile file) throws SQLException {
+		return file.number("SELECT min(name GLOB 'counter_*' AND sql GLOB '* (value INTEGER PRIMARY KEY*')"
+				+ " FROM sqlite_schema WHERE type = 'table'") == 1;
+	}
+
+	/**
 	 * Return the statements that set the next value of each sequence.
 	 * @param source the backup, or one of its branches
 	 * @param counters the file with the counters of the backup

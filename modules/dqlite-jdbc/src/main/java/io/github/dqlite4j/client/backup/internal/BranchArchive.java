@@ -8,8 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Properties;
@@ -30,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The branches and tags of a backup: a ZIP file of plain SQLite files, with a description
  * that names the backup to which they belong.
  *
- * @param checksum the SHA-256 of the file with the main branch
+ * @param checksum the SHA-256 of the file with the main branch, without its seal
  * @param lastCommit the last commit of the main branch, which identifies that file after
  * it was changed with SQLite
  * @param registry the file that lists the branches and tags, or {@code null} if there
@@ -41,7 +39,8 @@ public record BranchArchive(String checksum, String lastCommit, @Nullable Path r
 		SortedMap<Integer, Path> branches) {
 
 	/**
-	 * The number of the format of backups. Those of 1 and 2 have no archive.
+	 * The format of backups that has last changed the archive. Those of 1 and 2 have
+	 * none.
 	 */
 	private static final String FORMAT = "3";
 
@@ -53,13 +52,9 @@ public record BranchArchive(String checksum, String lastCommit, @Nullable Path r
 	 * Return the SHA-256 of a file.
 	 */
 	public static String checksumOf(Path file) throws IOException {
-		try (DigestOutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(),
-				MessageDigest.getInstance("SHA-256"))) {
+		try (DigestOutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), BackupSeal.sha256())) {
 			Files.copy(file, out);
 			return HexFormat.of().formatHex(out.getMessageDigest().digest());
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("Every JDK has SHA-256", ex);
 		}
 	}
 

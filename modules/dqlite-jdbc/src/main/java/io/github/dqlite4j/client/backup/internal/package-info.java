@@ -1,5 +1,5 @@
 /**
- * The format of the branches and tags in a backup, which the tool reads.
+ * The format of a backup's checksums, branches and tags, which the tool reads.
  */
 @NullMarked
 package io.github.dqlite4j.client.backup.internal;
