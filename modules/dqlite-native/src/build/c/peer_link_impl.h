@@ -27,6 +27,10 @@ bool peer_link_is_idle(const uv_stream_t *link)
 	return link != NULL && uv_stream_get_write_queue_size(link) == 0;
 }
 
+_Static_assert(UV_VERSION_MAJOR == 1 && UV_VERSION_MINOR == 44 && UV_VERSION_PATCH == 2,
+	       "peer_link_send_next_byte changes private fields of libuv 1.44.2. Compare it with uv__write_req_update and"
+	       " uv__write in src/unix/stream.c of this version, then change the version here.");
+
 /* libuv has no call for this, so its record of the write is advanced here as a partial write would advance it. */
 void peer_link_send_next_byte(uv_stream_t *link)
 {
