@@ -36,7 +36,9 @@ bool large_message_must_wait(struct raft *r, unsigned i, const struct raft_appen
 		size += message->entries[entry].buf.len;
 	}
 	if (size < LARGE_MESSAGE) {
-		return false;
+		/* A repetition with each heartbeat would fill a slow link faster than it empties. */
+		const uv_stream_t *link = link_to(r, i);
+		return size > 0 && progressState(r, i) == PROGRESS__PROBE && link != NULL && !peer_link_is_idle(link);
 	}
 	if (progressState(r, i) == PROGRESS__PROBE) {
 		if (probe_must_wait(r, i, message->prev_log_index + 1, size)) {

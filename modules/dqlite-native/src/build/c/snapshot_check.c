@@ -1,8 +1,10 @@
 #include "snapshot_check.h"
 
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
+
+#include "../registry.h"
+#include "database_locks.h"
 
 /* Such as "NULL value in t.c". The value of a generated column is computed again, and may differ now. */
 static bool is_about_a_value(const char *finding)
@@ -18,7 +20,7 @@ static bool is_about_an_expression(int status)
 
 void snapshot_check_report(struct notices *notices, const char *database, const char *finding)
 {
-	/* A leader sends a rejected snapshot again at once. Each node has its own thread. */
+	/* A late snapshot may be tried again. Each node has its own thread. */
 	static _Thread_local char last[NOTICE_SIZE];
 	char text[NOTICE_SIZE];
 	snprintf(text, sizeof text, "The database %s of the snapshot can't be loaded: %s", database, finding);
@@ -72,4 +74,28 @@ int snapshot_check_pages(sqlite3 *conn, const char *database, struct notices *no
 	}
 	sqlite3_finalize(check);
 	return rv;
+}
+
+bool snapshot_check_must_wait(struct registry *registry)
+{
+	static _Thread_local bool has_warned;
+	sqlite3_vfs *vfs = sqlite3_vfs_find(registry->config->vfs.name);
+	queue *item;
+	QUEUE_FOREACH(item, &registry->dbs)
+	{
+		const struct db *db = QUEUE_DATA(item, struct db, queue);
+		if (database_is_locked(vfs, db->filename)) {
+			if (!has_warned) {
+				notices_add(&registry->config->notices, NOTICE_WARNING,
+					    "The dqlite node at %s loads the leader's snapshot later, because a statement from its own"
+					    " leadership still locks the database %s. It applies no commits and does not lead until that"
+					    " statement ends, or the node is restarted.",
+					    registry->config->address, db->filename);
+			}
+			has_warned = true;
+			return true;
+		}
+	}
+	has_warned = false;
+	return false;
 }

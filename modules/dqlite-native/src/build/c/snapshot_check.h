@@ -2,6 +2,7 @@
 #define DQLITE4J_SNAPSHOT_CHECK_H
 
 #include <sqlite3.h>
+#include <stdbool.h>
 
 #include "notices.h"
 
@@ -13,5 +14,10 @@ int snapshot_check_pages(sqlite3 *conn, const char *database, struct notices *no
 
 /* Reports why a database of a snapshot can't be loaded. */
 void snapshot_check_report(struct notices *notices, const char *database, const char *finding);
+
+struct registry;
+
+/* Whether a lock on any database keeps a snapshot from being loaded now. The first time, this is logged. */
+bool snapshot_check_must_wait(struct registry *registry);
 
 #endif

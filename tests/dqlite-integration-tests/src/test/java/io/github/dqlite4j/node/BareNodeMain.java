@@ -3,6 +3,7 @@ package io.github.dqlite4j.node;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 
 import io.github.dqlite4j.node.directory.NodeIdentity;
@@ -22,9 +23,13 @@ public final class BareNodeMain {
 
 	/**
 	 * The program. Its arguments are {@code --id}, {@code --address}, {@code --listen}
-	 * and {@code --latency}, and optionally {@code --shared-commit}.
+	 * and {@code --latency}, and optionally some settings of a node.
 	 */
 	public static final NodeProcess.Program PROGRAM = NodeProcess.Program.of(BareNodeMain.class.getName());
+
+	private static final Map<String, NodeKey> OPTIONS = Map.of("--shared-commit", NodeKey.SHARED_COMMIT,
+			"--snapshot-threshold", NodeKey.SNAPSHOT_THRESHOLD, "--snapshot-trailing", NodeKey.SNAPSHOT_TRAILING,
+			"--log-size", NodeKey.LOG_SIZE);
 
 	private BareNodeMain() {
 	}
@@ -35,8 +40,10 @@ public final class BareNodeMain {
 		long id = Long.parseLong(value(arguments, "--id"));
 		NodeIdentity identity = new NodeIdentity(id, value(arguments, "--address"), false, State.MEMBER);
 		NodeOptions settings = NodeOptions.of(directory).with(NodeKey.NETWORK_LATENCY, value(arguments, "--latency"));
-		if (arguments.contains("--shared-commit")) {
-			settings = settings.with(NodeKey.SHARED_COMMIT, value(arguments, "--shared-commit"));
+		for (Map.Entry<String, NodeKey> option : OPTIONS.entrySet()) {
+			if (arguments.contains(option.getKey())) {
+				settings = settings.with(option.getValue(), value(arguments, option.getKey()));
+			}
 		}
 		NativeNode node = new NodeLauncher(EngineLoader.shared().load(null), settings, new PlainTransport())
 			.launch(directory, identity, TcpAddress.resolve(value(arguments, "--listen")));
