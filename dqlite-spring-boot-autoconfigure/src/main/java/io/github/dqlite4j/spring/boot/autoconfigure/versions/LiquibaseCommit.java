@@ -4,12 +4,17 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.FailureOutcome;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Versions;
+import liquibase.GlobalConfiguration;
 import liquibase.integration.spring.SpringLiquibase;
 
 import org.springframework.beans.factory.BeanInitializationException;
@@ -33,7 +38,7 @@ record LiquibaseCommit(Supplier<DataSource> dataSource) implements BeanPostProce
 			String table = liquibase.getDatabaseChangeLogTable();
 			try (Connection connection = this.dataSource.get().getConnection()) {
 				if (connection.isWrapperFor(Versions.class)) {
-					commit(connection, (table != null) ? table : "DATABASECHANGELOG");
+					commitInTurn(connection, (table != null) ? table : "DATABASECHANGELOG");
 				}
 			}
 			catch (SQLException ex) {
@@ -41,6 +46,28 @@ record LiquibaseCommit(Supplier<DataSource> dataSource) implements BeanPostProce
 			}
 		}
 		return bean;
+	}
+
+	/**
+	 * Wait for other instances as long as Liquibase waits for its own lock.
+	 */
+	private static void commitInTurn(Connection connection, String table) throws SQLException {
+		Deadline deadline = Deadline
+			.within(Duration.ofMinutes(GlobalConfiguration.CHANGELOGLOCK_WAIT_TIME.getCurrentValue()));
+		connection.setAutoCommit(true);
+		while (true) {
+			try {
+				commit(connection, table);
+				return;
+			}
+			catch (SQLException ex) {
+				if (FailureOutcome.of(ex) != FailureOutcome.ROLLED_BACK || deadline.isOver()
+						|| Thread.currentThread().isInterrupted()) {
+					throw ex;
+				}
+				LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+			}
+		}
 	}
 
 	private static void commit(Connection connection, String table) throws SQLException {

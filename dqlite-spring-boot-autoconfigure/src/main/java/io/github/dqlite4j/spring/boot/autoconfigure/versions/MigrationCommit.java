@@ -46,6 +46,9 @@ final class MigrationCommit implements Callback {
 		try {
 			Connection connection = context.getConnection();
 			if (connection.isWrapperFor(Versions.class)) {
+				// Flyway's connection waits for the write lock before a statement, as
+				// long as for a migration. The unwrapped one would give up much sooner.
+				connection.createStatement().close();
 				Versions versions = connection.unwrap(Versions.class);
 				if (event == Event.AFTER_MIGRATE_APPLIED || versions.resolve("HEAD").parents().isEmpty()) {
 					versions.commit(FLYWAY, lastMigration(connection, context.getConfiguration().getTable()));
