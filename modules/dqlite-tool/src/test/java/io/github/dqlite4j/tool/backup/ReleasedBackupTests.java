@@ -71,6 +71,14 @@ class ReleasedBackupTests {
 		verifyShop(new VersionedContent(node.url("format3")));
 	}
 
+	@Test
+	void restoresFormat4WithItsChecksum() throws Exception {
+		Path file = Fixtures.unpack("format-4", "backup", this.directory).resolve("shop.db");
+		Tool restore = Tool.run("restore", "--url", node.url("format4"), file.toString(), "--json").ok();
+		assertThat(restore.json().get("checksum_verified").asBoolean()).isTrue();
+		verifyShop(new VersionedContent(node.url("format4")));
+	}
+
 	private static void verifyShop(VersionedContent shop) throws SQLException {
 		assertThat(shop.branches()).containsExactly("draft", "main", "spring");
 		assertThat(shop.tags()).containsExactly("offer", "v1");

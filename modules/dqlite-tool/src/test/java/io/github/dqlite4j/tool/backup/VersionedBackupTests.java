@@ -124,11 +124,12 @@ class VersionedBackupTests {
 		try (FileSystem zip = FileSystems.newFileSystem(archive)) {
 			Files.delete(zip.getPath("branch-1.db"));
 		}
-		restore("guarded", file, "--force").failed(ExitStatus.FAILED, "lacks branch-1.db");
+		restore("guarded", file, "--force").failed(ExitStatus.FAILED, "does not match its checksum");
+		restore("guarded", file, "--force", "--no-check").failed(ExitStatus.FAILED, "lacks branch-1.db");
 		try (FileSystem zip = FileSystems.newFileSystem(archive)) {
 			Files.writeString(zip.getPath("backup.properties"), "format=4");
 		}
-		restore("guarded", file, "--force").failed(ExitStatus.FAILED, "has format 4");
+		restore("guarded", file, "--force", "--no-check").failed(ExitStatus.FAILED, "has format 4");
 		byte[] damaged = whole.clone();
 		damaged[damaged.length / 2] ^= 1;
 		Files.write(archive, damaged);
