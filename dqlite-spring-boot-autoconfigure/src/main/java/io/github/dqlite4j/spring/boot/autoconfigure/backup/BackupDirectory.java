@@ -3,24 +3,25 @@ package io.github.dqlite4j.spring.boot.autoconfigure.backup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.client.backup.DatabaseBackup;
-import io.github.dqlite4j.protocol.DatabaseName;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The directory with the backups of one database. Files are named after the time of the
+ * The directory with the backups. Files are named after the database and the time of the
  * backup, such as {@code app-20261121T030000Z.db}. Other files are left alone.
  */
 final class BackupDirectory {
@@ -28,16 +29,23 @@ final class BackupDirectory {
 	private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'")
 		.withZone(ZoneOffset.UTC);
 
+	private static final Pattern NAME = Pattern.compile("(.+)-(\\d{8}T\\d{6}Z)\\.db");
+
+	/**
+	 * How far the clock of another instance may be ahead. A backup from further in the
+	 * future would put off all others, so it does not count.
+	 */
+	private static final Duration SKEW = Duration.ofMinutes(5);
+
 	private final Path path;
 
-	private final DatabaseName database;
+	/**
+	 * The stamps of the newest backups, by database, so that each is read only once.
+	 */
+	private final Map<String, String> verified = new HashMap<>();
 
-	private final Pattern name;
-
-	BackupDirectory(Path path, DatabaseName database) {
+	BackupDirectory(Path path) {
 		this.path = path.toAbsolutePath().normalize();
-		this.database = database;
-		this.name = Pattern.compile(Pattern.quote(database.value()) + "-(\\d{8}T\\d{6}Z)\\.db");
 	}
 
 	Path path() {
@@ -47,8 +55,8 @@ final class BackupDirectory {
 	/**
 	 * Return the file for a new backup.
 	 */
-	Path file(Instant time) {
-		return this.path.resolve(this.database.value() + "-" + STAMP.format(time) + ".db");
+	Path file(String database, Instant time) {
+		return this.path.resolve(database + "-" + STAMP.format(time) + ".db");
 	}
 
 	void create() throws IOException {
@@ -56,47 +64,75 @@ final class BackupDirectory {
 	}
 
 	/**
-	 * Return the time of the newest backup.
-	 * @return the time; empty if there is no backup
+	 * Return the time of the newest whole backup.
+	 * @param cluster the identity of the cluster, or {@code null} if it has none
+	 * @return the time, or {@code null} if there is no backup
 	 * @throws IOException if the directory can't be read
 	 */
-	Optional<Instant> newest() throws IOException {
-		return backups().keySet().stream().max(Comparator.naturalOrder());
+	@Nullable Instant newest(String database, @Nullable String cluster, Instant now) throws IOException {
+		for (StoredBackup backup : own(database, cluster, now)) {
+			String stamp = backup.stamp();
+			if (stamp.equals(this.verified.get(database)) || backup.isWhole()) {
+				this.verified.put(database, stamp);
+				return backup.time();
+			}
+		}
+		return null;
 	}
 
 	/**
-	 * Delete old backups.
+	 * Delete old backups. Only whole backups of the cluster count and are deleted.
+	 * @param cluster the identity of the cluster; without one, nothing is deleted
 	 * @param keep how many to keep; 0 keeps all
 	 * @return the backups that were deleted
 	 * @throws IOException if one can't be deleted
 	 */
-	List<Path> prune(int keep) throws IOException {
+	List<Path> prune(String database, @Nullable String cluster, int keep, Instant now) throws IOException {
+		List<StoredBackup> own = own(database, cluster, now);
 		List<Path> deleted = new ArrayList<>();
-		List<Path> backups = List.copyOf(backups().values());
-		for (Path backup : (keep > 0) ? backups.subList(0, Math.max(0, backups.size() - keep)) : List.<Path>of()) {
-			// backups left by an earlier failure are found again
-			Files.deleteIfExists(DatabaseBackup.sequencesOf(backup));
-			Files.deleteIfExists(DatabaseBackup.branchesOf(backup));
-			Files.deleteIfExists(backup);
-			deleted.add(backup);
+		if (cluster != null && keep > 0 && own.size() > keep) {
+			for (StoredBackup backup : own.stream().filter(StoredBackup::isWhole).skip(keep).toList()) {
+				backup.delete();
+				deleted.add(backup.file());
+			}
 		}
 		return deleted;
 	}
 
-	private Map<Instant, Path> backups() throws IOException {
-		Map<Instant, Path> backups = new TreeMap<>();
+	private List<StoredBackup> own(String database, @Nullable String cluster, Instant now) throws IOException {
+		return backups(database).stream()
+			.filter((backup) -> Objects.equals(backup.cluster(), cluster) && !backup.time().isAfter(now.plus(SKEW)))
+			.toList();
+	}
+
+	/**
+	 * Return the backups of a database, of whichever cluster, the newest first.
+	 */
+	List<StoredBackup> backups(String database) throws IOException {
+		List<StoredBackup> backups = new ArrayList<>();
 		if (!Files.isDirectory(this.path)) {
 			return backups;
 		}
 		try (Stream<Path> files = Files.list(this.path)) {
-			for (Path file : files.filter(Files::isRegularFile).toList()) {
-				Matcher matcher = this.name.matcher(file.getFileName().toString());
-				if (matcher.matches()) {
-					backups.put(STAMP.parse(matcher.group(1), Instant::from), file);
+			for (Path file : files.toList()) {
+				Matcher matcher = NAME.matcher(file.getFileName().toString());
+				Instant time = (matcher.matches() && matcher.group(1).equals(database)) ? time(matcher.group(2)) : null;
+				if (time != null && Files.isRegularFile(file)) {
+					backups.add(StoredBackup.read(file, database, time));
 				}
 			}
 		}
+		backups.sort(Comparator.comparing(StoredBackup::time).reversed());
 		return backups;
+	}
+
+	private static @Nullable Instant time(String text) {
+		try {
+			return STAMP.parse(text, Instant::from);
+		}
+		catch (DateTimeParseException ex) {
+			return null;
+		}
 	}
 
 }

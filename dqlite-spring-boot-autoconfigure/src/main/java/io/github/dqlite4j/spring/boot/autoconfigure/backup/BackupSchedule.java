@@ -32,7 +32,11 @@ final class BackupSchedule {
 	 */
 	static BackupSchedule parse(String text) {
 		if (CronExpression.isValidExpression(text)) {
-			return new BackupSchedule(CronExpression.parse(text), null);
+			CronExpression cron = CronExpression.parse(text);
+			if (cron.next(ZonedDateTime.now(ZoneOffset.UTC)) == null) {
+				throw new IllegalArgumentException("that day never comes: use one that exists");
+			}
+			return new BackupSchedule(cron, null);
 		}
 		Duration interval;
 		try {
@@ -49,17 +53,25 @@ final class BackupSchedule {
 	}
 
 	/**
-	 * Check whether a backup has become due.
-	 * @param since the time of the previous check
-	 * @param now the current time
-	 * @param newest the time of the newest backup, or {@code null} if there is none
+	 * Return when the next backup is due.
+	 * @param newest the time of the newest backup
 	 */
-	boolean isDue(Instant since, Instant now, @Nullable Instant newest) {
-		if (this.cron != null) {
-			ZonedDateTime next = this.cron.next(since.atZone(ZoneOffset.UTC));
-			return next != null && !next.toInstant().isAfter(now);
+	Instant after(Instant newest) {
+		if (this.interval != null) {
+			return newest.plus(this.interval);
 		}
-		return newest == null || this.interval != null && !newest.plus(this.interval).isAfter(now);
+		ZonedDateTime next = (this.cron != null) ? this.cron.next(newest.atZone(ZoneOffset.UTC)) : null;
+		return (next != null) ? next.toInstant() : newest;
+	}
+
+	/**
+	 * Return when the first backup is due in a directory without any. With a cron
+	 * expression, a run of less than a minute leaves none behind.
+	 * @param start when the application has started
+	 */
+	Instant first(Instant start) {
+		Instant soon = start.plus(Duration.ofMinutes(1));
+		return (this.interval != null) ? start : after(start).isBefore(soon) ? after(start) : soon;
 	}
 
 }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * with the same directory, or {@code null} if there is none
  * @param lastFile the newest backup taken by this instance, or {@code null}
  * @param lastSize its size in bytes
- * @param problem why the last attempt failed, or {@code null} if it succeeded
+ * @param problem why the last attempt failed, or what else is wrong; {@code null} if each
+ * database has a recent backup
  */
 public record BackupStatus(long successes, long failures, @Nullable Instant lastSuccess, @Nullable Path lastFile,
 		long lastSize, @Nullable String problem) {
@@ -26,15 +27,16 @@ public record BackupStatus(long successes, long failures, @Nullable Instant last
 	/**
 	 * Record the newest backup in the directory.
 	 */
-	BackupStatus seen(Instant newest) {
-		if (this.lastSuccess != null && !newest.isAfter(this.lastSuccess)) {
-			return this;
-		}
+	BackupStatus seen(@Nullable Instant newest) {
 		return new BackupStatus(this.successes, this.failures, newest, this.lastFile, this.lastSize, this.problem);
 	}
 
+	BackupStatus with(@Nullable String finding) {
+		return new BackupStatus(this.successes, this.failures, this.lastSuccess, this.lastFile, this.lastSize, finding);
+	}
+
 	BackupStatus taken(Instant time, Path file, long size) {
-		return new BackupStatus(this.successes + 1, this.failures, time, file, size, null);
+		return new BackupStatus(this.successes + 1, this.failures, time, file, size, this.problem);
 	}
 
 	BackupStatus failed(String reason) {

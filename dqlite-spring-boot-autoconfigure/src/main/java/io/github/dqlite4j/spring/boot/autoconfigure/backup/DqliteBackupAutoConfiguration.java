@@ -2,7 +2,9 @@ package io.github.dqlite4j.spring.boot.autoconfigure.backup;
 
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.regex.Pattern;
 
+import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.backup.BackupListener;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteBackupProperties;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException;
@@ -23,6 +25,8 @@ import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEn
 import org.springframework.boot.health.contributor.HealthContributor;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
@@ -37,19 +41,51 @@ public final class DqliteBackupAutoConfiguration {
 
 	static final String PREFIX = DqliteProperties.PREFIX + ".backup";
 
+	/**
+	 * A single letter before the colon is a drive of Windows.
+	 */
+	private static final Pattern URL = Pattern.compile("\\s*[A-Za-z][A-Za-z0-9+.-]+:");
+
 	@Bean
+	@Lazy(false)
 	ScheduledBackup dqliteScheduledBackup(DqliteProperties properties, ClusterObserver observer,
-			ObjectProvider<LocalNode> localNode, ResourceLoader resources) {
+			ObjectProvider<LocalNode> localNode, ResourceLoader resources, ConfigurableEnvironment environment) {
 		DqliteBackupProperties backup = properties.getBackup();
 		if (backup.getKeep() < 0) {
 			throw new InvalidConfigurationPropertyValueException(PREFIX + ".keep", backup.getKeep(),
 					"Must not be negative; zero keeps all backups.");
 		}
-		BackupDirectory directory = new BackupDirectory(Path.of(String.valueOf(backup.getDirectory())),
-				observer.options().database());
-		return new ScheduledBackup(schedule(backup.getSchedule()), directory, backup.getKeep(),
-				new LeaderBackupSource(observer, localNode.getIfAvailable(), listener(backup.isCheck(), resources)),
-				Clock.systemUTC());
+		LocalNode node = localNode.getIfAvailable();
+		LeaderBackupSource source = new LeaderBackupSource(Cluster.shared(observer.options()),
+				() -> node == null || observer.isLeader(node), listener(backup.isCheck(), resources));
+		return new ScheduledBackup(schedule(backup.getSchedule()), directory(backup), backup.getKeep(), source,
+				Clock.systemUTC(), isTemporary(environment));
+	}
+
+	@Bean
+	static LostClusterCheck dqliteLostClusterCheck(ObjectProvider<DqliteProperties> properties,
+			ConfigurableEnvironment environment) {
+		return new LostClusterCheck(properties, isTemporary(environment));
+	}
+
+	/**
+	 * The node of a test has a new data directory in each run.
+	 */
+	private static boolean isTemporary(ConfigurableEnvironment environment) {
+		return environment.getPropertySources().contains("dqliteTestDatabase");
+	}
+
+	static BackupDirectory directory(DqliteBackupProperties backup) {
+		String directory = String.valueOf(backup.getDirectory());
+		if (URL.matcher(directory).lookingAt()) {
+			// the rest of a URL may hold a password
+			throw new DqliteConfigurationException(
+					PREFIX + ".directory is a URL with the scheme '" + directory.substring(0, directory.indexOf(':'))
+							+ "', but backups can only be written to a directory of this machine.",
+					"Set it to a path, such as /var/backups/app. Mount the remote storage there, or copy the files"
+							+ " to it.");
+		}
+		return new BackupDirectory(Path.of(directory));
 	}
 
 	private static BackupSchedule schedule(String text) {

@@ -2,41 +2,91 @@ package io.github.dqlite4j.spring.boot.autoconfigure.backup;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.DatabaseDump;
+import io.github.dqlite4j.client.RowStream;
+import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.backup.BackupListener;
 import io.github.dqlite4j.client.backup.BackupResult;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
-import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
-import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
-import org.jspecify.annotations.Nullable;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.protocol.Parameters;
 
 /**
- * Copies the database from the leader. If this instance runs a node, it does so only
- * while that node is the leader.
+ * Copies the databases from the leader.
  */
 final class LeaderBackupSource implements ScheduledBackup.Source {
 
-	private final ClusterObserver observer;
+	private final Cluster cluster;
 
-	private final @Nullable LocalNode localNode;
+	private final Turn turn;
 
 	private final BackupListener listener;
 
-	LeaderBackupSource(ClusterObserver observer, @Nullable LocalNode localNode, BackupListener listener) {
-		this.observer = observer;
-		this.localNode = localNode;
+	LeaderBackupSource(Cluster cluster, Turn turn, BackupListener listener) {
+		this.cluster = cluster;
+		this.turn = turn;
 		this.listener = listener;
 	}
 
 	@Override
 	public boolean isMine() throws IOException {
-		return this.localNode == null || this.observer.isLeader(this.localNode);
+		return this.turn.isMine();
 	}
 
 	@Override
-	public BackupResult copyTo(Path file) throws IOException {
-		return new DatabaseBackup(Cluster.shared(this.observer.options()), this.listener).run(file);
+	public ScheduledBackup.Survey survey() throws IOException {
+		Optional<List<String>> listed;
+		try (DatabaseDump dump = DatabaseDump.open(this.cluster, false, deadline())) {
+			listed = dump.databases();
+		}
+		Set<String> databases = new TreeSet<>(listed.orElse(List.of()));
+		// sequences and branches are part of the backup of their database
+		databases.removeIf((name) -> name.startsWith("."));
+		databases.add(this.cluster.options().database().value());
+		return new ScheduledBackup.Survey(null, List.copyOf(databases), listed.isPresent());
+	}
+
+	@Override
+	public boolean hasTables(String database) throws IOException {
+		try (Session session = clusterOf(database).openSession(deadline());
+				RowStream rows = session.query("SELECT 1 FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*' LIMIT 1",
+						Parameters.NONE, this::deadline)) {
+			return rows.next();
+		}
+		catch (EngineException ex) {
+			throw new IOException("The database '" + database + "' can't be read: " + ex.getMessage(), ex);
+		}
+	}
+
+	@Override
+	public BackupResult copyTo(String database, Path file) throws IOException {
+		return new DatabaseBackup(clusterOf(database), this.listener).run(file);
+	}
+
+	private Cluster clusterOf(String database) {
+		return database.equals(this.cluster.options().database().value()) ? this.cluster
+				: Cluster.shared(this.cluster.options().toBuilder().database(database).build());
+	}
+
+	private Deadline deadline() {
+		return Deadline.after(this.cluster.options().leaderTimeout());
+	}
+
+	/**
+	 * Tells whether this instance is the first in line to take the backups.
+	 */
+	@FunctionalInterface
+	interface Turn {
+
+		boolean isMine() throws IOException;
+
 	}
 
 }

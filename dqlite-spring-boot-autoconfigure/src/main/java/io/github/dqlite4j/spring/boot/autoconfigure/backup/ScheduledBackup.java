@@ -5,8 +5,12 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -18,16 +22,31 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Takes backups when they are due. In a cluster of embedded nodes the instance with the
- * leader takes them. A failed backup is repeated every minute for ten minutes.
+ * Takes the backups of all databases when they are due. What is due follows from the
+ * newest whole backup in the directory, so a missed run is made up. The instance with the
+ * leader is the first in line. Others step in if no backup appears in their directory.
  */
 public final class ScheduledBackup implements SmartLifecycle {
 
 	private static final Logger logger = LoggerFactory.getLogger(ScheduledBackup.class);
 
-	private static final Duration PERSISTENCE = Duration.ofMinutes(10);
+	/**
+	 * How long an instance leaves a backup to the one with the leader.
+	 */
+	private static final Duration TURN = Duration.ofMinutes(10);
+
+	/**
+	 * How long after it was due a backup counts as missing.
+	 */
+	private static final Duration TOLERANCE = Duration.ofMinutes(20);
 
 	private static final Duration PAUSE = Duration.ofMinutes(1);
+
+	private static final Duration LONG_PAUSE = Duration.ofMinutes(15);
+
+	private static final Duration SHORT_PAUSE = Duration.ofSeconds(5);
+
+	private static final int QUICK_ATTEMPTS = 10;
 
 	private final BackupSchedule schedule;
 
@@ -39,13 +58,26 @@ public final class ScheduledBackup implements SmartLifecycle {
 
 	private final Clock clock;
 
-	private volatile BackupStatus status = BackupStatus.none();
+	private final boolean temporary;
+
+	private final Instant started;
+
+	private final Map<String, Instant> dueSince = new HashMap<>();
+
+	private final Map<String, Failure> failures = new HashMap<>();
+
+	private final Set<String> warnings = new HashSet<>();
+
+	private volatile BackupStatus status = BackupStatus.none().with("The backups have not been checked yet");
+
+	/**
+	 * From when a backup is missing, also if this thread hangs.
+	 */
+	private volatile Instant overdueAt = Instant.MAX;
 
 	private volatile @Nullable ScheduledExecutorService executor;
 
-	private Instant lookedAt;
-
-	private @Nullable Instant dueSince;
+	private Instant lookedAt = Instant.MIN;
 
 	private Instant notBefore = Instant.MIN;
 
@@ -54,16 +86,19 @@ public final class ScheduledBackup implements SmartLifecycle {
 	 * @param schedule when backups are due
 	 * @param directory the directory of the backups
 	 * @param keep how many to keep; 0 keeps all
-	 * @param source copies the database
+	 * @param source copies the databases
 	 * @param clock the clock
+	 * @param temporary whether the cluster only lives for a test, and has missed nothing
 	 */
-	ScheduledBackup(BackupSchedule schedule, BackupDirectory directory, int keep, Source source, Clock clock) {
+	ScheduledBackup(BackupSchedule schedule, BackupDirectory directory, int keep, Source source, Clock clock,
+			boolean temporary) {
 		this.schedule = schedule;
 		this.directory = directory;
 		this.keep = keep;
 		this.source = source;
 		this.clock = clock;
-		this.lookedAt = clock.instant();
+		this.temporary = temporary;
+		this.started = clock.instant();
 	}
 
 	/**
@@ -71,7 +106,11 @@ public final class ScheduledBackup implements SmartLifecycle {
 	 * @return the status
 	 */
 	public BackupStatus status() {
-		return this.status;
+		BackupStatus current = this.status;
+		Instant overdue = this.overdueAt;
+		return (current.problem() == null && this.clock.instant().isAfter(overdue))
+				? current.with("The newest backup is too old: the next one was due at " + overdue.minus(TOLERANCE))
+				: current;
 	}
 
 	@Override
@@ -79,61 +118,170 @@ public final class ScheduledBackup implements SmartLifecycle {
 		if (isRunning()) {
 			return;
 		}
-		this.lookedAt = this.clock.instant();
-		ScheduledExecutorService started = Executors.newSingleThreadScheduledExecutor((task) -> {
+		ScheduledExecutorService running = Executors.newSingleThreadScheduledExecutor((task) -> {
 			Thread thread = new Thread(task, "dqlite-backup");
 			thread.setDaemon(true);
 			return thread;
 		});
-		this.executor = started;
-		started.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+		this.executor = running;
+		running.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
 	}
 
 	/**
-	 * Take a backup if one is due. Never throws, because that would end the schedule.
+	 * Take the backups that are due. Never throws, because that would end the schedule.
 	 */
 	void tick() {
 		Instant now = this.clock.instant();
+		// the clock may have been set back
+		if (now.isBefore(this.notBefore) && !now.isBefore(this.lookedAt)) {
+			return;
+		}
+		this.lookedAt = now;
+		this.notBefore = now.plus(PAUSE);
 		try {
-			Instant newest = this.directory.newest().orElse(null);
-			if (newest != null) {
-				this.status = this.status.seen(newest);
-			}
-			if (this.dueSince == null && this.schedule.isDue(this.lookedAt, now, newest)) {
-				this.dueSince = now;
-			}
-			this.lookedAt = now;
-			Instant due = this.dueSince;
-			if (due == null || now.isBefore(this.notBefore)) {
-				return;
-			}
-			boolean done = newest != null && !newest.isBefore(due.truncatedTo(ChronoUnit.SECONDS));
-			if (done || now.isAfter(due.plus(PERSISTENCE))) {
-				this.dueSince = null;
-				return;
-			}
-			this.notBefore = now.plus(PAUSE);
-			if (this.source.isMine()) {
-				take(now);
-				this.dueSince = null;
-				this.notBefore = Instant.MIN;
-			}
+			look(now);
 		}
 		catch (IOException | RuntimeException ex) {
-			this.lookedAt = now;
-			this.notBefore = now.plus(PAUSE);
-			failed(ex);
+			this.status = this.status.with("The backups can't be checked or taken: " + ex.getMessage());
+			if (!now.isBefore(this.overdueAt.minus(TOLERANCE))) {
+				failed(ex);
+			}
+			else if (!Thread.currentThread().isInterrupted()) {
+				logger.warn("The backups in {} can't be checked: {}", this.directory.path(), ex.getMessage());
+			}
 		}
 	}
 
-	private void take(Instant now) throws IOException {
+	private void look(Instant now) throws IOException {
+		Survey survey = this.source.survey();
+		List<String> problems = new ArrayList<>();
+		Instant newestOfAll = null;
+		Instant overdue = Instant.MAX;
+		for (String database : survey.databases()) {
+			Instant newest = serve(database, survey.cluster(), now, problems);
+			if (newest != null) {
+				newestOfAll = (newestOfAll == null || newest.isAfter(newestOfAll)) ? newest : newestOfAll;
+				overdue = earlier(overdue, this.schedule.after(newest).plus(TOLERANCE));
+			}
+			checkOrigins(database, survey.cluster(), problems);
+		}
+		if (!survey.complete()) {
+			problems.add(warn("The leader can't list its databases, so only " + survey.databases()
+					+ " is backed up. Run it with the engine of this release"));
+		}
+		if (survey.cluster() == null && this.keep > 0) {
+			warn("The cluster has no identity, so no backups in " + this.directory.path()
+					+ " are deleted. Run all nodes with the engine of this release, or delete old ones yourself");
+		}
+		this.overdueAt = overdue;
+		this.status = this.status.seen(newestOfAll).with(problems.isEmpty() ? null : String.join(". ", problems));
+	}
+
+	/**
+	 * Back up a database if that is due, and the turn of this instance.
+	 * @return the time of its newest backup, or {@code null} if there is none
+	 */
+	private @Nullable Instant serve(String database, @Nullable String cluster, Instant now, List<String> problems)
+			throws IOException {
+		Instant newest = this.directory.newest(database, cluster, now);
+		Instant due = (newest != null) ? this.schedule.after(newest) : firstDue(database);
+		if (due.isAfter(now)) {
+			this.dueSince.remove(database);
+			this.failures.remove(database);
+			lookAgainAt(due);
+			if (newest == null && this.source.hasTables(database)) {
+				problems.add("The database '" + database + "' has no backup yet");
+			}
+			return newest;
+		}
+		Failure failure = this.failures.get(database);
+		try {
+			if (!this.source.hasTables(database)) {
+				if (newest != null) {
+					problems.add("The database '" + database + "' has no tables any more, and its newest backup is of "
+							+ newest + ". Restore it, or move its backups away");
+				}
+				if (this.status.successes() == 0 && now.isBefore(this.started.plus(PAUSE))) {
+					// the application may be about to create its tables
+					lookAgainAt(now.plus(SHORT_PAUSE));
+				}
+				return newest;
+			}
+			boolean waited = !now.isBefore(this.dueSince.computeIfAbsent(database, (key) -> now).plus(TURN));
+			if (failure == null || !now.isBefore(failure.retryAt())) {
+				if (waited || this.source.isMine()) {
+					return take(database, cluster, now);
+				}
+				lookAgainAt(now.plus(SHORT_PAUSE));
+			}
+		}
+		catch (IOException | RuntimeException ex) {
+			int count = (failure != null) ? failure.count() + 1 : 1;
+			failure = new Failure(String.valueOf(ex.getMessage()), count,
+					now.plus((count < QUICK_ATTEMPTS) ? PAUSE : LONG_PAUSE));
+			this.failures.put(database, failure);
+			failed(ex);
+		}
+		if (failure != null) {
+			problems.add(failure.reason());
+		}
+		else if (newest == null) {
+			problems.add("The database '" + database + "' has no backup yet");
+		}
+		return newest;
+	}
+
+	private Instant firstDue(String database) throws IOException {
+		if (this.temporary) {
+			return this.schedule.after(this.started);
+		}
+		return this.directory.backups(database).isEmpty() ? this.schedule.first(this.started) : Instant.MIN;
+	}
+
+	/**
+	 * Backups of another cluster may be all that is left of its data, which only an
+	 * operator knows.
+	 */
+	private void checkOrigins(String database, @Nullable String cluster, List<String> problems) throws IOException {
+		for (StoredBackup backup : this.directory.backups(database)) {
+			String origin = backup.cluster();
+			if (origin != null && !origin.equals(cluster) && !this.temporary) {
+				problems.add(warn("Backups of '" + database + "' are from another cluster (" + origin + "), such as "
+						+ backup.file() + ". If its data was lost, restore them. Otherwise move them away"));
+				return;
+			}
+			if (origin == null && cluster != null) {
+				warn("Backups of '" + database + "' in " + this.directory.path() + " name no cluster or are damaged."
+						+ " They are never deleted: delete them when you no longer need them");
+			}
+		}
+	}
+
+	private String warn(String finding) {
+		if (this.warnings.add(finding)) {
+			logger.warn("{}.", finding);
+		}
+		return finding;
+	}
+
+	private void lookAgainAt(Instant time) {
+		this.notBefore = earlier(this.notBefore, time);
+	}
+
+	private static Instant earlier(Instant one, Instant other) {
+		return one.isBefore(other) ? one : other;
+	}
+
+	private Instant take(String database, @Nullable String cluster, Instant now) throws IOException {
 		this.directory.create();
-		Path file = this.directory.file(now);
-		BackupResult result = this.source.copyTo(file);
+		BackupResult result = this.source.copyTo(database, this.directory.file(database, now));
+		this.failures.remove(database);
+		this.dueSince.remove(database);
+		lookAgainAt(this.schedule.after(now));
 		this.status = this.status.taken(now, result.file(), result.size());
 		logger.info("Database backed up to {} ({} bytes)", result.file(), result.size());
 		try {
-			List<Path> deleted = this.directory.prune(this.keep);
+			List<Path> deleted = this.directory.prune(database, cluster, this.keep, now);
 			if (!deleted.isEmpty()) {
 				logger.info("Deleted old backups {}", deleted);
 			}
@@ -142,6 +290,7 @@ public final class ScheduledBackup implements SmartLifecycle {
 			logger.warn("Old backups in {} can't be deleted. Check the permissions of the directory before the disk"
 					+ " fills up.", this.directory.path(), ex);
 		}
+		return now;
 	}
 
 	private void failed(Exception failure) {
@@ -166,7 +315,7 @@ public final class ScheduledBackup implements SmartLifecycle {
 		if (failure instanceof java.nio.file.FileSystemException) {
 			return "Check that the application can write to the directory.";
 		}
-		return "The backup is tried again every minute for ten minutes.";
+		return "The backup is tried again until it succeeds.";
 	}
 
 	@Override
@@ -195,11 +344,36 @@ public final class ScheduledBackup implements SmartLifecycle {
 		boolean isMine() throws IOException;
 
 		/**
-		 * Copy the database.
+		 * Ask the cluster what there is to back up.
+		 */
+		Survey survey() throws IOException;
+
+		boolean hasTables(String database) throws IOException;
+
+		/**
+		 * Copy a database.
 		 * @param file the file to write, which is either complete or does not exist
 		 * @throws IOException if the database can't be copied
 		 */
-		BackupResult copyTo(Path file) throws IOException;
+		BackupResult copyTo(String database, Path file) throws IOException;
+
+	}
+
+	/**
+	 * What a cluster has.
+	 *
+	 * @param cluster its identity, or {@code null} if it has none
+	 * @param databases the names of its databases
+	 * @param complete whether these are known to be all
+	 */
+	record Survey(@Nullable String cluster, List<String> databases, boolean complete) {
+
+	}
+
+	/**
+	 * The last of several failed attempts in a row.
+	 */
+	private record Failure(String reason, int count, Instant retryAt) {
 
 	}
 

@@ -19,18 +19,15 @@ class BackupScheduleTests {
 	@Test
 	void cronExpressionUsesUtc() {
 		BackupSchedule schedule = BackupSchedule.parse("0 0 3 * * *");
-		assertThat(schedule.isDue(THREE.minusSeconds(2), THREE.minusSeconds(1), null)).isFalse();
-		assertThat(schedule.isDue(THREE.minusSeconds(1), THREE, null)).isTrue();
-		assertThat(schedule.isDue(THREE.minusSeconds(1), THREE.plusSeconds(100), THREE.minusSeconds(9))).isTrue();
-		assertThat(schedule.isDue(THREE, THREE.plusSeconds(1), null)).isFalse();
+		assertThat(schedule.after(THREE.minusSeconds(1))).isEqualTo(THREE);
+		assertThat(schedule.after(THREE)).isEqualTo("2026-11-22T03:00:00Z");
 	}
 
 	@Test
 	void intervalStartsAtTheNewestBackup() {
 		BackupSchedule schedule = BackupSchedule.parse("6h");
-		assertThat(schedule.isDue(THREE, THREE, null)).isTrue();
-		assertThat(schedule.isDue(THREE, THREE, THREE.minusSeconds(6 * 3600))).isTrue();
-		assertThat(schedule.isDue(THREE, THREE, THREE.minusSeconds(6 * 3600 - 1))).isFalse();
+		assertThat(schedule.first(THREE)).isEqualTo(THREE);
+		assertThat(schedule.after(THREE)).isEqualTo("2026-11-21T09:00:00Z");
 	}
 
 	@ParameterizedTest

@@ -10,13 +10,13 @@ import java.util.Objects;
 
 import javax.sql.DataSource;
 
+import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.client.backup.internal.BranchArchive;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
-import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
 import io.github.dqlite4j.testing.Sql;
@@ -71,10 +71,9 @@ class DqliteBackupAutoConfigurationTests {
 			jdbc.execute("CREATE TABLE note (text TEXT)");
 			jdbc.update("INSERT INTO note VALUES ('kept')");
 			Path file = this.directory.resolve("copy.db");
-			LeaderBackupSource source = new LeaderBackupSource(context.getBean(ClusterObserver.class),
-					context.getBean(LocalNode.class), new IntegrityCheck());
-			assertThat(source.isMine()).isTrue();
-			assertThat(source.copyTo(file).file()).isEqualTo(file);
+			LeaderBackupSource source = new LeaderBackupSource(
+					Cluster.shared(context.getBean(ClusterObserver.class).options()), () -> true, new IntegrityCheck());
+			assertThat(source.copyTo("app", file).file()).isEqualTo(file);
 			try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
 					Statement statement = connection.createStatement();
 					ResultSet rows = statement.executeQuery("SELECT text FROM note")) {
@@ -94,7 +93,7 @@ class DqliteBackupAutoConfigurationTests {
 		}
 		embedded().withPropertyValues("spring.datasource.dqlite.backup.schedule=1h").run((context) -> {
 			ScheduledBackup backup = context.getBean(ScheduledBackup.class);
-			await().atMost(DEADLINE).until(() -> backup.status().successes() == 1);
+			await().atMost(DEADLINE).until(() -> backup.status().successes() == 1 && backup.status().problem() == null);
 			assertThat(backup.status().lastFile()).isRegularFile().hasParent(this.directory.resolve("backup"));
 			assertThat(context.getBean("dqliteBackupHealthContributor", HealthIndicator.class).health())
 				.satisfies((health) -> {
@@ -130,12 +129,44 @@ class DqliteBackupAutoConfigurationTests {
 	@Test
 	void followerTakesNoBackup() throws Exception {
 		try (DqliteNode leader = DqliteNode.builder(this.directory.resolve("leader")).start()) {
-			embedded().withPropertyValues("spring.datasource.dqlite.node.join=" + leader.address()).run((context) -> {
-				LeaderBackupSource source = new LeaderBackupSource(context.getBean(ClusterObserver.class),
-						context.getBean(LocalNode.class), new IntegrityCheck());
-				assertThat(source.isMine()).isFalse();
-			});
+			embedded()
+				.withPropertyValues("spring.datasource.dqlite.node.join=" + leader.address(),
+						"spring.datasource.dqlite.backup.schedule=1h")
+				.run((context) -> {
+					Sql.execute("jdbc:dqlite://" + leader.address() + "/app", "CREATE TABLE note (text TEXT)");
+					ScheduledBackup backup = context.getBean(ScheduledBackup.class);
+					await().atMost(DEADLINE)
+						.until(() -> String.valueOf(backup.status().problem()).contains("no backup yet"));
+					assertThat(backup.status().successes()).isZero();
+				});
 		}
+	}
+
+	@Test
+	void coversAllDatabasesAndRefusesToStartEmptyBesideThem() throws Exception {
+		try (DqliteNode node = DqliteNode.builder(this.directory.resolve("data")).start()) {
+			for (String database : new String[] { "app", "second" }) {
+				Sql.execute("jdbc:dqlite://" + node.address() + "/" + database, "CREATE TABLE note (text TEXT)");
+			}
+		}
+		embedded().withPropertyValues("spring.datasource.dqlite.backup.schedule=1h").run((context) -> {
+			ScheduledBackup backup = context.getBean(ScheduledBackup.class);
+			await().atMost(DEADLINE).until(() -> backup.status().successes() == 2);
+			assertThat(this.directory.resolve("backup")).isDirectoryContaining("glob:**/app-*.db")
+				.isDirectoryContaining("glob:**/second-*.db");
+		});
+		embedded().withPropertyValues("spring.datasource.dqlite.node.data-dir=" + this.directory.resolve("new"))
+			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
+				.isInstanceOf(DqliteConfigurationException.class)
+				.hasMessageContainingAll("'app' is empty", "dqlite restore", "move the backups away"));
+		embedded().run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	@Test
+	void rejectsAUrlAsTheDirectory() {
+		embedded().withPropertyValues("spring.datasource.dqlite.backup.directory=s3://bucket/app")
+			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
+				.hasMessageContaining("is a URL with the scheme 's3'"));
 	}
 
 	@Test

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.backup;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +14,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.backup.BackupResult;
+import io.github.dqlite4j.client.backup.internal.BackupSeal;
+import io.github.dqlite4j.client.backup.internal.BranchArchive;
 import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.protocol.DatabaseName;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -70,7 +72,7 @@ class ScheduledBackupTests {
 		this.source.mine = false;
 		this.clock.now = Instant.parse("2026-11-21T03:00:01Z");
 		backup.tick();
-		Files.createFile(this.directory.resolve("app-20261121T030002Z.db"));
+		write(this.directory.resolve("app-20261121T030002Z.db"), "own");
 		this.source.mine = true;
 		this.clock.advance(Duration.ofMinutes(2));
 		backup.tick();
@@ -83,7 +85,7 @@ class ScheduledBackupTests {
 		for (String name : List.of("app-20261118T030000Z.db", "app-20261118T030000Z.db-sequences",
 				"app-20261118T030000Z.db-branches.zip", "app-20261119T030000Z.db", "app-20261120T030000Z.db",
 				"other-20261101T030000Z.db", "app-old.db", "app-20261101T030000Z.db.bak", "notes.txt")) {
-			Files.createFile(this.directory.resolve(name));
+			write(this.directory.resolve(name), "own");
 		}
 		backup("1h", 2).tick();
 		assertThat(names()).containsExactly("app-20261101T030000Z.db.bak", "app-20261120T030000Z.db",
@@ -92,14 +94,14 @@ class ScheduledBackupTests {
 
 	@Test
 	void zeroKeepsAllBackups() throws IOException {
-		Files.createFile(this.directory.resolve("app-20200101T000000Z.db"));
+		write(this.directory.resolve("app-20200101T000000Z.db"), "own");
 		backup("1h", 0).tick();
 		assertThat(names()).hasSize(2);
 	}
 
 	@Test
 	void fullDiskIsReportedAndNoBackupIsDeleted(CapturedOutput output) throws IOException {
-		Files.createFile(this.directory.resolve("app-20200101T000000Z.db"));
+		write(this.directory.resolve("app-20200101T000000Z.db"), "own");
 		ScheduledBackup backup = backup("1h", 1);
 		this.source.failure = new IOException("No space left on device");
 		backup.tick();
@@ -135,7 +137,7 @@ class ScheduledBackupTests {
 	}
 
 	@Test
-	void givesUpAfterTenMinutesUntilTheNextBackupIsDue() {
+	void keepsTryingAfterTenMinutes() {
 		ScheduledBackup backup = backup("0 0 3 * * *", 7);
 		this.clock.now = Instant.parse("2026-11-21T03:00:00Z");
 		this.source.failure = new IOException("No leader was found");
@@ -143,12 +145,54 @@ class ScheduledBackupTests {
 			backup.tick();
 			this.clock.advance(Duration.ofSeconds(61));
 		}
-		assertThat(this.source.copies).isEqualTo(10);
+		assertThat(this.source.copies).isEqualTo(11);
+	}
+
+	@Test
+	void prunesOnlyWholeBackupsOfItsCluster() throws IOException {
+		write(this.directory.resolve("app-20261101T030000Z.db"), "lost");
+		write(this.directory.resolve("app-20261102T030000Z.db"), null);
+		write(this.directory.resolve("app-20261103T030000Z.db"), "own");
+		write(this.directory.resolve("app-20261104T030000Z.db"), "own");
+		Path damaged = this.directory.resolve("app-20261105T030000Z.db");
+		write(damaged, "own");
+		byte[] bytes = Files.readAllBytes(damaged);
+		bytes[500] ^= 1;
+		Files.write(damaged, bytes);
+		ScheduledBackup backup = backup("1h", 2);
+		backup.tick();
+		assertThat(names()).containsExactly("app-20261101T030000Z.db", "app-20261102T030000Z.db",
+				"app-20261104T030000Z.db", "app-20261105T030000Z.db", "app-20261121T025959Z.db");
+		assertThat(backup.status().problem()).contains("from another cluster (lost)");
+	}
+
+	@Test
+	void missedRunIsMadeUpAndIsNotUpUntilThen() throws IOException {
+		write(this.directory.resolve("app-20261022T030000Z.db"), "own");
+		write(this.directory.resolve("app-20301022T030000Z.db"), "own");
+		this.clock.now = Instant.parse("2026-11-21T15:00:00Z");
+		this.source.mine = false;
+		ScheduledBackup backup = backup("0 0 3 * * *", 7);
+		backup.tick();
+		assertThat(backup.status().problem()).contains("too old");
+		this.clock.advance(Duration.ofMinutes(10));
+		backup.tick();
+		assertThat(names()).contains("app-20261121T151000Z.db");
+		assertThat(backup.status().problem()).isNull();
+		// no further tick, as if the thread hung
+		this.clock.advance(Duration.ofDays(1));
+		assertThat(new BackupHealthIndicator(backup).health().getStatus()).isEqualTo(BackupHealthIndicator.WARNING);
 	}
 
 	private ScheduledBackup backup(String schedule, int keep) {
-		return new ScheduledBackup(BackupSchedule.parse(schedule),
-				new BackupDirectory(this.directory, new DatabaseName("app")), keep, this.source, this.clock);
+		return new ScheduledBackup(BackupSchedule.parse(schedule), new BackupDirectory(this.directory), keep,
+				this.source, this.clock, false);
+	}
+
+	private static void write(Path file, @Nullable String cluster) throws IOException {
+		Files.write(file, ByteBuffer.allocate(4096).putShort(16, (short) 4096).putInt(28, 1).array());
+		BackupSeal.mark(file);
+		new BackupSeal(cluster, BranchArchive.checksumOf(file), null, null).appendTo(file);
 	}
 
 	private List<String> names() throws IOException {
@@ -158,7 +202,7 @@ class ScheduledBackupTests {
 	}
 
 	/**
-	 * A source that writes empty files.
+	 * A source that writes files of one page.
 	 */
 	private static final class ScriptedSource implements ScheduledBackup.Source {
 
@@ -174,12 +218,22 @@ class ScheduledBackupTests {
 		}
 
 		@Override
-		public BackupResult copyTo(Path file) throws IOException {
+		public ScheduledBackup.Survey survey() {
+			return new ScheduledBackup.Survey("own", List.of("app"), true);
+		}
+
+		@Override
+		public boolean hasTables(String database) {
+			return true;
+		}
+
+		@Override
+		public BackupResult copyTo(String database, Path file) throws IOException {
 			this.copies++;
 			if (this.failure != null) {
 				throw this.failure;
 			}
-			Files.createFile(file);
+			write(file, "own");
 			return new BackupResult(new NodeAddress("127.0.0.1", 9001), file, 0, null);
 		}
 
