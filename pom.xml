@@ -540,5 +540,12 @@
 				</plugins>
 			</build>
 		</profile>
+		<profile>
+			<!-- mvn verify -pl :chaos -am -DskipTests -Pstatements: docs/engine-build.md -->
+			<id>statements</id>
+			<properties>
+				<sanitized.directory>${maven.multiModuleProjectDirectory}/modules/dqlite-native/target/sanitized</sanitized.directory>
+			</properties>
+		</profile>
 	</profiles>
 </project>

@@ -148,5 +148,33 @@
 				</plugins>
 			</build>
 		</profile>
+		<profile>
+			<id>statements</id>
+			<properties>
+				<statements.duration>10m</statements.duration>
+				<statements.seed>random</statements.seed>
+			</properties>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>exec-maven-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>run-statements</id>
+								<phase>verify</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+								<configuration>
+									<executable>java</executable>
+									<commandlineArgs>-Xmx256m -Dlogback.configurationFile=logback-chaos.xml -cp %classpath io.github.dqlite4j.chaos.fuzz.FuzzMain ${statements.duration} ${statements.seed} ${project.build.directory}/statements ${sanitized.directory}</commandlineArgs>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
 	</profiles>
 </project>
