@@ -144,7 +144,7 @@ bool client_is_waiting(const struct gateway *g)
 
 bool client_claims_write_lock(const struct gateway *g)
 {
-	return g->leader->db->active_leader == g->leader || g->client.waiting_since_ns != 0;
+	return g->leader->db->active_leader == g->leader || reservation_is_held(g->leader) || g->client.waiting_since_ns != 0;
 }
 
 bool client_blocks_writers(const struct gateway *g, uint64_t since)

@@ -81,7 +81,7 @@ void client_statement(const struct gateway *g, char text[CLIENT_STATEMENT_SIZE])
 /* Whether it waits for the write lock, or for the end of a pause of reads. */
 bool client_is_waiting(const struct gateway *g);
 
-/* Whether it holds or awaits the write lock of its database. */
+/* Whether it holds, reserves or awaits the write lock of its database. */
 bool client_claims_write_lock(const struct gateway *g);
 
 /* For a client that claims the write lock: whether a writer waits for the lock, or has wanted it since that time. */

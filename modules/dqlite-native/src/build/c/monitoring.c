@@ -12,7 +12,7 @@
 #include "statement_text.h"
 
 /* The bits of the answer to an introduction */
-enum { FEATURE_SHARED_COMMIT = 1, FEATURE_FUNCTIONS_AND_MARKS = 2 };
+enum { FEATURE_SHARED_COMMIT = 1, FEATURE_FUNCTIONS_AND_MARKS = 2, FEATURE_RESERVATIONS = 4 };
 
 /* Returns NULL unless the connection has a database. */
 static struct gateway *open_gateway(queue *item)
@@ -23,6 +23,9 @@ static struct gateway *open_gateway(queue *item)
 
 static const char *state_of(const struct gateway *g, struct file_state file)
 {
+	if (g->req == NULL && reservation_is_held(g->leader)) {
+		return "stepped aside";
+	}
 	if (g->req == NULL) {
 		return g->client.in_transaction ? "idle in transaction" : "idle";
 	}
@@ -41,7 +44,9 @@ static void add_connection(struct table *table, const struct gateway *g)
 	const struct db *db = g->leader->db;
 	const struct file_state file = file_state_of(client->file);
 	const uint64_t now = client_now(g);
-	const bool writes = db->active_leader == g->leader;
+	const bool is_aside = reservation_is_held(g->leader);
+	const bool writes = db->active_leader == g->leader || is_aside;
+	const uint64_t writes_since_ns = is_aside ? g->leader->reservation.since_ns : db->lock.held_since_ns;
 	const uint64_t read_lock_ms = file.has_read_lock ? now - client->locked_at : 0;
 	char statement[CLIENT_STATEMENT_SIZE];
 	client_statement(g, statement);
@@ -54,7 +59,7 @@ static void add_connection(struct table *table, const struct gateway *g)
 				 TABLE_TEXT(state_of(g, file)),
 				 TABLE_NUMBER(now - client->active_at),
 				 TABLE_TEXT(writes ? "write" : file.has_read_lock ? "read" : "none"),
-				 TABLE_NUMBER(writes ? (uv_hrtime() - db->lock.held_since_ns) / 1000000 : read_lock_ms),
+				 TABLE_NUMBER(writes ? (uv_hrtime() - writes_since_ns) / 1000000 : read_lock_ms),
 				 TABLE_TEXT(statement),
 			 });
 }
@@ -166,6 +171,7 @@ int handle_introduce(struct gateway *g, struct handle *req)
 	if (uint64__decode(&req->cursor, &g->client.lock_wait) != 0) {
 		g->client.lock_wait = UINT64_MAX;
 	}
-	respond_word(req, FEATURE_FUNCTIONS_AND_MARKS | (g->config->limits.shared_commit != 0 ? FEATURE_SHARED_COMMIT : 0));
+	respond_word(req, FEATURE_FUNCTIONS_AND_MARKS | FEATURE_RESERVATIONS |
+				  (g->config->limits.shared_commit != 0 ? FEATURE_SHARED_COMMIT : 0));
 	return 0;
 }

@@ -24,20 +24,34 @@ static void warn(struct gateway *g, const char *what, const char *why)
 		    g->leader->db->filename, why, statement);
 }
 
-static void watch_writer(struct gateway *g, uint64_t now)
+/* A transaction that has stepped aside is not idle while one of its inner ones has the lock. */
+static uint64_t last_activity(const struct gateway *g, uint64_t now)
 {
 	const struct db *db = g->leader->db;
+	if (db->active_leader == g->leader) {
+		return g->client.active_at;
+	}
+	const uint64_t free_since = db->lock.held_since_ns / 1000000;
+	if (db->active_leader != NULL || free_since > now) {
+		return now;
+	}
+	return free_since > g->client.active_at ? free_since : g->client.active_at;
+}
+
+static void watch_writer(struct gateway *g, uint64_t now)
+{
+	const uint64_t active_at = last_activity(g, now);
 	const uint64_t limit = g->config->limits.idle_transaction_timeout;
 	const bool is_idle = g->req == NULL || client_is_sending(g);
-	if (db->active_leader != g->leader || limit == 0 || g->client.may_idle || !is_idle || now - g->client.active_at < limit) {
+	if (limit == 0 || g->client.may_idle || !is_idle || now - active_at < limit) {
 		return;
 	}
-	if (client_blocks_writers(g, g->client.active_at)) {
+	if (client_blocks_writers(g, active_at)) {
 		char why[160];
 		snprintf(why, sizeof why,
 			 "was rolled back, because it was idle for %" PRIu64 " ms and blocked other writers"
 			 " (idle-transaction-timeout is %" PRIu64 " ms)",
-			 now - g->client.active_at, limit);
+			 now - active_at, limit);
 		warn(g, "transaction", why);
 		client_end(g, FAILURE_IDLE_TRANSACTION, "the transaction %s. Do slow work before or after a transaction", why);
 	}
@@ -99,7 +113,7 @@ static void watch_client(struct conn *c, struct file_state file, uint64_t now)
 		client_end(g, FAILURE_CANCELLED, "the statement was cancelled, and its transaction is rolled back");
 	} else if (end_if_lost(c, now)) {
 		return;
-	} else if (g->leader->db->active_leader == g->leader) {
+	} else if (g->leader->db->active_leader == g->leader || reservation_is_held(g->leader)) {
 		watch_writer(g, now);
 	} else {
 		watch_reader(g, file);

@@ -46,12 +46,19 @@ void write_lock_wait_ends(struct leader *waiter, int status)
 
 void write_lock_describe(const struct db *db, char *text, size_t size)
 {
+	char client[CLIENT_NAME_SIZE * 2];
+	const struct leader *aside = reservation_holder(db);
+	if (aside != NULL) {
+		client_describe(aside->data, client, sizeof client);
+		snprintf(text, size, "%s by %s for %" PRIu64 " ms, which has stepped aside for its inner transactions (REQUIRES_NEW)",
+			 sqlite3_errstr(SQLITE_BUSY), client, (uv_hrtime() - aside->reservation.since_ns) / 1000000);
+		return;
+	}
 	if (db->active_leader == NULL) {
 		snprintf(text, size, "%s", sqlite3_errstr(SQLITE_BUSY));
 		return;
 	}
 	const struct gateway *holder = db->active_leader->data;
-	char client[CLIENT_NAME_SIZE * 2];
 	char statement[CLIENT_STATEMENT_SIZE];
 	client_describe(holder, client, sizeof client);
 	client_statement(holder, statement);

@@ -42,6 +42,8 @@ final class Client {
 
 	private long lockWaitMillis = Long.MAX_VALUE;
 
+	private volatile long token;
+
 	Client(long id, String address, BooleanSupplier hasLeft) {
 		this.id = id;
 		this.address = address;
@@ -59,6 +61,17 @@ final class Client {
 
 	long lockWaitMillis() {
 		return this.lockWaitMillis;
+	}
+
+	/**
+	 * Return the token of a reservation of the write lock that it presents, or 0.
+	 */
+	long token() {
+		return this.token;
+	}
+
+	void presents(long token) {
+		this.token = token;
 	}
 
 	/**
@@ -129,9 +142,19 @@ final class Client {
 	 * Describe this client to one that waits for its write lock.
 	 */
 	String asHolder() {
+		return withLock() + "; its last statement: " + SqlText.withoutValues(this.statement);
+	}
+
+	/**
+	 * Describe this client to one that waits for the end of its reservation.
+	 */
+	String asAside() {
+		return withLock() + ", which has stepped aside for its inner transactions (REQUIRES_NEW)";
+	}
+
+	private String withLock() {
 		return "connection " + this.id + " (" + (this.name.isEmpty() ? "no name" : this.name) + ", from " + this.address
-				+ ") for " + millisSince(this.lock.since()) + " ms; its last statement: "
-				+ SqlText.withoutValues(this.statement);
+				+ ") for " + millisSince(this.lock.since()) + " ms";
 	}
 
 	private static long millisSince(long nanoTime) {

@@ -52,6 +52,8 @@ final class ClientConnection {
 	/** A bit of the answer to an introduction. */
 	private static final int FUNCTIONS_AND_MARKS = 2;
 
+	private static final int RESERVATIONS = 4;
+
 	private static final int PATIENCE_SECONDS = 10;
 
 	private final Socket socket;
@@ -179,9 +181,11 @@ final class ClientConnection {
 				// there is no limit on idle time to be exempt from
 				request.getLong();
 				this.client.introduce(name, request.hasMore() ? request.getLong() : Long.MAX_VALUE);
-				this.response.putLong(FUNCTIONS_AND_MARKS).send(8);
+				this.response.putLong(FUNCTIONS_AND_MARKS | RESERVATIONS).send(8);
 			}
 			case 106 -> sendDatabases();
+			case 105 ->
+				this.response.putLong(session(0).reserve(request.getLong(), request.getLong() != 0) ? 1 : 0).send(8);
 			default -> throw new RequestFailure(MALFORMED, "unrecognized request type");
 		}
 	}

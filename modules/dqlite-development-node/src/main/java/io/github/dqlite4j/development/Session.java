@@ -21,7 +21,7 @@ final class Session implements AutoCloseable {
 	/** The instructions of SQLite between two looks at the client. */
 	private static final int STEPS = 1000;
 
-	private final Database database;
+	private final WriteLock writeLock;
 
 	private final Client client;
 
@@ -41,9 +41,11 @@ final class Session implements AutoCloseable {
 
 	private boolean closed;
 
+	private boolean reserves;
+
 	Session(Database database, Client client) throws SQLException {
 		this.client = client;
-		this.database = database;
+		this.writeLock = database.writeLock();
 		this.connection = database.connect();
 		this.lastInsertId = new SqliteStatement(this.connection, "SELECT last_insert_rowid()");
 		this.functions = new SqlFunctions(this.connection);
@@ -158,9 +160,9 @@ final class Session implements AutoCloseable {
 	boolean begin(SqliteStatement statement, @Nullable Object[] values) throws SQLException, RequestFailure {
 		this.client.runs(statement.sql());
 		if (statement.isWriting()) {
-			this.database.awaitTurn(this.client);
+			this.writeLock.acquire(this.client);
 		}
-		else if (!this.database.hasTurn()) {
+		else if (!this.writeLock.isHeldBy(this.client) && !this.reserves) {
 			this.client.holds("read");
 		}
 		this.client.requireNotEnded();
@@ -181,10 +183,26 @@ final class Session implements AutoCloseable {
 			this.client.is("idle in transaction");
 		}
 		else {
-			this.database.endTurn();
-			this.client.holds("none");
-			this.client.is("idle");
+			this.writeLock.release(this.client);
+			showIdle();
 		}
+	}
+
+	private void showIdle() {
+		this.client.holds(this.reserves ? "write" : "none");
+		this.client.is(this.reserves ? "stepped aside" : "idle");
+	}
+
+	/**
+	 * See {@link WriteLock#reserve}.
+	 */
+	boolean reserve(long token, boolean wanted) {
+		boolean before = this.reserves;
+		this.reserves = this.writeLock.reserve(this.client, token, wanted);
+		if (before && !this.writeLock.isHeldBy(this.client)) {
+			showIdle();
+		}
+		return this.reserves;
 	}
 
 	/**
@@ -263,7 +281,8 @@ final class Session implements AutoCloseable {
 		}
 		finally {
 			this.closing.unlock();
-			this.database.endTurn();
+			this.writeLock.reserve(this.client, 0, false);
+			this.writeLock.release(this.client);
 		}
 	}
 

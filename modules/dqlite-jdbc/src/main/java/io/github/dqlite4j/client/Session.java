@@ -58,10 +58,12 @@ public final class Session implements Closeable {
 
 	private Introduction introduction;
 
-	private final boolean functions;
+	private final SessionOpening.Outcome offered;
 
-	Session(Cluster cluster, NodeConnection connection, Introduction introduction, boolean functions) {
-		this.functions = functions;
+	private long token;
+
+	Session(Cluster cluster, NodeConnection connection, Introduction introduction, SessionOpening.Outcome offered) {
+		this.offered = offered;
 		this.cluster = cluster;
 		this.connection = connection;
 		this.introduction = introduction;
@@ -79,17 +81,44 @@ public final class Session implements Closeable {
 	/**
 	 * Return whether the node has the functions of translated statements, and checks the
 	 * version of their schema.
-	 * @return whether it does
 	 */
 	public boolean hasFunctions() {
-		return this.functions;
+		return this.offered.hasFunctions();
+	}
+
+	/**
+	 * Return whether a writer can see commits that are not durable yet.
+	 */
+	public boolean sharesCommits() {
+		return this.offered.sharesCommits();
+	}
+
+	/**
+	 * Return whether the node accepts {@link #reserve}.
+	 */
+	public boolean reservesLock() {
+		return this.offered.reservesLock();
+	}
+
+	/**
+	 * Send a {@link Request#reserve}, and return whether the session has a reservation.
+	 */
+	public boolean reserve(long token, boolean reserves, Deadline deadline) throws IOException, EngineException {
+		this.token = token;
+		return expect(Response.Empty.class, exchange(Request.reserve(token, reserves), deadline)).padding() != 0;
+	}
+
+	/**
+	 * Return the token that the session presents, or 0.
+	 */
+	public long token() {
+		return this.token;
 	}
 
 	/**
 	 * Change what the node knows about this client. Other engines are not told.
 	 * @param applicationName the name for operators, or {@code null}
 	 * @param mayIdle whether transactions are exempt from the node's limit on idle time
-	 * @param deadline when to give up
 	 */
 	public void introduce(@Nullable String applicationName, boolean mayIdle, Deadline deadline) throws IOException {
 		introduce(this.introduction.with(applicationName, mayIdle), deadline);
@@ -118,8 +147,7 @@ public final class Session implements Closeable {
 	}
 
 	/**
-	 * Return the node that this session is connected to.
-	 * @return its address
+	 * Return the address of the node that this session is connected to.
 	 */
 	public NodeAddress node() {
 		return this.connection.address();
@@ -137,8 +165,7 @@ public final class Session implements Closeable {
 	}
 
 	/**
-	 * Return whether a newer leader is known and no result is open.
-	 * @return whether this session should be replaced
+	 * Return whether to replace the session: a newer leader is known, no result is open.
 	 */
 	public boolean isSuperseded() {
 		return !this.unread.hasOpenResult() && this.cluster.isSuperseded(nodeId());
@@ -174,7 +201,6 @@ public final class Session implements Closeable {
 	/**
 	 * Like {@link #beginWithNext()}, with another request that begins a transaction and
 	 * takes no lock.
-	 * @param begin the request, such as a SAVEPOINT
 	 */
 	public void beginWithNext(Request begin) {
 		this.beginsWithNext = true;
@@ -184,9 +210,6 @@ public final class Session implements Closeable {
 	/**
 	 * Run a statement that returns no rows. A statement that is used again is prepared.
 	 * @param sql one statement without trailing whitespace, comments or semicolon
-	 * @param parameters the parameter values
-	 * @param deadline when to give up
-	 * @return the result
 	 * @throws EngineException if the engine rejects it
 	 * @throws UnsentException if nothing was sent
 	 * @throws IOException if the exchange was interrupted: the statement may have been
@@ -236,9 +259,7 @@ public final class Session implements Closeable {
 	}
 
 	/**
-	 * Run a statement that returns rows. A statement that is used again is prepared.
-	 * @param sql one statement without trailing whitespace, comments or semicolon
-	 * @param parameters the parameter values
+	 * Run a statement that returns rows, as {@link #execute} runs others.
 	 * @param deadlines supplies the deadline for the first rows and for each further
 	 * batch
 	 * @return the rows; a later request buffers those that were not read
@@ -271,14 +292,8 @@ public final class Session implements Closeable {
 	 * {@link SchemaCheck} is sent first: in the same round trip and snapshot for a query,
 	 * and before the statement for a write, which must not be executed if the check
 	 * fails.
-	 * @param sql the statement, as for {@link #query}
 	 * @param writes whether the statement writes, as with {@code RETURNING *}
-	 * @param parameters the parameter values
-	 * @param deadlines supplies the deadlines, as for {@link #query}
-	 * @return the rows
-	 * @throws EngineException if the engine rejects it
-	 * @throws UnsentException if nothing was sent
-	 * @throws IOException if the exchange was interrupted
+	 * @see #query
 	 */
 	public RowStream queryWithStar(String sql, boolean writes, Parameters parameters, Supplier<Deadline> deadlines)
 			throws IOException, EngineException {
@@ -349,10 +364,7 @@ public final class Session implements Closeable {
 
 	/**
 	 * Begin a transaction in a separate round trip.
-	 * @param sql the BEGIN statement
-	 * @param deadline when to give up
 	 * @throws EngineException if the engine rejects it; no transaction is open then
-	 * @throws IOException if the exchange was interrupted
 	 */
 	public void begin(String sql, Deadline deadline) throws IOException, EngineException {
 		expect(Response.Result.class, exchange(Request.execute(sql, Parameters.NONE), deadline));
@@ -363,7 +375,6 @@ public final class Session implements Closeable {
 	 * Run DDL statements in the open transaction. If one fails, the earlier ones have
 	 * been executed.
 	 * @param sql the statements, separated by semicolons
-	 * @param deadline when to give up
 	 */
 	public void define(String sql, Deadline deadline) throws IOException, EngineException {
 		expect(Response.Result.class, exchange(Request.execute(sql, Parameters.NONE), deadline));
@@ -383,7 +394,6 @@ public final class Session implements Closeable {
 
 	/**
 	 * Commit the open transaction.
-	 * @param deadline when to give up
 	 * @throws EngineException if the engine rejects it
 	 * @throws UnsentException if nothing was sent
 	 * @throws IOException if the exchange was interrupted: the transaction may have been
@@ -409,10 +419,8 @@ public final class Session implements Closeable {
 	}
 
 	/**
-	 * Roll back the open transaction.
-	 * @param deadline when to give up
-	 * @throws EngineException if the engine rejects it
-	 * @throws IOException if the exchange was interrupted
+	 * Roll back the open transaction. This succeeds only when the commits that it has
+	 * seen are durable.
 	 */
 	public void rollback(Deadline deadline) throws IOException, EngineException {
 		this.inTransaction = false;
@@ -422,8 +430,6 @@ public final class Session implements Closeable {
 	/**
 	 * End a read-only transaction without waiting for the response. It is received before
 	 * the next one. If it is a failure, the session is then closed.
-	 * @param deadline when to give up
-	 * @throws IOException if the request can't be sent
 	 */
 	public void endReading(Deadline deadline) throws IOException {
 		this.inTransaction = false;
@@ -437,8 +443,6 @@ public final class Session implements Closeable {
 	 * Run a prepared statement with several sets of values. Several requests are sent
 	 * before their responses are received.
 	 * @param sql the statement, which returns no rows
-	 * @param batch the parameter values of each execution
-	 * @param deadline when to give up
 	 * @return the outcome of each execution, in order; a failure does not stop the batch
 	 * @throws EngineException if the statement can't be prepared
 	 * @throws IOException if the exchange was interrupted: some executions may have
@@ -455,10 +459,6 @@ public final class Session implements Closeable {
 
 	/**
 	 * Ask the node whether it is still the leader, in one round trip.
-	 * @param deadline when to give up
-	 * @return {@code true} if it is the leader
-	 * @throws IOException if it does not answer
-	 * @throws EngineException if it rejects the request
 	 */
 	public boolean isLeader(Deadline deadline) throws IOException, EngineException {
 		Response.Leader leader = expect(Response.Leader.class, exchange(Request.leader(), deadline));
@@ -466,8 +466,7 @@ public final class Session implements Closeable {
 	}
 
 	/**
-	 * Return the statements that this session has prepared or run.
-	 * @return the SQL texts, least recently used first
+	 * Return the texts that this session has prepared or run, least recently used first.
 	 */
 	public List<String> statements() {
 		return this.statements.statements();
@@ -476,7 +475,6 @@ public final class Session implements Closeable {
 	/**
 	 * Prepare the given statements on their next use, because the previous session has
 	 * run them.
-	 * @param used the SQL texts
 	 */
 	public void prepareOnNextUse(List<String> used) {
 		used.forEach(this.statements::isUsedAgain);

@@ -54,6 +54,11 @@ final class SessionOpening {
 	 */
 	private static final long FUNCTIONS = 2;
 
+	/**
+	 * The bit for reservations of the write lock.
+	 */
+	private static final long RESERVATIONS = 4;
+
 	private SessionOpening() {
 	}
 
@@ -72,7 +77,7 @@ final class SessionOpening {
 		cluster.writeQueue().allowOvertaking(connection.isBundledEngine());
 		cluster.writeQueue().waitAtNode(opened.sharesCommits());
 		connection.observeBy(cluster.leaderWatch());
-		return new Session(cluster, connection, introduction, opened.hasFunctions());
+		return new Session(cluster, connection, introduction, opened);
 	}
 
 	/**
@@ -115,7 +120,7 @@ final class SessionOpening {
 							+ " Upgrade the nodes"));
 		}
 		return new Outcome((listed instanceof Response.Members members) ? members.nodes() : List.of(),
-				(offered & SHARED_COMMIT) != 0, (offered & FUNCTIONS) != 0);
+				(offered & SHARED_COMMIT) != 0, (offered & FUNCTIONS) != 0, (offered & RESERVATIONS) != 0);
 	}
 
 	/**
@@ -136,8 +141,9 @@ final class SessionOpening {
 	 * @param sharesCommits whether it commits the transactions of its clients together
 	 * @param hasFunctions whether it has the functions of translated statements, and
 	 * checks the version of their schema
+	 * @param reservesLock whether it can reserve the write lock for inner transactions
 	 */
-	record Outcome(List<NodeInfo> members, boolean sharesCommits, boolean hasFunctions) {
+	record Outcome(List<NodeInfo> members, boolean sharesCommits, boolean hasFunctions, boolean reservesLock) {
 	}
 
 }

@@ -9,6 +9,7 @@ import java.util.StringJoiner;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -70,6 +71,8 @@ public final class WriteQueue {
 
 	private volatile boolean atNode;
 
+	private final AtomicBoolean unreserved = new AtomicBoolean();
+
 	/**
 	 * Set whether long writers are overtaken. Other engines than the bundled one gain
 	 * nothing by it.
@@ -87,6 +90,14 @@ public final class WriteQueue {
 	 */
 	public boolean waitsAtNode() {
 		return this.atNode;
+	}
+
+	/**
+	 * Note that a transaction steps aside on an engine that can't reserve the lock.
+	 * @return whether it is the first one
+	 */
+	public boolean notesUnreservedLock() {
+		return !this.unreserved.getAndSet(true);
 	}
 
 	private boolean hasRoomAtNode() {
@@ -123,11 +134,7 @@ public final class WriteQueue {
 		Thread current = Thread.currentThread();
 		this.lock.lock();
 		try {
-			for (Permit open : this.permits) {
-				if (open.thread == current) {
-					throw new SelfDeadlockException();
-				}
-			}
+			requireNoPermit(current);
 			if (this.holder == null || hasRoomAtNode() && this.waiters.isEmpty()) {
 				return grant(current);
 			}
@@ -142,6 +149,33 @@ public final class WriteQueue {
 		}
 		Objects.requireNonNull(write).awaitSettled();
 		return null;
+	}
+
+	/**
+	 * Take a permit at once, for a writer for which the node has reserved the lock. Those
+	 * who are ahead in the queue wait for it.
+	 * @return the permit, which the caller closes
+	 * @throws SelfDeadlockException if this thread already holds a permit
+	 */
+	public Permit acquireReserved() throws SelfDeadlockException {
+		this.lock.lock();
+		try {
+			requireNoPermit(Thread.currentThread());
+			Permit permit = new Permit(Thread.currentThread());
+			this.permits.add(permit);
+			return permit;
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	private void requireNoPermit(Thread thread) throws SelfDeadlockException {
+		for (Permit open : this.permits) {
+			if (open.thread == thread) {
+				throw new SelfDeadlockException();
+			}
+		}
 	}
 
 	private Outcome await(Waiter waiter, Deadline deadline) throws TimeoutException, InterruptedException {

@@ -564,7 +564,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 				requireManualCommit("rollback");
 			}
 			this.textRolledBack = false;
-			this.executor.rollback(Deadline.NEVER);
+			this.executor.transaction().rollBackAsAsked(Deadline.NEVER);
 			return true;
 		});
 	}
@@ -608,10 +608,11 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 
 	/**
 	 * A savepoint ends with its transaction. If that has to be repeated, an exception
-	 * here would hide the one that says so, and the next statement or the commit fails
-	 * anyway.
+	 * here would hide the one that says so, and the next statement, the commit or the
+	 * rollback reports it.
 	 */
 	private void leaveSavepoint(String sql) throws SQLException {
+		boolean unconfirmed = this.executor.transaction().isUnconfirmed();
 		try {
 			savepoint(sql);
 		}
@@ -619,6 +620,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 			if (!this.executor.transaction().mustRestart()) {
 				throw ex;
 			}
+			this.executor.transaction().failedInSilence(unconfirmed);
 		}
 	}
 

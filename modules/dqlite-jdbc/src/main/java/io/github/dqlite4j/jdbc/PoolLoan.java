@@ -67,10 +67,14 @@ final class PoolLoan {
 		}
 		this.borrowed = false;
 		closeResults();
-		if (this.executor.transaction().isActive()) {
-			this.executor.rollback(Deadline.NEVER);
+		try {
+			if (this.executor.transaction().isActive()) {
+				this.executor.transaction().rollBackAsAsked(Deadline.NEVER);
+			}
 		}
-		restore(initial);
+		finally {
+			restore(initial);
+		}
 		return true;
 	}
 

@@ -204,6 +204,21 @@ public record Request(int type, int schema, Consumer<FrameWriter> body) {
 	}
 
 	/**
+	 * Present the token of a reservation of the write lock. While there is one, only
+	 * sessions with its token get the lock. Only accepted by the bundled engine. Answered
+	 * by {@link Response.Empty}, whose word tells whether the session has a reservation.
+	 * @param token the token, or 0 for none
+	 * @param reserves whether the session keeps its reservation, or makes one because it
+	 * has the lock
+	 */
+	public static Request reserve(long token, boolean reserves) {
+		return new Request(105, (writer) -> {
+			writer.putLong(token);
+			writer.putLong(reserves ? 1 : 0);
+		});
+	}
+
+	/**
 	 * Ask for the members of the cluster with their roles. Any node answers with
 	 * {@link Response.Members}.
 	 */

@@ -188,15 +188,23 @@ final class DqliteConnection implements Connection, Lifecycle {
 	public Mono<Void> preRelease() {
 		return this.link.end(() -> {
 			this.link.discardResults();
-			this.transactions.rollback();
-			Loan initial = this.loan;
-			if (initial != null) {
-				this.link.jdbc().endRequest();
-				this.transactions.reset(initial.settings());
-				this.link.setStatementTimeout(initial.statementTimeout());
-				this.link.jdbc().beginRequest();
+			try {
+				this.transactions.rollback();
+			}
+			finally {
+				restoreSettings();
 			}
 		});
+	}
+
+	private void restoreSettings() throws SQLException {
+		Loan initial = this.loan;
+		if (initial != null) {
+			this.link.jdbc().endRequest();
+			this.transactions.reset(initial.settings());
+			this.link.setStatementTimeout(initial.statementTimeout());
+			this.link.jdbc().beginRequest();
+		}
 	}
 
 	@Override

@@ -49,6 +49,12 @@ final class Transactions {
 	 */
 	private @Nullable SQLException failure;
 
+	/**
+	 * Whether the subscriber knows nothing of the failure. What the transaction has read
+	 * may be lost with it, so even a rollback reports it.
+	 */
+	private boolean untold;
+
 	Transactions(Connection jdbc, long lockWaitMillis, OuterTransactions outer, Worker worker) throws SQLException {
 		this.jdbc = jdbc;
 		this.outer = outer;
@@ -133,6 +139,7 @@ final class Transactions {
 
 	void requireUsable() throws SQLException {
 		if (this.failure != null) {
+			this.untold = false;
 			throw this.failure;
 		}
 	}
@@ -180,10 +187,20 @@ final class Transactions {
 	}
 
 	void rollback() throws SQLException {
-		if (!this.jdbc.getAutoCommit()) {
-			this.jdbc.rollback();
+		SQLException lost = this.untold ? this.failure : null;
+		try {
+			if (!this.jdbc.getAutoCommit()) {
+				this.jdbc.rollback();
+			}
+		}
+		catch (SQLTransactionRollbackException ex) {
+			// the transaction has ended all the same
+			lost = ex;
 		}
 		ended();
+		if (lost != null) {
+			throw lost;
+		}
 	}
 
 	private void ended() throws SQLException {
@@ -212,6 +229,7 @@ final class Transactions {
 		}
 		this.scope = null;
 		this.failure = null;
+		this.untold = false;
 		this.open = null;
 	}
 
@@ -281,6 +299,7 @@ final class Transactions {
 		}
 		catch (SQLTransactionRollbackException ex) {
 			this.failure = ex;
+			this.untold = "40001".equals(ex.getSQLState());
 		}
 	}
 

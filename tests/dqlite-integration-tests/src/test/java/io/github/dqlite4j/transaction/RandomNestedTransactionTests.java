@@ -59,8 +59,6 @@ class RandomNestedTransactionTests {
 
 	private final List<String> history = new ArrayList<>();
 
-	private Connection stranger;
-
 	private Random random;
 
 	/** Never repeats a value, so that a changed row can't look unchanged. */
@@ -82,7 +80,6 @@ class RandomNestedTransactionTests {
 		this.random = new Random(seed);
 		String url = "jdbc:dqlite://" + address + "/db" + seed;
 		try (Connection other = DriverManager.getConnection(url + "?applicationName=stranger")) {
-			this.stranger = other;
 			execute(other, "CREATE TABLE t (id INTEGER PRIMARY KEY AUTOINCREMENT, grp, n, token DEFAULT (random()))");
 			for (int i = 0; i < LEVELS; i++) {
 				this.connections.add(DriverManager.getConnection(url));
@@ -153,7 +150,6 @@ class RandomNestedTransactionTests {
 			default -> {
 				if (level + 1 < LEVELS) {
 					transaction(level + 1);
-					insertAsStranger(group);
 				}
 			}
 		}
@@ -209,23 +205,6 @@ class RandomNestedTransactionTests {
 		model.connection.rollback(model.savepoint);
 		model.changes = new HashMap<>(model.saved);
 		model.hidesRandomValue |= model.serializable;
-	}
-
-	/**
-	 * Another process can write while no transaction of this thread has the lock.
-	 */
-	private void insertAsStranger(int group) throws SQLException {
-		if (this.random.nextBoolean()) {
-			log("stranger");
-			Connection last = this.connections.get(LEVELS - 1);
-			last.setAutoCommit(true);
-			execute(last, "DELETE FROM t WHERE 0");
-			String[] told = rows(this.stranger, "INSERT INTO t (grp, n) VALUES (" + group + ", 0) RETURNING id, token")
-				.get(0)
-				.split("\\|");
-			requireUnused(Long.parseLong(told[0]));
-			commit(Map.of(Long.parseLong(told[0]), new Row(group, 0, told[1])));
-		}
 	}
 
 	private void commit(Map<Long, Row> changes) {

@@ -117,13 +117,13 @@ final class AutoCommitWrites {
 
 	/**
 	 * Return whether a write can be committed together with others. Writes with their own
-	 * timeout can't.
+	 * timeout can't, nor those for which the lock is reserved.
 	 */
 	private boolean isSuitable(SqlStatement statement, Deadline deadline) {
-		return !this.sessions.cluster().writeQueue().waitsAtNode() && statement.kind().countsRows()
-				&& Collections.disjoint(statement.traits(), UNSUITABLE) && deadline == Deadline.NEVER
-				&& this.sessions.hasDefaultReadTimeout() && rules().allow() && this.sessions.isUnchanged()
-				&& this.counters.allowGroup() && !Thread.currentThread().isInterrupted();
+		return !this.sessions.cluster().writeQueue().waitsAtNode() && !this.sessions.hasToken()
+				&& statement.kind().countsRows() && Collections.disjoint(statement.traits(), UNSUITABLE)
+				&& deadline == Deadline.NEVER && this.sessions.hasDefaultReadTimeout() && rules().allow()
+				&& this.sessions.isUnchanged() && this.counters.allowGroup() && !Thread.currentThread().isInterrupted();
 	}
 
 	private GroupingRules rules() {

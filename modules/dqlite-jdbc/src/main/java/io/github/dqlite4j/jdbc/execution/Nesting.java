@@ -2,9 +2,12 @@ package io.github.dqlite4j.jdbc.execution;
 
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.Session;
@@ -14,6 +17,7 @@ import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.internal.nesting.Aside;
 import io.github.dqlite4j.jdbc.internal.nesting.Exchanges;
 import io.github.dqlite4j.jdbc.internal.nesting.NotRepeatableException;
+import io.github.dqlite4j.jdbc.internal.nesting.ReservedKeys;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -21,7 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lets the transaction of a connection step aside when its thread writes on another
- * connection, which would wait for it forever.
+ * connection, which would wait for it forever. Meanwhile, its {@link Reservation} keeps
+ * all other threads and processes from writing.
  */
 final class Nesting {
 
@@ -32,6 +37,11 @@ final class Nesting {
 	 */
 	private static final Map<Writer, Nesting> writers = new ConcurrentHashMap<>();
 
+	/**
+	 * The transactions that are aside, outermost first.
+	 */
+	private static final Map<Writer, List<Nesting>> suspended = new ConcurrentHashMap<>();
+
 	private final SessionHolder sessions;
 
 	private final Transaction transaction;
@@ -40,29 +50,51 @@ final class Nesting {
 
 	private final Lock connectionLock;
 
+	private final Reservation reservation;
+
 	private volatile @Nullable Writer writer;
 
-	private @Nullable Aside aside;
+	private volatile @Nullable Writer suspendedBy;
+
+	private volatile @Nullable Aside aside;
 
 	private boolean forbidden;
 
 	/**
-	 * Why the transaction was lost when it stepped aside. Its next use reports that.
+	 * Why the transaction was lost while it was aside. Its next use reports that.
 	 */
 	private @Nullable SQLException loss;
+
+	/**
+	 * Why its session was lost with it. Others may then have written, and what it has
+	 * read may never have been committed, so its inner transactions must not write.
+	 */
+	private volatile @Nullable Exception exposure;
 
 	Nesting(SessionHolder sessions, Transaction transaction, RowCounters counters, Lock connectionLock) {
 		this.sessions = sessions;
 		this.transaction = transaction;
 		this.counters = counters;
 		this.connectionLock = connectionLock;
+		this.reservation = new Reservation(sessions);
+	}
+
+	private Writer currentWriter() {
+		return new Writer(this.sessions.cluster(), Thread.currentThread());
+	}
+
+	/**
+	 * Return the transactions of the current thread that are aside.
+	 */
+	private List<Nesting> outerOnes() {
+		return suspended.isEmpty() ? List.of() : suspended.getOrDefault(currentWriter(), List.of());
 	}
 
 	/**
 	 * Note that the current thread has got the write permit for the transaction.
 	 */
 	void permitted() {
-		Writer current = new Writer(this.sessions.cluster(), Thread.currentThread());
+		Writer current = currentWriter();
 		this.writer = current;
 		writers.put(current, this);
 	}
@@ -79,35 +111,149 @@ final class Nesting {
 		}
 	}
 
+	/**
+	 * Note that the transaction is no longer aside.
+	 */
 	void ended() {
 		this.loss = null;
-		if (this.aside != null) {
-			this.aside.end();
-			this.aside = null;
+		this.aside = null;
+		if (this.suspendedBy != null) {
+			forget();
+		}
+		this.reservation.release();
+	}
+
+	/**
+	 * Keep inner transactions from writing, because this one was lost and the application
+	 * does not know.
+	 */
+	void lostInSilence(Exception cause) {
+		if (this.suspendedBy == null) {
+			register();
+		}
+		this.exposure = cause;
+	}
+
+	private void suspend() {
+		register();
+		this.transaction.steppedAside();
+	}
+
+	private void register() {
+		Writer current = currentWriter();
+		this.suspendedBy = current;
+		suspended.merge(current, List.of(this), (ones, one) -> Stream.concat(ones.stream(), one.stream()).toList());
+	}
+
+	/**
+	 * Let the writes of the thread no longer depend on this transaction.
+	 */
+	void forget() {
+		Writer former = this.suspendedBy;
+		this.suspendedBy = null;
+		this.exposure = null;
+		if (former != null) {
+			suspended.computeIfPresent(former, (key, ones) -> {
+				List<Nesting> others = ones.stream().filter((one) -> one != this).toList();
+				return others.isEmpty() ? null : others;
+			});
 		}
 	}
 
 	/**
-	 * Let another transaction of this thread step aside, if it has the write permit.
+	 * Let the session use the reservation of its thread, and no other: a pool may have
+	 * lent the connection to an inner transaction before.
+	 */
+	void presentToken(Deadline deadline) {
+		this.sessions.present(token(), deadline);
+	}
+
+	private long token() {
+		long token = this.reservation.token();
+		for (Nesting outer : outerOnes()) {
+			token = (token != 0) ? token : outer.reservation.token();
+		}
+		return token;
+	}
+
+	/**
+	 * Return an INSERT that generates none of the keys of the transactions that are
+	 * aside.
+	 */
+	String avoidReservedKeys(String sql) {
+		List<Nesting> outers = outerOnes();
+		return outers.isEmpty() ? sql : ReservedKeys
+			.avoid(outers.stream().map((outer) -> outer.aside).filter(Objects::nonNull).map(Aside::keys).toList(), sql);
+	}
+
+	/**
+	 * Prepare to write: let another transaction of this thread step aside, if it has the
+	 * write permit.
 	 * @param deadline when to give up
-	 * @throws SQLException if that is impossible; both transactions go on
+	 * @throws SQLException if that is impossible, and both transactions go on; or if an
+	 * outer transaction has lost its lock
 	 */
 	void makeRoom(Deadline deadline) throws SQLException {
-		Nesting outer = writers.get(new Writer(this.sessions.cluster(), Thread.currentThread()));
-		if (outer == null || outer == this || this.forbidden) {
-			return;
-		}
-		String refusal = outer.stepAside(deadline);
+		Nesting holder = writers.get(currentWriter());
+		Nesting leaving = (holder == this || this.forbidden) ? null : holder;
+		String refusal = (leaving != null) ? leaving.stepAside(deadline) : null;
 		if (refusal != null) {
 			throw SqlExceptions.state("Can't begin a second write transaction: this thread already has a write "
 					+ "transaction on another connection, which is suspended (REQUIRES_NEW) or was not ended. It can't "
 					+ "step aside, because " + refusal + ". Use one transaction for both, or start the second one "
 					+ "before the first has written or after it has ended", "25001");
 		}
-		if (this.transaction.isBegun()) {
+		for (Nesting outer : outerOnes()) {
+			if (outer != this && outer != leaving) {
+				outer.confirm(deadline);
+			}
+			requireProtectedBy(outer);
+		}
+		presentToken(deadline);
+		if (leaving != null && this.transaction.isBegun()) {
 			// reserving keys was a commit, which has outdated the snapshot: read again
 			stepAside(deadline);
 		}
+	}
+
+	private void requireProtectedBy(Nesting outer) throws SQLException {
+		Exception cause = outer.exposure;
+		if (cause == null) {
+			return;
+		}
+		if (FailureKind.of(cause) == FailureKind.ENDED_BY_NODE) {
+			// a forgotten transaction must not keep its thread from writing for ever
+			outer.forget();
+		}
+		SQLException failure = SqlExceptions.restart("nothing was executed, because an outer transaction of this "
+				+ "thread, which is suspended (REQUIRES_NEW) or was not ended, has lost its lock. "
+				+ "Roll that one back and repeat it", cause);
+		throw this.transaction.isActive() ? this.transaction.broken(failure) : failure;
+	}
+
+	/**
+	 * Find out whether a transaction that is aside still has its reservation.
+	 */
+	private void confirm(Deadline deadline) {
+		if (!this.connectionLock.tryLock()) {
+			return;
+		}
+		try {
+			this.reservation.confirm(deadline);
+		}
+		catch (EngineException | IOException ex) {
+			this.loss = restart(ex);
+			expose(ex);
+		}
+		finally {
+			this.connectionLock.unlock();
+		}
+	}
+
+	private void expose(Exception cause) {
+		this.exposure = cause;
+		this.sessions.discard();
+		this.reservation.release();
 	}
 
 	/**
@@ -144,13 +290,17 @@ final class Nesting {
 		if (refusal != null) {
 			return refusal;
 		}
+		if (!exchanges.session().reservesLock() && this.sessions.cluster().options().strict()) {
+			return "the engine at " + exchanges.session().node() + " can't keep other clients from writing meanwhile, "
+					+ "which strict requires. The bundled engine of this release can";
+		}
 		try {
 			// this also receives the rest of an open result
 			RowCounters.Values values = this.counters.read(exchanges);
 			refusal = tryToLeave(exchanges);
 			this.counters.restore(values, exchanges);
 			if (refusal == null) {
-				this.transaction.steppedAside();
+				suspend();
 				logger.debug("A transaction has stepped aside for another one of its thread");
 			}
 			return refusal;
@@ -182,16 +332,46 @@ final class Nesting {
 			return "its statements can't be examined: " + ex.getMessage();
 		}
 		this.aside = prepared;
-		prepared.leave(this.sessions.cluster(), exchanges);
+		reserve(exchanges);
+		prepared.leave(exchanges);
 		return null;
 	}
 
-	private void leaveLost(Exception cause, Deadline deadline) {
-		this.loss = rollBack(cause, deadline);
-		this.transaction.steppedAside();
+	private void reserve(Exchanges exchanges) throws EngineException, IOException {
+		Session session = exchanges.session();
+		if (session.reservesLock()) {
+			this.reservation.take(session, token(), exchanges.deadlines().get());
+		}
+		else if (this.sessions.cluster().writeQueue().notesUnreservedLock()) {
+			logger.warn("A transaction steps aside for another one of its thread (REQUIRES_NEW), and the engine at {} "
+					+ "can't keep other clients from writing meanwhile. Its locks do not hold until it goes on, so "
+					+ "updates can be lost or made twice. Run the bundled engine of this release on all nodes, or set "
+					+ "strict=true to refuse such writes. This is logged once", session.node());
+		}
 	}
 
-	void requireNotLost() throws SQLException {
+	/**
+	 * The transaction keeps a reservation until the application knows of the loss, since
+	 * the inner ones still rely on its lock.
+	 */
+	private void leaveLost(Exception cause, Deadline deadline) {
+		this.aside = null;
+		this.loss = restart(cause);
+		Session session = this.sessions.current();
+		// on other engines, the lock is given up in any case
+		boolean covered = session != null && (this.reservation.token() != 0 || !session.reservesLock());
+		Exception exposed = (covered && keepsSession(cause)) ? this.transaction.undo(deadline) : cause;
+		if (exposed != null) {
+			expose(exposed);
+		}
+		suspend();
+	}
+
+	/**
+	 * Reject a transaction that was lost while it was aside.
+	 */
+	void requireNotLost(Deadline deadline) throws SQLException {
+		confirm(deadline);
 		if (this.loss != null) {
 			throw this.loss;
 		}
@@ -210,7 +390,7 @@ final class Nesting {
 		try {
 			Exchanges exchanges = exchanges(session, deadline);
 			RowCounters.Values values = this.counters.read(exchanges);
-			Long rowid = left.resume(exchanges);
+			Long rowid = left.resume(exchanges, this.reservation.token() != 0);
 			this.counters.restore((rowid != null) ? values.withRowid(rowid) : values, exchanges);
 			ended();
 		}
@@ -240,15 +420,19 @@ final class Nesting {
 	}
 
 	private SQLException lose(Exception cause, Deadline deadline) {
-		return this.transaction.broken(rollBack(cause, deadline));
-	}
-
-	private SQLException rollBack(Exception cause, Deadline deadline) {
-		if (!(cause instanceof NotRepeatableException)
-				&& !(cause instanceof EngineException ex && !ex.kind().endsSession())) {
+		if (!keepsSession(cause)) {
 			this.sessions.discard();
 		}
 		this.transaction.abandon(deadline);
+		return this.transaction.broken(restart(cause));
+	}
+
+	private static boolean keepsSession(Exception cause) {
+		return cause instanceof NotRepeatableException
+				|| cause instanceof EngineException ex && !ex.kind().endsSession();
+	}
+
+	private static SQLException restart(Exception cause) {
 		return SqlExceptions.restart(
 				"it has stepped aside for another transaction of its thread (REQUIRES_NEW), and can't go on", cause);
 	}

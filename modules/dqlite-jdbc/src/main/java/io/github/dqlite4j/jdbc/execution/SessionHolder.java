@@ -54,6 +54,10 @@ public final class SessionHolder {
 
 	private boolean functions;
 
+	private boolean sharesCommits;
+
+	private long token;
+
 	private volatile boolean closed;
 
 	private volatile boolean cancelled;
@@ -201,6 +205,7 @@ public final class SessionHolder {
 			opened.prepareOnNextUse(this.statements);
 			this.session = opened;
 			this.functions = opened.hasFunctions();
+			this.sharesCommits = opened.sharesCommits();
 			this.state.sessionOpened();
 			if (this.closed) {
 				opened.close();
@@ -230,6 +235,9 @@ public final class SessionHolder {
 		Session opened = this.cluster.openSession(deadline);
 		try {
 			opened.introduce(this.applicationName, this.mayIdle, exchangeDeadline(deadline));
+			if (hasToken()) {
+				opened.reserve(this.token, false, exchangeDeadline(deadline));
+			}
 			this.state.applyTo(opened, exchangeDeadline(deadline));
 			return opened;
 		}
@@ -318,6 +326,37 @@ public final class SessionHolder {
 	 */
 	public boolean hasFunctions() {
 		return this.functions;
+	}
+
+	/**
+	 * Return whether the node of the last session shows a writer commits that are not
+	 * durable yet.
+	 */
+	boolean sharesCommits() {
+		return this.sharesCommits;
+	}
+
+	/**
+	 * Present the token of a {@link Reservation}, now and in each new session. A new
+	 * leader knows no reservation, and refuses writes with its token.
+	 * @param token the token, or 0 for none
+	 */
+	void present(long token, Deadline deadline) {
+		this.token = token;
+		Session current = current();
+		try {
+			if (current != null && current.token() != token) {
+				current.reserve(token, false, exchangeDeadline(deadline));
+			}
+		}
+		catch (EngineException | IOException ex) {
+			// the next statement reports what was lost with the session
+			discard();
+		}
+	}
+
+	boolean hasToken() {
+		return this.token != 0;
 	}
 
 	/**

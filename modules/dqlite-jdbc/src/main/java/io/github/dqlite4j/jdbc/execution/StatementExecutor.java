@@ -17,7 +17,6 @@ import io.github.dqlite4j.client.TransactionMode;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.internal.nesting.Recording;
-import io.github.dqlite4j.jdbc.internal.nesting.ReservedKeys;
 import io.github.dqlite4j.jdbc.sql.DeclaredTypeGuard;
 import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -206,7 +205,7 @@ public final class StatementExecutor {
 
 	private RowStream returning(SqlStatement statement, Parameters parameters, Deadline deadline,
 			Supplier<Deadline> deadlines) throws SQLException {
-		String sql = ReservedKeys.avoid(this.sessions.cluster(), statement.sql());
+		String sql = this.transaction.nesting().avoidReservedKeys(statement.sql());
 		boolean star = statement.has(SqlStatement.Trait.STAR);
 		Exchange<RowStream> exchange = (session) -> star ? session.queryWithStar(sql, true, parameters, deadlines)
 				: session.query(sql, parameters, deadlines);
@@ -388,7 +387,7 @@ public final class StatementExecutor {
 		}
 		String sql = statement.has(SqlStatement.Trait.ASKS_CONNECTION) ? answers(statement).statement().sql()
 				: statement.sql();
-		return (statement.kind() == StatementKind.INSERT) ? ReservedKeys.avoid(this.sessions.cluster(), sql) : sql;
+		return (statement.kind() == StatementKind.INSERT) ? this.transaction.nesting().avoidReservedKeys(sql) : sql;
 	}
 
 	/**
@@ -416,7 +415,7 @@ public final class StatementExecutor {
 				open(this.readOnly || statement.words().contains("DEFERRED"), locks, deadline);
 			}
 			case COMMIT -> commit(deadline);
-			default -> rollback(deadline);
+			default -> this.transaction.rollBackAsAsked(deadline);
 		}
 	}
 
@@ -468,11 +467,18 @@ public final class StatementExecutor {
 		this.transaction.requireUsable();
 		StatementGuard.check(statement);
 		requireWritable(statement);
+		if (this.transaction.isAside()) {
+			resume(deadline);
+		}
 		boolean alone = this.autoCommit && !this.transaction.isActive();
 		if ((alone ? statement.kind().writes() : statement.needsWriteLock()) && !this.transaction.hasPermit()) {
 			this.transaction.nesting().makeRoom(deadline);
 		}
+		else if (!this.transaction.hasPermit()) {
+			this.transaction.nesting().presentToken(deadline);
+		}
 		if (this.transaction.isAside()) {
+			// making room has outdated its snapshot
 			resume(deadline);
 		}
 		if (!this.transaction.isActive() && statement.kind().beginsTransaction()) {
@@ -494,7 +500,7 @@ public final class StatementExecutor {
 	 */
 	private void resume(Deadline deadline) throws SQLException {
 		try {
-			this.transaction.nesting().requireNotLost();
+			this.transaction.nesting().requireNotLost(deadline);
 			this.transaction.nesting().makeRoom(deadline);
 			acquirePermit(deadline);
 			this.beginning.send(deadline);
@@ -517,9 +523,7 @@ public final class StatementExecutor {
 	}
 
 	/**
-	 * Reject a write on a read-only connection.
-	 * @param statement the statement
-	 * @throws SQLException if the statement writes and the connection is read-only
+	 * Reject a statement that writes or locks on a read-only connection.
 	 */
 	public void requireWritable(SqlStatement statement) throws SQLException {
 		if (this.readOnly && statement.needsWriteLock()) {
@@ -557,9 +561,7 @@ public final class StatementExecutor {
 	}
 
 	/**
-	 * Roll back. This also succeeds if the session is lost, because the server has then
-	 * rolled back.
-	 * @param deadline when to give up
+	 * Roll back after a failure. This also succeeds if the session is lost.
 	 */
 	public void rollback(Deadline deadline) {
 		this.transaction.rollback(deadline);

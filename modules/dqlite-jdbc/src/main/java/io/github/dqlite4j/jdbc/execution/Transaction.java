@@ -90,6 +90,11 @@ public final class Transaction {
 
 	private @Nullable SQLException failure;
 
+	/**
+	 * Whether it has failed with the write lock, and the application was not told.
+	 */
+	private boolean untold;
+
 	Transaction(SessionHolder sessions, RowCounters counters, Lock connectionLock) {
 		this.sessions = sessions;
 		this.nesting = new Nesting(sessions, this, counters, connectionLock);
@@ -176,7 +181,28 @@ public final class Transaction {
 	 */
 	void requireUsable() throws SQLException {
 		if (this.state == State.BROKEN) {
+			this.untold = false;
+			this.nesting.forget();
 			throw SqlExceptions.inFailedTransaction(this.failure);
+		}
+	}
+
+	/**
+	 * Return whether the application may rely on commits that are not durable. The holder
+	 * of the write lock sees them, and only its own end confirms them.
+	 */
+	public boolean isUnconfirmed() {
+		return this.untold || this.state == State.WRITING && this.sessions.sharesCommits();
+	}
+
+	/**
+	 * Note that a failure was kept from the application, so that a rollback reports it.
+	 * @param unconfirmed what {@link #isUnconfirmed()} returned before the failure
+	 */
+	public void failedInSilence(boolean unconfirmed) {
+		this.untold = unconfirmed;
+		if (unconfirmed && this.failure != null) {
+			this.nesting.lostInSilence(this.failure);
 		}
 	}
 
@@ -312,7 +338,7 @@ public final class Transaction {
 				checkStillOpen(refused, deadline);
 				yield refused;
 			}
-			case STATEMENT -> refused;
+			case STATEMENT -> (ex.code() == Reservation.LOST) ? broken(refused) : refused;
 			default -> broken(refused);
 		};
 	}
@@ -398,29 +424,64 @@ public final class Transaction {
 	}
 
 	/**
+	 * Roll back because the application asks for it. It may act on what it has read, so
+	 * it must learn if that could be lost.
+	 * @param deadline when to give up
+	 * @throws SQLException if the transaction is {@link #isUnconfirmed() unconfirmed} and
+	 * has lost its session; it has ended then too
+	 */
+	public void rollBackAsAsked(Deadline deadline) throws SQLException {
+		Exception lost = null;
+		try {
+			if (isUnconfirmed()) {
+				lost = this.untold ? this.failure : undo(deadline);
+			}
+		}
+		finally {
+			rollback(deadline);
+		}
+		if (lost != null) {
+			throw SqlExceptions.restart("it lost the leader while it had the write lock, so what it has read may "
+					+ "include commits that are lost. Do not act on it", lost);
+		}
+	}
+
+	/**
 	 * Roll back on the server and release the write permit. For the application, the
 	 * transaction has not ended yet.
 	 */
 	void abandon(Deadline deadline) {
-		Session session = this.sessions.current();
 		try {
-			if (session != null && session.isInTransaction()) {
-				session.rollback(this.sessions.exchangeDeadline(deadline));
-			}
-		}
-		catch (EngineException ex) {
-			// there was no transaction any more, unless the session has ended
-			if (ex.kind().endsSession()) {
-				this.sessions.discard();
-			}
-		}
-		catch (IOException ex) {
-			// the server rolls back when the connection is closed
-			this.sessions.discard();
+			undo(deadline);
 		}
 		finally {
 			this.nesting.ended();
 			release();
+		}
+	}
+
+	/**
+	 * Roll back on the server, which also does so when a session is lost.
+	 * @return why the session is lost, or {@code null} if it goes on
+	 */
+	@Nullable Exception undo(Deadline deadline) {
+		Session session = this.sessions.current();
+		if (session == null) {
+			return new IOException("its connection is closed");
+		}
+		try {
+			if (session.isInTransaction()) {
+				session.rollback(this.sessions.exchangeDeadline(deadline));
+			}
+			return null;
+		}
+		catch (EngineException | IOException ex) {
+			if (!FailureKind.of(ex).endsSession()) {
+				// there was no transaction any more
+				return null;
+			}
+			this.sessions.discard();
+			return ex;
 		}
 	}
 
@@ -446,6 +507,7 @@ public final class Transaction {
 	public void ended() {
 		this.state = State.NONE;
 		this.failure = null;
+		this.untold = false;
 		this.savepoints.clear();
 		this.recording.end();
 		this.sessions.state().transactionEnded();

@@ -46,7 +46,8 @@ final class WritePermits {
 	WriteQueue.@Nullable Permit acquire(@Nullable GroupedWrite write, Deadline deadline) throws SQLException {
 		requireNotCancelled();
 		try {
-			WriteQueue.Permit permit = await(write, deadline);
+			WriteQueue.Permit permit = this.sessions.hasToken() ? this.sessions.cluster().writeQueue().acquireReserved()
+					: await(write, deadline);
 			if (permit != null) {
 				permit.usedBy(this.sessions::current);
 			}

@@ -2,7 +2,6 @@ package io.github.dqlite4j.jdbc.internal.nesting;
 
 import java.io.IOException;
 
-import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
@@ -36,14 +35,12 @@ public final class Aside {
 
 	/**
 	 * End the transaction on the node, and reserve its keys.
-	 * @param cluster its database
 	 * @param exchanges the session in which it is open
 	 * @throws NotRepeatableException if the transaction is lost; the caller rolls back
 	 */
-	public void leave(Cluster cluster, Exchanges exchanges)
-			throws IOException, EngineException, NotRepeatableException {
+	public void leave(Exchanges exchanges) throws IOException, EngineException, NotRepeatableException {
 		new Rehearsal(this.survey, this.witnesses, exchanges, this.counters).run();
-		if (this.keys.reserve(this.survey, cluster, exchanges)) {
+		if (this.keys.reserve(this.survey, exchanges)) {
 			exchanges.session().commit(exchanges.deadlines().get());
 		}
 		else {
@@ -54,21 +51,23 @@ public final class Aside {
 	/**
 	 * Repeat the transaction.
 	 * @param exchanges a session that has just begun a transaction with the write lock
+	 * @param reserved whether only its inner transactions have written meanwhile
 	 * @return the last inserted rowid if rows have got other keys, or {@code null}
 	 * @throws NotRepeatableException if the effect differs; the caller rolls back
 	 */
-	public @Nullable Long resume(Exchanges exchanges) throws IOException, EngineException, NotRepeatableException {
+	public @Nullable Long resume(Exchanges exchanges, boolean reserved)
+			throws IOException, EngineException, NotRepeatableException {
 		Replay replay = new Replay(this.survey, exchanges, this.counters);
-		Resumption resumption = new Resumption(this.survey, replay, exchanges);
+		Resumption resumption = new Resumption(this.survey, replay, exchanges, reserved);
 		resumption.run();
 		return resumption.hasMovedKeys() ? replay.rowid() : null;
 	}
 
 	/**
-	 * Give up the reservations of this process.
+	 * Return the keys that the inner transactions must not generate.
 	 */
-	public void end() {
-		this.keys.release();
+	public ReservedKeys keys() {
+		return this.keys;
 	}
 
 	/**

@@ -25,7 +25,7 @@ record Footprint(Set<Table.Name> read, Set<Table.Name> written, boolean varies, 
 
 	static final Pattern VARYING_FUNCTION = Pattern.compile(
 			"\\b(current_(date|time|timestamp)\\b|"
-					+ "(random|randomblob|date|time|datetime|julianday|unixepoch|strftime|timediff)\\s*\\()",
+					+ "(random|randomblob|date|time|datetime|julianday|unixepoch|strftime|timediff|dqlite_now)\\s*\\()",
 			Pattern.CASE_INSENSITIVE);
 
 	/**

@@ -82,7 +82,7 @@ final class Rehearsal {
 		this.difference = null;
 		this.writesDiffer = false;
 		Replay replay = new Replay(this.survey, this.exchanges, this.counters);
-		Resumption earlier = new Resumption(this.survey, replay, this.exchanges);
+		Resumption earlier = new Resumption(this.survey, replay, this.exchanges, false);
 		boolean varied = false;
 		long length = 0;
 		for (Step step : this.survey.steps()) {

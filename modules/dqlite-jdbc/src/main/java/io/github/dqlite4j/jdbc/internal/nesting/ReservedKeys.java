@@ -7,20 +7,18 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
-import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
- * Keeps others from generating the keys of a transaction that has stepped aside.
+ * Keeps inner transactions from generating the keys of one that has stepped aside.
  * <p>
  * A table with AUTOINCREMENT has a counter, which is raised for all clients. Without it,
  * the next key follows the highest one in the table, and nothing in the database can
- * change that. The connections of this process then name the key in their INSERT.
+ * change that. The inner transactions then name the key in their INSERT.
  */
 public final class ReservedKeys {
 
@@ -29,8 +27,6 @@ public final class ReservedKeys {
 	 * could soon be at its end.
 	 */
 	private static final long MAX_KEY = Long.MAX_VALUE / 2;
-
-	private static final List<Reservation> reservations = new CopyOnWriteArrayList<>();
 
 	private final List<Reservation> own = new ArrayList<>();
 
@@ -41,8 +37,7 @@ public final class ReservedKeys {
 	 * Reserve the keys in a transaction that has changed nothing.
 	 * @return whether it has raised a counter, and must be committed
 	 */
-	boolean reserve(Survey survey, Cluster cluster, Exchanges exchanges)
-			throws IOException, EngineException, NotRepeatableException {
+	boolean reserve(Survey survey, Exchanges exchanges) throws IOException, EngineException, NotRepeatableException {
 		boolean raised = false;
 		for (Table table : survey.tables()) {
 			if (table.rowid() != Table.Rowid.KEY && table.rowid() != Table.Rowid.COUNTED
@@ -66,10 +61,9 @@ public final class ReservedKeys {
 				raised |= raiseCounter(table, highest.getAsLong(), exchanges);
 			}
 			else if (!columns.isEmpty()) {
-				this.own.add(new Reservation(this, cluster, table, columns, highest.getAsLong()));
+				this.own.add(new Reservation(table, columns, highest.getAsLong()));
 			}
 		}
-		reservations.addAll(this.own);
 		return raised;
 	}
 
@@ -86,17 +80,14 @@ public final class ReservedKeys {
 		return true;
 	}
 
-	void release() {
-		reservations.removeIf((reservation) -> reservation.owner() == this);
-	}
-
 	/**
 	 * Return a statement that generates no reserved key.
-	 * @param cluster the database of the statement
+	 * @param reserved the keys of the outer transactions
 	 * @param sql a statement that writes
 	 * @return the text to send, usually the same one
 	 */
-	public static String avoid(Cluster cluster, String sql) {
+	public static String avoid(List<ReservedKeys> reserved, String sql) {
+		List<Reservation> reservations = reserved.stream().flatMap((keys) -> keys.own.stream()).toList();
 		if (reservations.isEmpty()) {
 			return sql;
 		}
@@ -106,8 +97,7 @@ public final class ReservedKeys {
 		String name = tokens.takeQualifiedName();
 		Reservation highest = null;
 		for (Reservation each : reservations) {
-			if (each.cluster() == cluster && each.table().id().name().equalsIgnoreCase(name)
-					&& (highest == null || each.key() > highest.key())) {
+			if (each.table().id().name().equalsIgnoreCase(name) && (highest == null || each.key() > highest.key())) {
 				highest = each;
 			}
 		}
@@ -161,13 +151,11 @@ public final class ReservedKeys {
 	/**
 	 * The keys of one table that has no counter.
 	 *
-	 * @param owner who has made the reservation
-	 * @param cluster the database
 	 * @param table the table
 	 * @param columns the columns of an INSERT that names none
 	 * @param key the highest reserved key
 	 */
-	private record Reservation(ReservedKeys owner, Cluster cluster, Table table, List<String> columns, long key) {
+	private record Reservation(Table table, List<String> columns, long key) {
 
 	}
 

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
 
 /**
  * Repeats a transaction whose effects are known, and checks that each step has its effect
@@ -30,12 +31,15 @@ final class Resumption {
 
 	private final Exchanges exchanges;
 
+	private final boolean reserved;
+
 	/**
 	 * Whether a row has got another key. Values may have been derived from the old one.
 	 */
 	private boolean keysMoved;
 
-	Resumption(Survey survey, Replay replay, Exchanges exchanges) {
+	Resumption(Survey survey, Replay replay, Exchanges exchanges, boolean reserved) {
+		this.reserved = reserved;
 		this.survey = survey;
 		this.replay = replay;
 		this.exchanges = exchanges;
@@ -58,12 +62,22 @@ final class Resumption {
 			else if (!step.onlyReads()) {
 				this.replay.run(step, Steering.NONE).requireSameSuccess(step);
 			}
-			else if (step.isLocked() || this.survey.isIsolated()) {
+			else if (isLocked(step) || this.survey.isIsolated()) {
 				requireSameRows(step);
 			}
 		}
 		this.replay.end();
 		this.survey.requireSameSchema(this.exchanges);
+	}
+
+	/**
+	 * Return whether a step must find the same rows again. Where other clients could
+	 * write meanwhile, only that protects what was read under a lock. Otherwise the inner
+	 * transactions may change all but the locked rows.
+	 */
+	private boolean isLocked(Step step) {
+		return step.isLocked()
+				&& (!this.reserved || this.survey.isIsolated() || step.statement().has(SqlStatement.Trait.LOCKS_ROWS));
 	}
 
 	private void repeat(RepeatableAction action) throws IOException, EngineException, NotRepeatableException {
@@ -120,7 +134,7 @@ final class Resumption {
 
 	private void repeat(Step step, Effect effect, Set<Table.Name> moving, boolean computes)
 			throws IOException, EngineException, NotRepeatableException {
-		if (step.hasViolated() && effect.changes().isEmpty() && !step.isLocked()) {
+		if (step.hasViolated() && effect.changes().isEmpty() && !isLocked(step)) {
 			return;
 		}
 		List<Steering.Order> orders = new ArrayList<>();
@@ -132,7 +146,7 @@ final class Resumption {
 			orders
 				.add(new Steering.Order(change, values(change, effect, moving, computes), Set.copyOf(assigned), false));
 		}
-		boolean bounded = !computes && !step.isLocked() && !step.hasViolated();
+		boolean bounded = !computes && !isLocked(step) && !step.hasViolated();
 		Replay.Outcome outcome = this.replay.run(step, new Steering(orders, bounded ? effect : null));
 		outcome.requireSameSuccess(step);
 		if (!comparable(outcome.effect(), moving).equals(comparable(effect, moving))
