@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.SQLTransactionRollbackException;
+import java.sql.Savepoint;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
@@ -24,9 +26,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.github.dqlite4j.engine.WatchedNode.DONE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * What callers are told when commits that wait for their entry can't be made durable.
@@ -80,6 +85,41 @@ class LostCommitTests {
 		this.cluster.transferLeadershipTo(this.leader);
 		assertThat(Sql.rows(this.node.url(), "SELECT id FROM t")).isEqualTo(rows);
 		assertThat(Sql.rows(this.node.url(), "PRAGMA integrity_check")).containsExactly("ok");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "rollback", "savepoint", "inner write" })
+	void nobodyActsOnACommitThatIsLost(String act) throws Exception {
+		startWithClosedGate();
+		String url = this.node.url() + "?leaderTimeout=1s";
+		try (Connection reader = DriverManager.getConnection(url);
+				Connection inner = DriverManager.getConnection(url)) {
+			FutureTask<String> paid = transaction("paid", "INSERT INTO t VALUES (2, 0)");
+			reader.setAutoCommit(false);
+			Savepoint savepoint = reader.setSavepoint();
+			assertThat(Sql.rows(reader, "SELECT id FROM t FOR UPDATE")).containsExactly("1", "2");
+			this.followers.forEach(NodeProcess::pause);
+			assertThatExceptionOfType(SQLTransactionRollbackException.class).isThrownBy(() -> {
+				if (act.equals("inner write")) {
+					Sql.execute(inner, "INSERT INTO t VALUES (3, 0)");
+					return;
+				}
+				if (act.equals("savepoint")) {
+					paid.get();
+					reader.rollback(savepoint);
+				}
+				reader.rollback();
+			}).satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("40001"));
+			// it has been told, and nothing may hide that
+			reader.rollback();
+			assertThat(paid.get()).isEqualTo("08007");
+		}
+		this.leader.kill();
+		this.followers.forEach(NodeProcess::resume);
+		this.gate.open();
+		String others = this.followers.get(0).address() + "," + this.followers.get(1).address();
+		assertThat(Sql.rows(this.node.url().replace(this.leader.address(), others), "SELECT id FROM t"))
+			.containsExactly("1");
 	}
 
 	@Test
