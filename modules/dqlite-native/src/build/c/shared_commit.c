@@ -169,10 +169,23 @@ static bool fails_by_data(const struct exec *exec)
 	return exec->status != RAFT_OK && !text_begins_with(gateway_of(exec)->client.statement, "BEGIN");
 }
 
+/* Whether an INSERT may have skipped or changed a row, or read one. Such a word in a name or value only costs a wait. */
+static bool may_have_met_rows(const struct exec *exec)
+{
+	static const char *const patterns[] = { "%CONFLICT%", "%IGNORE%", "%REPLACE%", "%SELECT%" };
+	for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++) {
+		if (sqlite3_strlike(patterns[i], sqlite3_sql(exec->stmt), 0) == 0) {
+			return true;
+		}
+	}
+	return sqlite3_changes(exec->leader->conn) != 1;
+}
+
 /* A plain INSERT that succeeds takes no lock in other databases, so nobody expects others to be done after it. */
 static bool tells_about_data(const struct exec *exec)
 {
-	return sqlite3_column_count(exec->stmt) > 0 || !text_begins_with(gateway_of(exec)->client.statement, "INSERT");
+	return sqlite3_column_count(exec->stmt) > 0 || !text_begins_with(gateway_of(exec)->client.statement, "INSERT") ||
+	       may_have_met_rows(exec);
 }
 
 static queue *newest_waiting(struct shared_commit *commit)

@@ -99,7 +99,11 @@ class SharedCommitTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "SELECT v FROM t FOR UPDATE", "UPDATE t SET v = v" })
+	@ValueSource(strings = { "SELECT v FROM t FOR UPDATE", "UPDATE t SET v = v",
+			"INSERT INTO t VALUES (1, 9) ON CONFLICT DO NOTHING",
+			"INSERT INTO t VALUES (1, 9) ON CONFLICT DO UPDATE SET v = v + 1", "INSERT OR REPLACE INTO t VALUES (1, 9)",
+			"INSERT OR IGNORE INTO t VALUES (1, 9), (7, 9)",
+			"INSERT INTO t SELECT 7, 9 WHERE EXISTS (SELECT 1 FROM t WHERE v = 2)" })
 	void holderOfTheLockFindsEarlierCommitsOnAnotherConnection(String lock) throws Exception {
 		String url = this.node.url() + "?applicationName=reader";
 		try (Connection holder = DriverManager.getConnection(this.node.url());
