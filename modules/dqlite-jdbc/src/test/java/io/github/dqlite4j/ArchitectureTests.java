@@ -73,7 +73,7 @@ class ArchitectureTests {
 					"jdbc.internal.stored jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.columns jdbc.internal.schema "
 							+ "jdbc.internal.definitions"),
 			Map.entry("jdbc.execution",
-					"jdbc.internal.session protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.nesting"),
+					"jdbc.internal.session protocol client.net client client.internal jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.nesting"),
 			Map.entry("jdbc.internal.identity",
 					"protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.execution"),
 			Map.entry("jdbc",

@@ -31,6 +31,7 @@ import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
+import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -431,6 +432,22 @@ public final class Cluster {
 	void suspect(NodeAddress address) {
 		logger.debug("Node {} may have failed or lost leadership", address);
 		this.suspectedAt = System.nanoTime();
+	}
+
+	/**
+	 * Return whether a node answers on a new connection, within a second.
+	 * @param node the node
+	 */
+	public boolean answers(NodeAddress node) {
+		Deadline deadline = Deadline.after(Duration.ofSeconds(1));
+		try (NodeConnection connection = this.connector.connect(node, deadline)) {
+			connection.exchange(Request.leader(), deadline);
+			return true;
+		}
+		catch (IOException ex) {
+			logger.debug("Node {} does not answer: {}", node, ex.getMessage());
+			return false;
+		}
 	}
 
 	/**

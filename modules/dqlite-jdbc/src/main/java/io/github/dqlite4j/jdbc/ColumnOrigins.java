@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumns;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,8 +41,9 @@ final class ColumnOrigins {
 	 * @param received whether all rows were received
 	 * @return the table column of each column; {@code null} for an expression, or if it
 	 * can't be determined
+	 * @throws SQLException if asking for them ends nodes
 	 */
-	List<@Nullable CatalogColumn> find(String sql, List<String> columnNames, boolean received) {
+	List<@Nullable CatalogColumn> find(String sql, List<String> columnNames, boolean received) throws SQLException {
 		Result result = new Result(sql, columnNames);
 		List<@Nullable CatalogColumn> columns = this.cache.get(result);
 		if (columns != null) {
@@ -55,6 +57,9 @@ final class ColumnOrigins {
 			columns = read(sql, received);
 		}
 		catch (SQLException ex) {
+			if (SqlExceptions.ENDS_NODES.equals(ex.getSQLState())) {
+				throw ex;
+			}
 			// the next statement reports a lost connection
 			this.supported = !String.valueOf(ex.getMessage()).contains("no such function");
 			return unknown;

@@ -283,12 +283,12 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 		};
 	}
 
-	private Object number(Number value, int column) {
+	private Object number(Number value, int column) throws SQLException {
 		CatalogColumn declared = origins().get(column - 1);
 		return (declared != null) ? declared.convert(value) : value;
 	}
 
-	private Object text(RowBatch row, int column) {
+	private Object text(RowBatch row, int column) throws SQLException {
 		CatalogColumn declared = origins().get(column - 1);
 		Class<?> type = (declared != null) ? declared.type().javaType() : String.class;
 		return (type == Date.class || type == Timestamp.class)
@@ -522,7 +522,7 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 	 * Return the table columns of this result, which are only needed for
 	 * {@code getObject}, decimals and metadata.
 	 */
-	private List<@Nullable CatalogColumn> origins() {
+	private List<@Nullable CatalogColumn> origins() throws SQLException {
 		List<@Nullable CatalogColumn> found = this.origins;
 		if (found == null) {
 			List<String> names = this.cursor.columnNames();

@@ -4,7 +4,6 @@ import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.util.List;
-import java.util.function.Supplier;
 
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
 import io.github.dqlite4j.jdbc.metadata.CatalogType;
@@ -26,7 +25,7 @@ final class DqliteResultSetMetaData implements ResultSetMetaData, DqliteWrapper 
 
 	private final ValueType[] types;
 
-	private final Supplier<List<@Nullable CatalogColumn>> origins;
+	private final Origins origins;
 
 	/**
 	 * Create metadata.
@@ -34,7 +33,7 @@ final class DqliteResultSetMetaData implements ResultSetMetaData, DqliteWrapper 
 	 * @param types the types of the values in the first row; NULL if there is no row
 	 * @param origins finds the table columns of the result's columns
 	 */
-	DqliteResultSetMetaData(List<String> names, ValueType[] types, Supplier<List<@Nullable CatalogColumn>> origins) {
+	DqliteResultSetMetaData(List<String> names, ValueType[] types, Origins origins) {
 		this.names = names;
 		this.types = types;
 		this.origins = origins;
@@ -223,6 +222,16 @@ final class DqliteResultSetMetaData implements ResultSetMetaData, DqliteWrapper 
 	public boolean isDefinitelyWritable(int column) throws SQLException {
 		index(column);
 		return false;
+	}
+
+	/**
+	 * Finds the table columns of a result.
+	 */
+	@FunctionalInterface
+	interface Origins {
+
+		List<@Nullable CatalogColumn> get() throws SQLException;
+
 	}
 
 }

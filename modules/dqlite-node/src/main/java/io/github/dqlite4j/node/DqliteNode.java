@@ -10,6 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.github.dqlite4j.client.internal.SuspectStatements;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.node.directory.DataDirectory;
@@ -77,6 +78,7 @@ public final class DqliteNode implements RunningNode {
 		this.directory = directory;
 		this.engine = engine;
 		this.restart = restart;
+		SuspectStatements.SHARED.keepIn(directory.path());
 		this.exitHook = new ExitHook(toString(), this::close);
 		this.diskWatch = (reserve != null) ? new DiskWatch(reserve, new DiskGuarded()) : null;
 	}
@@ -348,6 +350,7 @@ public final class DqliteNode implements RunningNode {
 	}
 
 	private void release() {
+		SuspectStatements.SHARED.leave(dataDirectory());
 		if (!isAbandoned()) {
 			this.directory.close();
 		}

@@ -59,14 +59,16 @@ final class AutoCommitWrites {
 
 	/**
 	 * Run a write alone.
+	 * @param sql the SQL text to send
+	 * @param parameters the parameter values
 	 * @param deadline when to give up
 	 * @param exchange the exchange with the engine
 	 * @return its result
 	 * @throws SQLException if it fails
 	 */
-	<T> T run(Deadline deadline, Exchange<T> exchange) throws SQLException {
+	<T> T run(String sql, Parameters parameters, Deadline deadline, Exchange<T> exchange) throws SQLException {
 		try (WriteQueue.Permit permit = this.permits.acquire(deadline)) {
-			return this.retry.run(true, deadline, (session) -> {
+			return this.retry.run(sql, parameters, true, deadline, (session) -> {
 				try (NodeConnection.Committing committing = session.committing()) {
 					return exchange.run(session);
 				}
@@ -90,12 +92,15 @@ final class AutoCommitWrites {
 				return session.execute(sql, parameters, this.sessions.exchangeDeadline(deadline));
 			}
 		};
-		GroupedWrite write = isSuitable(statement, deadline)
+		GroupedWrite write = isSuitable(statement, deadline) && !this.retry.fatalStatements().isSuspect(sql, parameters)
 				? GroupedWrite.offer(this.sessions.session(deadline), sql, parameters) : null;
 		try (WriteQueue.Permit permit = this.permits.acquire(write, deadline)) {
 			if (write != null) {
 				if (permit != null && permit.hasFollowers()) {
 					lead(permit, write, deadline);
+				}
+				if (write.doubt() instanceof IOException) {
+					this.retry.fatalStatements().suspect(sql, parameters);
 				}
 				Response.Result result = outcome(statement, write);
 				if (result != null) {
@@ -103,11 +108,11 @@ final class AutoCommitWrites {
 				}
 			}
 			if (permit != null) {
-				return counted(statement, this.retry.run(true, deadline, alone));
+				return counted(statement, this.retry.run(sql, parameters, true, deadline, alone));
 			}
 		}
 		// the write was not executed by the group
-		return counted(statement, run(deadline, alone));
+		return counted(statement, run(sql, parameters, deadline, alone));
 	}
 
 	private Response.Result counted(SqlStatement statement, Response.Result result) {

@@ -11,6 +11,7 @@ import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.client.net.UnsentException;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import io.github.dqlite4j.protocol.Parameters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * repeated on the next leader;
  * <li>a write or COMMIT with an unknown outcome is never repeated;
  * <li>a transaction is lost with its session;
- * <li>what the node has ended on purpose is never repeated.
+ * <li>what the node has ended on purpose is never repeated;
+ * <li>a statement that {@linkplain FatalStatements ends nodes} is not sent again.
  * </ul>
  */
 final class Retry {
@@ -37,29 +39,48 @@ final class Retry {
 
 	private final Transaction transaction;
 
+	private final FatalStatements fatal;
+
 	private long lastAnswerAt = System.nanoTime();
 
 	Retry(SessionHolder sessions, Transaction transaction) {
 		this.sessions = sessions;
 		this.transaction = transaction;
+		this.fatal = new FatalStatements(sessions);
+	}
+
+	FatalStatements fatalStatements() {
+		return this.fatal;
+	}
+
+	/**
+	 * Run an exchange that only begins or ends a transaction.
+	 */
+	<T> T run(boolean commits, Deadline deadline, Exchange<T> exchange) throws SQLException {
+		return run(null, Parameters.NONE, commits, deadline, exchange);
 	}
 
 	/**
 	 * Run an exchange.
+	 * @param sql the statement that it sends, if any
+	 * @param parameters its values
 	 * @param commits whether it commits: a write outside a transaction, or a COMMIT
 	 * @param deadline when to give up
 	 * @param exchange the exchange; it may begin the transaction
 	 * @return its result
 	 * @throws SQLException if it failed and can't be repeated
 	 */
-	<T> T run(boolean commits, Deadline deadline, Exchange<T> exchange) throws SQLException {
+	<T> T run(@Nullable String sql, Parameters parameters, boolean commits, Deadline deadline, Exchange<T> exchange)
+			throws SQLException {
 		Backoff backoff = null;
 		Session waitingOn = null;
 		Deadline busy = Deadline.NEVER;
+		this.fatal.undecided();
 		while (true) {
 			boolean inside = this.transaction.isBegun();
 			Session session = null;
 			Exception failure;
+			refuse(this.fatal.refusal(sql, parameters));
 			try {
 				session = session(inside, commits, (backoff != null) ? backoff.leader() : deadline);
 				if (session != waitingOn) {
@@ -67,7 +88,9 @@ final class Retry {
 					busy = this.sessions.takeBusyDeadline();
 				}
 				session.limitLockWait(busy, this.sessions.exchangeDeadline(deadline));
+				this.fatal.sending(sql, parameters, session, deadline);
 				T result = exchange.run(session);
+				this.fatal.answered(result);
 				this.lastAnswerAt = System.nanoTime();
 				this.transaction.updateFrom(session);
 				return result;
@@ -76,14 +99,46 @@ final class Retry {
 				failure = ex;
 			}
 			catch (IllegalArgumentException ex) {
+				this.fatal.undecided();
 				throw SqlExceptions.data(ex.getMessage(), "22021");
 			}
+			failIfFatal(commits, failure, deadline);
 			if (backoff == null) {
 				backoff = new Backoff(this.sessions.leaderDeadline(deadline));
 			}
 			if (!mayRepeat(commits, inside, session, failure, deadline, busy, backoff)) {
 				throw report(commits, inside, failure, deadline);
 			}
+		}
+	}
+
+	private void refuse(@Nullable SQLException refusal) throws SQLException {
+		if (refusal != null) {
+			throw this.transaction.isActive() ? this.transaction.broken(refusal) : refusal;
+		}
+	}
+
+	private void failIfFatal(boolean commits, Exception failure, Deadline deadline) throws SQLException {
+		FailureKind kind = FailureKind.of(failure);
+		// a statement counts as unsent if the request that prepares it breaks the
+		// connection
+		boolean broke = kind == FailureKind.CONNECTION_LOST
+				|| kind == FailureKind.NOT_SENT && failure.getCause() != null;
+		if (broke && !isGivenUp(failure, deadline)) {
+			SQLException ended = this.fatal.lost(failure);
+			if (ended != null) {
+				this.sessions.discard();
+				if (commits && !kind.isNotExecuted()) {
+					throw SqlExceptions.outcomeUnknown("the write", ended);
+				}
+				refuse(ended);
+			}
+		}
+		else if (kind.endsSession() || kind == FailureKind.BUSY) {
+			this.fatal.undecided();
+		}
+		else {
+			this.fatal.answered(null);
 		}
 	}
 
@@ -195,9 +250,12 @@ final class Retry {
 	 */
 	<T> T reading(Reading<T> step) throws SQLException {
 		try {
-			return step.run();
+			T result = step.run();
+			this.fatal.rowsRead();
+			return result;
 		}
 		catch (EngineException | IOException ex) {
+			failIfFatal(false, ex, Deadline.NEVER);
 			if (FailureKind.of(ex).endsSession()) {
 				this.sessions.discard();
 			}

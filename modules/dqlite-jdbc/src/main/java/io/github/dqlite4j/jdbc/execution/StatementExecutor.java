@@ -189,7 +189,7 @@ public final class StatementExecutor {
 			this.beginning.send(deadline);
 		}
 		boolean begins = this.transaction.needsBegin();
-		RowStream rows = this.retry.run(false, deadline, (session) -> {
+		RowStream rows = this.retry.run(statement.sql(), parameters, false, deadline, (session) -> {
 			if (begins && !session.isInTransaction()) {
 				this.beginning.withNext(session);
 			}
@@ -213,11 +213,11 @@ public final class StatementExecutor {
 		if (this.transaction.isActive()) {
 			this.beginning.send(star, deadline);
 			this.recording.add(statement, sql, parameters);
-			rows = this.retry.run(false, deadline, exchange);
+			rows = this.retry.run(sql, parameters, false, deadline, exchange);
 			this.recording.told(rows);
 		}
 		else {
-			rows = this.autoCommitWrites.run(deadline, (session) -> {
+			rows = this.autoCommitWrites.run(sql, parameters, deadline, (session) -> {
 				RowStream returned = exchange.run(session);
 				returned.bufferWrite();
 				return returned;
@@ -260,8 +260,9 @@ public final class StatementExecutor {
 		if (recorded) {
 			this.recording.add(statement, sql, parameters);
 		}
-		Response.Result result = bringsBegin ? beginWith(sql, parameters, deadline) : this.retry.run(false, deadline,
-				(session) -> session.execute(sql, parameters, this.sessions.exchangeDeadline(deadline)));
+		Response.Result result = bringsBegin ? beginWith(sql, parameters, deadline)
+				: this.retry.run(sql, parameters, false, deadline,
+						(session) -> session.execute(sql, parameters, this.sessions.exchangeDeadline(deadline)));
 		if (recorded) {
 			this.recording.told(result);
 		}
@@ -275,7 +276,7 @@ public final class StatementExecutor {
 	 */
 	private Response.Result beginWith(String sql, Parameters parameters, Deadline deadline) throws SQLException {
 		try {
-			return this.retry.run(false, deadline, (session) -> {
+			return this.retry.run(sql, parameters, false, deadline, (session) -> {
 				if (!session.isInTransaction()) {
 					this.beginning.withNext(session);
 				}
@@ -320,7 +321,7 @@ public final class StatementExecutor {
 		}
 		boolean defined = false;
 		try {
-			this.retry.run(false, deadline, (session) -> {
+			this.retry.run(script, Parameters.NONE, false, deadline, (session) -> {
 				session.define(script, this.sessions.exchangeDeadline(deadline));
 				return true;
 			});
@@ -359,7 +360,7 @@ public final class StatementExecutor {
 		prepareContext(statement, deadline);
 		this.beginning.send(deadline);
 		String sql = text(statement);
-		List<Response> outcomes = this.retry.run(false, deadline, (session) -> {
+		List<Response> outcomes = this.retry.run(sql, Parameters.NONE, false, deadline, (session) -> {
 			try {
 				return session.executeBatch(sql, batch, this.sessions.exchangeDeadline(deadline));
 			}

@@ -33,6 +33,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class SqlExceptions {
 
+	/**
+	 * The SQLState of a statement that has ended several nodes.
+	 */
+	public static final String ENDS_NODES = "58000";
+
 	private static final Logger logger = LoggerFactory.getLogger(SqlExceptions.class);
 
 	private static final String OUTCOME_UNKNOWN = "08007";
@@ -154,6 +159,14 @@ public final class SqlExceptions {
 				"The outcome of " + what + " is unknown: " + cause.getMessage()
 						+ ". It may have been applied. Do not simply repeat it: check the data first",
 				OUTCOME_UNKNOWN, vendorCode(cause), visible(cause));
+	}
+
+	/**
+	 * Return the exception for a statement that has ended several nodes. Nothing was
+	 * written.
+	 */
+	public static SQLException endsNodes(String message, @Nullable Exception cause) {
+		return new SQLNonTransientException(message, ENDS_NODES, cause);
 	}
 
 	/**
