@@ -18,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.Cluster;
@@ -111,6 +113,35 @@ class EngineEditTests {
 			}
 			assertThat(follower.cpuTicks() - followerBefore).isLessThan(leader.cpuTicks() - leaderBefore);
 		}
+	}
+
+	/**
+	 * quick-connections: otherwise opening costs as much as reading the schema.
+	 */
+	@Test
+	@Tag("cost")
+	void openingAConnectionDoesNotReadTheSchema() throws Exception {
+		NodeProcess node = this.nodes.single();
+		String columns = IntStream.range(0, 200).mapToObj((i) -> "c" + i + " TEXT").collect(Collectors.joining(", "));
+		try (RawClient client = new RawClient(node.address()).open("app")) {
+			client.exec("BEGIN IMMEDIATE");
+			for (int i = 0; i < 200; i++) {
+				client.exec("CREATE TABLE t" + i + " (" + columns + ")");
+			}
+			client.exec("COMMIT");
+		}
+		long opening = 0;
+		long reading = 0;
+		for (int i = 0; i < 40; i++) {
+			long start = node.cpuTicks();
+			try (RawClient client = new RawClient(node.address()).open("app")) {
+				long opened = node.cpuTicks();
+				assertThat(client.values("SELECT count(*) FROM t199")).containsExactly(0L);
+				opening += opened - start;
+				reading += node.cpuTicks() - opened;
+			}
+		}
+		assertThat(opening).isLessThan(reading);
 	}
 
 	/**
