@@ -9,6 +9,7 @@ change 'src/db.c', qr/db->leaders == 0\);\n\K/, "\tfollower_close(db);\n";
 include 'src/fsm.c', 'follower.h';
 change 'src/fsm.c', qr/rv = \Kdb__open(?=\(db, &conn\);\n\t\tif )/, 'follower_open';
 change 'src/fsm.c', qr/\tif \(db->active_leader == NULL\) \{\n\t\tsqlite3_close\(conn\);\n\t\}\n/, '';
+change 'src/fsm.c', qr/RAFT_BUSY : RAFT_IOERR;\n\t\tgoto error;\n\t\}\n\K/, "\tfollower_close_if_deleted(db, &transaction);\n";
 # An entry of another node must not go through the connection of a session that still runs a statement from the time when this node
 # led: a checkpoint on it ended the process.
 include 'src/fsm.c', 'file_state.h';

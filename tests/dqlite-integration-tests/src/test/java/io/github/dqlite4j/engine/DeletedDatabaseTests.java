@@ -6,8 +6,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.DatabaseDump;
+import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
@@ -56,6 +60,32 @@ class DeletedDatabaseTests {
 				return cluster.leader().toString().equals(follower.address());
 			});
 			assertThat(Sql.rows(url(follower), "SELECT name FROM sqlite_schema")).hasSize(40).doesNotContain("old");
+		}
+	}
+
+	@Test
+	void followerRemovesADeletedDatabase() throws Exception {
+		try (DqliteNode leader = builder("leader").start();
+				DqliteNode follower = builder("follower").join(List.of(leader.address())).start()) {
+			ClusterAdministration cluster = new ClusterAdministration(List.of(NodeAddress.parse(leader.address())),
+					Awaiting.DEADLINE);
+			assign(cluster, follower, NodeRole.VOTER);
+			try (RawClient client = new RawClient(leader.address()).open("deleted")) {
+				for (String sql : List.of("CREATE TABLE old (a)", "BEGIN IMMEDIATE", "PRAGMA delete_database",
+						"COMMIT")) {
+					assertThat(client.exec(sql)).as(sql).isEqualTo("type 6");
+				}
+			}
+			Awaiting.until("the follower leads", () -> {
+				assign(cluster, follower, NodeRole.VOTER);
+				cluster.transferLeadership(follower.id());
+				return cluster.leader().toString().equals(follower.address());
+			});
+			Sql.execute(url(follower), "CREATE TABLE item (a)");
+			try (DatabaseDump dump = DatabaseDump.open(new Cluster(DqliteUrl.parse(url(follower))), true,
+					Deadline.after(Awaiting.DEADLINE))) {
+				assertThat(dump.databases().orElseThrow()).contains("app").doesNotContain("deleted");
+			}
 		}
 	}
 
