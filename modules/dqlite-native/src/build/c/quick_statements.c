@@ -82,11 +82,15 @@ static int run(struct gateway *g, raft_io_async_work_fn work, enum run_place pla
 	return rv;
 }
 
-static void examine(struct stmt *prepared)
+/* This compiles the text again, for a schema that may have changed. So it has the limits of the statement. */
+static void examine(struct gateway *g)
 {
+	struct stmt *prepared = g->query;
 	if (prepared != NULL && prepared->pace.program == PROGRAM_UNKNOWN && prepared->pace.was_quick &&
 	    !sqlite3_stmt_busy(prepared->stmt)) {
+		statement_run_enter(g, ON_THREAD);
 		prepared->pace.program = program_is_simple(prepared->stmt) ? PROGRAM_SIMPLE : PROGRAM_COSTLY;
+		statement_run_leave(g);
 	}
 }
 
@@ -94,7 +98,7 @@ int timed_exec_work(struct raft_io_async_work *work)
 {
 	struct exec *exec = work->data;
 	struct gateway *g = exec->data;
-	examine(g->query);
+	examine(g);
 	return run(g, exec_work, ON_THREAD);
 }
 
@@ -114,7 +118,7 @@ int timed_query_work(struct raft_io_async_work *work)
 {
 	struct exec *exec = work->data;
 	struct gateway *g = exec->data;
-	examine(g->query);
+	examine(g);
 	return run(g, query_or_roll_back, ON_THREAD);
 }
 

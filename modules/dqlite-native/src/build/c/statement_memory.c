@@ -11,7 +11,7 @@ enum {
 	SMALL_PART = 64,
 	/*
 	 * A statement is stopped by an interrupt, which SQLite only sees between rows. So allocations of this size are also
-	 * refused. They are for values, sorting and cached pages; the engine's own are smaller, and never fail for this reason.
+	 * refused. They are for values, sorting and cached pages; the engine's own are smaller.
 	 */
 	REFUSED = 4096 + 1,
 };
@@ -45,12 +45,16 @@ static bool charge(int64_t bytes)
 	}
 	/* It may free what earlier statements have allocated. */
 	account->used = account->used + bytes > 0 ? account->used + bytes : 0;
+	bool refused = false;
 	if (account->used - account->booked >= STEP) {
 		check(account);
+		/* Merging subqueries can double a statement again and again, in small pieces. Only a failed allocation ends that. */
+		refused = account->compiles && sqlite3_is_interrupted(account->conn);
 	} else if (account->booked - account->used >= STEP) {
 		book(account, account->used);
 	}
-	if (account->exceeded_limit != 0 && bytes >= REFUSED) {
+	if (refused || (account->exceeded_limit != 0 && bytes >= REFUSED)) {
+		account->was_refused = true;
 		account->used -= bytes;
 		book(account, account->used);
 		return false;
@@ -88,7 +92,7 @@ __attribute__((constructor)) static void count_allocations(void)
 void memory_account_use(struct memory_account *account)
 {
 	/* Otherwise the memory would stay with this thread, and the next runaway would take its own on another. */
-	if (current != NULL && current->exceeded_limit != 0) {
+	if (current != NULL && (current->exceeded_limit != 0 || current->was_refused)) {
 		malloc_trim(0);
 	}
 	current = account;

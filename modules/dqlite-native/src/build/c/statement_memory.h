@@ -21,6 +21,8 @@ struct memory_account {
 	int64_t used;
 	int64_t booked;         /* the part of it that is in the budget */
 	int64_t exceeded_limit; /* the limit at which it was stopped, or 0 */
+	bool was_refused;       /* whether an allocation was */
+	bool compiles;          /* whether SQLite has begun to compile in the current part of the statement */
 };
 
 /* Charges the allocations of this thread to an account from now on, or to none. */

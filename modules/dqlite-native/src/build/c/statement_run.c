@@ -78,6 +78,7 @@ void statement_run_enter(struct gateway *g, enum run_place place)
 	run->turn_start = run->start;
 	run->memory.budget = &g->config->memory_budget;
 	run->memory.conn = g->leader->conn;
+	run->memory.compiles = false;
 	memory_account_use(place == ON_THREAD ? &run->memory : NULL);
 	current = g;
 }
@@ -98,7 +99,11 @@ uint64_t statement_run_leave(struct gateway *g)
 
 bool statement_run_refuses_compilation(void)
 {
-	if (current == NULL || current->client.run.place == ON_THREAD) {
+	if (current == NULL) {
+		return false;
+	}
+	if (current->client.run.place == ON_THREAD) {
+		current->client.run.memory.compiles = true;
 		return false;
 	}
 	current->client.run.broken_off = true;

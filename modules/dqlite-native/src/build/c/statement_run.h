@@ -38,7 +38,7 @@ void statement_run_enter(struct gateway *g, enum run_place place);
 /* Ends the part, and returns how long it has taken. */
 uint64_t statement_run_leave(struct gateway *g);
 
-/* For SQLite's authorizer: whether this thread must not compile a statement. */
+/* For SQLite's authorizer: notes that this thread compiles a statement, and returns whether it must not. */
 bool statement_run_refuses_compilation(void);
 
 /* Forgets a statement that has ended. */
