@@ -24,9 +24,12 @@ final class Expressions {
 
 	private final Scope scope;
 
+	private final RepeatedOperands operands;
+
 	Expressions(Context context, Scope scope) {
 		this.context = context;
 		this.scope = scope;
+		this.operands = new RepeatedOperands(context, scope);
 	}
 
 	/**
@@ -42,14 +45,15 @@ final class Expressions {
 			first = binary.left();
 		}
 		int levels = levels(first);
+		int mark = this.operands.mark();
 		this.context.descend(levels);
-		Value value = checked(first,
+		Value value = checked(first, mark,
 				(first instanceof Expression.Binary comparison)
 						? Value.of(new Predicates(this.context, this.scope, this).compare(comparison), Kind.BOOLEAN)
 						: other(first));
 		this.context.ascend(levels);
 		for (Expression.Binary binary : chain) {
-			value = checked(binary, binary(binary, value));
+			value = checked(binary, mark, binary(binary, value));
 			this.context.ascend(1);
 		}
 		return value;
@@ -61,13 +65,15 @@ final class Expressions {
 		return predicate ? 5 : (expression instanceof Expression.Group) ? 0 : 2;
 	}
 
-	private Value checked(Expression expression, Value value) throws SQLException {
+	private Value checked(Expression expression, int mark, Value translated) throws SQLException {
+		Value value = this.operands.writeOnce(mark, expression, translated);
 		Limits.requireProportion(value.sql().length(), expression.place().sql());
 		// the engine passes a collation on from any operand, however deep
 		boolean inherits = (expression instanceof Expression.Call || expression instanceof Expression.Case
 				|| expression instanceof Expression.Cast) && (value.is(Kind.TEXT) || value.is(Kind.UNKNOWN))
 				&& value.sql().contains(DecimalSql.COLLATION);
 		Value own = inherits ? value.at("(" + value.sql() + " COLLATE BINARY)") : value;
+		this.operands.add(own);
 		return this.context.isIndexed(expression) ? own.indexedAs(expression.place().text()) : own;
 	}
 

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
@@ -47,15 +48,42 @@ record Relation(List<Output> columns, boolean complete) {
 				: Value.of("", Kind.UNKNOWN);
 	}
 
+	private int copiesAt(int index) {
+		return (index < this.columns.size()) ? this.columns.get(index).copies : 1;
+	}
+
+	/**
+	 * Return these columns with other numbers of {@link Output#copies()}.
+	 */
+	Relation withCopies(IntUnaryOperator copies) {
+		return new Relation(IntStream.range(0, this.columns.size())
+			.mapToObj((i) -> new Output(this.columns.get(i).name, this.columns.get(i).value, copies.applyAsInt(i)))
+			.toList(), this.complete);
+	}
+
 	/**
 	 * Give the columns the names of a view or a table of WITH, if it has any.
 	 */
 	Relation named(List<String> names) {
 		return names.isEmpty() ? this : new Relation(
-				IntStream.range(0, names.size()).mapToObj((i) -> new Output(names.get(i), at(i))).toList(), true);
+				IntStream.range(0, names.size()).mapToObj((i) -> new Output(names.get(i), at(i), copiesAt(i))).toList(),
+				true);
 	}
 
-	record Output(String name, Value value) {
+	/**
+	 * A column.
+	 *
+	 * @param name its name
+	 * @param value its value
+	 * @param copies how often it has one stored column, once the engine has merged the
+	 * queries that it comes from
+	 */
+	record Output(String name, Value value, int copies) {
+
+		Output(String name, Value value) {
+			this(name, value, 1);
+		}
+
 	}
 
 }

@@ -2,9 +2,12 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
@@ -12,6 +15,8 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +30,12 @@ final class Rows {
 
 	private static final Set<String> AGGREGATES = Set.of("COUNT", "SUM", "AVG", "MIN", "MAX");
 
+	/**
+	 * Of a stored column in a result column. Ordinary views stay below, and so are merged
+	 * and use the indexes of their tables.
+	 */
+	private static final int MOST_COPIES = 64;
+
 	private final Context context;
 
 	private final Query query;
@@ -35,7 +46,11 @@ final class Rows {
 
 	private Relation relation = Relation.UNKNOWN;
 
+	private final Map<Integer, Integer> copies = new HashMap<>();
+
 	private boolean random;
+
+	private boolean multiplies;
 
 	private Rows(Context context, Query query) {
 		this.context = context;
@@ -75,6 +90,9 @@ final class Rows {
 		}
 		context.sequences().number(numbering);
 		rows.random = context.randomValues() > randomValues;
+		if (!rows.isKeptApart()) {
+			rows.relation = rows.relation.withCopies((i) -> Math.max(1, rows.copies.getOrDefault(i, 1)));
+		}
 		context.ascend(LEVELS_OF_A_QUERY);
 		return rows;
 	}
@@ -119,6 +137,24 @@ final class Rows {
 			distinct(results);
 		}
 		this.parts.add(results);
+		for (int i = 0; i < results.values().size(); i++) {
+			countCopies(i, results.values().get(i), scope);
+		}
+	}
+
+	private void countCopies(int index, Value value, Scope scope) {
+		Map<String, Integer> uses = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+		for (SqlToken token : (value.column() == null) ? SqlTokens.all(value.sql()) : List.<SqlToken>of()) {
+			if (token.type() == SqlToken.Type.WORD || token.type() == SqlToken.Type.QUOTED_NAME) {
+				uses.merge(token.name(), 1, Integer::sum);
+			}
+		}
+		uses.forEach((name, count) -> {
+			int each = scope.copies(name);
+			int all = (int) Math.min((long) count * each, MOST_COPIES + 1);
+			this.copies.merge(index, all, Math::max);
+			this.multiplies |= count > 1 && each > 1 && all > MOST_COPIES;
+		});
 	}
 
 	private SequenceCalls.@Nullable Numbering numbering(Query.Select select, Scope outer, Expressions expressions) {
@@ -288,13 +324,20 @@ final class Rows {
 	}
 
 	/**
-	 * Like {@link #write}, for a query in FROM or WITH. The engine would merge it into
-	 * the outer one, and calculate a random value again wherever that uses it.
+	 * Like {@link #write}, for a view or a query in FROM or WITH.
 	 */
 	String writeAsTable(Results.Delivery delivery) throws SQLException {
-		boolean mayMerge = this.query.limit().isEmpty()
+		return write(delivery) + (isKeptApart() ? " LIMIT -1 OFFSET 0" : "");
+	}
+
+	/**
+	 * The engine would merge this query into the outer one, and copy a result column to
+	 * wherever that uses it. A random value would differ there, and a chain of queries
+	 * that repeat a column would double with each step.
+	 */
+	private boolean isKeptApart() {
+		return (this.random || this.multiplies) && this.query.limit().isEmpty()
 				&& this.query.parts().get(this.query.parts().size() - 1) instanceof Query.Select;
-		return write(delivery) + ((this.random && mayMerge) ? " LIMIT -1 OFFSET 0" : "");
 	}
 
 	/**

@@ -113,6 +113,19 @@ final class Scope {
 	}
 
 	/**
+	 * Return the {@link Relation.Output#copies()} of the columns with a name, or 0 if
+	 * there is none.
+	 */
+	int copies(String name) {
+		return this.sources.stream()
+			.flatMap((source) -> source.relation.columns().stream())
+			.filter((column) -> column.name().equalsIgnoreCase(name))
+			.mapToInt(Relation.Output::copies)
+			.max()
+			.orElse(0);
+	}
+
+	/**
 	 * Find a column or an alias.
 	 * @return the value, which has no type if a table may have it, or {@code null} if
 	 * there certainly is none

@@ -66,7 +66,8 @@ final class Sources {
 		for (Relation.Output column : relation.columns()) {
 			Value value = column.value().like("");
 			columns.add(new Relation.Output(column.name(),
-					value.is(Kind.DECIMAL) ? Value.of("", value.type(), Form.STORED).softIf(value.soft()) : value));
+					value.is(Kind.DECIMAL) ? Value.of("", value.type(), Form.STORED).softIf(value.soft()) : value,
+					column.copies()));
 		}
 		return new Relation(columns, relation.complete());
 	}
@@ -145,7 +146,8 @@ final class Sources {
 		this.context.descend(LEVELS_OF_A_VIEW);
 		Rows rows = Rows.of(this.context, view.query(), scope.ofView(source.name()));
 		boolean asNumbers = !rows.relation().complete() && !view.columns().isEmpty();
-		String sql = rows.write((index, value) -> asNumbers ? DecimalSql.number(this.context, value) : value.sql());
+		String sql = rows
+			.writeAsTable((index, value) -> asNumbers ? DecimalSql.number(this.context, value) : value.sql());
 		this.context.ascend(LEVELS_OF_A_VIEW);
 		if (this.context.isStored()) {
 			return numbers(rows.relation()).named(view.columns());

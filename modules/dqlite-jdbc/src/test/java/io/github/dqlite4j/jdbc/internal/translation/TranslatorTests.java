@@ -67,11 +67,25 @@ class TranslatorTests {
 			.contains("dqlite_add");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "nullif(#, 1)", "greatest(#, qty)", "lpad(#, qty)", "right(#, qty)" })
+	void nestedCallsGrowLikeTheirStatement(String call) throws SQLException {
+		assertThat(translatedLength(call, 100)).isLessThan(3 * translatedLength(call, 50));
+	}
+
+	private static int translatedLength(String call, int depth) throws SQLException {
+		String sql = "price * 2";
+		for (int i = 0; i < depth; i++) {
+			sql = call.replace("#", sql);
+		}
+		return translate("select " + sql + " from item").statement().sql().length();
+	}
+
 	@Test
 	void statementsPastTheLimitsAreRefused() {
 		for (String sql : List.of("select " + "(".repeat(100_000), "select 1" + " + 1".repeat(100_000),
 				"select 1" + " from (select 1".repeat(10_000), "values (1" + ",1".repeat(Limits.TOKENS / 2) + ")",
-				"select " + "nullif(".repeat(100) + "price * 2" + ", 1)".repeat(100) + " from item")) {
+				"select " + "nullif(".repeat(100) + "sum(price) * 2" + ", 1)".repeat(100) + " from item")) {
 			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> translate(sql))
 				.withMessageContaining(SqlParser.VERBATIM)
 				.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("54001"));
