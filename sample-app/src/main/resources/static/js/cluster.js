@@ -7,6 +7,7 @@ const panel = document.getElementById('cluster');
 const link = document.getElementById('cluster-link');
 const trouble = document.getElementById('cluster-trouble');
 const facts = document.getElementById('cluster-facts');
+const care = document.getElementById('cluster-care');
 const nodes = document.getElementById('nodes');
 
 /**
@@ -36,14 +37,33 @@ async function refresh() {
 
 function showCluster(cluster) {
 	panel.hidden = link.hidden = false;
-	trouble.hidden = Boolean(cluster.leader);
+	trouble.hidden = Boolean(cluster.leader) && !cluster.warning;
 	if (!cluster.leader) {
 		trouble.textContent = 'The cluster has no leader. Trying again …';
 		return;
 	}
+	trouble.textContent = cluster.warning ?? '';
 	facts.textContent = `Database “${cluster.database}”, SQLite ${cluster.sqliteVersion}, `
 		+ `driver ${cluster.driverVersion}`;
 	nodes.replaceChildren(...cluster.nodes.map(nodeRow));
+	care.textContent = [backupText(cluster.backup), certificateText(cluster.certificate)].join(' ').trim();
+	care.hidden = !care.textContent;
+}
+
+function backupText(backup) {
+	if (!backup) {
+		return '';
+	}
+	const newest = backup.newest ? `Newest backup: ${new Date(backup.newest).toLocaleString()}.` : 'No backup yet.';
+	return backup.problem ? `${newest} ${backup.problem}` : newest;
+}
+
+function certificateText(certificate) {
+	if (!certificate) {
+		return '';
+	}
+	return certificate.problem
+		?? `First certificate to expire: ${certificate.subject}, ${new Date(certificate.expires).toLocaleString()}.`;
 }
 
 function nodeRow(node) {
@@ -51,5 +71,7 @@ function nodeRow(node) {
 	if (node.leader) {
 		role.append(' ', element('span', { class: 'badge' }, 'leader'));
 	}
-	return element('tr', {}, element('td', {}, node.address), role);
+	const failed = node.state !== 'ok' && node.state !== 'unknown';
+	const state = failed ? element('span', { class: 'badge removed' }, node.state) : node.state;
+	return element('tr', {}, element('td', {}, node.address), role, element('td', {}, state));
 }

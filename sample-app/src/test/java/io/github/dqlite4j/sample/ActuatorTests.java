@@ -42,6 +42,8 @@ class ActuatorTests {
 			.isEqualTo(1)
 			.jsonPath("$.nodes[0].role")
 			.isEqualTo("voter")
+			.jsonPath("$.nodes[0].state")
+			.value(String.class, (state) -> assertThat(state).isIn("ok", "unknown"))
 			.jsonPath("$.nodes[0].leader")
 			.isEqualTo(true);
 	}

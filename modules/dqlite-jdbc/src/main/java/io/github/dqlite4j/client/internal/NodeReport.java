@@ -16,8 +16,18 @@ import io.github.dqlite4j.protocol.RowBatch;
  * @param locks the use of its write locks since it started
  * @param lag on the leader, the number of entries that each other voter and standby
  * lacks, by their IDs
+ * @param committed the index of the last entry that it knows to be committed
+ * @param applied the index of the last entry that it has applied
  */
-public record NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, Long> lag) {
+public record NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, Long> lag, long committed,
+		long applied) {
+
+	/**
+	 * Create the report of a node that does not tell how far it has come.
+	 */
+	public NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, Long> lag) {
+		this(raft, stalled, locks, lag, 0, 0);
+	}
 
 	/**
 	 * Decode the status of a node.
@@ -40,7 +50,7 @@ public record NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, L
 		LockUse locks = new LockUse(value(own, "lock_waits"), micros(own, "lock_wait_us"), value(own, "lock_timeouts"),
 				value(own, "lock_holds"), micros(own, "lock_hold_us"));
 		return new NodeReport(Raft.ofCode(value(own, "raft_state")), Duration.ofMillis(value(own, "stalled_ms")), locks,
-				Map.copyOf(lag));
+				Map.copyOf(lag), value(own, "commit_index"), value(own, "applied_index"));
 	}
 
 	private static Duration micros(Map<String, Long> values, String name) throws ProtocolException {

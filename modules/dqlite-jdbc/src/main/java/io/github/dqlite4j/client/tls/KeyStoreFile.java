@@ -7,6 +7,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.UnrecoverableKeyException;
+import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -47,6 +48,28 @@ record KeyStoreFile(String option, Path file, @Nullable Password password) {
 			throw lacks("certificate");
 		}
 		return authorities;
+	}
+
+	/**
+	 * Read the certificates of the private keys, with their intermediate certificates.
+	 */
+	List<X509Certificate> chains() throws TlsException {
+		KeyStore store = read();
+		List<X509Certificate> certificates = new ArrayList<>();
+		try {
+			for (String alias : Collections.list(store.aliases())) {
+				Certificate[] chain = store.getCertificateChain(alias);
+				for (Certificate link : (chain != null) ? chain : new Certificate[0]) {
+					if (link instanceof X509Certificate certificate) {
+						certificates.add(certificate);
+					}
+				}
+			}
+		}
+		catch (KeyStoreException ex) {
+			throw unusable(ex.toString(), ex);
+		}
+		return certificates;
 	}
 
 	/**

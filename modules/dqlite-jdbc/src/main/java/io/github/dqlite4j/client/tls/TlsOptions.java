@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -106,6 +107,28 @@ public record TlsOptions(@Nullable Supplier<SSLContext> sslContext, @Nullable Pa
 			return new KeyStoreFile("sslTrustStore", this.trustStore, this.trustStorePassword).authorities();
 		}
 		return (this.rootCert != null) ? Pem.read("sslRootCert", this.rootCert).certificates() : List.of();
+	}
+
+	/**
+	 * Return the certificates that are presented or trusted. Files are read anew.
+	 * @return the certificates, without those of the JVM and of a plain
+	 * {@link SSLContext}
+	 * @throws TlsException if a file can't be read
+	 */
+	public List<X509Certificate> certificates() throws TlsException {
+		List<X509Certificate> all = new ArrayList<>(authorities());
+		if (this.sslContext instanceof RenewableSslContext renewable) {
+			KeyMaterial material = renewable.material();
+			all.addAll(material.authorities());
+			all.addAll(material.chain());
+		}
+		if (this.cert != null) {
+			all.addAll(Pem.read("sslCert", this.cert).certificates());
+		}
+		if (this.keyStore != null) {
+			all.addAll(new KeyStoreFile("sslKeyStore", this.keyStore, this.keyStorePassword).chains());
+		}
+		return List.copyOf(all);
 	}
 
 	SSLContext load() throws TlsException {

@@ -7,10 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.LeaderReport;
+import io.github.dqlite4j.client.internal.MemberState;
+import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.NodeInfo;
@@ -25,7 +29,7 @@ import picocli.CommandLine.Mixin;
  * {@code cluster}: lists the members.
  */
 @Command(name = "cluster", description = { "List the members: ID, address, role, leader, and whether they respond.",
-		"Also shows the state of their Raft, and how many entries of the log they lack." })
+		"Also shows their state, that of their Raft, and how many entries of the log they lack." })
 public final class ClusterCommand implements Callable<Integer> {
 
 	private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -42,21 +46,35 @@ public final class ClusterCommand implements Callable<Integer> {
 		ClusterAdministration administration = new ClusterAdministration(cluster, this.options.timeout());
 		String leader = administration.leader().toString();
 		List<NodeInfo> members = administration.members();
-		Map<Long, Long> lag = administration.leaderReport().map((report) -> report.status().lag()).orElse(Map.of());
+		Optional<NodeReport> led = administration.leaderReport().map(LeaderReport::status);
+		Map<Long, Long> lag = led.map(NodeReport::lag).orElse(Map.of());
+		long committed = led.map(NodeReport::committed).orElse(0L);
+		Map<NodeInfo, MemberState> states = new LinkedHashMap<>();
 		List<Map<String, @Nullable Object>> rows = new ArrayList<>();
 		for (NodeInfo member : members) {
 			Response response = ask(cluster, member);
+			NodeReport report = response.report();
+			// the address that the leader advertises may be hidden from here
+			MemberState state = (response.answers() || member.address().equals(leader))
+					? MemberState.of(member.role(), report, committed) : MemberState.GONE;
+			states.put(member, state);
 			Map<String, @Nullable Object> row = new LinkedHashMap<>();
 			row.put("id", Members.id(member));
 			row.put("address", member.address());
 			row.put("role", member.role().name().toLowerCase(Locale.ROOT));
 			row.put("leader", member.address().equals(leader));
 			row.put("answers", response.answers());
-			row.put("raft", response.raft());
+			row.put("raft", (report != null) ? report.raft().name().toLowerCase(Locale.ROOT) : null);
 			row.put("lag", member.address().equals(leader) ? Long.valueOf(0) : lag.get(member.id()));
+			row.put("state", state.toString());
 			rows.add(row);
 		}
 		this.output.rows(rows);
+		String warning = MemberState.warning(states, false);
+		if (warning != null) {
+			this.output.err().println("Warning: " + warning);
+			this.output.err().flush();
+		}
 		return ExitStatus.OK;
 	}
 
@@ -64,7 +82,6 @@ public final class ClusterCommand implements Callable<Integer> {
 		try {
 			return new Response(true,
 					new ClusterAdministration(cluster, PATIENCE).status(NodeAddress.parse(member.address()))
-						.map((report) -> report.raft().name().toLowerCase(Locale.ROOT))
 						.orElse(null));
 		}
 		catch (IOException | IllegalArgumentException ex) {
@@ -77,7 +94,7 @@ public final class ClusterCommand implements Callable<Integer> {
 		}
 	}
 
-	private record Response(boolean answers, @Nullable String raft) {
+	private record Response(boolean answers, @Nullable NodeReport report) {
 
 	}
 

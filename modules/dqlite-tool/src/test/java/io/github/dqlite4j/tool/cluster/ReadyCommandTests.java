@@ -3,11 +3,15 @@ package io.github.dqlite4j.tool.cluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.List;
 
 import io.github.dqlite4j.development.DevelopmentNode;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.CuttingProxy;
 import io.github.dqlite4j.testing.EarlierEngineProxy;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
@@ -128,6 +132,70 @@ class ReadyCommandTests {
 				.failed(ExitStatus.FAILED, "The Raft of the node " + third.address() + " has stopped");
 			Tool.run("ready", first.address()).ok();
 		}
+	}
+
+	@Test
+	@Tag("slow")
+	void voterThatIsFarBehindIsShownAndNotReady() throws Exception {
+		String listen = FreePort.address();
+		try (CuttingProxy link = new CuttingProxy(listen);
+				DqliteNode first = DqliteNode.builder(this.directory.resolve("a")).start();
+				DqliteNode second = join("b", first);
+				DqliteNode third = DqliteNode.builder(this.directory.resolve("c"))
+					.address(link.address())
+					.bind(listen)
+					.join(List.of(first.address()))
+					.start()) {
+			String nodes = first.address() + "," + second.address();
+			Awaiting.until("all vote", () -> member(nodes, second.address()).get("role").asString().equals("voter")
+					&& member(nodes, third.address()).get("role").asString().equals("voter"));
+			link.cutFrom((peer) -> peer != 0);
+			Awaiting.until("it misses the leader", () -> state(nodes, third).equals("isolated"));
+			commitMany(nodes);
+			for (String address : List.of(third.address(), listen)) {
+				Tool.run("ready", address, "--nodes", nodes).failed(ExitStatus.FAILED, address + " is far behind");
+			}
+			Tool.run("ready", first.address()).ok();
+			Tool.run("ready", second.address()).ok();
+			assertThat(Tool.run("cluster", "--nodes", nodes).ok().err()).contains("The next failure stops",
+					third.address() + " is behind");
+			link.heal();
+			Awaiting.until("it has caught up", () -> state(nodes, third).equals("ok"));
+			Tool.run("ready", third.address(), "--nodes", nodes).ok();
+			assertThat(Tool.run("cluster", "--nodes", nodes).ok().err()).isEmpty();
+			link.close();
+			assertThat(state(nodes, third)).isEqualTo("gone");
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void spareIsReadyWithoutTheData() throws Exception {
+		try (DqliteNode first = DqliteNode.builder(this.directory.resolve("a")).voters(1).standbys(0).start();
+				DqliteNode spare = DqliteNode.builder(this.directory.resolve("b"))
+					.voters(1)
+					.standbys(0)
+					.join(List.of(first.address()))
+					.start()) {
+			commitMany(first.address());
+			assertThat(member(first.address(), spare.address()).get("role").asString()).isEqualTo("spare");
+			assertThat(state(first.address(), spare)).isEqualTo("ok");
+			Tool.run("ready", spare.address(), "--nodes", first.address()).ok();
+			assertThat(Tool.run("cluster", "--nodes", first.address()).ok().err()).isEmpty();
+		}
+	}
+
+	private static void commitMany(String nodes) throws SQLException {
+		try (Connection connection = DriverManager.getConnection("jdbc:dqlite://" + nodes + "/app")) {
+			Sql.execute(connection, "CREATE TABLE note (number INTEGER)");
+			for (int i = 0; i < 1010; i++) {
+				Sql.execute(connection, "INSERT INTO note VALUES (1)");
+			}
+		}
+	}
+
+	private static String state(String nodes, DqliteNode node) {
+		return member(nodes, node.address()).get("state").asString();
 	}
 
 	private DqliteNode join(String name, DqliteNode member) throws IOException {

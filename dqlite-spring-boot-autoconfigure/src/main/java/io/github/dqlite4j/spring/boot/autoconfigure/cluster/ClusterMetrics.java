@@ -23,7 +23,6 @@ final class ClusterMetrics implements MeterBinder {
 
 	@Override
 	public void bindTo(MeterRegistry registry) {
-		this.monitor.probeMembers();
 		Gauge.builder("dqlite.cluster.leader.known", this.monitor, ClusterMetrics::leaderKnown)
 			.description("Whether the cluster has a leader: 1 if it has one, 0 while the quorum is lost")
 			.register(registry);

@@ -54,8 +54,6 @@ public final class ClusterMonitor implements SmartLifecycle {
 
 	private volatile @Nullable MemberProbe probe;
 
-	private volatile boolean probing;
-
 	/**
 	 * Create a monitor.
 	 * @param observer sends the requests to the cluster; resolved when the monitor starts
@@ -91,13 +89,8 @@ public final class ClusterMonitor implements SmartLifecycle {
 		cluster.addLeaderListener(this.leaderListener);
 		started.scheduleWithFixedDelay(() -> guarded(() -> look(cluster)), 0, this.interval.toMillis(),
 				TimeUnit.MILLISECONDS);
-		started.scheduleWithFixedDelay(() -> ask(members), 0, this.interval.toMillis(), TimeUnit.MILLISECONDS);
-	}
-
-	private void ask(MemberProbe members) {
-		if (this.probing) {
-			members.ask(current().members());
-		}
+		started.scheduleWithFixedDelay(() -> members.ask(current().members()), 0, this.interval.toMillis(),
+				TimeUnit.MILLISECONDS);
 	}
 
 	/**
@@ -203,10 +196,13 @@ public final class ClusterMonitor implements SmartLifecycle {
 	}
 
 	/**
-	 * From now on, also check which members respond.
+	 * Return the state of the members at the last check. Sends no request, so a dead
+	 * machine does not delay the caller.
+	 * @return the condition
 	 */
-	void probeMembers() {
-		this.probing = true;
+	public ClusterCondition condition() {
+		ProbeResult result = probed();
+		return (result != null) ? result.condition() : ClusterCondition.UNKNOWN;
 	}
 
 	/**

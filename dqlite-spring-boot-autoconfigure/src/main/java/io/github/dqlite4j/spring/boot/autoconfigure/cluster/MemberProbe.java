@@ -2,8 +2,10 @@ package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,11 +23,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.github.dqlite4j.client.internal.LeaderReport;
+import io.github.dqlite4j.client.internal.MemberState;
 import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.NodeInfo;
+import io.github.dqlite4j.protocol.NodeRole;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +61,10 @@ final class MemberProbe implements AutoCloseable {
 	private volatile Set<Long> silent = Set.of();
 
 	private volatile @Nullable ProbeResult result;
+
+	private volatile long committedBefore;
+
+	private volatile boolean hadThreeVoters;
 
 	MemberProbe(ClusterObserver cluster, Consumer<ProbeResult> listener) {
 		this.cluster = cluster;
@@ -106,7 +114,8 @@ final class MemberProbe implements AutoCloseable {
 				reports.put(led.id(), led.status());
 			}
 			ProbeResult next = new ProbeResult(List.copyOf(found), totals(reports),
-					(led != null) ? progress(led, members) : null);
+					(led != null) ? progress(led, members) : null, condition(members, reports, missing, led));
+			logChange(next.condition());
 			this.result = next;
 			this.listener.accept(next);
 		}
@@ -151,6 +160,40 @@ final class MemberProbe implements AutoCloseable {
 			response.cancel(true);
 			logger.debug("The leader did not report its status", ex);
 			return null;
+		}
+	}
+
+	private ClusterCondition condition(List<NodeInfo> members, Map<Long, NodeReport> reports, Set<Long> missing,
+			@Nullable LeaderReport leader) {
+		// in this round, the leader may have answered long after a member
+		long committedNow = (leader != null) ? leader.status().committed() : 0;
+		long committed = Math.min(this.committedBefore, committedNow);
+		this.committedBefore = committedNow;
+		Map<NodeInfo, MemberState> states = new LinkedHashMap<>();
+		Map<String, MemberState> byAddress = new LinkedHashMap<>();
+		for (NodeInfo member : members) {
+			NodeReport report = reports.get(member.id());
+			MemberState state = (report == null && missing.contains(member.id())) ? MemberState.GONE
+					: MemberState.of(member.role(), report, committed);
+			states.put(member, state);
+			byAddress.put(member.address(), state);
+		}
+		if (members.stream().filter((member) -> member.role() == NodeRole.VOTER).count() >= 3) {
+			this.hadThreeVoters = true;
+		}
+		return new ClusterCondition(Collections.unmodifiableMap(byAddress),
+				MemberState.warning(states, this.hadThreeVoters));
+	}
+
+	private void logChange(ClusterCondition condition) {
+		ProbeResult previous = this.result;
+		String before = (previous != null) ? previous.condition().warning() : null;
+		String warning = condition.warning();
+		if (warning != null && !warning.equals(before)) {
+			logger.warn(warning);
+		}
+		else if (warning == null && before != null) {
+			logger.info("The dqlite cluster no longer lacks a voter");
 		}
 	}
 

@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param locks the use of write locks in all rounds so far
  * @param leader what the leader has reported, or {@code null} if there is none or its
  * engine reports nothing
+ * @param condition the state of each member
  */
-record ProbeResult(List<NodeInfo> responding, LockTotals locks, @Nullable Progress leader) {
+record ProbeResult(List<NodeInfo> responding, LockTotals locks, @Nullable Progress leader, ClusterCondition condition) {
 
 	/**
 	 * The progress of writes, as the leader sees it.

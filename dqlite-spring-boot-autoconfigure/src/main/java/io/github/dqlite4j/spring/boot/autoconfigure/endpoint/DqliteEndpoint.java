@@ -1,14 +1,25 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.endpoint;
 
 import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 
+import io.github.dqlite4j.client.internal.MemberState;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.TlsException;
+import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
+import io.github.dqlite4j.spring.boot.autoconfigure.backup.BackupStatus;
+import io.github.dqlite4j.spring.boot.autoconfigure.backup.ScheduledBackup;
+import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterCondition;
+import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterMonitor;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterState;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +30,7 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
 /**
  * {@link Endpoint @Endpoint} that shows the leader, the members and the connections of
- * the cluster.
+ * the cluster, the newest backup and the first certificate to expire.
  */
 @Endpoint(id = "dqlite")
 public class DqliteEndpoint {
@@ -28,12 +39,23 @@ public class DqliteEndpoint {
 
 	private final ObjectProvider<LocalNode> node;
 
+	private final Supplier<@Nullable ClusterMonitor> monitor;
+
+	private final Supplier<@Nullable ScheduledBackup> backup;
+
 	/**
-	 * Create the endpoint.
+	 * Create an endpoint that knows neither the state of the members nor the backups.
 	 * @param observer sends the requests to the cluster; resolved at the first request
 	 * @param node the embedded node, if there is one
 	 */
 	public DqliteEndpoint(ObjectProvider<ClusterObserver> observer, ObjectProvider<LocalNode> node) {
+		this(observer, node, () -> null, () -> null);
+	}
+
+	DqliteEndpoint(ObjectProvider<ClusterObserver> observer, ObjectProvider<LocalNode> node,
+			Supplier<@Nullable ClusterMonitor> monitor, Supplier<@Nullable ScheduledBackup> backup) {
+		this.monitor = monitor;
+		this.backup = backup;
 		this.observer = observer;
 		this.node = node;
 	}
@@ -49,6 +71,11 @@ public class DqliteEndpoint {
 		String database = cluster.options().database().value();
 		LocalNode own = this.node.getIfAvailable();
 		String engine = (own != null) ? own.engineVersion() : null;
+		ClusterMonitor watching = this.monitor.get();
+		ClusterCondition condition = (watching != null) ? watching.condition() : ClusterCondition.UNKNOWN;
+		ScheduledBackup scheduled = this.backup.get();
+		BackupDescriptor backups = (scheduled != null) ? BackupDescriptor.of(scheduled.status()) : null;
+		CertificateDescriptor certificate = CertificateDescriptor.firstToExpire(cluster.options().tls());
 		try {
 			ClusterState state = cluster.observe();
 			List<ConnectionDescriptor> connections = null;
@@ -62,14 +89,14 @@ public class DqliteEndpoint {
 			Versions versions = Versions.ofConnection(cluster.options());
 			List<NodeDescriptor> nodes = state.members()
 				.stream()
-				.map((member) -> NodeDescriptor.of(member, state.leader()))
+				.map((member) -> NodeDescriptor.of(member, state.leader(), condition))
 				.toList();
 			return new ClusterDescriptor(database, state.leader().toString(), versions.sqlite(), versions.driver(),
-					engine, nodes, null, connections, connectionsProblem);
+					engine, nodes, null, connections, connectionsProblem, condition.warning(), backups, certificate);
 		}
 		catch (IOException | EngineException ex) {
 			return new ClusterDescriptor(database, null, null, Versions.ofDriver().driver(), engine, List.of(),
-					ex.getMessage(), null, null);
+					ex.getMessage(), null, null, condition.warning(), backups, certificate);
 		}
 	}
 
@@ -86,11 +113,58 @@ public class DqliteEndpoint {
 	 * @param problem why the cluster did not respond, if it did not
 	 * @param connections the connections to all databases of the leader, if known
 	 * @param connectionsProblem why the leader did not list them, if it responded
+	 * @param warning why the cluster can't lose another voter, if it can't
+	 * @param backup the scheduled backups, if this instance has them
+	 * @param certificate the first certificate to expire, if any is known
 	 */
 	public record ClusterDescriptor(String database, @Nullable String leader, @Nullable String sqliteVersion,
 			String driverVersion, @Nullable String engineVersion, List<NodeDescriptor> nodes, @Nullable String problem,
-			@Nullable List<ConnectionDescriptor> connections,
-			@Nullable String connectionsProblem) implements OperationResponseBody {
+			@Nullable List<ConnectionDescriptor> connections, @Nullable String connectionsProblem,
+			@Nullable String warning, @Nullable BackupDescriptor backup,
+			@Nullable CertificateDescriptor certificate) implements OperationResponseBody {
+
+	}
+
+	/**
+	 * Description of the scheduled backups.
+	 *
+	 * @param newest the time of the newest one that this instance knows, if there is one
+	 * @param problem what is wrong with them, if anything is
+	 */
+	public record BackupDescriptor(@Nullable String newest, @Nullable String problem) {
+
+		static BackupDescriptor of(BackupStatus status) {
+			Instant newest = status.lastSuccess();
+			return new BackupDescriptor((newest != null) ? newest.toString() : null, status.problem());
+		}
+
+	}
+
+	/**
+	 * Description of a certificate that this instance presents or trusts.
+	 *
+	 * @param subject whose it is
+	 * @param expires the end of its validity
+	 * @param problem why the certificates can't be read; the other values are then absent
+	 */
+	public record CertificateDescriptor(@Nullable String subject, @Nullable String expires, @Nullable String problem) {
+
+		static @Nullable CertificateDescriptor firstToExpire(@Nullable TlsOptions tls) {
+			if (tls == null) {
+				return null;
+			}
+			try {
+				return tls.certificates()
+					.stream()
+					.min(Comparator.comparing(X509Certificate::getNotAfter))
+					.map((first) -> new CertificateDescriptor(first.getSubjectX500Principal().getName(),
+							first.getNotAfter().toInstant().toString(), null))
+					.orElse(null);
+			}
+			catch (TlsException ex) {
+				return new CertificateDescriptor(null, null, ex.getMessage());
+			}
+		}
 
 	}
 
@@ -126,12 +200,15 @@ public class DqliteEndpoint {
 	 * @param address the address of the node
 	 * @param role the role of the node: voter, standby or spare
 	 * @param leader whether the node is the leader
+	 * @param state its state at the last check: ok, behind, isolated, stopped, gone, or
+	 * unknown before the first
 	 */
-	public record NodeDescriptor(long id, String address, String role, boolean leader) {
+	public record NodeDescriptor(long id, String address, String role, boolean leader, String state) {
 
-		static NodeDescriptor of(NodeInfo member, NodeAddress leader) {
+		static NodeDescriptor of(NodeInfo member, NodeAddress leader, ClusterCondition condition) {
+			MemberState state = condition.members().get(member.address());
 			return new NodeDescriptor(member.id(), member.address(), member.role().name().toLowerCase(Locale.ROOT),
-					member.address().equals(leader.toString()));
+					member.address().equals(leader.toString()), (state != null) ? state.toString() : "unknown");
 		}
 
 	}

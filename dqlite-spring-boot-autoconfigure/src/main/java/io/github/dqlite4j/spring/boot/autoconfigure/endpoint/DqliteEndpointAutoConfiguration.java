@@ -1,6 +1,8 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.endpoint;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
+import io.github.dqlite4j.spring.boot.autoconfigure.backup.ScheduledBackup;
+import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterMonitor;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
 import org.springframework.beans.factory.ObjectProvider;
@@ -24,8 +26,9 @@ public final class DqliteEndpointAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	DqliteEndpoint dqliteEndpoint(ObjectProvider<ClusterObserver> observer, ObjectProvider<LocalNode> node) {
-		return new DqliteEndpoint(observer, node);
+	DqliteEndpoint dqliteEndpoint(ObjectProvider<ClusterObserver> observer, ObjectProvider<LocalNode> node,
+			ObjectProvider<ClusterMonitor> monitor, ObjectProvider<ScheduledBackup> backup) {
+		return new DqliteEndpoint(observer, node, monitor::getIfAvailable, backup::getIfAvailable);
 	}
 
 }

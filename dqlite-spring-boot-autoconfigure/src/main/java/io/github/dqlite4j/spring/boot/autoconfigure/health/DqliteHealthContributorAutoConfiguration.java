@@ -2,6 +2,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.health;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.NodeStatus;
+import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterMonitor;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
 import org.springframework.beans.factory.ObjectProvider;
@@ -29,8 +30,8 @@ public final class DqliteHealthContributorAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(name = { "dqliteHealthIndicator", "dqliteHealthContributor" })
 	HealthContributor dqliteHealthContributor(ObjectProvider<ClusterObserver> observer, ObjectProvider<NodeStatus> node,
-			ObjectProvider<LocalNode> local) {
-		return new DqliteHealthIndicator(observer, node, local);
+			ObjectProvider<LocalNode> local, ObjectProvider<ClusterMonitor> monitor) {
+		return new DqliteHealthIndicator(observer, node, local, monitor);
 	}
 
 	@Configuration(proxyBeanMethods = false)

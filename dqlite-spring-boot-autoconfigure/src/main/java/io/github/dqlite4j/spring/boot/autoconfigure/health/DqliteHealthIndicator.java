@@ -2,11 +2,15 @@ package io.github.dqlite4j.spring.boot.autoconfigure.health;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 import io.github.dqlite4j.client.internal.NodeReport.Raft;
 import io.github.dqlite4j.node.NodeMemory;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.NodeStatus;
+import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterCondition;
+import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterMonitor;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterState;
 import org.springframework.beans.factory.ObjectProvider;
@@ -30,12 +34,15 @@ final class DqliteHealthIndicator extends AbstractHealthIndicator {
 
 	private final ObjectProvider<LocalNode> local;
 
+	private final ObjectProvider<ClusterMonitor> monitor;
+
 	DqliteHealthIndicator(ObjectProvider<ClusterObserver> observer, ObjectProvider<NodeStatus> node,
-			ObjectProvider<LocalNode> local) {
+			ObjectProvider<LocalNode> local, ObjectProvider<ClusterMonitor> monitor) {
 		super("The health check of the dqlite cluster failed");
 		this.observer = observer;
 		this.node = node;
 		this.local = local;
+		this.monitor = monitor;
 	}
 
 	@Override
@@ -49,12 +56,29 @@ final class DqliteHealthIndicator extends AbstractHealthIndicator {
 			builder.withDetail("memory", problem);
 		}
 		builder.up();
+		this.monitor.ifAvailable((members) -> describe(members.condition(), builder));
 		boolean stopped = own != null && hasStopped(cluster, own, builder);
 		ClusterState state = cluster.observe();
 		builder.withDetail("leader", state.leader().toString()).withDetail("nodes", state.members().size());
 		if (!stopped) {
 			cluster.leaderReport(TIMEOUT)
 				.ifPresent((leader) -> CommitCheck.judge(leader, cluster.options().database(), builder));
+		}
+	}
+
+	/**
+	 * The failure of another member is only a warning: this instance must stay in
+	 * service.
+	 */
+	private static void describe(ClusterCondition condition, Health.Builder builder) {
+		if (!condition.members().isEmpty()) {
+			Map<String, String> states = new LinkedHashMap<>();
+			condition.members().forEach((address, state) -> states.put(address, state.toString()));
+			builder.withDetail("members", states);
+		}
+		String warning = condition.warning();
+		if (warning != null) {
+			builder.status(WARNING).withDetail("problem", warning);
 		}
 	}
 

@@ -2,19 +2,24 @@ package io.github.dqlite4j.tool.cluster.internal;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.MemberState;
 import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.protocol.NodeInfo;
+import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.tool.cli.ClusterOptions;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.Output;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -23,7 +28,7 @@ import picocli.CommandLine.Parameters;
  * {@code ready}: checks one node, for a readiness probe.
  */
 @Command(name = "ready", description = { "Check that a node runs, that its Raft works, and that there is a leader.",
-		"Exit code 1 if its Raft has stopped, 3 if it can't be reached or there is no leader." })
+		"Exit code 1 if its Raft has stopped or it is a voter that is far behind, 3 if it can't be reached or there is no leader." })
 public final class ReadyCommand implements Callable<Integer> {
 
 	@Mixin
@@ -40,13 +45,15 @@ public final class ReadyCommand implements Callable<Integer> {
 		NodeAddress address = NodeArgument.parse(this.node);
 		Cluster cluster = this.options.clusterOr(address);
 		Deadline deadline = Deadline.after(this.options.timeout());
-		if (hasStopped(new ClusterAdministration(cluster, this.options.timeout()), address)) {
+		NodeReport report = status(within(cluster, deadline), address);
+		if (report != null && report.raft() == NodeReport.Raft.STOPPED) {
 			throw new CommandFailure("The Raft of the node " + address
 					+ " has stopped: it neither votes nor receives data. Its log says why. Restart it.");
 		}
-		NodeAddress leader = new ClusterAdministration(cluster,
-				Duration.ofMillis(Math.max(deadline.remainingMillis(), 1)))
-			.leader();
+		NodeAddress leader = within(cluster, deadline).leader();
+		if (report != null && report.raft() != NodeReport.Raft.LEADER) {
+			requireCaughtUp(cluster, deadline, address, report);
+		}
 		this.output.say("The node " + address + " is ready. The leader is " + leader + ".");
 		if (this.output.isJson()) {
 			this.output.row(Map.of("address", address.toString(), "leader", leader.toString()));
@@ -54,9 +61,51 @@ public final class ReadyCommand implements Callable<Integer> {
 		return ExitStatus.OK;
 	}
 
-	private static boolean hasStopped(ClusterAdministration administration, NodeAddress node) throws EngineException {
+	private static void requireCaughtUp(Cluster cluster, Deadline deadline, NodeAddress node, NodeReport first)
+			throws IOException, EngineException {
+		long committed = committed(within(cluster, deadline));
+		if (!isBehind(first, committed) || !votes(within(cluster, deadline).members(), node)) {
+			return;
+		}
+		// the first report is older than that of the leader
+		NodeReport report = status(within(cluster, deadline), node);
+		if (report != null && isBehind(report, committed)) {
+			throw new CommandFailure("The voter " + node + " is far behind: it has applied " + report.applied() + " of "
+					+ Math.max(committed, report.committed()) + " entries of the log. Stop no other node until it has"
+					+ " caught up. If it does not, check its log, disk and network.");
+		}
+	}
+
+	private static boolean isBehind(NodeReport report, long committed) {
+		return MemberState.of(NodeRole.VOTER, report, committed) == MemberState.BEHIND;
+	}
+
+	private static long committed(ClusterAdministration administration) {
 		try {
-			return administration.status(node).filter((report) -> report.raft() == NodeReport.Raft.STOPPED).isPresent();
+			return administration.leaderReport().map((leader) -> leader.status().committed()).orElse(0L);
+		}
+		catch (IOException | EngineException ex) {
+			// a busy leader must not make all other nodes unready
+			return 0;
+		}
+	}
+
+	/**
+	 * A node that was asked at another address than its own may be any member.
+	 */
+	private static boolean votes(List<NodeInfo> members, NodeAddress node) {
+		List<NodeInfo> named = members.stream().filter((member) -> member.address().equals(node.toString())).toList();
+		return (named.isEmpty() ? members : named).stream().allMatch((member) -> member.role() == NodeRole.VOTER);
+	}
+
+	private static ClusterAdministration within(Cluster cluster, Deadline deadline) {
+		return new ClusterAdministration(cluster, Duration.ofMillis(Math.max(deadline.remainingMillis(), 1)));
+	}
+
+	private static @Nullable NodeReport status(ClusterAdministration administration, NodeAddress node)
+			throws EngineException {
+		try {
+			return administration.status(node).orElse(null);
 		}
 		catch (IOException ex) {
 			throw NodeArgument.unreachable(node, ex);

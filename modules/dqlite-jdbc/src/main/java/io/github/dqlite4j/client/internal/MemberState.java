@@ -1,0 +1,100 @@
+package io.github.dqlite4j.client.internal;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.protocol.NodeInfo;
+import io.github.dqlite4j.protocol.NodeRole;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether the cluster can count on a member.
+ */
+public enum MemberState {
+
+	/**
+	 * It responds and does what its role asks.
+	 */
+	OK,
+
+	/**
+	 * It lacks much of what is committed, or does not apply it.
+	 */
+	BEHIND,
+
+	/**
+	 * It asks for votes although there is a leader, so it does not hear that leader.
+	 */
+	ISOLATED,
+
+	/**
+	 * It responds, but its Raft has stopped.
+	 */
+	STOPPED,
+
+	/**
+	 * It does not respond.
+	 */
+	GONE;
+
+	private static final long FAR = 1000;
+
+	private static final Duration STUCK = Duration.ofSeconds(10);
+
+	/**
+	 * Judge a member that has responded. What it has applied counts, since it may confirm
+	 * entries to the leader that it never applies.
+	 * @param role its role
+	 * @param report its status, or {@code null} if its engine has none
+	 * @param committed what the leader had committed before the member was asked; 0 if
+	 * that is not known
+	 * @return the state
+	 */
+	public static MemberState of(NodeRole role, @Nullable NodeReport report, long committed) {
+		if (report == null || report.raft() == NodeReport.Raft.LEADER) {
+			return OK;
+		}
+		if (report.raft() == NodeReport.Raft.STOPPED) {
+			return STOPPED;
+		}
+		if (role != NodeRole.SPARE && (committed - report.applied() > FAR || report.stalled().compareTo(STUCK) >= 0)) {
+			return BEHIND;
+		}
+		return (report.raft() == NodeReport.Raft.CANDIDATE && committed > 0) ? ISOLATED : OK;
+	}
+
+	/**
+	 * Return a warning if the cluster can't lose another voter.
+	 * @param members all members
+	 * @param hadThreeVoters whether the cluster is known to have had three voters; two
+	 * are no warning otherwise
+	 * @return the warning, or {@code null}
+	 */
+	public static @Nullable String warning(Map<NodeInfo, MemberState> members, boolean hadThreeVoters) {
+		List<NodeInfo> voters = members.keySet().stream().filter((each) -> each.role() == NodeRole.VOTER).toList();
+		List<NodeInfo> failed = voters.stream().filter((voter) -> members.get(voter) != OK).toList();
+		int working = voters.size() - failed.size();
+		int quorum = voters.size() / 2 + 1;
+		if (working > quorum || voters.size() < (hadThreeVoters ? 2 : 3)) {
+			return null;
+		}
+		if (failed.isEmpty()) {
+			return "The next failure stops the dqlite cluster: only 2 voters are left. Add a third node.";
+		}
+		return ((working == quorum) ? "The next failure stops the dqlite cluster: " : "The dqlite cluster may stop: ")
+				+ working + " of " + voters.size() + " voters work, and it needs " + quorum + ". "
+				+ failed.stream()
+					.map((voter) -> voter.address() + " is " + members.get(voter))
+					.collect(Collectors.joining(", "))
+				+ ". Check the log, the disk and the network there, and stop no other node.";
+	}
+
+	@Override
+	public String toString() {
+		return name().toLowerCase(Locale.ROOT);
+	}
+
+}

@@ -1,0 +1,44 @@
+package io.github.dqlite4j.client.internal;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+import io.github.dqlite4j.protocol.NodeInfo;
+import io.github.dqlite4j.protocol.NodeRole;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for the limits in {@link MemberState}.
+ */
+class MemberStateTests {
+
+	@ParameterizedTest
+	@CsvSource({ "VOTER, FOLLOWER, 0, 1005, OK", "VOTER, FOLLOWER, 0, 1006, BEHIND", "VOTER, FOLLOWER, 9, 6, OK",
+			"VOTER, FOLLOWER, 10, 6, BEHIND", "VOTER, LEADER, 10, 6, OK", "STANDBY, FOLLOWER, 0, 1006, BEHIND",
+			"SPARE, FOLLOWER, 0, 1006, OK", "VOTER, CANDIDATE, 0, 5, ISOLATED", "VOTER, CANDIDATE, 0, 0, OK",
+			"VOTER, STOPPED, 0, 1006, STOPPED" })
+	void state(NodeRole role, NodeReport.Raft raft, long stalledSeconds, long committed, MemberState expected) {
+		NodeReport report = new NodeReport(raft, Duration.ofSeconds(stalledSeconds), NodeReport.LockUse.NONE, Map.of(),
+				5, 5);
+		assertThat(MemberState.of(role, report, committed)).isEqualTo(expected);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1, 0, true, false", "2, 0, false, false", "2, 0, true, true", "3, 0, true, false",
+			"3, 1, false, true", "3, 2, true, true", "4, 0, true, false", "4, 1, true, true", "5, 1, true, false",
+			"5, 2, true, true" })
+	void warning(int voters, int gone, boolean hadThreeVoters, boolean warns) {
+		Map<NodeInfo, MemberState> members = new LinkedHashMap<>();
+		members.put(new NodeInfo(9, "standby:9001", NodeRole.STANDBY), MemberState.GONE);
+		for (int i = 1; i <= voters; i++) {
+			members.put(new NodeInfo(i, "db" + i + ":9001", NodeRole.VOTER),
+					(i <= gone) ? MemberState.GONE : MemberState.OK);
+		}
+		assertThat(MemberState.warning(members, hadThreeVoters) != null).isEqualTo(warns);
+	}
+
+}
