@@ -168,7 +168,7 @@ final class Execution implements Call.Task<List<DqliteResult>> {
 			collect(text, statement, cursors);
 		}
 		catch (SQLException ex) {
-			if (text.kind(0) == StatementKind.COMMIT) {
+			if (text.kind(0) == StatementKind.COMMIT || text.kind(0) == StatementKind.ROLLBACK) {
 				this.link.transactions().rollbackAfter(ex);
 			}
 			throw ex;

@@ -24,6 +24,8 @@ import io.r2dbc.spi.Result;
 import io.r2dbc.spi.TransactionDefinition;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -113,6 +115,28 @@ class TransactionTests {
 					.isInstanceOf(inDoubt ? R2dbcNonTransientResourceException.class : R2dbcRollbackException.class);
 				return inDoubt;
 			});
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void rollbackThatReportsALossEndsTheTransaction(boolean asStatement) throws Exception {
+		String node = DqliteUrl.parse(this.database.jdbcUrl()).nodes().get(0).toString();
+		try (CuttingProxy proxy = new CuttingProxy(node)) {
+			Connection behind = this.database
+				.connect(this.database.url().replace(node, proxy.address()) + "&allowedNodes=");
+			await(Flux.concat(behind.beginTransaction(), update(behind, INSERT)));
+			proxy.loseResponses();
+			CompletableFuture<Void> rollback = Flux
+				.from(asStatement ? Flux.from(update(behind, "rollback")).then() : behind.rollbackTransaction())
+				.then()
+				.toFuture();
+			proxy.awaitLoss();
+			proxy.heal();
+			assertFails(Mono.fromFuture(rollback), R2dbcRollbackException.class, "40001");
+			assertThat(behind.isAutoCommit()).isTrue();
+			await(update(behind, INSERT));
+			assertThat(this.database.ids()).containsExactly(1L);
 		}
 	}
 

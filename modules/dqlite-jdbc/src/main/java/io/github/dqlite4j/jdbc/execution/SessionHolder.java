@@ -62,6 +62,8 @@ public final class SessionHolder {
 
 	private volatile boolean cancelled;
 
+	private volatile boolean closedByCancel;
+
 	public SessionHolder(Cluster cluster) {
 		this.cluster = cluster;
 		this.readTimeout = cluster.options().readTimeout();
@@ -203,6 +205,7 @@ public final class SessionHolder {
 		try {
 			Session opened = checked(open(deadline));
 			opened.prepareOnNextUse(this.statements);
+			this.closedByCancel = false;
 			this.session = opened;
 			this.functions = opened.hasFunctions();
 			this.sharesCommits = opened.sharesCommits();
@@ -457,8 +460,9 @@ public final class SessionHolder {
 	 */
 	public void cancel() {
 		this.cancelled = true;
-		Session current = this.session;
+		Session current = current();
 		if (current != null) {
+			this.closedByCancel = true;
 			current.close();
 		}
 		this.cluster.writeQueue().cancel(this);
@@ -476,6 +480,14 @@ public final class SessionHolder {
 	 */
 	boolean isCancelled() {
 		return this.cancelled;
+	}
+
+	/**
+	 * Return whether {@link #cancel()} has closed the last session, even if its statement
+	 * has succeeded.
+	 */
+	boolean wasClosedByCancel() {
+		return this.closedByCancel;
 	}
 
 	/**

@@ -425,7 +425,8 @@ public final class Transaction {
 
 	/**
 	 * Roll back because the application asks for it. It may act on what it has read, so
-	 * it must learn if that could be lost.
+	 * it must learn if that could be lost. A cancellation counts as a failure that it
+	 * knows of.
 	 * @param deadline when to give up
 	 * @throws SQLException if the transaction is {@link #isUnconfirmed() unconfirmed} and
 	 * has lost its session; it has ended then too
@@ -433,7 +434,7 @@ public final class Transaction {
 	public void rollBackAsAsked(Deadline deadline) throws SQLException {
 		Exception lost = null;
 		try {
-			if (isUnconfirmed()) {
+			if (isUnconfirmed() && !this.sessions.wasClosedByCancel()) {
 				lost = this.untold ? this.failure : undo(deadline);
 			}
 		}
