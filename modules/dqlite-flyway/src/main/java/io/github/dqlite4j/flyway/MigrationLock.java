@@ -2,6 +2,7 @@ package io.github.dqlite4j.flyway;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransactionRollbackException;
 import java.util.concurrent.Callable;
 
 import org.flywaydb.core.api.FlywayException;
@@ -90,8 +91,7 @@ final class MigrationLock {
 		if (holder == null) {
 			return true;
 		}
-		this.connection.rollback();
-		this.connection.setAutoCommit(true);
+		discardTransaction(this.connection);
 		if (!this.waiting) {
 			this.waiting = true;
 			LOG.info("Waiting for the lock of the schema history table " + history + ": " + holder);
@@ -117,12 +117,24 @@ final class MigrationLock {
 		return result;
 	}
 
+	/**
+	 * Roll back a transaction whose reads do not matter, and return to auto-commit.
+	 */
+	static void discardTransaction(Connection connection) throws SQLException {
+		try {
+			connection.rollback();
+		}
+		catch (SQLTransactionRollbackException ex) {
+			// it has lost the leader, and has ended all the same
+		}
+		connection.setAutoCommit(true);
+	}
+
 	private void undo(Throwable cause, MigrationLease lease) {
 		this.transactions.lease(null);
 		try {
 			if (!this.connection.getAutoCommit()) {
-				this.connection.rollback();
-				this.connection.setAutoCommit(true);
+				discardTransaction(this.connection);
 			}
 			if (lease.wasTaken()) {
 				lease.delete();

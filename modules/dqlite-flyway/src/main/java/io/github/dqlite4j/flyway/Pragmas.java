@@ -49,8 +49,7 @@ final class Pragmas {
 		try (Statement statement = this.connection.createStatement()) {
 			boolean autoCommit = this.connection.getAutoCommit();
 			if (!autoCommit) {
-				this.connection.rollback();
-				this.connection.setAutoCommit(true);
+				MigrationLock.discardTransaction(this.connection);
 			}
 			List<Boolean> present = read();
 			for (int i = 0; i < NAMES.size(); i++) {
