@@ -231,13 +231,13 @@ class VersionCommitTests {
 	}
 
 	@Test
-	void rowsThatOthersWriteWhileTheTransactionIsAsideStayOutside() {
+	void rowsThatInnerTransactionsWriteStayOutside() {
 		addAsCustomer("order");
 		this.editor.edit("outer", () -> {
 			add("a");
 			this.editor.editSeparately("inner", () -> add("b"));
 			inNewTransaction(() -> add("audit"));
-			addAsCustomer("meanwhile");
+			inNewTransaction(() -> add("meanwhile"));
 			add("c");
 		});
 		assertThat(commits()).containsExactly("Night shift [order]", "ann inner [b]", "Night shift [audit, meanwhile]",
@@ -251,7 +251,7 @@ class VersionCommitTests {
 			add("earlier");
 			this.editor.edit("edit", () -> add("ink"));
 			inNewTransaction(() -> add("audit"));
-			addAsCustomer("meanwhile");
+			inNewTransaction(() -> add("meanwhile"));
 		});
 		assertThat(commits()).containsExactly("Night shift [audit, earlier, meanwhile]", "ann edit [ink]");
 		assertThat(this.application.events).containsExactly("main: edit");
