@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
+import io.github.dqlite4j.client.internal.ClusterCondition;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import org.jspecify.annotations.Nullable;

@@ -22,6 +22,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
+import io.github.dqlite4j.client.internal.ClusterCondition;
 import io.github.dqlite4j.client.internal.LeaderReport;
 import io.github.dqlite4j.client.internal.MemberState;
 import io.github.dqlite4j.client.internal.NodeReport;

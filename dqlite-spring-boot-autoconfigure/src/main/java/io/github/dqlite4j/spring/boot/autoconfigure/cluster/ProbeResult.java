@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
+import io.github.dqlite4j.client.internal.ClusterCondition;
 import io.github.dqlite4j.protocol.NodeInfo;
 import org.jspecify.annotations.Nullable;
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 
+import io.github.dqlite4j.client.internal.ClusterCondition;
 import io.github.dqlite4j.client.internal.MemberState;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.EngineException;
@@ -18,7 +19,6 @@ import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.backup.BackupStatus;
 import io.github.dqlite4j.spring.boot.autoconfigure.backup.ScheduledBackup;
-import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterCondition;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterMonitor;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterState;

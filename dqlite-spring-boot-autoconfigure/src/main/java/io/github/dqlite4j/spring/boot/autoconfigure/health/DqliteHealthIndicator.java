@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
+import io.github.dqlite4j.client.internal.ClusterCondition;
 import io.github.dqlite4j.client.internal.NodeReport.Raft;
 import io.github.dqlite4j.node.NodeMemory;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.NodeStatus;
-import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterCondition;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterMonitor;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterState;

@@ -1,12 +1,11 @@
-package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
+package io.github.dqlite4j.client.internal;
 
 import java.util.Map;
 
-import io.github.dqlite4j.client.internal.MemberState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members as the last check of the {@link ClusterMonitor} has found them.
+ * The members as a check has found them.
  *
  * @param members the state of each member, by address
  * @param warning why the cluster can't lose another voter, or {@code null} if it can or
