@@ -10,6 +10,7 @@ import io.github.dqlite4j.chaos.cluster.Topology;
 import io.github.dqlite4j.chaos.fault.FaultKind;
 import io.github.dqlite4j.chaos.workload.AppendWorkload;
 import io.github.dqlite4j.chaos.workload.BankWorkload;
+import io.github.dqlite4j.chaos.workload.NestedWorkload;
 import io.github.dqlite4j.chaos.workload.SetWorkload;
 import io.github.dqlite4j.chaos.workload.VersionsWorkload;
 import io.github.dqlite4j.chaos.workload.Workload;
@@ -28,7 +29,7 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 		Duration duration, SharedCommit sharedCommit) {
 
 	static final List<Supplier<Workload>> ALL_WORKLOADS = List.of(SetWorkload::new, BankWorkload::new,
-			AppendWorkload::new, VersionsWorkload::new);
+			AppendWorkload::new, VersionsWorkload::new, NestedWorkload::new);
 
 	Scenario(Topology topology, int size, List<Supplier<Workload>> workloads, List<FaultKind> faults,
 			Duration duration) {

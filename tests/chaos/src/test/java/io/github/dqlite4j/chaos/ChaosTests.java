@@ -41,7 +41,7 @@ class ChaosTests {
 		String report = Report.of(results, seed, LoadedEngine.version());
 		logger.info("{}{}", System.lineSeparator(), report);
 		assertThat(results.violations()).as(report).isEmpty();
-		assertThat(results.outcomes()).containsOnlyKeys("set", "bank", "list-append", "versions");
+		assertThat(results.outcomes()).containsOnlyKeys("set", "bank", "list-append", "versions", "nested");
 		for (Map<Outcome, Long> outcomes : results.outcomes().values()) {
 			assertThat(outcomes).as(report).containsKey(Outcome.OK);
 		}
