@@ -54,6 +54,9 @@ final class ClientConnection {
 
 	private static final int RESERVATIONS = 4;
 
+	/** The word of a request for the leader that asks for the cluster too. */
+	private static final int LEADER_AND_CLUSTER = 107;
+
 	private static final int PATIENCE_SECONDS = 10;
 
 	private final Socket socket;
@@ -143,7 +146,7 @@ final class ClientConnection {
 
 	private void answer(int type, RequestBody request) throws IOException, SQLException, RequestFailure {
 		switch (type) {
-			case 0 -> this.response.putLong(NODE_ID).putText(this.nodeAddress).send(1);
+			case 0 -> sendLeader(request.hasMore() && request.getLong() == LEADER_AND_CLUSTER);
 			case 1 -> this.response.putLong(HEARTBEAT_MILLIS).send(2);
 			case 3 -> open(request.getText());
 			case 4 -> prepare(session(request.getLong()), request.getText());
@@ -188,6 +191,15 @@ final class ClientConnection {
 				this.response.putLong(session(0).reserve(request.getLong(), request.getLong() != 0) ? 1 : 0).send(8);
 			default -> throw new RequestFailure(MALFORMED, "unrecognized request type");
 		}
+	}
+
+	private void sendLeader(boolean withCluster) throws IOException {
+		this.response.putLong(NODE_ID).putText(this.nodeAddress);
+		if (withCluster) {
+			// it is never recovered from another cluster
+			this.response.putLong(this.directory.cluster()).putLong(0);
+		}
+		this.response.send(1);
 	}
 
 	private void runText(Session opened, RequestBody request, boolean query)

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.node.directory.ClusterFile;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.protocol.DatabaseName;
@@ -38,7 +39,10 @@ final class DataDirectory implements AutoCloseable {
 
 	private final Map<DatabaseName, Database> databases = new ConcurrentHashMap<>();
 
-	private DataDirectory(Path path, FileChannel lock) {
+	private final long cluster;
+
+	private DataDirectory(Path path, FileChannel lock, long cluster) {
+		this.cluster = cluster;
 		this.path = path;
 		this.lock = lock;
 	}
@@ -62,7 +66,13 @@ final class DataDirectory implements AutoCloseable {
 						"The data directory " + path + " is in use by another development node.",
 						"Stop the other node, or give this one its own data directory.");
 			}
-			return new DataDirectory(path.toRealPath(), lock);
+			try {
+				return new DataDirectory(path.toRealPath(), lock, new ClusterFile(path).readOrFound());
+			}
+			catch (IOException ex) {
+				lock.close();
+				throw ex;
+			}
 		}
 		catch (NodeStartException ex) {
 			throw ex;
@@ -82,6 +92,10 @@ final class DataDirectory implements AutoCloseable {
 			// held by a node of this process
 			return false;
 		}
+	}
+
+	long cluster() {
+		return this.cluster;
 	}
 
 	Path path() {

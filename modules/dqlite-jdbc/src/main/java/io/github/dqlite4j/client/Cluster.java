@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +15,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
+import io.github.dqlite4j.client.internal.ClusterIdentity;
+import io.github.dqlite4j.client.leader.KnownCluster;
 import io.github.dqlite4j.client.leader.LeaderProbe;
 import io.github.dqlite4j.client.leader.LeaderSearch;
 import io.github.dqlite4j.client.leader.NoLeaderException;
@@ -30,7 +30,6 @@ import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.protocol.NodeInfo;
-import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +65,8 @@ public final class Cluster {
 
 	private final NodeConnector connector;
 
+	private final KnownCluster known;
+
 	private final LeaderProbe probe;
 
 	private final LeaderWatch leaderWatch;
@@ -77,10 +78,6 @@ public final class Cluster {
 	private final ReentrantLock searchLock = new ReentrantLock();
 
 	private final List<Consumer<NodeAddress>> leaderListeners = new CopyOnWriteArrayList<>();
-
-	private volatile List<NodeAddress> members = List.of();
-
-	private volatile List<NodeAddress> voters = List.of();
 
 	private volatile @Nullable NodeAddress leader;
 
@@ -98,9 +95,14 @@ public final class Cluster {
 	 * @param options the connection options
 	 */
 	public Cluster(ConnectionOptions options) {
+		this(options, new KnownCluster(options.nodes()));
+	}
+
+	private Cluster(ConnectionOptions options, KnownCluster known) {
 		this.options = options;
+		this.known = known;
 		this.connector = createConnector(options);
-		this.probe = new LeaderProbe(options.connectTimeout(), this.connector);
+		this.probe = new LeaderProbe(options.connectTimeout(), this.connector, known);
 		this.leaderWatch = new LeaderWatch(this, this.probe);
 		this.groupingRules = new GroupingRules(options.groupCommit());
 	}
@@ -125,10 +127,9 @@ public final class Cluster {
 		shared.values().removeIf((reference) -> reference.get() == null);
 		while (true) {
 			WeakReference<Cluster> reference = shared.computeIfAbsent(plain,
-					(key) -> new WeakReference<>(new Cluster(key)));
+					(key) -> new WeakReference<>(besideOthers(key)));
 			Cluster cluster = reference.get();
 			if (cluster != null) {
-				cluster.adoptLeader();
 				return cluster;
 			}
 			shared.remove(plain, reference);
@@ -136,40 +137,32 @@ public final class Cluster {
 	}
 
 	/**
-	 * Begin with the leader and the members that are known from another database of the
-	 * same nodes.
+	 * Create a cluster that shares what is known from other databases of the same nodes,
+	 * and begins with their leader.
 	 */
-	private void adoptLeader() {
-		if (this.leader == null) {
-			for (WeakReference<Cluster> reference : shared.values()) {
-				Cluster other = reference.get();
-				if (other != null && other.options.nodes().equals(this.options.nodes())) {
-					adopt(other);
-				}
+	private static Cluster besideOthers(ConnectionOptions options) {
+		Cluster created = null;
+		for (WeakReference<Cluster> reference : shared.values()) {
+			Cluster other = reference.get();
+			if (other != null && other.options.nodes().equals(options.nodes())) {
+				created = (created != null) ? created : new Cluster(options, other.known);
+				created.leader = (other.leader != null) ? other.leader : created.leader;
 			}
 		}
-	}
-
-	private void adopt(Cluster other) {
-		if (!other.expected().isEmpty()) {
-			expect(other.expected());
-		}
-		if (other.leader != null) {
-			this.leader = other.leader;
-		}
+		return (created != null) ? created : new Cluster(options);
 	}
 
 	/**
-	 * Say which cluster is meant, in case a node now belongs to another one. Each new
-	 * session replaces the list with that of its leader.
-	 * @param members the last known members
+	 * Say which cluster is meant, in case a node now belongs to another one.
+	 * @param identity its identity, or {@code null} if it has none yet
+	 * @param members its last known members
 	 */
-	public void expect(List<NodeInfo> members) {
-		this.probe.expect(members);
+	public void expect(@Nullable ClusterIdentity identity, List<NodeInfo> members) {
+		this.known.expect(identity, members);
 	}
 
-	List<NodeInfo> expected() {
-		return this.probe.expected();
+	KnownCluster known() {
+		return this.known;
 	}
 
 	/**
@@ -217,16 +210,14 @@ public final class Cluster {
 	 * @return the addresses, without duplicates
 	 */
 	public Set<NodeAddress> knownNodes() {
-		Set<NodeAddress> nodes = new LinkedHashSet<>(this.options.nodes());
-		nodes.addAll(this.members);
-		return nodes;
+		return this.known.nodes();
 	}
 
 	/**
 	 * Return the known voters.
 	 */
 	List<NodeAddress> voters() {
-		return this.voters;
+		return this.known.voters();
 	}
 
 	/**
@@ -362,7 +353,7 @@ public final class Cluster {
 					return connection;
 				}
 			}
-			NodeConnection connection = new LeaderSearch(this.probe, this.options.nodes()).run(knownNodes(), deadline);
+			NodeConnection connection = new LeaderSearch(this.probe).run(deadline);
 			found(connection);
 			return connection;
 		}
@@ -459,31 +450,7 @@ public final class Cluster {
 	}
 
 	void learn(List<NodeInfo> nodes) {
-		List<NodeAddress> addresses = new ArrayList<>(nodes.size());
-		List<NodeAddress> voting = new ArrayList<>(nodes.size());
-		for (NodeInfo node : nodes) {
-			NodeAddress address = addressOf(node);
-			if (address != null) {
-				addresses.add(address);
-				if (node.role() == NodeRole.VOTER) {
-					voting.add(address);
-				}
-				this.probe.learn(address, node.id());
-			}
-		}
-		this.members = List.copyOf(addresses);
-		this.voters = List.copyOf(voting);
-		expect(nodes);
-	}
-
-	private static @Nullable NodeAddress addressOf(NodeInfo node) {
-		try {
-			return NodeAddress.parse(node.address());
-		}
-		catch (IllegalArgumentException ex) {
-			logger.debug("Can't reach a member of the cluster: {}", ex.getMessage());
-			return null;
-		}
+		this.probe.learn(nodes);
 	}
 
 	/**

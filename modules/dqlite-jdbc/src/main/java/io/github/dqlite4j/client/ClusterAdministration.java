@@ -9,9 +9,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
+import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.client.internal.LeaderReport;
 import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.client.internal.OpenConnection;
+import io.github.dqlite4j.client.leader.KnownCluster;
 import io.github.dqlite4j.client.leader.LeaderProbe;
 import io.github.dqlite4j.client.leader.LeaderSearch;
 import io.github.dqlite4j.client.leader.NoLeaderException;
@@ -48,9 +50,7 @@ public final class ClusterAdministration {
 
 	private static final int UNKNOWN_REQUEST = 1005;
 
-	private final List<NodeAddress> nodes;
-
-	private final @Nullable Cluster cluster;
+	private final KnownCluster cluster;
 
 	private final NodeConnector connector;
 
@@ -72,8 +72,7 @@ public final class ClusterAdministration {
 	 * @param tls encrypts the connections, or {@code null} for plain text
 	 */
 	public ClusterAdministration(List<NodeAddress> nodes, Duration timeout, @Nullable ClientTls tls) {
-		this.nodes = List.copyOf(nodes);
-		this.cluster = null;
+		this.cluster = new KnownCluster(nodes);
 		this.connector = new NodeConnector(MAX_MESSAGE_SIZE, tls, null);
 		this.timeout = timeout;
 	}
@@ -84,8 +83,7 @@ public final class ClusterAdministration {
 	 * @param timeout the timeout of one operation
 	 */
 	public ClusterAdministration(Cluster cluster, Duration timeout) {
-		this.nodes = cluster.options().nodes();
-		this.cluster = cluster;
+		this.cluster = cluster.known();
 		this.connector = cluster.connector();
 		this.timeout = timeout;
 	}
@@ -103,6 +101,30 @@ public final class ClusterAdministration {
 	}
 
 	/**
+	 * Return the identity of the cluster, which is new at each founding and recovery.
+	 * @return 16 hexadecimal digits; empty while the leader runs an earlier release or
+	 * has only just been upgraded, and for another engine
+	 * @throws NoLeaderException if no leader is found in time
+	 * @throws IOException if the leader can't be asked
+	 */
+	public Optional<String> identity() throws IOException {
+		return identityAndOrigin().map(ClusterIdentity::toString);
+	}
+
+	/**
+	 * Return the {@link #identity()}, with the one that the cluster was
+	 * {@linkplain ClusterIdentity#recoveredFrom() recovered from}.
+	 * @return the identity, if the leader has one
+	 * @throws NoLeaderException if no leader is found in time
+	 * @throws IOException if the leader can't be asked
+	 */
+	public Optional<ClusterIdentity> identityAndOrigin() throws IOException {
+		try (NodeConnection connection = connect(Deadline.after(this.timeout))) {
+			return Optional.ofNullable(ClusterIdentity.of(connection.identity()));
+		}
+	}
+
+	/**
 	 * Return the members of the cluster.
 	 * @return the members
 	 * @throws NoLeaderException if no leader is found in time
@@ -111,9 +133,7 @@ public final class ClusterAdministration {
 	 */
 	public List<NodeInfo> members() throws IOException, EngineException {
 		List<NodeInfo> members = request(Request.members(), Response.Members.class).nodes();
-		if (this.cluster != null) {
-			this.cluster.expect(members);
-		}
+		this.cluster.learn(members);
 		return members;
 	}
 
@@ -420,13 +440,7 @@ public final class ClusterAdministration {
 
 	private NodeConnection connect(Deadline deadline) throws IOException {
 		this.connector.prepare();
-		LeaderProbe probe = new LeaderProbe(CONNECT_TIMEOUT, this.connector);
-		LeaderSearch search = new LeaderSearch(probe, this.nodes);
-		if (this.cluster == null) {
-			return search.run(this.nodes, deadline);
-		}
-		probe.expect(this.cluster.expected());
-		return search.run(this.cluster.knownNodes(), deadline);
+		return new LeaderSearch(new LeaderProbe(CONNECT_TIMEOUT, this.connector, this.cluster)).run(deadline);
 	}
 
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
@@ -95,8 +96,28 @@ public final class DatabaseDump implements Closeable {
 	}
 
 	/**
-	 * Return the names of all databases. They include the driver's own, and may include
-	 * empty ones.
+	 * Return the cluster of the node that sends the files.
+	 * @return its identity; empty if it has none
+	 */
+	public Optional<String> cluster() {
+		return identity().map(ClusterIdentity::toString);
+	}
+
+	/**
+	 * Return the identity that the {@link #cluster()} had before its last recovery.
+	 * @return the identity; empty if there is none
+	 */
+	public Optional<String> recoveredFrom() {
+		return identity().flatMap(ClusterIdentity::recoveredFrom);
+	}
+
+	private Optional<ClusterIdentity> identity() {
+		return Optional.ofNullable(ClusterIdentity.of(this.connection.identity()));
+	}
+
+	/**
+	 * Return the names of all databases. They include the driver's own, but not that of
+	 * the nodes, and may include empty ones.
 	 * @return the names; empty if the leader runs an engine that can't list them
 	 * @throws IOException if the node rejects the request or the connection breaks
 	 */
@@ -107,6 +128,7 @@ public final class DatabaseDump implements Closeable {
 			while (rows.next()) {
 				names.add(rows.getText(0));
 			}
+			names.remove(Request.CLUSTER_DATABASE);
 			return Optional.of(names);
 		}
 		catch (EngineException ex) {

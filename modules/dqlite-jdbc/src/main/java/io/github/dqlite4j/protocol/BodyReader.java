@@ -60,6 +60,10 @@ final class BodyReader {
 		return text;
 	}
 
+	int remaining() {
+		return this.end - this.position;
+	}
+
 	void expectEnd() throws ProtocolException {
 		if (this.position != this.end) {
 			throw new ProtocolException("a message has " + (this.end - this.position) + " unexpected bytes at its end");

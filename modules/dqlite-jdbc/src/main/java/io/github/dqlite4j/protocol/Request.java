@@ -14,6 +14,12 @@ import java.util.function.Consumer;
  */
 public record Request(int type, int schema, Consumer<FrameWriter> body) {
 
+	/**
+	 * The database in which the nodes keep the identity of their cluster. Its name is no
+	 * valid {@link DatabaseName}, so no application opens it.
+	 */
+	public static final String CLUSTER_DATABASE = ".cluster";
+
 	private static final int FORMAT_WITH_ROLES = 1;
 
 	private Request(int type, Consumer<FrameWriter> body) {
@@ -28,12 +34,32 @@ public record Request(int type, int schema, Consumer<FrameWriter> body) {
 	}
 
 	/**
+	 * Like {@link #leader()}, and ask for the cluster of the node too. Other engines
+	 * ignore the difference, whereas the oldest never answer a request of an unknown
+	 * type.
+	 */
+	public static Request leaderAndCluster() {
+		return new Request(0, (writer) -> writer.putLong(107));
+	}
+
+	/**
+	 * Open the {@link #CLUSTER_DATABASE}.
+	 */
+	public static Request openClusterDatabase() {
+		return open(CLUSTER_DATABASE);
+	}
+
+	/**
 	 * Open the database of a connection, which can't be changed later. A missing database
 	 * is created by the first write. Answered by {@link Response.Empty}.
 	 */
 	public static Request open(DatabaseName database) {
+		return open(database.value());
+	}
+
+	private static Request open(String database) {
 		return new Request(3, (writer) -> {
-			writer.putText(database.value());
+			writer.putText(database);
 			writer.putLong(0);
 			writer.putText("volatile");
 		});

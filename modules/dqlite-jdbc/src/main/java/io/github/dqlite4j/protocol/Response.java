@@ -24,7 +24,7 @@ public sealed interface Response permits RowBatch, Response.Failure, Response.Le
 		}
 		BodyReader body = new BodyReader(frame);
 		Response response = switch (frame.type()) {
-			case 1 -> new Leader(body.getLong(), body.getText());
+			case 1 -> leader(body);
 			case 3 -> members(body);
 			case 4, 8 -> new Empty(body.getLong());
 			case 5 -> new Prepared(body.getInt(), body.getInt(), body.getLong());
@@ -45,6 +45,13 @@ public sealed interface Response permits RowBatch, Response.Failure, Response.Le
 	 */
 	static Response decodeFollowing(Frame frame, RowBatch previous) throws ProtocolException {
 		return (frame.type() == 7) ? previous.following(frame) : decode(frame);
+	}
+
+	private static Leader leader(BodyReader body) throws ProtocolException {
+		long id = body.getLong();
+		String address = body.getText();
+		return (body.remaining() == 2 * Long.BYTES) ? new Leader(id, address, body.getLong(), body.getLong())
+				: new Leader(id, address);
 	}
 
 	private static Members members(BodyReader body) throws ProtocolException {
@@ -72,8 +79,19 @@ public sealed interface Response permits RowBatch, Response.Failure, Response.Le
 	 *
 	 * @param id the identity of the leader, 0 if none is known
 	 * @param address the address that the leader advertises, empty if none is known
+	 * @param cluster the identity of the answering node's cluster; 0 if it has none, or
+	 * was not {@linkplain Request#leaderAndCluster() asked}
+	 * @param recoveredFrom the identity that the cluster had before its last recovery, or
+	 * 0
 	 */
-	record Leader(long id, String address) implements Response {
+	record Leader(long id, String address, long cluster, long recoveredFrom) implements Response {
+
+		/**
+		 * Create an answer without a cluster.
+		 */
+		public Leader(long id, String address) {
+			this(id, address, 0, 0);
+		}
 
 		/**
 		 * Return whether the node knows a leader.

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.client.internal.ClusterIdentity;
+import io.github.dqlite4j.node.directory.ClusterFile;
 import io.github.dqlite4j.node.directory.DirectoryLock;
 import io.github.dqlite4j.node.directory.MembersFile;
 import io.github.dqlite4j.node.directory.NodeIdentity;
@@ -32,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * with the most advanced of the remaining data directories becomes the only member. The
  * others then join it with empty directories. A damaged directory counts with the part of
  * its log that can be read, so an only member can be recovered too.
+ * <p>
+ * The recovered cluster has a new identity, which names the previous one.
  * <p>
  * All directories stay locked until {@link #close()}. To prevent a split cluster,
  * recovery is refused if a node is running, was recovered before, was removed from the
@@ -149,13 +153,16 @@ public final class ClusterRecovery implements AutoCloseable {
 
 	private void check() throws IOException {
 		StoppedNode survivor = survivor();
+		for (StoppedNode node : this.nodes) {
+			checkMarker(node);
+		}
+		requireOneIdentity();
 		Set<Long> ids = new HashSet<>();
 		for (StoppedNode node : this.nodes) {
 			if (!ids.add(node.id())) {
 				throw new IOException("Two of the directories belong to the node " + Long.toUnsignedString(node.id())
 						+ ", one of them is a copy. Name only the one that the node used last.");
 			}
-			checkMarker(node);
 		}
 		if (!survivor.hasAllEntries() && survivor.last().index() == 0) {
 			throw new IOException("No part of the log in " + survivor.directory() + " can be read. "
@@ -181,6 +188,22 @@ public final class ClusterRecovery implements AutoCloseable {
 		}
 	}
 
+	private List<ClusterIdentity> identities() {
+		return this.nodes.stream().flatMap((node) -> node.cluster().stream()).distinct().toList();
+	}
+
+	/**
+	 * The members do not always tell: all founders have the same id, and a recovered node
+	 * keeps its own.
+	 */
+	private void requireOneIdentity() throws IOException {
+		if (identities().size() > 1) {
+			throw new IOException("The directories belong to different clusters: " + this.nodes.stream()
+				.flatMap((node) -> node.cluster().map((cluster) -> node.directory() + " to " + cluster).stream())
+				.collect(Collectors.joining(", ")) + ". Name only directories of one cluster.");
+		}
+	}
+
 	/**
 	 * Reject a node that was recovered before, unless other nodes have joined it or its
 	 * files were damaged since.
@@ -191,6 +214,11 @@ public final class ClusterRecovery implements AutoCloseable {
 			return;
 		}
 		if (!marker.done()) {
+			ClusterFile file = new ClusterFile(node.directory());
+			ClusterFile.Content content = file.read();
+			if (content == null || content.replicated()) {
+				file.renew(file.identity());
+			}
 			new RecoveryMarker(marker.at(), marker.index(), true).write(node.directory());
 		}
 		throw new IOException("The node in " + node.directory() + " was recovered at " + marker.at() + " and no other"
@@ -226,6 +254,7 @@ public final class ClusterRecovery implements AutoCloseable {
 			throw new IOException("The engine did not change the members in " + survivor.directory() + ": they are "
 					+ recovered.members() + ". Repeat the recovery.");
 		}
+		new ClusterFile(survivor.directory()).renew(identities().stream().findFirst().orElse(null));
 		new MembersFile(survivor.directory()).write(recovered.members());
 		Files.deleteIfExists(survivor.directory().resolve(Rejoin.MARKER));
 		new RecoveryMarker(marker.at(), marker.index(), true).write(survivor.directory());

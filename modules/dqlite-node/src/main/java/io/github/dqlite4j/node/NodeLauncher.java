@@ -4,6 +4,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
+import io.github.dqlite4j.client.internal.ClusterIdentity;
+import io.github.dqlite4j.node.directory.ClusterFile;
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.directory.NodeIdentity.State;
 import io.github.dqlite4j.node.engine.Engine;
@@ -68,6 +70,7 @@ final class NodeLauncher {
 				node.setBusyTimeout(BUSY_TIMEOUT);
 				node.refuseDamagedFiles();
 				setLimits(node);
+				setCluster(node, directory, identity);
 				node.setFailureDomain(this.settings.failureDomainNumber());
 				node.connectBy(new PeerDialer(this.transport.dialer()));
 				bind(node, listen);
@@ -83,6 +86,20 @@ final class NodeLauncher {
 		}
 		catch (NativeException ex) {
 			throw failure(ex, directory, identity);
+		}
+	}
+
+	/**
+	 * A node that is about to join takes no data from a cluster that still lists its
+	 * address.
+	 */
+	private static void setCluster(NativeNode node, Path directory, NodeIdentity identity) {
+		ClusterIdentity cluster = new ClusterFile(directory).identity();
+		if (cluster == null && identity.state() == State.CREATED && identity.id() != NodeIdentity.FOUNDER) {
+			node.awaitCluster();
+		}
+		else {
+			node.setCluster(cluster);
 		}
 	}
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
+import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.TlsOptions;
@@ -27,6 +28,7 @@ import io.github.dqlite4j.node.membership.LeaderTakeover;
 import io.github.dqlite4j.node.membership.MemberCheck;
 import io.github.dqlite4j.node.membership.Membership;
 import io.github.dqlite4j.node.membership.NodeAgent;
+import io.github.dqlite4j.node.membership.OwnCluster;
 import io.github.dqlite4j.node.membership.RoleKeeper;
 import io.github.dqlite4j.node.transport.EngineAddress;
 import io.github.dqlite4j.node.transport.NodeClient;
@@ -213,6 +215,7 @@ final class NodeStartup {
 							this.settings.time(NodeKey.JOIN_TIMEOUT));
 			NodeIdentity identity = new NodeIdentity(founds ? NodeIdentity.FOUNDER : newId(), address.toString(),
 					!isConfigured, State.CREATED);
+			this.directory.beginCluster(founds);
 			this.directory.writeIdentity(identity);
 			return identity;
 		}
@@ -228,7 +231,8 @@ final class NodeStartup {
 
 	private NodeService serve(NodeIdentity identity, NodeEndpoint own, NativeNode node, List<NodeAddress> peers,
 			Deadline deadline, Transport transport) throws NodeStartException {
-		Membership membership = new Membership(identity, peers, this.directory.membersFile(), transport);
+		OwnCluster cluster = new OwnCluster(this.directory.clusterFile(), node::setCluster);
+		Membership membership = new Membership(identity, cluster, peers, this.directory.membersFile(), transport);
 		IndexUpgrade indexes = new IndexUpgrade(identity.id(), own, this.directory.path(), this.engine.version(),
 				transport);
 		setWeight(identity, own);
@@ -242,14 +246,16 @@ final class NodeStartup {
 		LeaderTakeover takeover = new LeaderTakeover(identity, own, this.directory.path(), membership, transport,
 				indexes::afterOldLeader);
 		takeover.atStart();
+		cluster.replicate(identity.id(), own);
 		RoleKeeper roles = new RoleKeeper(identity.id(), this.settings.rolePolicy(),
 				new NodeClient(own, ASSIGN_TIMEOUT), transport);
 		NodeAgent agent = new NodeAgent(identity, own, () -> NodeMemory.of(this.directory.path()).problem(), membership,
 				takeover, roles, this.settings.time(NodeKey.ROLES_INTERVAL));
 		agent.start();
 		indexes.atStart(deadline);
-		logger.info("Started dqlite node {} at {} in {}", identity.displayId(), identity.address(),
-				this.directory.path());
+		ClusterIdentity known = cluster.identity();
+		logger.info("Started dqlite node {} at {} in {} ({})", identity.displayId(), identity.address(),
+				this.directory.path(), (known != null) ? "cluster " + known : "its cluster has no identity yet");
 		return new NodeService(identity, node, transport, agent, membership, new Handover(identity, own, transport),
 				indexes);
 	}
@@ -274,7 +280,8 @@ final class NodeStartup {
 						"Configure the addresses of members to join, or choose an empty data directory for a node that"
 								+ " founds a cluster.");
 			}
-			ClusterJoin join = new ClusterJoin(identity, peers, this.settings.rolePolicy(), transport);
+			ClusterJoin join = new ClusterJoin(identity, membership.cluster(), peers, this.settings.rolePolicy(),
+					transport);
 			try {
 				membership.update(join.run(deadline, this.settings.time(NodeKey.JOIN_TIMEOUT)));
 			}

@@ -23,6 +23,7 @@ import io.github.dqlite4j.node.directory.NodeIdentity.State;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.membership.Membership;
+import io.github.dqlite4j.node.membership.OwnCluster;
 import io.github.dqlite4j.node.transport.Transport;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
@@ -108,7 +109,10 @@ final class Rejoin {
 	 * succeed
 	 */
 	List<NodeAddress> run(List<NodeAddress> configured, Transport transport) throws NodeStartException {
-		Membership membership = new Membership(this.node.identity(), configured, this.directory.membersFile(),
+		// the engine is not running, and will read the file
+		OwnCluster cluster = new OwnCluster(this.directory.clusterFile(), (learnt) -> {
+		});
+		Membership membership = new Membership(this.node.identity(), cluster, configured, this.directory.membersFile(),
 				transport);
 		List<NodeInfo> members = awaitLeader(membership);
 		List<NodeAddress> voters = members.stream()

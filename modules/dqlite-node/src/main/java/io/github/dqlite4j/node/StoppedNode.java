@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.client.internal.ClusterIdentity;
+import io.github.dqlite4j.node.directory.ClusterFile;
 import io.github.dqlite4j.node.directory.IdentityFile;
 import io.github.dqlite4j.node.directory.MembersFile;
 import io.github.dqlite4j.node.directory.NodeIdentity;
@@ -32,9 +34,10 @@ import org.jspecify.annotations.Nullable;
  * @param state the content of its Raft files
  * @param recovered when the members in its log were last overwritten, as an ISO 8601
  * time; empty if never
+ * @param cluster the identity of its cluster; empty if it knows none
  */
 public record StoppedNode(Path directory, NodeIdentity identity, Optional<String> identityProblem, boolean lacksLog,
-		RaftState state, Optional<String> recovered) {
+		RaftState state, Optional<String> recovered, Optional<ClusterIdentity> cluster) {
 
 	/**
 	 * How deep to search for data directories.
@@ -75,7 +78,8 @@ public record StoppedNode(Path directory, NodeIdentity identity, Optional<String
 		}
 		RecoveryMarker marker = RecoveryMarker.read(real);
 		return new StoppedNode(real, identity, identityProblem, lacksLog(real, identity, state), state,
-				Optional.ofNullable(marker).filter(RecoveryMarker::done).map((done) -> done.at().toString()));
+				Optional.ofNullable(marker).filter(RecoveryMarker::done).map((done) -> done.at().toString()),
+				Optional.ofNullable(new ClusterFile(real).identity()));
 	}
 
 	/**

@@ -149,7 +149,8 @@ final class DirectoryImage {
 	}
 
 	DirectoryImage flip(String name) {
-		return flip(name, used(name) / 2, 0);
+		// the middle of a compressed snapshot may only choose between equal bytes
+		return flip(name, name.matches(SNAPSHOT) ? used(name) - 1 : used(name) / 2, 0);
 	}
 
 	DirectoryImage zero(String name, int from, int to) {

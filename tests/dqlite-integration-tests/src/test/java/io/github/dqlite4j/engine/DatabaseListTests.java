@@ -41,7 +41,9 @@ class DatabaseListTests {
 				DatabaseDump dump = DatabaseDump.open(
 						new Cluster(DqliteUrl.parse("jdbc:dqlite://" + node.address() + "/app")), true,
 						Deadline.after(Duration.ofSeconds(60)))) {
-			assertThat(dump.databases().orElseThrow()).containsAll(names).doesNotHaveDuplicates();
+			assertThat(dump.databases().orElseThrow()).containsAll(names)
+				.doesNotContain(".cluster")
+				.doesNotHaveDuplicates();
 		}
 	}
 

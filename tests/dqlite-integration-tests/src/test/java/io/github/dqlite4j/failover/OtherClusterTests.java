@@ -105,21 +105,24 @@ class OtherClusterTests {
 	}
 
 	@Test
-	void replacesTheOwnClusterIfMostNodesOfTheUrlBelongToIt() throws Exception {
+	void replacesTheOwnClusterOnlyIfAllItsAddressesBelongToIt() throws Exception {
 		startOtherCluster();
 		this.own.close();
 		start("third", this.third, this.second);
+		Awaiting.until("the other cluster is named", () -> refusal(this.url).contains("belongs to another cluster"));
+		start("emptied", this.own.address(), this.second);
 		assertThat(Sql.rows(this.url, "SELECT a FROM t")).containsExactly("other");
 	}
 
 	@Test
-	void replacesTheOwnClusterBehindTheOnlyAddressOfTheUrl() throws Exception {
+	void replacesAClusterWithoutIdentityBehindTheOnlyAddressOfTheUrl() throws Exception {
 		startOtherCluster();
 		Cluster behindOneName = new Cluster(ConnectionOptions.builder()
 			.nodes(List.of(NodeAddress.parse(this.second.replace("127.0.0.1", "localhost"))))
 			.database("app")
 			.build());
-		behindOneName.expect(new ClusterAdministration(this.cluster, Awaiting.DEADLINE).members());
+		behindOneName.expect(null, new ClusterAdministration(this.cluster, Awaiting.DEADLINE).members());
+		this.own.close();
 		behindOneName.openSession(Deadline.NEVER).close();
 		assertThat(behindOneName.knownNodes()).contains(NodeAddress.parse(this.second));
 	}

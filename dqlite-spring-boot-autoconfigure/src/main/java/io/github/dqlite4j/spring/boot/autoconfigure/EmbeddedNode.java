@@ -1,10 +1,12 @@
 package io.github.dqlite4j.spring.boot.autoconfigure;
 
+import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.node.directory.ClusterFile;
 import io.github.dqlite4j.node.directory.MembersFile;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +65,8 @@ final class EmbeddedNode implements NodeStatus, AutoCloseable {
 	 */
 	void keepInCluster(ConnectionOptions options) {
 		this.cluster = Cluster.shared(options);
-		this.cluster.expect(new MembersFile(this.started.node().dataDirectory()).read());
+		Path directory = this.started.node().dataDirectory();
+		this.cluster.expect(new ClusterFile(directory).identity(), new MembersFile(directory).read());
 	}
 
 	/**

@@ -117,7 +117,7 @@ public final class DatabaseBackup {
 				BackupFile main = new BackupFile(database, file, this.listener);
 				BackupFile sequences = new BackupFile(database.ofSequences(), sequencesOf(file), this.listener);
 				BackupFile archive = new BackupFile(database, branchesOf(file), this.listener)) {
-			NodeAddress node = receive(main, branches, sequences);
+			Sender sender = receive(main, branches, sequences);
 			if (!main.complete()) {
 				throw new IOException("There is nothing to back up: the cluster has no database '" + database
 						+ "', or it has no tables. Check the name.");
@@ -128,7 +128,7 @@ public final class DatabaseBackup {
 			if (branches.isVersioned()) {
 				branches.write(pages, archive.path());
 			}
-			new BackupSeal(null, pages, withSequences ? BranchArchive.checksumOf(sequences.path()) : null,
+			new BackupSeal(sender.cluster(), pages, withSequences ? BranchArchive.checksumOf(sequences.path()) : null,
 					branches.isVersioned() ? BranchArchive.checksumOf(archive.path()) : null)
 				.appendTo(main.path());
 			main.force();
@@ -137,7 +137,7 @@ public final class DatabaseBackup {
 			// another process may have taken the name meanwhile
 			check(file);
 			publish(file, main, withSequences ? sequences : null, branches.isVersioned() ? archive : null);
-			return new BackupResult(node, file, Files.size(file), withSequences ? sequencesOf(file) : null,
+			return new BackupResult(sender.node(), file, Files.size(file), withSequences ? sequencesOf(file) : null,
 					branches.isVersioned() ? branchesOf(file) : null);
 		}
 	}
@@ -146,7 +146,7 @@ public final class DatabaseBackup {
 	 * Receive all databases.
 	 * @return the leader that has sent them
 	 */
-	private NodeAddress receive(BackupFile main, BranchCopies branches, BackupFile sequences) throws IOException {
+	private Sender receive(BackupFile main, BranchCopies branches, BackupFile sequences) throws IOException {
 		for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
 			try (DatabaseDump dump = DatabaseDump.open(this.cluster, this.requireConfirmation,
 					Deadline.after(this.cluster.options().leaderTimeout()))) {
@@ -154,7 +154,7 @@ public final class DatabaseBackup {
 				branches.update(dump);
 				if (main.receive(dump, branches::confirm)) {
 					sequences.receive(dump, () -> true);
-					return dump.node();
+					return new Sender(dump.node(), dump.cluster().orElse(null));
 				}
 			}
 		}
@@ -197,6 +197,13 @@ public final class DatabaseBackup {
 			throw new FileAlreadyExistsException(file.toString(), null,
 					"it already exists: choose another name or allow it to be replaced");
 		}
+	}
+
+	/**
+	 * The leader that has sent a backup, and the identity of its cluster if it has one.
+	 */
+	private record Sender(NodeAddress node, @Nullable String cluster) {
+
 	}
 
 }

@@ -6,8 +6,8 @@ import java.util.Set;
 import io.github.dqlite4j.protocol.NodeInfo;
 
 /**
- * Tells a cluster from others by its last known members, because clusters have no
- * identifier.
+ * Tells a cluster from others by its last known members. This is for nodes that tell no
+ * {@link ClusterIdentity}: those of earlier releases and of other engines.
  *
  * @param members the members
  */

@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 
+import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.client.internal.KnownMembers;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
@@ -41,35 +43,35 @@ public final class LeaderProbe {
 	 */
 	private final Map<NodeAddress, Long> identities = new ConcurrentHashMap<>();
 
-	private volatile List<NodeInfo> expected = List.of();
+	private final KnownCluster cluster;
 
 	/**
 	 * Create a probe.
 	 * @param connectTimeout the timeout for a node, including the leader that it names
 	 * @param connector connects to nodes
+	 * @param cluster the cluster whose leaders are accepted
 	 */
-	public LeaderProbe(Duration connectTimeout, NodeConnector connector) {
+	public LeaderProbe(Duration connectTimeout, NodeConnector connector, KnownCluster cluster) {
 		this.connectTimeout = connectTimeout;
 		this.connector = connector;
+		this.cluster = cluster;
 	}
 
-	public void learn(NodeAddress address, long id) {
-		this.identities.put(address, id);
-	}
-
-	/**
-	 * Accept only leaders of one cluster from now on.
-	 * @param members its last known members; empty to accept any cluster
-	 */
-	public void expect(List<NodeInfo> members) {
-		this.expected = List.copyOf(members);
+	KnownCluster cluster() {
+		return this.cluster;
 	}
 
 	/**
-	 * Return the members of the cluster whose leaders are accepted.
+	 * Record the members that the leader lists.
 	 */
-	public List<NodeInfo> expected() {
-		return this.expected;
+	public void learn(List<NodeInfo> members) {
+		this.cluster.learn(members);
+		for (NodeInfo member : members) {
+			NodeAddress address = KnownCluster.addressOf(member);
+			if (address != null) {
+				this.identities.put(address, member.id());
+			}
+		}
 	}
 
 	/**
@@ -92,15 +94,24 @@ public final class LeaderProbe {
 	 * confirm its leadership
 	 */
 	public NodeConnection connectIfLeader(NodeAddress node, Duration patience, Deadline deadline) throws IOException {
+		return connectIfLeader(node, patience, deadline, (asked, answer) -> {
+		});
+	}
+
+	/**
+	 * Connect to the leader that a node names, and tell a witness what each node answers.
+	 */
+	NodeConnection connectIfLeader(NodeAddress node, Duration patience, Deadline deadline,
+			BiConsumer<NodeAddress, Response.Leader> witness) throws IOException {
 		Deadline attempt = deadline.earlier(Deadline.after(this.connectTimeout));
-		ConnectedNode introduction = connectAndAsk(node, attempt);
+		ConnectedNode introduction = connectAndAsk(node, attempt, witness);
 		if (introduction.leads()) {
 			return introduction.connection();
 		}
 		introduction.connection().close();
 		NodeAddress leader = advertised(introduction.leader());
 		try {
-			return connectToNamed(leader, node, attempt.earlier(Deadline.after(patience)));
+			return connectToNamed(leader, node, attempt.earlier(Deadline.after(patience)), witness);
 		}
 		catch (IOException ex) {
 			// the address may now belong to another node, possibly the leader: verify it
@@ -127,11 +138,11 @@ public final class LeaderProbe {
 		}
 	}
 
-	private NodeConnection connectToNamed(NodeAddress leader, NodeAddress informant, Deadline attempt)
-			throws IOException {
+	private NodeConnection connectToNamed(NodeAddress leader, NodeAddress informant, Deadline attempt,
+			BiConsumer<NodeAddress, Response.Leader> witness) throws IOException {
 		ConnectedNode introduction;
 		try {
-			introduction = connectAndAsk(leader, attempt);
+			introduction = connectAndAsk(leader, attempt, witness);
 		}
 		catch (OtherClusterException ex) {
 			throw ex;
@@ -160,15 +171,16 @@ public final class LeaderProbe {
 	 * Connect to a node, ask it for the leader, and determine whether that is the node
 	 * itself.
 	 */
-	private ConnectedNode connectAndAsk(NodeAddress node, Deadline attempt) throws IOException {
+	private ConnectedNode connectAndAsk(NodeAddress node, Deadline attempt,
+			BiConsumer<NodeAddress, Response.Leader> witness) throws IOException {
 		NodeConnection connection = null;
 		boolean introduced = false;
 		try {
 			connection = this.connector.connect(node, attempt);
-			Response.Leader leader = ask(connection, Request.leader(), Response.Leader.class, attempt);
+			Response.Leader leader = ask(connection, Request.leaderAndCluster(), Response.Leader.class, attempt);
+			witness.accept(node, leader);
 			if (!leader.isKnown()) {
-				throw new LeaderUnknownException(node,
-						ask(connection, Request.members(), Response.Members.class, attempt).nodes());
+				throw new LeaderUnknownException(node, members(connection, attempt));
 			}
 			boolean leads = leads(connection, leader, attempt);
 			introduced = true;
@@ -188,22 +200,37 @@ public final class LeaderProbe {
 				|| ((known != null) ? known == leader.id() : provesLeadership(connection, attempt));
 		if (leads) {
 			requireExpectedCluster(connection, leader, attempt);
-			learn(node, leader.id());
+			this.identities.put(node, leader.id());
 			connection.identify(leader);
 		}
 		return leads;
 	}
 
+	/**
+	 * Compare the identities, or the members if one side has no identity. For a client
+	 * that knows neither, the search decides.
+	 */
 	private void requireExpectedCluster(NodeConnection connection, Response.Leader leader, Deadline attempt)
 			throws IOException {
-		KnownMembers known = new KnownMembers(this.expected);
-		if (known.members().isEmpty() || known.contains(leader.id(), leader.address())) {
+		if (this.cluster.isUndecided()) {
 			return;
 		}
-		List<NodeInfo> members = ask(connection, Request.members(), Response.Members.class, attempt).nodes();
-		if (known.isOtherCluster(members)) {
-			throw new OtherClusterException(leader, members);
+		ClusterIdentity found = ClusterIdentity.of(leader);
+		KnownMembers known = new KnownMembers(this.cluster.members());
+		if ((found == null || this.cluster.identity() == null) && !known.members().isEmpty()
+				&& !known.contains(leader.id(), leader.address())) {
+			List<NodeInfo> members = members(connection, attempt);
+			if (known.isOtherCluster(members)) {
+				throw new OtherClusterException(leader, members);
+			}
 		}
+		if (found != null && !this.cluster.accept(found)) {
+			throw new OtherClusterException(leader, members(connection, attempt));
+		}
+	}
+
+	private static List<NodeInfo> members(NodeConnection connection, Deadline deadline) throws IOException {
+		return ask(connection, Request.members(), Response.Members.class, deadline).nodes();
 	}
 
 	/**

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -16,6 +17,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
+import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.net.NodeConnection;
@@ -34,9 +36,8 @@ import org.slf4j.LoggerFactory;
  * that it lists are asked as well. The list may be outdated or wrong, but the leader must
  * confirm its leadership in any case.
  * <p>
- * The leader of another cluster than the expected one is passed over, unless more than
- * half of the configured nodes belong to that cluster: then it has replaced the previous
- * one.
+ * The leader of another cluster than the known one is passed over, unless that cluster
+ * has taken over the addresses of the known one.
  */
 public final class LeaderSearch {
 
@@ -74,7 +75,9 @@ public final class LeaderSearch {
 
 	private final LeaderProbe probe;
 
-	private final List<NodeAddress> configured;
+	private final KnownCluster known;
+
+	private final ClusterSurvey survey;
 
 	private final Map<NodeAddress, Candidate> candidates = new LinkedHashMap<>();
 
@@ -89,11 +92,11 @@ public final class LeaderSearch {
 	/**
 	 * Create a search.
 	 * @param probe asks the nodes
-	 * @param configured the nodes that the user has named
 	 */
-	public LeaderSearch(LeaderProbe probe, List<NodeAddress> configured) {
+	public LeaderSearch(LeaderProbe probe) {
 		this.probe = probe;
-		this.configured = configured;
+		this.known = probe.cluster();
+		this.survey = new ClusterSurvey(this.known.configured());
 	}
 
 	private static Thread newThread(Runnable task) {
@@ -112,20 +115,21 @@ public final class LeaderSearch {
 
 	/**
 	 * Search for the leader.
-	 * @param nodes the nodes to ask first
 	 * @param deadline when to give up
 	 * @return a connection to the leader
 	 * @throws NoLeaderException if none was found in time, if all failures are permanent,
 	 * or if the thread was interrupted
 	 */
-	public NodeConnection run(Collection<NodeAddress> nodes, Deadline deadline) throws NoLeaderException {
+	public NodeConnection run(Deadline deadline) throws NoLeaderException {
+		Collection<NodeAddress> nodes = this.known.nodes();
 		nodes.forEach((node) -> this.candidates.put(node, new Candidate()));
 		try {
 			while (!deadline.isOver()) {
 				this.candidates.forEach((node, candidate) -> askIfDue(node, candidate, deadline));
 				Answer answer = this.answers.poll(Math.min(pauseMillis() / 2, deadline.remainingMillis()),
 						TimeUnit.MILLISECONDS);
-				if (answer != null && answer.connection() != null) {
+				if (answer != null && answer.connection() != null
+						&& acceptOrClose(answer.node(), answer.connection(), deadline)) {
 					return answer.connection();
 				}
 				if (answer != null && answer.failure() != null) {
@@ -156,6 +160,31 @@ public final class LeaderSearch {
 		throw new NoLeaderException(elapsedMillis(), this.reasons);
 	}
 
+	/**
+	 * Decide on a leader. The probe could not if the client did not know its cluster yet.
+	 */
+	private boolean acceptOrClose(NodeAddress node, NodeConnection leader, Deadline deadline)
+			throws NoLeaderException, InterruptedException {
+		ClusterIdentity found = ClusterIdentity.of(leader.identity());
+		if (found == null) {
+			return true;
+		}
+		boolean accepted = false;
+		try {
+			if (this.known.isUndecided()) {
+				this.known.accept(this.survey.conclude(found, deadline));
+			}
+			accepted = this.known.accept(found);
+			return accepted;
+		}
+		finally {
+			if (!accepted) {
+				leader.close();
+				recordFailure(node, new IOException("belongs to another cluster (" + found + ")"), Duration.ZERO);
+			}
+		}
+	}
+
 	private long elapsedMillis() {
 		return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - this.start);
 	}
@@ -181,9 +210,11 @@ public final class LeaderSearch {
 	private Answer ask(NodeAddress node, Duration wait, Deadline deadline) {
 		long start = System.nanoTime();
 		try {
-			return new Answer(node, this.probe.connectIfLeader(node, wait, deadline), null, Duration.ZERO);
+			return new Answer(node, this.probe.connectIfLeader(node, wait, deadline, this.survey::answered), null,
+					Duration.ZERO);
 		}
 		catch (IOException ex) {
+			this.survey.asked(node);
 			return new Answer(node, null, ex, Duration.ofNanos(System.nanoTime() - start));
 		}
 	}
@@ -209,14 +240,27 @@ public final class LeaderSearch {
 	}
 
 	private void acceptIfReplacement(OtherClusterException other) {
-		long belonging = this.configured.stream().filter((node) -> belongsTo(other, node)).count();
-		if (2 * belonging > this.configured.size() && !this.probe.expected().equals(other.members())) {
+		boolean isNew = !Objects.equals(this.known.identity(), other.identity())
+				|| !this.known.members().equals(other.members());
+		if (isNew && hasReplacedKnownCluster(other)) {
 			logger.warn(
 					"The nodes {} now belong to another dqlite cluster, which is used from now on. Its members are"
 							+ " {}, those of the previous one were {}",
-					this.configured, other.members(), this.probe.expected());
-			this.probe.expect(other.members());
+					this.known.configured(), other.members(), this.known.members());
+			this.known.expect(other.identity(), other.members());
 		}
+	}
+
+	/**
+	 * A cluster with an identity is only given up if no address is left at which it could
+	 * return. Without one, more than half of the configured nodes decide.
+	 */
+	private boolean hasReplacedKnownCluster(OtherClusterException other) {
+		if (this.known.identity() != null) {
+			return this.known.nodes().stream().allMatch((node) -> belongsTo(other, node));
+		}
+		List<NodeAddress> configured = this.known.configured();
+		return 2 * configured.stream().filter((node) -> belongsTo(other, node)).count() > configured.size();
 	}
 
 	private boolean belongsTo(OtherClusterException cluster, NodeAddress node) {

@@ -45,6 +45,17 @@ public class NoLeaderException extends io.github.dqlite4j.client.NoLeaderExcepti
 	}
 
 	/**
+	 * Create the exception for configured nodes that belong to several clusters.
+	 * @param reasons the cluster of each node, by its address
+	 * @return the exception
+	 */
+	static NoLeaderException severalClusters(Map<String, String> reasons) {
+		return new NoLeaderException("The nodes belong to different clusters, and it is unknown which one is meant. "
+				+ describe(reasons) + "Name nodes of one cluster only, or stop the nodes of the other one.", reasons,
+				true);
+	}
+
+	/**
 	 * Return whether a setting or certificate must be changed before a retry can succeed.
 	 */
 	@Override

@@ -177,6 +177,30 @@ public final class DataDirectory implements AutoCloseable {
 		return this.membersFile;
 	}
 
+	public ClusterFile clusterFile() {
+		return new ClusterFile(this.path);
+	}
+
+	/**
+	 * Prepare the directory for a new node.
+	 * @param founds whether the node founds a cluster; otherwise it learns its cluster
+	 * when it joins
+	 * @throws NodeStartException if the directory cannot be written
+	 */
+	public void beginCluster(boolean founds) throws NodeStartException {
+		try {
+			if (founds) {
+				clusterFile().renew(null);
+			}
+			else {
+				clusterFile().delete();
+			}
+		}
+		catch (IOException ex) {
+			throw notWritable(this.path, ex);
+		}
+	}
+
 	public @Nullable NodeIdentity readIdentity() throws NodeStartException {
 		try {
 			return this.identityFile.read();
@@ -266,6 +290,7 @@ public final class DataDirectory implements AutoCloseable {
 			if (this.fresh) {
 				this.identityFile.delete();
 				this.membersFile.delete();
+				clusterFile().delete();
 				Files.deleteIfExists(this.path.resolve(DiskReserve.NAME));
 				for (Path file : engineFiles()) {
 					Files.delete(file);

@@ -10,10 +10,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
 
 import com.sun.jna.Memory;
 import com.sun.jna.Pointer;
 import com.sun.jna.ptr.PointerByReference;
+import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.client.net.Deadline;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +34,8 @@ public final class NativeNode implements AutoCloseable {
 	private static final int INFO_SIZE = 4 * Long.BYTES;
 
 	private static final long VOTER = 0;
+
+	private static final long CLUSTER_JOINING = -1;
 
 	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
@@ -52,6 +56,13 @@ public final class NativeNode implements AutoCloseable {
 	private final @Nullable EngineNotices notices;
 
 	private boolean started;
+
+	/**
+	 * Keeps {@link #setCluster} from a node that is being destroyed.
+	 */
+	private final ReentrantLock closing = new ReentrantLock();
+
+	private boolean closed;
 
 	private NativeNode(Engine engine, Pointer node) {
 		this.engine = engine;
@@ -141,6 +152,39 @@ public final class NativeNode implements AutoCloseable {
 	}
 
 	/**
+	 * Set the cluster that the node tells its clients. It then refuses the nodes of other
+	 * clusters. Any thread may call this at any time.
+	 * @param cluster the identity, or {@code null} for none
+	 */
+	public void setCluster(@Nullable ClusterIdentity cluster) {
+		setCluster((cluster != null) ? cluster.value() : 0, (cluster != null) ? cluster.predecessor() : 0);
+	}
+
+	/**
+	 * Refuse the nodes of all clusters that have an identity, until one is set.
+	 */
+	public void awaitCluster() {
+		setCluster(CLUSTER_JOINING, 0);
+	}
+
+	private void setCluster(long value, long recoveredFrom) {
+		EngineExtensions extensions = this.engine.extensions();
+		this.closing.lock();
+		try {
+			if (extensions != null && !this.closed) {
+				extensions.dqlite_node_set_cluster(this.node, value, recoveredFrom);
+			}
+		}
+		catch (UnsatisfiedLinkError ex) {
+			logger.warn("The engine {} is that of an earlier release. It can't tell its cluster from others",
+					this.engine);
+		}
+		finally {
+			this.closing.unlock();
+		}
+	}
+
+	/**
 	 * Make the start fail if a log file is damaged. By default, the engine ignores the
 	 * file and its entries.
 	 * @throws NativeException if the engine reports an error
@@ -193,6 +237,9 @@ public final class NativeNode implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
+		this.closing.lock();
+		this.closed = true;
+		this.closing.unlock();
 		boolean stopped = !this.started || stop();
 		if (this.notices != null) {
 			this.notices.close();

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
@@ -38,6 +39,8 @@ public final class ClusterJoin {
 
 	private final NodeIdentity identity;
 
+	private final OwnCluster cluster;
+
 	private final NodeAddress address;
 
 	private final List<NodeAddress> peers;
@@ -51,12 +54,15 @@ public final class ClusterJoin {
 	/**
 	 * Create the join.
 	 * @param identity the identity of the running node
+	 * @param cluster its cluster, which it learns here unless it has had one before
 	 * @param peers the nodes to ask for the cluster; not empty
 	 * @param policy the expected role policy of the leader
 	 * @param transport how the nodes are reached
 	 */
-	public ClusterJoin(NodeIdentity identity, List<NodeAddress> peers, RolePolicy policy, Transport transport) {
+	public ClusterJoin(NodeIdentity identity, OwnCluster cluster, List<NodeAddress> peers, RolePolicy policy,
+			Transport transport) {
 		this.identity = identity;
+		this.cluster = cluster;
 		this.address = NodeAddress.parse(identity.address());
 		this.peers = peers;
 		this.policy = policy;
@@ -146,7 +152,12 @@ public final class ClusterJoin {
 	}
 
 	private void add(ClusterAdministration administration) throws IOException, EngineException {
+		ClusterIdentity joined = administration.identityAndOrigin().orElse(null);
+		ClusterIdentity own = this.cluster.identity();
 		List<NodeInfo> members = administration.members();
+		if (own != null && joined != null && !own.equals(joined)) {
+			throw Membership.otherCluster(this.identity, own, joined, members);
+		}
 		Optional<NodeInfo> self = self(members);
 		if (self.isPresent() && !self.get().address().equals(this.identity.address())) {
 			// left over from an interrupted join with another port
@@ -155,6 +166,9 @@ public final class ClusterJoin {
 		}
 		if (self.isEmpty()) {
 			requireFreeAddress(members);
+		}
+		this.cluster.learn(joined);
+		if (self.isEmpty()) {
 			this.added = true;
 			administration.add(this.identity.id(), this.address);
 		}

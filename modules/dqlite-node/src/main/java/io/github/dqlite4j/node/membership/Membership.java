@@ -4,20 +4,25 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.client.internal.KnownMembers;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.directory.MembersFile;
 import io.github.dqlite4j.node.directory.NodeIdentity;
+import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.transport.NodeClient;
 import io.github.dqlite4j.node.transport.Parallel;
 import io.github.dqlite4j.node.transport.Parallel.Answer;
 import io.github.dqlite4j.node.transport.Transport;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
+import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +42,8 @@ public final class Membership {
 
 	private final NodeIdentity identity;
 
+	private final OwnCluster cluster;
+
 	private final List<NodeAddress> configured;
 
 	private final MembersFile file;
@@ -50,16 +57,23 @@ public final class Membership {
 	/**
 	 * Create the membership of a node.
 	 * @param identity the node
+	 * @param cluster the identity of its cluster
 	 * @param configured the configured addresses of other nodes
 	 * @param file the file that stores the members
 	 * @param transport how they are reached
 	 */
-	public Membership(NodeIdentity identity, List<NodeAddress> configured, MembersFile file, Transport transport) {
+	public Membership(NodeIdentity identity, OwnCluster cluster, List<NodeAddress> configured, MembersFile file,
+			Transport transport) {
 		this.identity = identity;
+		this.cluster = cluster;
 		this.configured = configured;
 		this.file = file;
 		this.transport = transport;
 		this.members = file.read();
+	}
+
+	public OwnCluster cluster() {
+		return this.cluster;
 	}
 
 	/**
@@ -107,41 +121,98 @@ public final class Membership {
 	 * @param leader the leader as reported by this node
 	 */
 	void refresh(Response.Leader leader) {
-		List<NodeInfo> named = leader.isKnown() ? askLeader(leader) : null;
-		Optional<List<NodeInfo>> current = (named != null) ? Optional.of(named) : ask(List.of());
-		current.ifPresent((list) -> {
-			if (role(list).isPresent()) {
-				this.removalLogged = false;
-				update(list);
-			}
-			else if (!this.removalLogged) {
-				this.removalLogged = true;
-				logger.error(
-						"The dqlite node {} at {} was removed from its cluster. Stop it. To"
-								+ " let it join again, start it with an empty data directory.",
-						this.identity.displayId(), this.identity.address());
-			}
-		});
+		View own = leader.isKnown() ? askLeader(leader) : null;
+		try {
+			Optional<List<NodeInfo>> current = (own != null && !hasOtherIdentity(own)) ? Optional.of(accept(own))
+					: ask(List.of());
+			current.ifPresent(this::updateUnlessRemoved);
+		}
+		catch (NodeStartException ex) {
+			logRemoval(ex.problem() + " Stop it. " + ex.remedy());
+		}
+	}
+
+	private void updateUnlessRemoved(List<NodeInfo> list) {
+		if (role(list).isPresent()) {
+			this.removalLogged = false;
+			update(list);
+		}
+		else {
+			logRemoval("The dqlite node " + this.identity.displayId() + " at " + this.identity.address()
+					+ " was removed from its cluster. Stop it. To let it join again, start it with an empty data"
+					+ " directory.");
+		}
+	}
+
+	private void logRemoval(String message) {
+		if (!this.removalLogged) {
+			this.removalLogged = true;
+			logger.error("{}", message);
+		}
 	}
 
 	/**
-	 * Ask the other nodes for the leader, and the leader for the members.
+	 * Ask the other nodes for the leader, and the leader for the members. Other clusters
+	 * are passed over, because a former member may have founded one at its address.
 	 * @param further members that are known from another source
 	 * @return the members, or empty if no leader is known at the moment
+	 * @throws NodeStartException if the cluster was recovered without this node, or if
+	 * the node is alone and was told to join another cluster
 	 */
-	public Optional<List<NodeInfo>> ask(List<NodeInfo> further) {
-		return leaders(further).map(this::askLeader)
-			.filter((list) -> list != null && !list.isEmpty() && !isOtherCluster(list))
-			.findFirst();
+	public Optional<List<NodeInfo>> ask(List<NodeInfo> further) throws NodeStartException {
+		List<View> views = leaders(further).map(this::askLeader)
+			.filter(Objects::nonNull)
+			.filter((view) -> !view.members().isEmpty())
+			.toList();
+		List<NodeInfo> known = this.members;
+		boolean alone = Stream.concat(known.stream(), further.stream())
+			.allMatch((member) -> member.id() == this.identity.id());
+		ClusterIdentity own = this.cluster.identity();
+		View found = null;
+		for (View view : views) {
+			ClusterIdentity told = view.identity();
+			if (own == null || told == null) {
+				boolean isOther = known.size() > 1 && new KnownMembers(known).isOtherCluster(view.members());
+				found = (found != null || isOther) ? found : view;
+			}
+			else if (own.equals(told)) {
+				found = view;
+			}
+			else if (alone || told.succeeds(own)) {
+				throw otherCluster(this.identity, own, told, view.members());
+			}
+		}
+		return Optional.ofNullable(found).map(this::accept);
 	}
 
-	/**
-	 * A former member may have founded a cluster at its address. A node that is alone
-	 * does not pass over one: it was told to join it, and must report that it can't.
-	 */
-	private boolean isOtherCluster(List<NodeInfo> listed) {
-		List<NodeInfo> known = this.members;
-		return known.size() > 1 && new KnownMembers(known).isOtherCluster(listed);
+	private boolean hasOtherIdentity(View view) {
+		ClusterIdentity own = this.cluster.identity();
+		return own != null && view.identity() != null && !own.equals(view.identity());
+	}
+
+	private List<NodeInfo> accept(View view) {
+		if (role(view.members()).isPresent()) {
+			this.cluster.learn(view.identity());
+		}
+		return view.members();
+	}
+
+	static NodeStartException otherCluster(NodeIdentity node, ClusterIdentity own, ClusterIdentity other,
+			List<NodeInfo> members) {
+		String has = "The dqlite node " + node.displayId() + " at " + node.address() + " has data of the cluster "
+				+ own;
+		List<String> addresses = members.stream().map(NodeInfo::address).toList();
+		String empty = "To let it join them as a new node, empty the directory after saving any data you still need.";
+		if (other.succeeds(own)) {
+			return new NodeStartException(Reason.NO_MEMBER,
+					has + ", and was removed from its cluster by a recovery. The" + " members of the recovered cluster "
+							+ other + " are " + addresses + ".",
+					empty);
+		}
+		return new NodeStartException(Reason.NO_MEMBER,
+				has + ", but the nodes " + addresses + " belong to the cluster " + other + ".",
+				empty + " If they are meant to belong to another cluster, correct the addresses to join; otherwise stop"
+						+ " them.");
 	}
 
 	/**
@@ -163,11 +234,12 @@ public final class Membership {
 			.distinct();
 	}
 
-	private @Nullable List<NodeInfo> askLeader(Response.Leader leader) {
+	private @Nullable View askLeader(Response.Leader leader) {
 		try {
 			NodeClient query = new NodeClient(this.transport.endpointOf(NodeAddress.parse(leader.address())),
 					ANSWER_TIMEOUT);
-			return (query.leader().id() == leader.id()) ? query.members() : null;
+			Response.Leader answer = query.ask(Request.leaderAndCluster(), Response.Leader.class);
+			return (answer.id() == leader.id()) ? new View(ClusterIdentity.of(answer), query.members()) : null;
 		}
 		catch (IOException ex) {
 			logger.debug("The leader at {} does not report the members: {}", leader.address(), ex.getMessage());
@@ -187,6 +259,16 @@ public final class Membership {
 			.filter((member) -> member.id() == this.identity.id() && member.address().equals(this.identity.address()))
 			.map(NodeInfo::role)
 			.findFirst();
+	}
+
+	/**
+	 * What a leader says about its cluster.
+	 *
+	 * @param identity the identity, or {@code null} if it tells none
+	 * @param members the members
+	 */
+	private record View(@Nullable ClusterIdentity identity, List<NodeInfo> members) {
+
 	}
 
 }

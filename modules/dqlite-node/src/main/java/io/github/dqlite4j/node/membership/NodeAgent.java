@@ -77,6 +77,13 @@ public final class NodeAgent implements AutoCloseable {
 	 */
 	private long acceptedLeader;
 
+	/**
+	 * The leader of which this node awaits the identity of the cluster.
+	 */
+	private long askedLeader;
+
+	private long polls;
+
 	private boolean warnedOfPair;
 
 	private boolean warnedOfMemory;
@@ -156,11 +163,15 @@ public final class NodeAgent implements AutoCloseable {
 				this.checkedAt = System.nanoTime();
 				this.membership.refresh(leader);
 			}
+			else if (awaitsIdentity(leader)) {
+				this.membership.refresh(leader);
+			}
 			if (leader.isKnown() && leader.id() != this.acceptedLeader && !this.takeover.from(leader)) {
 				this.acceptedLeader = leader.id();
 			}
 			return true;
 		}
+		this.membership.cluster().replicate(this.identity.id(), this.endpoint);
 		List<NodeInfo> members = sorted(own.ask(Request.members(), Response.Members.class).nodes());
 		this.membership.update(members);
 		Set<String> present = members.stream()
@@ -176,6 +187,19 @@ public final class NodeAgent implements AutoCloseable {
 			this.checkedAt = System.nanoTime();
 		}
 		return done;
+	}
+
+	/**
+	 * Return whether to ask the leader for an identity that this node lacks. The pauses
+	 * double, because a leader of an earlier release never has one.
+	 */
+	private boolean awaitsIdentity(Response.Leader leader) {
+		if (!leader.isKnown() || this.membership.cluster().identity() != null) {
+			return false;
+		}
+		this.polls = (leader.id() == this.askedLeader) ? this.polls + 1 : 1;
+		this.askedLeader = leader.id();
+		return Long.bitCount(this.polls) == 1;
 	}
 
 	private static List<NodeInfo> sorted(List<NodeInfo> members) {

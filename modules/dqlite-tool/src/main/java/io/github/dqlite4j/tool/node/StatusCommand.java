@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.node.StoppedNode;
 import io.github.dqlite4j.node.raft.RaftState.Findings;
 import io.github.dqlite4j.protocol.NodeInfo;
@@ -69,6 +70,7 @@ public final class StatusCommand implements Callable<Integer> {
 		row.put("directory", node.directory().toString());
 		row.put("id", Long.toUnsignedString(node.id()));
 		row.put("address", node.address());
+		row.put("cluster", node.cluster().map(ClusterIdentity::toString).orElse(null));
 		row.put("term", node.state().term());
 		row.put("vote", Long.toUnsignedString(node.state().vote()));
 		row.put("last_term", node.last().term());
@@ -76,6 +78,7 @@ public final class StatusCommand implements Callable<Integer> {
 		row.put("snapshot_index", node.state().snapshot().index());
 		row.put("members", node.members().stream().map(StatusCommand::describe).toList());
 		row.put("recovered", node.recovered().orElse(null));
+		row.put("recovered_from", node.cluster().flatMap(ClusterIdentity::recoveredFrom).orElse(null));
 		row.put("problems", node.problems());
 		row.put("whole", node.isWhole());
 		Findings findings = node.state().findings();

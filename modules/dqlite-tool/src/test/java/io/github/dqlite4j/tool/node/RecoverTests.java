@@ -135,6 +135,9 @@ class RecoverTests {
 		try (NodeProcess other = Servers.start(this.directory.resolve("other"))) {
 			write(other, 0, 50);
 		}
+		recover("--yes").failed(ExitStatus.FAILED, "different clusters");
+		// as an earlier release has left it
+		Files.delete(this.directory.resolve("other/dqlite-node.cluster"));
 		recover("--yes").failed(ExitStatus.FAILED, "a copy");
 		Path empty = Files.createDirectory(this.directory.resolve("empty"));
 		Tool.run("status", empty.toString()).failed(ExitStatus.FAILED, "no data directory");

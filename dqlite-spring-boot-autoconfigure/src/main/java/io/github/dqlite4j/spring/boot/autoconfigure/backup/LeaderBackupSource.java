@@ -42,15 +42,15 @@ final class LeaderBackupSource implements ScheduledBackup.Source {
 
 	@Override
 	public ScheduledBackup.Survey survey() throws IOException {
-		Optional<List<String>> listed;
 		try (DatabaseDump dump = DatabaseDump.open(this.cluster, false, deadline())) {
-			listed = dump.databases();
+			Optional<List<String>> listed = dump.databases();
+			Set<String> databases = new TreeSet<>(listed.orElse(List.of()));
+			// sequences and branches are part of the backup of their database
+			databases.removeIf((name) -> name.startsWith("."));
+			databases.add(this.cluster.options().database().value());
+			return new ScheduledBackup.Survey(dump.cluster().orElse(null), dump.recoveredFrom().orElse(null),
+					List.copyOf(databases), listed.isPresent());
 		}
-		Set<String> databases = new TreeSet<>(listed.orElse(List.of()));
-		// sequences and branches are part of the backup of their database
-		databases.removeIf((name) -> name.startsWith("."));
-		databases.add(this.cluster.options().database().value());
-		return new ScheduledBackup.Survey(null, List.copyOf(databases), listed.isPresent());
 	}
 
 	@Override

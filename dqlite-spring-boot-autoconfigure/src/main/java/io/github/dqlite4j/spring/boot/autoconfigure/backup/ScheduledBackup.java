@@ -163,7 +163,7 @@ public final class ScheduledBackup implements SmartLifecycle {
 				newestOfAll = (newestOfAll == null || newest.isAfter(newestOfAll)) ? newest : newestOfAll;
 				overdue = earlier(overdue, this.schedule.after(newest).plus(TOLERANCE));
 			}
-			checkOrigins(database, survey.cluster(), problems);
+			checkOrigins(database, survey, problems);
 		}
 		if (!survey.complete()) {
 			problems.add(warn("The leader can't list its databases, so only " + survey.databases()
@@ -240,12 +240,18 @@ public final class ScheduledBackup implements SmartLifecycle {
 
 	/**
 	 * Backups of another cluster may be all that is left of its data, which only an
-	 * operator knows.
+	 * operator knows. Those from before a recovery are expected.
 	 */
-	private void checkOrigins(String database, @Nullable String cluster, List<String> problems) throws IOException {
+	private void checkOrigins(String database, Survey survey, List<String> problems) throws IOException {
+		String cluster = survey.cluster();
 		for (StoredBackup backup : this.directory.backups(database)) {
 			String origin = backup.cluster();
-			if (origin != null && !origin.equals(cluster) && !this.temporary) {
+			if (origin != null && origin.equals(survey.recoveredFrom())) {
+				warn("Backups of '" + database + "' in " + this.directory.path()
+						+ " are from before the cluster was recovered."
+						+ " They are never deleted: delete them when you no longer need them");
+			}
+			else if (origin != null && !origin.equals(cluster) && !this.temporary) {
 				problems.add(warn("Backups of '" + database + "' are from another cluster (" + origin + "), such as "
 						+ backup.file() + ". If its data was lost, restore them. Otherwise move them away"));
 				return;
@@ -363,10 +369,11 @@ public final class ScheduledBackup implements SmartLifecycle {
 	 * What a cluster has.
 	 *
 	 * @param cluster its identity, or {@code null} if it has none
+	 * @param recoveredFrom its identity before its last recovery, or {@code null}
 	 * @param databases the names of its databases
 	 * @param complete whether these are known to be all
 	 */
-	record Survey(@Nullable String cluster, List<String> databases, boolean complete) {
+	record Survey(@Nullable String cluster, @Nullable String recoveredFrom, List<String> databases, boolean complete) {
 
 	}
 

@@ -1,19 +1,27 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.backup;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.Statement;
+import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.backup.BackupListener;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.client.backup.internal.BranchArchive;
+import io.github.dqlite4j.development.DevelopmentNode;
+import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.node.RunningNode;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
@@ -23,6 +31,8 @@ import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -160,6 +170,39 @@ class DqliteBackupAutoConfigurationTests {
 				.isInstanceOf(DqliteConfigurationException.class)
 				.hasMessageContainingAll("'app' is empty", "dqlite restore", "move the backups away"));
 		embedded().run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void prunesItsOwnBackupsAfterARestartAndNoOthers(boolean development) throws Exception {
+		Path backups = Files.createDirectory(this.directory.resolve("backup"));
+		Path foreign = backups.resolve("app-20200101T000000Z.db");
+		Path old = backups.resolve("app-20200102T000000Z.db");
+		for (Path file : List.of(foreign, old)) {
+			try (RunningNode node = start(development, file.equals(old) ? "data" : "other")) {
+				Sql.execute("jdbc:dqlite://" + node.address() + "/app", "CREATE TABLE note (text TEXT)");
+				source(node).copyTo("app", file);
+			}
+		}
+		try (RunningNode node = start(development, "data")) {
+			ScheduledBackup backup = new ScheduledBackup(BackupSchedule.parse("1h"), new BackupDirectory(backups), 1,
+					source(node), Clock.systemUTC(), false);
+			backup.tick();
+			assertThat(backup.status().lastFile()).exists();
+			assertThat(old).doesNotExist();
+			assertThat(foreign).exists();
+			assertThat(backup.status().problem()).contains("from another cluster");
+		}
+	}
+
+	private RunningNode start(boolean development, String name) throws IOException {
+		Path data = this.directory.resolve(name);
+		return development ? DevelopmentNode.start(data) : DqliteNode.builder(data).diskReserve(0).start();
+	}
+
+	private static LeaderBackupSource source(RunningNode node) {
+		return new LeaderBackupSource(new Cluster(DqliteUrl.parse("jdbc:dqlite://" + node.address() + "/app")),
+				() -> true, BackupListener.NONE);
 	}
 
 	@Test

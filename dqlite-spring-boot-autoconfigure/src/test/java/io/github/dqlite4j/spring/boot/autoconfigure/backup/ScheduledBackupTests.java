@@ -167,6 +167,15 @@ class ScheduledBackupTests {
 	}
 
 	@Test
+	void keepsBackupsFromBeforeARecoveryAndIsUp() throws IOException {
+		write(this.directory.resolve("app-20261101T030000Z.db"), "origin");
+		ScheduledBackup backup = backup("1h", 1);
+		backup.tick();
+		assertThat(names()).containsExactly("app-20261101T030000Z.db", "app-20261121T025959Z.db");
+		assertThat(backup.status().problem()).isNull();
+	}
+
+	@Test
 	void missedRunIsMadeUpAndIsNotUpUntilThen() throws IOException {
 		write(this.directory.resolve("app-20261022T030000Z.db"), "own");
 		write(this.directory.resolve("app-20301022T030000Z.db"), "own");
@@ -219,7 +228,7 @@ class ScheduledBackupTests {
 
 		@Override
 		public ScheduledBackup.Survey survey() {
-			return new ScheduledBackup.Survey("own", List.of("app"), true);
+			return new ScheduledBackup.Survey("own", "origin", List.of("app"), true);
 		}
 
 		@Override
