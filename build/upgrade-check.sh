@@ -4,7 +4,7 @@
 # usage: [PREVIOUS=commit] build/upgrade-check.sh [option of Maven ...]
 set -eu
 cd "$(dirname "$0")/.."
-previous=${PREVIOUS:-619ad047}
+previous=${PREVIOUS:-bc6fa852}
 work=$PWD/tests/dqlite-integration-tests/target/version-$previous
 
 if [ ! -d "$work/lib" ]; then
