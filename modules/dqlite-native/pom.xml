@@ -143,6 +143,41 @@
 
 	<profiles>
 		<profile>
+			<!-- mvn verify -pl :dqlite-native -Pengine-suite: dqlite's own tests on the edited source; docs/engine-build.md -->
+			<id>engine-suite</id>
+			<properties>
+				<!-- a regular expression for the names of the tests to run -->
+				<suite.tests>.</suite.tests>
+			</properties>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-antrun-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>run-engine-suite</id>
+								<phase>integration-test</phase>
+								<goals>
+									<goal>run</goal>
+								</goals>
+								<configuration>
+									<target>
+										<exec executable="sh" failonerror="true">
+											<arg file="${project.basedir}/src/test/suite/run-suite.sh"/>
+											<arg file="${project.build.directory}/suite"/>
+											<arg file="${engine.cache}"/>
+											<arg value="${suite.tests}"/>
+										</exec>
+									</target>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
 			<id>release</id>
 			<properties>
 				<engine.kind>release</engine.kind>

@@ -1,0 +1,29 @@
+# Many of dqlite's tests run a part of the engine without the node around it, where our hooks look for their settings and threads.
+# There, the hooks get defaults. A test that creates a node runs them unchanged.
+my $declaration = "extern int suite_has_node;\n";
+change 'src/server.c', qr/(?=^int dqlite__init\()/m, "int suite_has_node;\n\n";
+change 'src/server.c', qr/^int dqlite__init\([^{]*\{\n\K/m, "suite_has_node = 1;\n";
+
+sub without_node {
+	my ($file, $function, $statements) = @_;
+	change "src/dqlite4j/$file", qr/^\w.*\b$function\([^{;]*\{\n\K/m, "${declaration}if (!suite_has_node) { $statements }\n";
+}
+
+without_node 'client.c', 'node_of', 'static struct dqlite_node node; queue_init(&node.conns); return &node;';
+without_node 'lease_wait.c', 'lease_wait_admit', 'run(c); return;';
+without_node 'older_follower.c', 'older_follower_warn', 'return;';
+without_node 'snapshot_pace.c', 'snapshot_pace_limit', 'return UINT64_MAX;';
+without_node 'statement_threads.c', 'statement_threads_run', 'return uv_queue_work(loop, work, run, done);';
+without_node 'transaction_size.c', 'transaction_size_in_pages', 'return (unsigned)(LARGEST / vfs->page_size);';
+without_node 'write_lock.c', 'write_lock_describe', 'snprintf(text, size, "%s", sqlite3_errstr(SQLITE_BUSY)); return;';
+change 'src/gateway.c', qr/\t\t\.protocol = DQLITE_PROTOCOL_VERSION,\n\K/, ".client.lock_wait = UINT64_MAX,\n";
+
+# These tests also count the rows in a batch of dqlite's size.
+change 'src/query.c', qr/(?=^int query__batch\()/m, $declaration;
+change 'src/query.c', qr/256 \* 1024/, '(suite_has_node ? 256 * 1024 : buffer->page_size)';
+
+# Raft's tests simulate the clock and the network. Leases and pulses need real ones.
+without_node 'lease.c', 'lease_is_promised', 'return false;';
+without_node 'peer_link_impl.h', 'peer_link', 'return NULL;';
+without_node 'pulse.c', 'pulse_start', 'return;';
+1;
