@@ -55,7 +55,7 @@ class DevelopmentNodeTests {
 			execute(url(node, "app"), "CREATE TABLE t (a)");
 			execute(url(node, "App"), "CREATE TABLE t (a)");
 		}
-		assertThat(files().stream().map((name) -> name.toLowerCase(Locale.ROOT))).doesNotHaveDuplicates().hasSize(3);
+		assertThat(files().stream().map((name) -> name.toLowerCase(Locale.ROOT))).doesNotHaveDuplicates().hasSize(4);
 	}
 
 	@Test
@@ -67,7 +67,7 @@ class DevelopmentNodeTests {
 			connection.setAutoCommit(false);
 			statement.executeUpdate("INSERT INTO t VALUES (1)");
 			node.close();
-			assertThat(files()).containsExactlyInAnyOrder("app.sqlite", "development-node.lock");
+			assertThat(files()).containsExactlyInAnyOrder("app.sqlite", "development-node.lock", "dqlite-node.cluster");
 			Awaiting.until("the threads have ended", () -> threads().isEmpty());
 			assertThat(openFiles()).as("files that Windows could not delete").isEmpty();
 		}
@@ -183,7 +183,8 @@ class DevelopmentNodeTests {
 		assertDirectoryNotUsable(() -> DevelopmentNode.start(real));
 		assertDirectoryNotUsable(() -> DqliteNode.builder(development).start());
 		assertThat(real.toFile().list()).containsExactlyInAnyOrderElementsOf(before);
-		assertThat(development.toFile().list()).containsExactly("development-node.lock");
+		assertThat(development.toFile().list()).containsExactlyInAnyOrder("development-node.lock",
+				"dqlite-node.cluster");
 	}
 
 	private static void assertDirectoryNotUsable(ThrowingCallable start) {
