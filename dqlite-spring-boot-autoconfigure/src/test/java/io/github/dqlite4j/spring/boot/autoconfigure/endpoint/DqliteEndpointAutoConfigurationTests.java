@@ -130,8 +130,9 @@ class DqliteEndpointAutoConfigurationTests {
 
 	@Test
 	void saysThatAnotherEngineCannotListConnections(@TempDir Path directory) throws Exception {
-		try (DqliteNode node = DqliteNode.builder(directory).start();
-				EarlierEngineProxy earlier = new EarlierEngineProxy(node.address())) {
+		String listen = FreePort.address();
+		try (EarlierEngineProxy earlier = new EarlierEngineProxy(listen);
+				DqliteNode node = DqliteNode.builder(directory).address(earlier.address()).bind(listen).start()) {
 			this.contextRunner.withPropertyValues("spring.datasource.dqlite.nodes=" + earlier.address())
 				.run((context) -> {
 					ClusterDescriptor cluster = context.getBean(DqliteEndpoint.class).cluster();
