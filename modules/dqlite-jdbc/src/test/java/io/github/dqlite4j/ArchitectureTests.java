@@ -46,8 +46,9 @@ class ArchitectureTests {
 	 */
 	private static final Map<String, String> ARROWS = Map.ofEntries(Map.entry("protocol", ""),
 			Map.entry("client.tls", ""), Map.entry("client.net", "protocol client.tls"),
-			Map.entry("client.leader", "protocol client.tls client.net client.internal"),
-			Map.entry("client", "protocol client.tls client.net client.leader client.internal"),
+			Map.entry("client.leader.internal", "protocol client.net client.internal"),
+			Map.entry("client.leader", "client.leader.internal protocol client.tls client.net client.internal"),
+			Map.entry("client", "client.leader.internal protocol client.tls client.net client.leader client.internal"),
 			Map.entry("client.internal", "protocol"),
 			Map.entry("client.backup", "protocol client.net client client.backup.internal"),
 			Map.entry("client.backup.internal", "protocol"), Map.entry("jdbc.internal.backup", "jdbc.internal.text"),

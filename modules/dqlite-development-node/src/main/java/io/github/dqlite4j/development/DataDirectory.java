@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.node.directory.ClusterFile;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.cluster.ClusterFile;
 import io.github.dqlite4j.protocol.DatabaseName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

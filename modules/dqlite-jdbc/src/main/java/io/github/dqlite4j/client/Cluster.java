@@ -16,10 +16,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
-import io.github.dqlite4j.client.leader.KnownCluster;
 import io.github.dqlite4j.client.leader.LeaderProbe;
 import io.github.dqlite4j.client.leader.LeaderSearch;
 import io.github.dqlite4j.client.leader.NoLeaderException;
+import io.github.dqlite4j.client.leader.internal.KnownCluster;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
-import io.github.dqlite4j.node.directory.ClusterFile;
 import io.github.dqlite4j.node.directory.DirectoryLock;
 import io.github.dqlite4j.node.directory.MembersFile;
 import io.github.dqlite4j.node.directory.NodeIdentity;
@@ -24,6 +23,7 @@ import io.github.dqlite4j.node.engine.NativeNode;
 import io.github.dqlite4j.node.engine.NativeNode.NativeException;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.cluster.ClusterFile;
 import io.github.dqlite4j.node.raft.RaftDirectory;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
-import io.github.dqlite4j.node.directory.ClusterFile;
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.directory.NodeIdentity.State;
 import io.github.dqlite4j.node.engine.Engine;
@@ -13,6 +12,7 @@ import io.github.dqlite4j.node.engine.NativeNode;
 import io.github.dqlite4j.node.engine.NativeNode.NativeException;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.cluster.ClusterFile;
 import io.github.dqlite4j.node.transport.EngineAddress;
 import io.github.dqlite4j.node.transport.PeerDialer;
 import io.github.dqlite4j.node.transport.Transport;

@@ -20,6 +20,8 @@ import io.github.dqlite4j.node.engine.EngineLoader;
 import io.github.dqlite4j.node.engine.NativeNode;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.cluster.ClusterFile;
+import io.github.dqlite4j.node.internal.cluster.OwnCluster;
 import io.github.dqlite4j.node.internal.indexes.IndexUpgrade;
 import io.github.dqlite4j.node.membership.ClusterJoin;
 import io.github.dqlite4j.node.membership.Formation;
@@ -28,7 +30,6 @@ import io.github.dqlite4j.node.membership.LeaderTakeover;
 import io.github.dqlite4j.node.membership.MemberCheck;
 import io.github.dqlite4j.node.membership.Membership;
 import io.github.dqlite4j.node.membership.NodeAgent;
-import io.github.dqlite4j.node.membership.OwnCluster;
 import io.github.dqlite4j.node.membership.RoleKeeper;
 import io.github.dqlite4j.node.transport.EngineAddress;
 import io.github.dqlite4j.node.transport.NodeClient;
@@ -215,7 +216,7 @@ final class NodeStartup {
 							this.settings.time(NodeKey.JOIN_TIMEOUT));
 			NodeIdentity identity = new NodeIdentity(founds ? NodeIdentity.FOUNDER : newId(), address.toString(),
 					!isConfigured, State.CREATED);
-			this.directory.beginCluster(founds);
+			new ClusterFile(this.directory.path()).begin(founds);
 			this.directory.writeIdentity(identity);
 			return identity;
 		}
@@ -231,7 +232,7 @@ final class NodeStartup {
 
 	private NodeService serve(NodeIdentity identity, NodeEndpoint own, NativeNode node, List<NodeAddress> peers,
 			Deadline deadline, Transport transport) throws NodeStartException {
-		OwnCluster cluster = new OwnCluster(this.directory.clusterFile(), node::setCluster);
+		OwnCluster cluster = new OwnCluster(new ClusterFile(this.directory.path()), node::setCluster);
 		Membership membership = new Membership(identity, cluster, peers, this.directory.membersFile(), transport);
 		IndexUpgrade indexes = new IndexUpgrade(identity.id(), own, this.directory.path(), this.engine.version(),
 				transport);

@@ -22,8 +22,9 @@ import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.directory.NodeIdentity.State;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.cluster.ClusterFile;
+import io.github.dqlite4j.node.internal.cluster.OwnCluster;
 import io.github.dqlite4j.node.membership.Membership;
-import io.github.dqlite4j.node.membership.OwnCluster;
 import io.github.dqlite4j.node.transport.Transport;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
@@ -110,7 +111,7 @@ final class Rejoin {
 	 */
 	List<NodeAddress> run(List<NodeAddress> configured, Transport transport) throws NodeStartException {
 		// the engine is not running, and will read the file
-		OwnCluster cluster = new OwnCluster(this.directory.clusterFile(), (learnt) -> {
+		OwnCluster cluster = new OwnCluster(new ClusterFile(this.directory.path()), (learnt) -> {
 		});
 		Membership membership = new Membership(this.node.identity(), cluster, configured, this.directory.membersFile(),
 				transport);

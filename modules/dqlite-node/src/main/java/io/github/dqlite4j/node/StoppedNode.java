@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
-import io.github.dqlite4j.node.directory.ClusterFile;
 import io.github.dqlite4j.node.directory.IdentityFile;
 import io.github.dqlite4j.node.directory.MembersFile;
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.directory.RecoveryMarker;
+import io.github.dqlite4j.node.internal.cluster.ClusterFile;
 import io.github.dqlite4j.node.raft.LogPosition;
 import io.github.dqlite4j.node.raft.RaftDirectory;
 import io.github.dqlite4j.node.raft.RaftState;

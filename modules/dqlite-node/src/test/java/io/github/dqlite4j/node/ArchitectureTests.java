@@ -46,7 +46,8 @@ class ArchitectureTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "failure, ''", "raft, ''", "engine, failure", "tls, engine", "directory, engine failure",
-			"transport, tls engine failure", "membership, transport directory raft failure" })
+			"transport, tls engine failure", "internal.cluster, transport directory failure",
+			"membership, transport directory raft failure internal.cluster" })
 	void packagesOnlyUseLowerPackages(String name, String below) {
 		String[] allowed = Stream.of((name + " " + below).split(" "))
 			.map((each) -> NODE + "." + each)

@@ -18,7 +18,7 @@ import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.node.ClusterRecovery;
 import io.github.dqlite4j.node.DqliteNode;
-import io.github.dqlite4j.node.directory.ClusterFile;
+import io.github.dqlite4j.node.internal.cluster.ClusterFile;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Fixtures;
@@ -106,7 +106,7 @@ class ClusterIdentityTests {
 		DqliteNode follower = start("b", FreePort.address(), leader.address());
 		follower.close();
 		ClusterFile file = new ClusterFile(follower.dataDirectory());
-		file.delete();
+		Files.delete(follower.dataDirectory().resolve(ClusterFile.NAME));
 		start("b", follower.address());
 		Awaiting.until("the follower has an identity", () -> file.identity() != null);
 		assertThat(file.identity()).isEqualTo(identity(leader));

@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.node.directory.ClusterFile;
 import io.github.dqlite4j.node.directory.MembersFile;
+import io.github.dqlite4j.node.internal.cluster.ClusterFile;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.client.internal.KnownMembers;
+import io.github.dqlite4j.client.leader.internal.KnownCluster;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;

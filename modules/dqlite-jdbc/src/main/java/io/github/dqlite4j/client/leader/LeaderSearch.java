@@ -18,6 +18,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
+import io.github.dqlite4j.client.leader.internal.KnownCluster;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.net.NodeConnection;

@@ -25,6 +25,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class DataDirectory implements AutoCloseable {
 
+	/**
+	 * The name of the file with the identity of the cluster.
+	 */
+	public static final String CLUSTER_FILE = "dqlite-node.cluster";
+
 	private static final Logger logger = LoggerFactory.getLogger(DataDirectory.class);
 
 	/**
@@ -145,7 +150,7 @@ public final class DataDirectory implements AutoCloseable {
 		}
 	}
 
-	private static NodeStartException notWritable(Path path, IOException ex) {
+	public static NodeStartException notWritable(Path path, IOException ex) {
 		String why = String.valueOf(ex.getMessage());
 		if (ex instanceof NotDirectoryException || ex instanceof FileAlreadyExistsException) {
 			why = why + " is not a directory";
@@ -175,30 +180,6 @@ public final class DataDirectory implements AutoCloseable {
 
 	public MembersFile membersFile() {
 		return this.membersFile;
-	}
-
-	public ClusterFile clusterFile() {
-		return new ClusterFile(this.path);
-	}
-
-	/**
-	 * Prepare the directory for a new node.
-	 * @param founds whether the node founds a cluster; otherwise it learns its cluster
-	 * when it joins
-	 * @throws NodeStartException if the directory cannot be written
-	 */
-	public void beginCluster(boolean founds) throws NodeStartException {
-		try {
-			if (founds) {
-				clusterFile().renew(null);
-			}
-			else {
-				clusterFile().delete();
-			}
-		}
-		catch (IOException ex) {
-			throw notWritable(this.path, ex);
-		}
 	}
 
 	public @Nullable NodeIdentity readIdentity() throws NodeStartException {
@@ -290,7 +271,7 @@ public final class DataDirectory implements AutoCloseable {
 			if (this.fresh) {
 				this.identityFile.delete();
 				this.membersFile.delete();
-				clusterFile().delete();
+				Files.deleteIfExists(this.path.resolve(CLUSTER_FILE));
 				Files.deleteIfExists(this.path.resolve(DiskReserve.NAME));
 				for (Path file : engineFiles()) {
 					Files.delete(file);

@@ -15,6 +15,7 @@ import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.cluster.OwnCluster;
 import io.github.dqlite4j.node.transport.Parallel.Answer;
 import io.github.dqlite4j.node.transport.Transport;
 import io.github.dqlite4j.protocol.NodeInfo;

@@ -16,6 +16,7 @@ import io.github.dqlite4j.node.directory.MembersFile;
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.cluster.OwnCluster;
 import io.github.dqlite4j.node.transport.NodeClient;
 import io.github.dqlite4j.node.transport.Parallel;
 import io.github.dqlite4j.node.transport.Parallel.Answer;

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.client.leader;
+package io.github.dqlite4j.client.leader.internal;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -36,22 +36,31 @@ public final class KnownCluster {
 		this.configured = List.copyOf(configured);
 	}
 
-	List<NodeAddress> configured() {
+	/**
+	 * Return the nodes that the user has named.
+	 */
+	public List<NodeAddress> configured() {
 		return this.configured;
 	}
 
-	@Nullable ClusterIdentity identity() {
+	/**
+	 * Return the identity, or {@code null} if none is known.
+	 */
+	public @Nullable ClusterIdentity identity() {
 		return this.identity.get();
 	}
 
-	List<NodeInfo> members() {
+	/**
+	 * Return the last known members.
+	 */
+	public List<NodeInfo> members() {
 		return this.members.all();
 	}
 
 	/**
 	 * Return whether the client has yet to find out which cluster is meant.
 	 */
-	boolean isUndecided() {
+	public boolean isUndecided() {
 		return identity() == null && members().isEmpty();
 	}
 
@@ -92,7 +101,7 @@ public final class KnownCluster {
 	 * Keep to a cluster if it is the known one, was recovered from it, or is the first.
 	 * @return {@code false} if it is another cluster
 	 */
-	boolean accept(ClusterIdentity found) {
+	public boolean accept(ClusterIdentity found) {
 		while (true) {
 			ClusterIdentity known = identity();
 			if (known != null && !found.succeeds(known)) {
@@ -112,7 +121,7 @@ public final class KnownCluster {
 	 * Return the address of a member.
 	 * @return the address, or {@code null} if it is not valid
 	 */
-	static @Nullable NodeAddress addressOf(NodeInfo member) {
+	public static @Nullable NodeAddress addressOf(NodeInfo member) {
 		try {
 			return NodeAddress.parse(member.address());
 		}

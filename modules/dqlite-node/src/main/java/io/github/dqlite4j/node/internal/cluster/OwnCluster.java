@@ -1,12 +1,11 @@
-package io.github.dqlite4j.node.membership;
+package io.github.dqlite4j.node.internal.cluster;
 
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
-import io.github.dqlite4j.node.directory.ClusterFile;
-import io.github.dqlite4j.node.directory.ClusterFile.Content;
+import io.github.dqlite4j.node.internal.cluster.ClusterFile.Content;
 import io.github.dqlite4j.node.transport.NodeEndpoint;
 import io.github.dqlite4j.node.transport.NodeSession;
 import io.github.dqlite4j.protocol.Parameters;
@@ -62,7 +61,7 @@ public final class OwnCluster {
 	 * Take the identity that the own leader has told, unless the node has one.
 	 * @param told the identity, or {@code null} if the leader has none
 	 */
-	void learn(@Nullable ClusterIdentity told) {
+	public void learn(@Nullable ClusterIdentity told) {
 		if (this.content == null) {
 			if (told != null) {
 				store(told);

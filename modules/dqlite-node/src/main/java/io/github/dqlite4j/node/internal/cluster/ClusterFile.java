@@ -1,4 +1,4 @@
-package io.github.dqlite4j.node.directory;
+package io.github.dqlite4j.node.internal.cluster;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +10,9 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
+import io.github.dqlite4j.node.directory.AtomicFile;
+import io.github.dqlite4j.node.directory.DataDirectory;
+import io.github.dqlite4j.node.failure.NodeStartException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClusterFile {
 
-	public static final String NAME = "dqlite-node.cluster";
+	public static final String NAME = DataDirectory.CLUSTER_FILE;
 
 	private static final Logger logger = LoggerFactory.getLogger(ClusterFile.class);
 
@@ -112,10 +115,23 @@ public final class ClusterFile {
 	}
 
 	/**
-	 * Delete the file if it exists.
+	 * Prepare the directory for a new node.
+	 * @param founds whether the node founds a cluster; otherwise it learns its cluster
+	 * when it joins
+	 * @throws NodeStartException if the directory cannot be written
 	 */
-	public void delete() throws IOException {
-		Files.deleteIfExists(this.file);
+	public void begin(boolean founds) throws NodeStartException {
+		try {
+			if (founds) {
+				renew(null);
+			}
+			else {
+				Files.deleteIfExists(this.file);
+			}
+		}
+		catch (IOException ex) {
+			throw DataDirectory.notWritable(this.file.resolveSibling(""), ex);
+		}
 	}
 
 	/**

@@ -1,0 +1,7 @@
+/**
+ * What a node knows of the identity of its cluster. Not API.
+ */
+@NullMarked
+package io.github.dqlite4j.node.internal.cluster;
+
+import org.jspecify.annotations.NullMarked;
