@@ -113,9 +113,11 @@ final class NodeLauncher {
 		for (NodeKey size : List.of(NodeKey.TRANSACTION_SIZE, NodeKey.LOG_SIZE, NodeKey.READER_BACKLOG)) {
 			node.setLimit(size.key(), this.settings.number(size));
 		}
-		for (NodeKey time : List.of(NodeKey.IDLE_TRANSACTION_TIMEOUT, NodeKey.KEEPALIVE, NodeKey.LOST_WRITER_TIMEOUT)) {
+		for (NodeKey time : List.of(NodeKey.IDLE_TRANSACTION_TIMEOUT, NodeKey.KEEPALIVE)) {
 			node.setLimit(time.key(), this.settings.time(time).toMillis());
 		}
+		node.setLimitIfKnown(NodeKey.LOST_WRITER_TIMEOUT.key(),
+				this.settings.time(NodeKey.LOST_WRITER_TIMEOUT).toMillis());
 	}
 
 	private void bind(NativeNode node, EngineAddress listen) throws NodeStartException {

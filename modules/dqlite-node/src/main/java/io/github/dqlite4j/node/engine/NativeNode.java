@@ -152,6 +152,21 @@ public final class NativeNode implements AutoCloseable {
 	}
 
 	/**
+	 * Set a limit that the engines of earlier releases lack. With those, it is left out
+	 * with a warning.
+	 * @param name the name of the limit
+	 * @param value bytes or milliseconds, or 0 for no limit
+	 */
+	public void setLimitIfKnown(String name, long value) {
+		try {
+			setLimit(name, value);
+		}
+		catch (NativeException ex) {
+			logger.warn("The engine {} is that of an earlier release. It has no {}", this.engine, name);
+		}
+	}
+
+	/**
 	 * Set the cluster that the node tells its clients. It then refuses the nodes of other
 	 * clusters. Any thread may call this at any time.
 	 * @param cluster the identity, or {@code null} for none
