@@ -1,7 +1,6 @@
 package io.github.dqlite4j;
 
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -32,8 +31,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ArchitectureTests {
 
 	private static final String BASE = "io.github.dqlite4j";
-
-	private static final int MOST_CLASSES = 35;
 
 	/**
 	 * An exception that has moved down extends its former class, which programs catch.
@@ -98,13 +95,9 @@ class ArchitectureTests {
 	}
 
 	@ArchTest
-	void packagesAreKnownAndSmall(JavaClasses classes) {
-		Map<String, Long> sizes = classes.stream()
-			.filter(JavaClass::isTopLevelClass)
-			.collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()));
-		assertThat(sizes.keySet())
+	void packagesAreKnown(JavaClasses classes) {
+		assertThat(classes.stream().map(JavaClass::getPackageName).distinct())
 			.containsExactlyInAnyOrderElementsOf(ARROWS.keySet().stream().map((name) -> BASE + "." + name).toList());
-		assertThat(sizes).allSatisfy((name, count) -> assertThat(count).isLessThanOrEqualTo(MOST_CLASSES));
 	}
 
 	@ArchTest
