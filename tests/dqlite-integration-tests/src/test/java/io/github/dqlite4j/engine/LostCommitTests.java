@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.Savepoint;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 
@@ -64,10 +65,11 @@ class LostCommitTests {
 	@Test
 	void leaderThatStepsDownTellsEachCallerTheTruth() throws Exception {
 		startWithClosedGate();
-		FutureTask<String> sent = transaction("sent", "INSERT INTO t VALUES (2, 0)");
-		FutureTask<String> unchanged = transaction("unchanged", "INSERT OR IGNORE INTO t VALUES (2, 0)");
-		FutureTask<String> gathered = transaction("gathered", "INSERT INTO t VALUES (3, 0)");
-		try (RawClient open = this.node.client("open")) {
+		// connecting reads, and so would wait once an insert has met a pending row
+		try (RawClient open = this.node.client("open"); Connection last = connect("gathered")) {
+			FutureTask<String> sent = transaction("sent", "INSERT INTO t VALUES (2, 0)");
+			FutureTask<String> unchanged = transaction("unchanged", "INSERT OR IGNORE INTO t VALUES (2, 0)");
+			FutureTask<String> gathered = transaction("gathered", () -> last, "INSERT INTO t VALUES (3, 0)");
 			assertThat(open.exec("BEGIN; INSERT INTO t VALUES (4, 0)")).isEqualTo(DONE);
 			this.followers.forEach(NodeProcess::pause);
 			assertThat(sent.get()).isEqualTo("08007");
@@ -210,13 +212,31 @@ class LostCommitTests {
 	}
 
 	/**
+	 * Open a connection that knows the table.
+	 */
+	private Connection connect(String name) throws SQLException {
+		Connection connection = DriverManager.getConnection(url(name));
+		connection.setAutoCommit(false);
+		Sql.execute(connection, "INSERT INTO t VALUES (9, 0)");
+		connection.rollback();
+		return connection;
+	}
+
+	private FutureTask<String> transaction(String name, String write) {
+		return transaction(name, () -> DriverManager.getConnection(url(name)), write);
+	}
+
+	private String url(String name) {
+		return this.node.url() + "?leaderTimeout=1s&applicationName=" + name;
+	}
+
+	/**
 	 * Run a transaction until it waits for its commit.
 	 * @return its SQL state
 	 */
-	private FutureTask<String> transaction(String name, String write) {
+	private FutureTask<String> transaction(String name, Callable<Connection> connecting, String write) {
 		FutureTask<String> outcome = new FutureTask<>(() -> {
-			try (Connection connection = DriverManager
-				.getConnection(this.node.url() + "?leaderTimeout=1s&applicationName=" + name)) {
+			try (Connection connection = connecting.call()) {
 				connection.setAutoCommit(false);
 				Sql.execute(connection, write);
 				connection.commit();
