@@ -29,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * an interrupt meanwhile.
  */
 @Tag("slow")
+@Tag("cost")
 class ExplodingStatementTests {
 
 	private static final int MOST_MEGABYTES = 2048;
