@@ -44,7 +44,7 @@ write() {
 	directory=fixtures/$2
 	shift 2
 	java -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -cp 'BOOT-INF/lib/*' "-Dtool=$tool" \
-		-Dlogback.configurationFile=logback.xml -Dbackup=fixtures/backup/app.db "$writer" "$kind" "$directory" "$@"
+		-Dlogback.configurationFile=logback.xml -Dbackups=fixtures/backup "$writer" "$kind" "$directory" "$@"
 }
 
 # Each start begins a segment of the log, so that the database "archive" ends up in the snapshot alone.
@@ -54,10 +54,14 @@ if [ "$release" = 42fc9f2 ]; then
 	# what depends on the 15 digits that only this release prints
 	write log constraints constraints search
 	write snapshots constraints-in-snapshot constraints ticks
-else
+elif [ "$release" = 619ad047 ]; then
 	write snapshots stopped app
 	write snapshots versions versions
 	write development development app ticks versions
+else
+	write snapshots stopped app bounded-sequences definitions
+	write snapshots versions versions merged backup-versions
+	write development development app bounded-sequences definitions ticks versions
 fi
 cp -R fixtures/stopped fixtures/killed
 write snapshots stopped ticks backup

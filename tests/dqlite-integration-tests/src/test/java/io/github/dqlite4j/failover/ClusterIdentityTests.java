@@ -93,7 +93,7 @@ class ClusterIdentityTests {
 
 	@Test
 	void isGivenToADirectoryOfAnEarlierFormat() throws Exception {
-		Fixtures.unpack("format-3", "killed", Files.createDirectory(this.directory.resolve("a")));
+		Fixtures.unpack(Fixtures.THIRD_RELEASE, "killed", Files.createDirectory(this.directory.resolve("a")));
 		DqliteNode node = start("a", FreePort.address());
 		ClusterIdentity identity = identity(node);
 		node.close();

@@ -18,7 +18,19 @@ public final class Fixtures {
 	 */
 	public static final String FIRST_RELEASE = "42fc9f2";
 
-	private static final List<String> RELEASES = List.of(FIRST_RELEASE, "619ad047");
+	/**
+	 * The second release. It added versions of data and the development node, and its
+	 * sequences have no bounds.
+	 */
+	public static final String SECOND_RELEASE = "619ad047";
+
+	/**
+	 * The third release. It added the record of a node's progress, merged commits, the
+	 * branches in a backup, and the definitions of other databases.
+	 */
+	public static final String THIRD_RELEASE = "bc6fa852";
+
+	private static final List<String> RELEASES = List.of(FIRST_RELEASE, SECOND_RELEASE, THIRD_RELEASE);
 
 	private Fixtures() {
 	}
@@ -36,7 +48,16 @@ public final class Fixtures {
 	 * @return their names, oldest first
 	 */
 	public static List<String> laterReleases() {
-		return RELEASES.subList(1, RELEASES.size());
+		return since(SECOND_RELEASE);
+	}
+
+	/**
+	 * Return a release and those after it.
+	 * @param release the name of a release
+	 * @return their names, oldest first
+	 */
+	public static List<String> since(String release) {
+		return RELEASES.subList(RELEASES.indexOf(release), RELEASES.size());
 	}
 
 	/**

@@ -33,7 +33,24 @@ public final class ReleasedData {
 	}
 
 	/**
-	 * Verify the database {@code app}. This changes it.
+	 * Verify all that a release has written into the database {@code app}. This changes
+	 * it.
+	 * @param release the release
+	 * @param url the URL of the database
+	 * @throws SQLException if a statement fails
+	 */
+	public static void verifyApp(String release, String url) throws SQLException {
+		verifyApp(url);
+		if (!release.equals(Fixtures.SECOND_RELEASE)) {
+			verifyBoundedSequences(url);
+		}
+		if (Fixtures.since(Fixtures.THIRD_RELEASE).contains(release)) {
+			verifyDefinitions(url);
+		}
+	}
+
+	/**
+	 * Verify what the database {@code app} has in every fixture. This changes it.
 	 * @param url the URL of the database
 	 * @throws SQLException if a statement fails
 	 */
@@ -88,22 +105,26 @@ public final class ReleasedData {
 		}
 	}
 
-	/**
-	 * Verify the sequences of the first release that are at their maximum.
-	 * @param url the URL of the database
-	 * @throws SQLException if a statement fails
-	 */
-	public static void verifyBoundedSequences(String url) throws SQLException {
+	private static void verifyBoundedSequences(String url) throws SQLException {
 		try (Connection connection = DriverManager.getConnection(url)) {
 			expect(connection, "SELECT nextval('cycling')", "1");
-			String outcome;
-			try {
-				outcome = "value " + Sql.number(connection, "SELECT nextval('bounded')");
-			}
-			catch (SQLException ex) {
-				outcome = ex.getSQLState();
-			}
-			expectEqual("nextval('bounded')", "2200H", outcome);
+			expectFailure(connection, "SELECT nextval('bounded')", "2200H");
+		}
+	}
+
+	private static void verifyDefinitions(String url) throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url)) {
+			Sql.execute(connection, "ALTER TYPE print_size ADD VALUE 'm' AFTER 's'",
+					"INSERT INTO poster (name, size, price) VALUES ('äpfel', 'm', 30)");
+			expectFailure(connection, "INSERT INTO poster (size) VALUES ('xl')", "23514");
+			expect(connection, "SELECT n FROM poster ORDER BY size", "2", "3", "1");
+			expect(connection, "SELECT count(DISTINCT id), count(created) FROM poster", "3|3");
+			expect(connection, "SELECT n, quarter FROM fruit ORDER BY n", "1|2.5000000000000000",
+					"3|7.5000000000000000");
+			Sql.execute(connection, "UPDATE poster SET price = 21 WHERE n = 2");
+			expect(connection, "SELECT n FROM poster WHERE changed IS NOT NULL AND edited IS NOT NULL", "2");
+			Sql.execute(connection, "DROP INDEX by_name ON poster", "DROP VIEW fruit", "DROP TABLE poster",
+					"DROP FUNCTION touch", "DROP TYPE print_size", "CREATE SEQUENCE poster_n_seq");
 		}
 	}
 
@@ -123,6 +144,17 @@ public final class ReleasedData {
 
 	private static void expect(Connection connection, String query, String... rows) throws SQLException {
 		expectEqual(query, Arrays.asList(rows), Sql.rows(connection, query));
+	}
+
+	private static void expectFailure(Connection connection, String sql, String state) {
+		String outcome = "no failure";
+		try {
+			Sql.execute(connection, sql);
+		}
+		catch (SQLException ex) {
+			outcome = ex.getSQLState();
+		}
+		expectEqual(sql, state, outcome);
 	}
 
 	private static void expectEqual(String what, @Nullable Object expected, @Nullable Object actual) {

@@ -3,6 +3,7 @@ package io.github.dqlite4j.tool.backup;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 
 import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.node.DqliteNode;
@@ -37,25 +38,26 @@ class ReleasedBackupTests {
 	void restoresABackup(String release) throws Exception {
 		Path file = Fixtures.unpack(release, "backup", this.directory).resolve("app.db");
 		Tool.run("restore", "--url", node.url(release), file.toString()).ok();
-		ReleasedData.verifyApp(node.url(release));
-		if (release.equals(Fixtures.FIRST_RELEASE)) {
-			ReleasedData.verifyBoundedSequences(node.url(release));
-		}
+		ReleasedData.verifyApp(release, node.url(release));
 	}
 
 	@ParameterizedTest
 	@MethodSource("io.github.dqlite4j.testing.Fixtures#laterReleases")
 	@Tag("slow")
 	void backsUpAndRestoresTheVersionsOfARelease(String release, @TempDir Path data) throws Exception {
-		Path file = this.directory.resolve("shop.db");
-		try (DqliteNode old = DqliteNode.builder(Fixtures.unpack(release, "versions", data)).diskReserve(0).start()) {
-			Tool.run("backup", "-n", old.address(), "-d", "shop", file.toString()).ok();
-		}
+		Path file = backUpShop(release, data);
 		String url = node.url("shop" + release);
 		Tool.run("restore", "--url", url, file.toString()).ok();
 		verifyShop(new VersionedContent(url));
+	}
 
-		// what the release itself would have written
+	@Test
+	@Tag("slow")
+	void restoresTheMainBranchOfABackupFromBeforeBranchesWereSaved(@TempDir Path data) throws Exception {
+		Path file = backUpShop(Fixtures.SECOND_RELEASE, data);
+		String url = node.url("onlymain");
+		Tool.run("restore", "--url", url, file.toString()).ok();
+		// what that release would have written
 		Files.delete(DatabaseBackup.branchesOf(file));
 		assertThat(Tool.run("restore", "--url", url, file.toString(), "--force").ok().err())
 			.contains("only the main branch is restored");
@@ -64,11 +66,25 @@ class ReleasedBackupTests {
 		assertThat(shop.query("main", "SELECT message FROM dolt_log")).startsWith("Dearer", "First");
 	}
 
-	@Test
-	void restoresFormat3WithItsBranchesAndTags() throws Exception {
-		Path file = Fixtures.unpack("format-3", "backup", this.directory).resolve("shop.db");
-		Tool.run("restore", "--url", node.url("format3"), file.toString()).ok();
-		verifyShop(new VersionedContent(node.url("format3")));
+	private Path backUpShop(String release, Path data) throws Exception {
+		Path file = this.directory.resolve("shop.db");
+		try (DqliteNode old = DqliteNode.builder(Fixtures.unpack(release, "versions", data)).diskReserve(0).start()) {
+			Tool.run("backup", "-n", old.address(), "-d", "shop", file.toString()).ok();
+		}
+		return file;
+	}
+
+	@ParameterizedTest
+	@MethodSource
+	void restoresBranchesAndTags(String release) throws Exception {
+		Path file = Fixtures.unpack(release, "backup", this.directory).resolve("shop.db");
+		String url = node.url("branches" + release);
+		Tool.run("restore", "--url", url, file.toString()).ok();
+		verifyShop(new VersionedContent(url));
+	}
+
+	static List<String> restoresBranchesAndTags() {
+		return Fixtures.since(Fixtures.THIRD_RELEASE);
 	}
 
 	@Test
