@@ -30,7 +30,8 @@ class ReleasedRoutesTests {
 			"DELETE /api/teams/{id}", "PUT /api/teams/{id}/members/{employeeId}",
 			"DELETE /api/teams/{id}/members/{employeeId}", "GET /api/versions/branches", "POST /api/versions/branches",
 			"GET /api/versions/changes", "GET /api/versions/commits", "POST /api/versions/commits",
-			"POST /api/versions/reset", "POST /api/versions/revert", "POST /api/versions/merge");
+			"POST /api/versions/reset", "POST /api/versions/revert", "POST /api/versions/merge",
+			"GET /api/versions/merge", "DELETE /api/versions/branches");
 
 	@Autowired
 	private ApiClient api;
@@ -73,6 +74,8 @@ class ReleasedRoutesTests {
 		retitle(theirs, "Theirs");
 		assertFields(read(this.api.get("/api/versions/changes?from=HEAD~1&to=HEAD&branch=" + ours), "$[0]"), "table",
 				"from", "to");
+		assertFields(read(this.api.get("/api/versions/merge?from=" + theirs + "&branch=" + ours), "$"), "kind",
+				"changes", "conflicts", "violations", "conflictingDefinitions");
 		Map<String, Object> conflict = read(this.api.post("/api/versions/merge?branch=" + ours, Map.of("from", theirs)),
 				"$.conflicts[0]");
 		assertFields(conflict, "id", "table", "base", "ours", "theirs", "cells");
@@ -82,6 +85,7 @@ class ReleasedRoutesTests {
 				"$"), "head", "kind");
 		this.api.post("/api/versions/reset?branch=" + ours, Map.of("commit", first)).expectStatus().isNoContent();
 		assertFields(read(this.api.post("/api/versions/revert?branch=" + ours, Map.of("commit", first)), "$"), "hash");
+		this.api.delete("/api/versions/branches?name=" + theirs).expectStatus().isNoContent();
 	}
 
 	private String branch() {

@@ -23,6 +23,8 @@ import japicmp.model.JApiChangeStatus;
 import japicmp.model.JApiClass;
 import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiParameter;
+import javassist.CtClass;
+import javassist.CtConstructor;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -99,6 +101,10 @@ class JavaApiTests {
 			// superclass
 			breaks.remove(name.replace(ApiPage.BASE, "") + " METHOD_ABSTRACT_ADDED_IN_IMPLEMENTED_INTERFACE");
 		}
+		if (type.getOldClass().filter(JavaApiTests::hasNoAccessibleConstructor).isPresent()) {
+			// no program can have extended it, and japicmp does not look at that
+			breaks.remove(name.replace(ApiPage.BASE, "") + " CLASS_NOW_NOT_EXTENDABLE");
+		}
 		addBreaks(breaks, name, type.getSuperclass());
 		type.getInterfaces().forEach((part) -> addBreaks(breaks, name + ":" + part.getFullyQualifiedName(), part));
 		type.getFields().forEach((field) -> addBreaks(breaks, name + "." + field.getName(), field));
@@ -107,6 +113,12 @@ class JavaApiTests {
 			addBreaks(breaks, name + "." + method.getName(), method);
 			addBreaks(breaks, name + "." + method.getName() + "()", method.getReturnType());
 		});
+	}
+
+	private static boolean hasNoAccessibleConstructor(CtClass type) {
+		return !type.isInterface() && Stream.of(type.getDeclaredConstructors())
+			.map(CtConstructor::getModifiers)
+			.noneMatch((modifiers) -> Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers));
 	}
 
 	private static void addBreaks(Set<String> breaks, String name, JApiBehavior behavior) {

@@ -54,6 +54,10 @@ class MonitoringTests {
 		application.getBean(JdbcTemplate.class).execute("create table uncommitted (id integer primary key)");
 		await().atMost(Duration.ofMinutes(1))
 			.until(() -> get("/actuator/health/dqliteBackup").at("/details/taken").asInt(0) > 0);
+		// some meters only exist once the leader has reported
+		MeterRegistry registry = application.getBean(MeterRegistry.class);
+		await().atMost(Duration.ofMinutes(1))
+			.until(() -> registry.find("dqlite.cluster.lock.timeouts").meter() != null);
 	}
 
 	@AfterAll
@@ -69,7 +73,7 @@ class MonitoringTests {
 		String[] words = line.split(" ");
 		RequiredSearch search = application.getBean(MeterRegistry.class).get(words[0]);
 		if (words.length > 2) {
-			search = search.tags(words[2].split("="));
+			search = words[2].contains("=") ? search.tags(words[2].split("=")) : search.tagKeys(words[2]);
 		}
 		assertThat(search.meter().getId().getType()).hasToString(words[1]);
 	}

@@ -3,6 +3,7 @@ package io.github.dqlite4j.compatibility;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverPropertyInfo;
 import java.sql.SQLException;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 
+import com.sun.jna.Platform;
 import io.github.dqlite4j.jdbc.DqliteDriver;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
@@ -95,7 +97,8 @@ class SettingsTests {
 			.issue("node", "ca", "ip:127.0.0.1");
 		String address = FreePort.address();
 		Map<String, String> values = Map.of("{address}", address, "{cert}", certificates.cert("node").toString(),
-				"{key}", certificates.key("node").toString(), "{authority}", certificates.cert("ca").toString());
+				"{key}", certificates.key("node").toString(), "{authority}", certificates.cert("ca").toString(),
+				"{library}", copyOfTheEngine(directory).toString());
 		List<String> arguments = new ArrayList<>();
 		for (String line : Released.lines("node-flags.txt")) {
 			String[] flag = line.split(" ");
@@ -104,6 +107,15 @@ class SettingsTests {
 		try (NodeProcess node = NodeProcess.launch(directory.resolve("data"), arguments.toArray(String[]::new))) {
 			assertThat(node.awaitReady().address()).isEqualTo(address);
 		}
+	}
+
+	private static Path copyOfTheEngine(Path directory) throws IOException {
+		Path copy = directory.resolve("libdqlite.so.0");
+		try (InputStream in = SettingsTests.class
+			.getResourceAsStream("/io/github/dqlite4j/native/" + Platform.RESOURCE_PREFIX + "/libdqlite.so.0")) {
+			Files.copy(in, copy);
+		}
+		return copy;
 	}
 
 }
