@@ -535,7 +535,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	public void setAutoCommit(boolean autoCommit) throws SQLException {
 		locked(() -> {
 			if (autoCommit && !this.executor.isAutoCommit()) {
-				this.executor.commit(Deadline.NEVER);
+				this.loan.endTransaction(() -> this.executor.commit(Deadline.NEVER));
 			}
 			this.executor.setAutoCommit(autoCommit);
 			return true;
@@ -564,7 +564,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 				requireManualCommit("rollback");
 			}
 			this.textRolledBack = false;
-			this.executor.transaction().rollBackAsAsked(Deadline.NEVER);
+			this.loan.endTransaction(() -> this.executor.transaction().rollBackAsAsked(Deadline.NEVER));
 			return true;
 		});
 	}
@@ -650,6 +650,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 				this.closed.set(true);
 				this.sessions.end();
 				this.executor.transaction().ended();
+				this.loan.over();
 				this.sequences.close();
 				for (DqliteStatement statement : this.statements) {
 					statement.abandon();
@@ -687,6 +688,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 			this.lock.lock();
 			try {
 				this.executor.transaction().ended();
+				this.loan.over();
 				this.sequences.close();
 			}
 			finally {

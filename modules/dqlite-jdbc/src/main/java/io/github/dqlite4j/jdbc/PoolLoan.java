@@ -1,14 +1,17 @@
 package io.github.dqlite4j.jdbc;
 
 import java.sql.SQLException;
+import java.sql.SQLTransactionRollbackException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Properties;
 import java.util.Set;
 
+import io.github.dqlite4j.client.internal.WritingLoan;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,11 +39,48 @@ final class PoolLoan {
 
 	private boolean borrowed;
 
+	private @Nullable WritingLoan writing;
+
 	PoolLoan(DqliteConnection connection, SessionHolder sessions, Set<DqliteStatement> statements) {
 		this.connection = connection;
 		this.sessions = sessions;
 		this.executor = connection.executor();
 		this.statements = statements;
+		this.executor.transaction().beforeWriting(this::writes);
+	}
+
+	private void writes() {
+		if (this.borrowed && this.writing == null) {
+			this.writing = WritingLoan.begin();
+		}
+	}
+
+	/**
+	 * Note that the borrower can't be told anything more.
+	 */
+	void over() {
+		if (this.writing != null) {
+			this.writing.end();
+			this.writing = null;
+		}
+	}
+
+	/**
+	 * End a transaction in a way that a pool also does when it gets the connection back.
+	 * If that fails, HikariCP does not restore auto-commit, and the writes of the next
+	 * borrower would never be committed. So unless {@link #end()} follows, the failure
+	 * gets a second one of the class 08, which makes the pool drop the connection.
+	 */
+	void endTransaction(Ending ending) throws SQLException {
+		try {
+			ending.run();
+		}
+		catch (SQLTransactionRollbackException ex) {
+			if (!this.borrowed) {
+				ex.setNextException(SqlExceptions.state("A pool must not lend this connection again", "08006"));
+			}
+			throw ex;
+		}
 	}
 
 	/**
@@ -66,6 +106,7 @@ final class PoolLoan {
 			return false;
 		}
 		this.borrowed = false;
+		over();
 		closeResults();
 		try {
 			if (this.executor.transaction().isActive()) {
@@ -101,6 +142,13 @@ final class PoolLoan {
 		if (!this.connection.getClientInfo().equals(initial.clientInfo())) {
 			this.connection.setClientInfo(initial.clientInfo());
 		}
+	}
+
+	@FunctionalInterface
+	interface Ending {
+
+		void run() throws SQLException;
+
 	}
 
 	private record Settings(boolean autoCommit, boolean readOnly, int isolation, Duration readTimeout,

@@ -140,6 +140,34 @@ class TransactionTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void writesOfTheNextBorrowerAreCommittedAfterAFailedRollback(boolean begins) throws Exception {
+		String node = DqliteUrl.parse(this.database.jdbcUrl()).nodes().get(0).toString();
+		try (CuttingProxy proxy = new CuttingProxy(node)) {
+			ConnectionPool pool = (ConnectionPool) ConnectionFactories
+				.get(this.database.url().replace("r2dbc:", "r2dbc:pool:").replace(node, proxy.address())
+						+ "&allowedNodes=&initialSize=1&maxSize=1");
+			try {
+				Connection first = await(pool.create());
+				await(Flux.concat(begins ? first.beginTransaction() : first.setAutoCommit(false),
+						update(first, INSERT)));
+				proxy.loseResponses();
+				CompletableFuture<Void> returned = Mono.from(first.close()).toFuture();
+				proxy.awaitLoss();
+				proxy.heal();
+				returned.join();
+				Connection second = await(pool.create());
+				assertThat(second.isAutoCommit()).isTrue();
+				await(Flux.concat(update(second, "insert into item (id) values (7)"), second.close()));
+				assertThat(this.database.ids()).containsExactly(7L);
+			}
+			finally {
+				pool.dispose();
+			}
+		}
+	}
+
 	@Test
 	void missingLeaderIsTransient() throws IOException {
 		assertFails(ConnectionFactories.get("r2dbc:dqlite://" + FreePort.address() + "/app?leaderTimeout=1ms").create(),

@@ -95,6 +95,9 @@ public final class Transaction {
 	 */
 	private boolean untold;
 
+	private Runnable beforeWriting = () -> {
+	};
+
 	Transaction(SessionHolder sessions, RowCounters counters, Lock connectionLock) {
 		this.sessions = sessions;
 		this.nesting = new Nesting(sessions, this, counters, connectionLock);
@@ -221,6 +224,13 @@ public final class Transaction {
 		this.state = snapshot ? State.BEFORE_SNAPSHOT : State.OPEN;
 	}
 
+	/**
+	 * Set what to call each time before a transaction asks for the write lock.
+	 */
+	public void beforeWriting(Runnable listener) {
+		this.beforeWriting = listener;
+	}
+
 	boolean hasPermit() {
 		return this.permit != null;
 	}
@@ -231,6 +241,7 @@ public final class Transaction {
 	void permit(WriteQueue.Permit permit) {
 		this.permit = permit;
 		this.nesting.permitted();
+		this.beforeWriting.run();
 		if (this.state == State.READING) {
 			this.state = State.WRITING;
 		}

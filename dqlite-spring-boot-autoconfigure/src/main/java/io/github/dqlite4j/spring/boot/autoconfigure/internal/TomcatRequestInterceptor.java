@@ -40,18 +40,27 @@ public final class TomcatRequestInterceptor extends JdbcInterceptor {
 	@Override
 	public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
 		PooledConnection pooled = this.borrowed;
-		if (pooled != null && compare(CLOSE_VAL, method)) {
-			this.borrowed = null;
-			endRequest(pooled);
+		if (pooled == null || !compare(CLOSE_VAL, method)) {
+			return super.invoke(proxy, method, arguments);
 		}
-		return super.invoke(proxy, method, arguments);
+		this.borrowed = null;
+		SQLException failure = endRequest(pooled);
+		Object result = super.invoke(proxy, method, arguments);
+		if (failure != null) {
+			throw failure;
+		}
+		return result;
 	}
 
-	private void endRequest(PooledConnection pooled) {
+	/**
+	 * End the request, and return the failure that the borrower must know of, if any.
+	 */
+	private @Nullable SQLException endRequest(PooledConnection pooled) {
 		Connection connection = pooled.getConnection();
 		if (connection == null) {
-			return;
+			return null;
 		}
+		SQLException failure = null;
 		try {
 			if (commitsOnReturn(pooled.getPoolProperties()) && !connection.getAutoCommit()) {
 				connection.commit();
@@ -61,6 +70,7 @@ public final class TomcatRequestInterceptor extends JdbcInterceptor {
 		catch (SQLException ex) {
 			logger.warn("Could not end the transaction of a returned connection, which is closed", ex);
 			pooled.setDiscarded(true);
+			failure = "40001".equals(ex.getSQLState()) ? ex : null;
 		}
 		for (JdbcInterceptor next = getNext(); next != null; next = next.getNext()) {
 			if (next instanceof ConnectionState cache) {
@@ -68,6 +78,7 @@ public final class TomcatRequestInterceptor extends JdbcInterceptor {
 				cache.disconnected(null, pooled, false);
 			}
 		}
+		return failure;
 	}
 
 	private static boolean commitsOnReturn(PoolConfiguration pool) {

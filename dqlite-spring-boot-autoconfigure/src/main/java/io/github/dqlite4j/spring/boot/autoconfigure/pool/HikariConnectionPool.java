@@ -1,11 +1,13 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.pool;
 
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Set;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
 import com.zaxxer.hikari.SQLExceptionOverride;
+import io.github.dqlite4j.client.internal.WritingLoan;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param pool the pool
  */
 record HikariConnectionPool(HikariDataSource pool) implements ConnectionPool {
+
+	private static final Duration WAIT_FOR_WRITERS = Duration.ofSeconds(30);
 
 	static @Nullable ConnectionPool of(Object bean) {
 		return (bean instanceof HikariDataSource pool) ? new HikariConnectionPool(pool) : null;
@@ -53,11 +57,21 @@ record HikariConnectionPool(HikariDataSource pool) implements ConnectionPool {
 		}
 	}
 
+	/**
+	 * HikariCP also marks the connections that are lent, and then hides it if their
+	 * rollback reports a lost commit. So those that write must have returned first.
+	 * Without an eviction, each connection goes to the new leader by itself.
+	 */
 	@Override
 	public void evict() {
 		HikariPoolMXBean connections = this.pool.getHikariPoolMXBean();
-		if (connections != null) {
-			connections.softEvictConnections();
+		try {
+			if (connections != null && WritingLoan.awaitOpenOnes(WAIT_FOR_WRITERS)) {
+				connections.softEvictConnections();
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
 		}
 	}
 

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransactionRollbackException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 import javax.sql.DataSource;
@@ -44,6 +46,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -187,6 +190,39 @@ class PoolFailoverTests {
 			}
 			await().atMost(DEADLINE).until(() -> isClosed(busy));
 		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { HIKARI, TOMCAT })
+	void evictionDoesNotHideThatATransactionHasLostTheLeader(String type) {
+		this.contextRunner.withPropertyValues("spring.datasource.type=" + type).run((context) -> {
+			DataSource pool = context.getBean(DataSource.class);
+			JdbcTemplate jdbc = context.getBean(JdbcTemplate.class);
+			jdbc.execute("DROP TABLE IF EXISTS payment");
+			jdbc.execute("CREATE TABLE payment (text TEXT)");
+			Connection used = pool.getConnection();
+			used.setAutoCommit(false);
+			used.createStatement().execute("SELECT * FROM payment FOR UPDATE");
+			Connection idle;
+			try (Connection other = pool.getConnection()) {
+				idle = physical(other);
+			}
+			transferLeadership();
+			await("the eviction has begun").atMost(DEADLINE).until(() -> isClosed(idle) || evictionWaits());
+			assertThatExceptionOfType(SQLTransactionRollbackException.class).isThrownBy(used::close)
+				.withMessageContaining("Do not act on it");
+			await("the idle connection is closed").atMost(DEADLINE).until(() -> isClosed(idle));
+			jdbc.update("INSERT INTO payment VALUES ('next')");
+			assertThat(jdbc.queryForList("SELECT * FROM payment", String.class)).containsExactly("next");
+		});
+	}
+
+	private static boolean evictionWaits() {
+		return Thread.getAllStackTraces()
+			.values()
+			.stream()
+			.flatMap(Arrays::stream)
+			.anyMatch((frame) -> frame.getClassName().equals(HikariConnectionPool.class.getName()));
 	}
 
 	/**
