@@ -232,6 +232,7 @@ class DamagedNodeTests {
 		assertThatIOException().isThrownBy(() -> ClusterRecovery.of(List.of(this.directory)))
 			.withMessageContainingAll("nothing to recover", snapshot);
 		assertRepaired(stopped.copy().flip(snapshot), snapshot);
+		assertRepaired(stopped.copy().flip(snapshot, stopped.used(snapshot) - 1, 0), snapshot);
 		assertRepaired(stopped.copy().cut(snapshot, stopped.used(snapshot) / 2), snapshot);
 		assertRepaired(stopped.copy().cut(snapshot + ".meta", 0), snapshot + ".meta");
 	}

@@ -149,8 +149,43 @@ final class DirectoryImage {
 	}
 
 	DirectoryImage flip(String name) {
-		// the middle of a compressed snapshot may only choose between equal bytes
-		return flip(name, name.matches(SNAPSHOT) ? used(name) - 1 : used(name) / 2, 0);
+		return flip(name, name.matches(SNAPSHOT) ? literalInTheMiddle(name) : used(name) / 2, 0);
+	}
+
+	/**
+	 * Return the place of a byte that a compressed snapshot stores as it is. Other bytes
+	 * say from where to repeat, and another place may have the same content.
+	 */
+	private int literalInTheMiddle(String snapshot) {
+		// the header of the frame has 15 bytes
+		ByteBuffer frame = ByteBuffer.wrap(bytes(snapshot)).order(ByteOrder.LITTLE_ENDIAN).position(15);
+		while (true) {
+			int header = frame.getInt();
+			int end = frame.position() + (header & Integer.MAX_VALUE);
+			while (frame.position() < end) {
+				// a block with a negative header is not compressed
+				int token = (header < 0) ? 0 : frame.get() & 0xff;
+				int literals = (header < 0) ? end - frame.position() : length(frame, token >> 4);
+				frame.position(frame.position() + literals);
+				if (literals > 0 && frame.position() > frame.limit() / 2) {
+					return frame.position() - 1;
+				}
+				if (frame.position() < end) {
+					frame.getShort();
+					length(frame, token & 0x0f);
+				}
+			}
+		}
+	}
+
+	private static int length(ByteBuffer frame, int start) {
+		int length = start;
+		for (boolean continues = start == 0x0f; continues;) {
+			int more = frame.get() & 0xff;
+			length += more;
+			continues = more == 0xff;
+		}
+		return length;
 	}
 
 	DirectoryImage zero(String name, int from, int to) {
