@@ -8,16 +8,21 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.DatabaseDump;
 import io.github.dqlite4j.client.internal.NodeReport.Raft;
+import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.engine.ScriptedPeer.Ballot;
 import io.github.dqlite4j.engine.ScriptedPeer.Entry;
 import io.github.dqlite4j.engine.ScriptedPeer.Message;
 import io.github.dqlite4j.engine.ScriptedPeer.Position;
 import io.github.dqlite4j.engine.ScriptedPeer.Role;
+import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.RaftView;
 import io.github.dqlite4j.testing.RawClient;
@@ -34,8 +39,8 @@ import static io.github.dqlite4j.testing.RawClient.words;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the edits {@code needed-entries}, {@code late-snapshots} and
- * {@code older-followers}, with a forced order of messages.
+ * Tests for the edits {@code needed-entries}, {@code late-snapshots},
+ * {@code older-followers} and {@code deleted-databases}, with a forced order of messages.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
 class CatchUpTests {
@@ -208,6 +213,37 @@ class CatchUpTests {
 		this.cluster.awaitLog("The database app of the snapshot can't be loaded");
 		assertThat(RaftView.status(this.cluster.node).raft()).isEqualTo(Raft.STOPPED);
 		this.cluster.awaitLog("the leader's snapshot up to entry 100 could not be loaded");
+	}
+
+	/**
+	 * The leader has deleted two databases, and a client still has one of them open.
+	 */
+	@Test
+	void snapshotRemovesTheDatabasesThatItLacks() throws Exception {
+		this.cluster = new ScriptedCluster(this.directory, ScriptedCluster.PATIENT);
+		ScriptedPeer peer = this.cluster.a;
+		Entry membership = lead();
+		for (String database : List.of("gone", "app", "used")) {
+			Sql.execute(url(database), "CREATE TABLE t (v)", "INSERT INTO t VALUES ('a')");
+		}
+		try (RawClient client = this.cluster.client().open("used")) {
+			assertThat(client.exec("UPDATE t SET v = 'b'")).isEqualTo(WatchedNode.DONE);
+			peer.sendSnapshot(4, new Position(100, 4), membership, snapshotOf("app", dump("app")));
+			assertThat(peer.await(ScriptedPeer.APPENDED).confirmed()).isEqualTo(100);
+			peer.send(ScriptedPeer.TAKE_OVER, 4, 100, 4);
+			Awaiting.until("the node leads", () -> RaftView.status(this.cluster.node).raft() == Raft.LEADER);
+			assertThat(Sql.rows(url("used"), "SELECT name FROM sqlite_schema")).isEmpty();
+		}
+		try (DatabaseDump all = DatabaseDump.open(new Cluster(DqliteUrl.parse(url("app"))), true,
+				Deadline.after(Awaiting.DEADLINE))) {
+			assertThat(all.databases().orElseThrow()).contains("app").doesNotContain("gone");
+		}
+		assertThat(Sql.rows(url("app"), "SELECT v FROM t")).containsExactly("a");
+		for (String database : List.of("gone", "used")) {
+			Sql.execute(url(database), "CREATE TABLE t (v)", "INSERT INTO t VALUES ('new')");
+			assertThat(Sql.rows(url(database), "SELECT v FROM t")).containsExactly("new");
+			assertThat(Sql.rows(url(database), "PRAGMA integrity_check")).containsExactly("ok");
+		}
 	}
 
 	private static byte[] snapshotOf(String database, byte[] pages) {

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.engine;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.FutureTask;
@@ -13,6 +14,9 @@ import io.github.dqlite4j.engine.ScriptedPeer.Entry;
 import io.github.dqlite4j.engine.ScriptedPeer.Message;
 import io.github.dqlite4j.engine.ScriptedPeer.Position;
 import io.github.dqlite4j.engine.ScriptedPeer.Role;
+import io.github.dqlite4j.node.raft.LogPosition;
+import io.github.dqlite4j.node.raft.RaftDirectory;
+import io.github.dqlite4j.node.raft.RaftState;
 import io.github.dqlite4j.node.transport.NodeClient;
 import io.github.dqlite4j.node.transport.PlainTransport;
 import io.github.dqlite4j.protocol.NodeInfo;
@@ -32,7 +36,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for the edits {@code single-votes}, {@code sole-voters}, {@code early-changes},
- * {@code stuck-elections} and {@code replaced-entries}, with a forced order of messages.
+ * {@code stuck-elections}, {@code replaced-entries}, {@code unwritten-changes} and
+ * {@code conflicting-logs}, with a forced order of messages.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
 class RaftRuleTests {
@@ -223,6 +228,58 @@ class RaftRuleTests {
 		assertThat(this.b.append(3, new Position(3, 2), 4, Entry.empty(3)).confirmed()).isEqualTo(4);
 		assertThat(members()).extracting(NodeInfo::id)
 			.containsExactly(ScriptedCluster.NODE, this.a.id(), this.b.id(), this.c.id());
+	}
+
+	/**
+	 * The member that was to be removed still counts, and is asked for its vote.
+	 */
+	@Test
+	void leaderThatCannotWriteAChangeOfMembershipKeepsTheOneBeforeIt() throws Exception {
+		start(ScriptedCluster.PATIENT);
+		this.cluster.follow(this.cluster.voters(1, this.a, this.b));
+		this.cluster.elect(this.a);
+		this.a.confirm(3, 3);
+		Awaiting.until("the entry of the leader is committed", () -> RaftView.status(this.cluster.node).applied() == 3);
+		// term and vote fit into this size of a file, but no block of the log does
+		assertThat(new ProcessBuilder("prlimit", "--pid", Long.toString(this.cluster.node.pid()), "--fsize=64").start()
+			.waitFor()).isZero();
+		try (RawClient operator = this.cluster.client()) {
+			assertThat(operator.request(REMOVE, words(this.b.id()))).startsWith("failure ");
+		}
+		assertThat(members()).extracting(NodeInfo::id).containsExactly(ScriptedCluster.NODE, this.a.id(), this.b.id());
+		this.a.append(4, new Position(3, 3), 3);
+		this.a.send(ScriptedPeer.TAKE_OVER, 4, 3, 3);
+		this.b.await((message) -> message.type() == ScriptedPeer.VOTE && message.term() == 5);
+	}
+
+	/**
+	 * The node can't delete what it takes for its oldest segment, and so gets no further
+	 * than a node that is killed at this point.
+	 */
+	@Test
+	void nodeStartsAfterItHasStoredASnapshotButNotDeletedItsConflictingLog() throws Exception {
+		start(ScriptedCluster.PATIENT);
+		Entry membership = this.cluster.voters(1, this.a, this.b);
+		this.cluster.follow(membership);
+		this.b.append(3, new Position(2, 2), 2, Entry.empty(3), this.cluster.voters(3, this.b));
+		Path data = this.cluster.node.directory();
+		Path obstacle = Files.createDirectory(data.resolve("0000000000000000-0000000000000000"));
+		this.a.sendSnapshot(4, new Position(3, 2), membership, words(1, 0));
+		this.cluster.awaitLog("the leader's snapshot up to entry 3 could not be written");
+		this.cluster.node.kill();
+		this.cluster.node.awaitEnd();
+		this.a.disconnect();
+		Files.delete(obstacle);
+		// as the check before each start of a whole node does
+		RaftState state = RaftDirectory.read(data);
+		for (RaftState.Step step : state.findings().steps()) {
+			Files.delete(data.resolve(step.file()));
+		}
+		this.cluster.node.restart();
+		assertThat(this.a.append(4, new Position(3, 2), 3, Entry.empty(4)).confirmed()).isEqualTo(4);
+		assertThat(members()).hasSize(3);
+		assertThat(state.problems()).isEmpty();
+		assertThat(state.last()).isEqualTo(state.snapshot()).isEqualTo(new LogPosition(2, 3));
 	}
 
 	private List<NodeInfo> members() throws IOException {
