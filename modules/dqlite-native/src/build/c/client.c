@@ -84,7 +84,7 @@ bool client_statement_begins(struct exec *exec)
 static void replace_lost_transaction(struct client *client, sqlite3 *conn)
 {
 	const int code = client->last_failure;
-	const bool is_limit = code == FAILURE_STATEMENT_MEMORY || code == FAILURE_TRANSACTION_SIZE;
+	const bool is_limit = code == FAILURE_STATEMENT_MEMORY || code == FAILURE_TRANSACTION_SIZE || code == FAILURE_RETURNED_TEXT;
 	const bool is_shortage = (code & 0xff) == SQLITE_NOMEM || (code & 0xff) == SQLITE_FULL;
 	const bool was_to_end = text_begins_with(client->statement, "COMMIT") || text_begins_with(client->statement, "END");
 	if (client->aborted_by != 0) {

@@ -36,6 +36,7 @@ enum {
 	/* The statement was not applied, and its transaction may be rolled back. */
 	FAILURE_STATEMENT_MEMORY = 13 | 101 << 8,
 	FAILURE_TRANSACTION_SIZE = 13 | 102 << 8,
+	FAILURE_RETURNED_TEXT = 13 | 103 << 8,
 };
 
 /* Sets a limit by the name of its setting, before the node starts. Returns DQLITE_MISUSE for an unknown name. */

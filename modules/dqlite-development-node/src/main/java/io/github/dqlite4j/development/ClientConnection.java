@@ -321,7 +321,8 @@ final class ClientConnection {
 		}
 	}
 
-	private void sendRows(Session opened, SqliteStatement statement, boolean first) throws IOException, SQLException {
+	private void sendRows(Session opened, SqliteStatement statement, boolean first)
+			throws IOException, SQLException, RequestFailure {
 		List<String> names = statement.columnNames();
 		String[] declared = statement.declaredTypes();
 		boolean more = first;
@@ -330,7 +331,7 @@ final class ClientConnection {
 			names.forEach(this.response::putText);
 			// like the engine, send a batch without rows if the names alone fill it
 			while (more && this.response.size() < BATCH_SIZE) {
-				this.response.putRow(statement.row(), declared);
+				this.response.putRow(opened.row(statement), declared);
 				more = statement.next();
 			}
 			if (more) {

@@ -21,6 +21,9 @@ final class Session implements AutoCloseable {
 	/** The instructions of SQLite between two looks at the client. */
 	private static final int STEPS = 1000;
 
+	/** The engine's code for a write that returns a text with U+0000. */
+	private static final int RETURNED_TEXT = 26381;
+
 	private final WriteLock writeLock;
 
 	private final Client client;
@@ -203,6 +206,25 @@ final class Session implements AutoCloseable {
 			showIdle();
 		}
 		return this.reserves;
+	}
+
+	/**
+	 * Return the current row of a statement. Like the engine, undo the statement instead
+	 * if the protocol would cut off a text.
+	 */
+	@Nullable Object[] row(SqliteStatement statement) throws SQLException, RequestFailure {
+		@Nullable Object[] values = statement.row();
+		for (int i = 0; i < values.length; i++) {
+			if (values[i] instanceof String text && text.indexOf(0) >= 0) {
+				abandon(statement);
+				throw new RequestFailure(statement.isWriting() ? RETURNED_TEXT : Codes.SQLITE_ERROR, "[22021] Column "
+						+ (i + 1)
+						+ " of the result has a text with the character U+0000, which can't be sent as text. Select"
+						+ " CAST(x AS BLOB) to get all its bytes"
+						+ (statement.isWriting() ? ". The write was rolled back, with its transaction" : ""));
+			}
+		}
+		return values;
 	}
 
 	/**

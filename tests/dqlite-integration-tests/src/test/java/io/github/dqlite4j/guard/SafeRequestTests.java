@@ -310,12 +310,10 @@ class SafeRequestTests {
 	void readsInvalidUtf8() throws SQLException {
 		node.attempt((connection) -> {
 			try (Statement statement = connection.createStatement();
-					ResultSet rows = statement
-						.executeQuery("SELECT CAST(x'61ff62' AS TEXT), 'a' || char(0) || 'b', 1")) {
+					ResultSet rows = statement.executeQuery("SELECT CAST(x'61ff62' AS TEXT), 1")) {
 				assertThat(rows.next()).isTrue();
 				assertThat(rows.getString(1)).isEqualTo("a\ufffdb");
-				assertThat(rows.getString(2)).startsWith("a");
-				assertThat(rows.getInt(3)).isOne();
+				assertThat(rows.getInt(2)).isOne();
 			}
 		});
 	}

@@ -93,6 +93,7 @@ public final class SqlExceptions {
 			case 25865 -> new SQLNonTransientException(message, "25P03", code);
 			case 26121 -> new SQLTransactionRollbackException(message, RESTART, code);
 			case 26377 -> new SQLNonTransientException(message, "57P01", code);
+			case 26381 -> ofError(message, code);
 			default -> ofPrimary(code & 0xff, message, code);
 		};
 	}
