@@ -52,8 +52,8 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 			case PROXIED -> List.of(FaultKind.PARTITION, FaultKind.PARTITION, FaultKind.ISOLATED_LEADER,
 					FaultKind.SLEEPING_LEADER, FaultKind.KILL, FaultKind.PAUSE, FaultKind.TRANSFER);
 			case SMALL_DISKS -> List.of(FaultKind.DISK_FULL, FaultKind.DISK_FULL, FaultKind.KILL, FaultKind.PAUSE);
-			case WRITE_CACHES ->
-				List.of(FaultKind.POWER, FaultKind.POWER, FaultKind.POWER, FaultKind.DAMAGE, FaultKind.DAMAGED_QUORUM);
+			case WRITE_CACHES -> List.of(FaultKind.POWER, FaultKind.POWER, FaultKind.POWER, FaultKind.LOST_MACHINE,
+					FaultKind.LOST_MACHINE, FaultKind.DAMAGE, FaultKind.DAMAGED_QUORUM);
 			case SMALL_LIMITS ->
 				List.of(FaultKind.RUNAWAY, FaultKind.RUNAWAY, FaultKind.PAUSED_CLIENT, FaultKind.PAUSED_CLIENT,
 						FaultKind.KILLED_CLIENT, FaultKind.KILLED_CLIENT, FaultKind.LARGE_TRANSACTION, FaultKind.KILL);

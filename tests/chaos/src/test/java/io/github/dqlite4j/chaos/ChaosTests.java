@@ -48,8 +48,8 @@ class ChaosTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "WRITE_CACHES, POWER", "PLAIN, DAMAGED_QUORUM", "SMALL_LIMITS, RUNAWAY", "SMALL_LIMITS, PAUSED_CLIENT",
-			"SMALL_LIMITS, KILLED_CLIENT", "SMALL_LIMITS, LARGE_TRANSACTION" })
+	@CsvSource({ "WRITE_CACHES, POWER", "WRITE_CACHES, LOST_MACHINE", "PLAIN, DAMAGED_QUORUM", "SMALL_LIMITS, RUNAWAY",
+			"SMALL_LIMITS, PAUSED_CLIENT", "SMALL_LIMITS, KILLED_CLIENT", "SMALL_LIMITS, LARGE_TRANSACTION" })
 	void survivesOneFaultOfADiskOrAnApplication(Topology topology, FaultKind fault) throws Exception {
 		long seed = Long.getLong("dqlite.chaos.seed", System.currentTimeMillis());
 		Results results = new ChaosRun(seed, Path.of("target", "chaos", fault.name()))

@@ -202,10 +202,16 @@ public final class JavaProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Kill the process with SIGKILL and wait until it has ended.
+	 * Kill the process with SIGKILL and wait until it has ended. If it is paused, it does
+	 * not run again.
 	 */
 	public void kill() {
 		this.process.toHandle().destroyForcibly();
+		Process helper = this.pause;
+		if (helper != null) {
+			this.pause = null;
+			helper.destroyForcibly();
+		}
 		Awaiting.until("process " + pid() + " is gone", () -> !isAlive());
 	}
 

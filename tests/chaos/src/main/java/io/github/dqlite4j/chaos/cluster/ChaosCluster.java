@@ -18,6 +18,7 @@ import io.github.dqlite4j.chaos.check.ViolationException;
 import io.github.dqlite4j.chaos.workload.ExceptionTable;
 import io.github.dqlite4j.chaos.workload.Work;
 import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.BareNodeMain;
@@ -44,6 +45,9 @@ public final class ChaosCluster implements AutoCloseable {
 
 	private static final List<String> SMALL_LIMITS = List.of("--statement-memory", "128MB", "--transaction-size",
 			"80MB", "--log-size", "32MB", "--idle-transaction-timeout", "3s", "--reader-backlog", "8MB");
+
+	/** Far above {@link #PATIENCE}, so that no check has to measure a short time. */
+	private static final List<String> LATE_LIMITS = List.of("--idle-transaction-timeout", "10m", "--keepalive", "10m");
 
 	/** How long a transaction may fail while a majority is running. */
 	private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -174,6 +178,9 @@ public final class ChaosCluster implements AutoCloseable {
 		if (this.topology == Topology.SMALL_LIMITS) {
 			options.addAll(SMALL_LIMITS);
 		}
+		if (this.topology == Topology.WRITE_CACHES) {
+			options.addAll(LATE_LIMITS);
+		}
 		if (this.sharedCommit.isOff(number)) {
 			options.addAll(List.of("--shared-commit", "false"));
 		}
@@ -266,6 +273,26 @@ public final class ChaosCluster implements AutoCloseable {
 			.filter((member) -> member.address().equals(address))
 			.findFirst()
 			.orElseThrow(() -> new IOException("The leader " + address + " is not one of " + this.members));
+	}
+
+	/**
+	 * Return what the connections of an application do on a member, such as
+	 * {@code waiting for lock}.
+	 * @param member the member
+	 * @param application the {@code applicationName}
+	 * @return the states; none if the member does not tell them
+	 */
+	public List<String> states(Member member, String application) {
+		try {
+			return administration().connections(NodeAddress.parse(member.address()))
+				.stream()
+				.filter((connection) -> connection.client().startsWith(application))
+				.map(OpenConnection::state)
+				.toList();
+		}
+		catch (IOException | EngineException ex) {
+			return List.of();
+		}
 	}
 
 	/**

@@ -23,7 +23,8 @@ public enum Topology {
 	SMALL_DISKS("on small disks"),
 
 	/**
-	 * Regular nodes whose unsynced writes are known, so that they can be lost.
+	 * Regular nodes whose unsynced writes are known, so that they can be lost. Only
+	 * {@code lost-writer-timeout} frees the write lock of a silent client in time.
 	 */
 	WRITE_CACHES("with write caches"),
 

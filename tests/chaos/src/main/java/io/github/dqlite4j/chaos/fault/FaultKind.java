@@ -53,6 +53,9 @@ public enum FaultKind {
 	/** Kills all nodes, and loses what they had not synced. */
 	POWER("power failure"),
 
+	/** Silences a node and an application that writes, and loses what was not synced. */
+	LOST_MACHINE("power failure of one machine"),
+
 	/** Runs statements that never end or need too much memory. */
 	RUNAWAY("runaway statements"),
 

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.chaos.fault;
 
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -37,11 +38,21 @@ enum Job {
 	/** Writes, waits, and commits. */
 	COMMIT(true),
 
+	/** Writes some rows, steps aside for an inner write, waits, and writes the rest. */
+	ASIDE(true),
+
+	/** Writes, waits and commits, while an outer transaction is aside. */
+	INNER(true),
+
 	/** Rewrites the database without changing a row. */
 	VACUUM(false),
 
 	/** A write while another connection has the write lock. */
 	WAITING(true);
+
+	private static final String PASS_FENCE = "UPDATE fence SET passed = passed + 1";
+
+	private static final int FIRST_ROWS = 100;
 
 	private final boolean commits;
 
@@ -58,10 +69,11 @@ enum Job {
 
 	/**
 	 * Do the job.
+	 * @param url the URL of the connection
 	 * @param generation the generation to write
 	 * @param gate called once, right before the part that is to be disturbed
 	 */
-	void run(Connection connection, long generation, Runnable gate) throws SQLException {
+	void run(Connection connection, String url, long generation, Runnable gate) throws SQLException {
 		String update = Cargo.update(generation);
 		switch (this) {
 			case QUERY -> readAfter(connection, update, gate, Cargo.numbers(-1) + " SELECT count(*) FROM n");
@@ -85,6 +97,20 @@ enum Job {
 				Sql.execute(connection, update);
 				gate.run();
 				connection.commit();
+			}
+			case ASIDE -> {
+				connection.setAutoCommit(false);
+				Sql.execute(connection, update + " AND id <= " + FIRST_ROWS);
+				Sql.execute(url, PASS_FENCE);
+				execute(connection, gate, update + " AND id > " + FIRST_ROWS);
+				connection.commit();
+			}
+			case INNER -> {
+				connection.setAutoCommit(false);
+				Sql.execute(connection, PASS_FENCE);
+				try (Connection inner = DriverManager.getConnection(url)) {
+					COMMIT.run(inner, url, generation, gate);
+				}
 			}
 			case VACUUM -> execute(connection, gate, "VACUUM");
 		}

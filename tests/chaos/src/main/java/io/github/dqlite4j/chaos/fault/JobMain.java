@@ -49,7 +49,7 @@ final class JobMain {
 
 	private static String work(String[] args, PrintStream out, Semaphore gate) {
 		try (Connection connection = DriverManager.getConnection(args[0])) {
-			Job.valueOf(args[1]).run(connection, Long.parseLong(args[2]), () -> {
+			Job.valueOf(args[1]).run(connection, args[0], Long.parseLong(args[2]), () -> {
 				out.println(READY);
 				gate.acquireUninterruptibly();
 			});

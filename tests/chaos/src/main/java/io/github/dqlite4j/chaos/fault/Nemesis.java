@@ -109,6 +109,7 @@ public final class Nemesis {
 			case DAMAGE -> new DamageFault();
 			case DAMAGED_QUORUM -> new DamagedQuorumFault();
 			case POWER -> new PowerFault();
+			case LOST_MACHINE -> new LostMachineFault();
 			case RUNAWAY -> new RunawayFault();
 			case PAUSED_CLIENT -> new PausedClientFault();
 			case KILLED_CLIENT -> new KilledClientFault();
