@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +24,7 @@ import io.github.dqlite4j.testing.TemporaryDirectory;
  */
 public final class LargeTransactionCheck {
 
-	private static final String MEGABYTE_OF_ROWS = """
+	static final String MEGABYTE_OF_ROWS = """
 			WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 1000)
 			INSERT INTO t (v) SELECT hex(randomblob(490)) FROM n""";
 
@@ -31,11 +32,6 @@ public final class LargeTransactionCheck {
 			"CREATE INDEX by_v ON t (v)", "DELETE FROM t WHERE id % 2 = 0");
 
 	private static final long PROBE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-
-	/**
-	 * Nodes that use less than a tenth of a core for this time have finished.
-	 */
-	private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private final List<NodeProcess> nodes;
 
@@ -83,7 +79,7 @@ public final class LargeTransactionCheck {
 			}
 			// it is lost with the leader, which makes the next statement fail
 			Sql.execute(reader, "CREATE TEMP TABLE same_leader (a)");
-			awaitQuiet();
+			NodeProcess.awaitQuiet(this.nodes, Duration.ofSeconds(1));
 			for (String sql : STATEMENTS) {
 				measure(megabytes, sql, writer, reader);
 			}
@@ -93,18 +89,18 @@ public final class LargeTransactionCheck {
 	private void measure(int megabytes, String sql, Connection writer, Connection reader)
 			throws IOException, SQLException {
 		takePeakMemory();
-		double cpuBefore = cpuNanos();
+		double cpuBefore = NodeProcess.cpuNanos(this.nodes);
 		CompletableFuture<Long> time = CompletableFuture.supplyAsync(() -> time(writer, sql));
 		long longestRead = 0;
 		while (!time.isDone()) {
 			longestRead = Math.max(longestRead, time(reader, "SELECT * FROM same_leader"));
 			LockSupport.parkNanos(PROBE_INTERVAL_NANOS);
 		}
-		awaitQuiet();
+		NodeProcess.awaitQuiet(this.nodes, Duration.ofSeconds(1));
 		Sql.execute(reader, "SELECT * FROM same_leader");
 		this.out.printf(Locale.ROOT, "| %d | `%s` | %.1f | %.1f | %,d | %.2f |%n", megabytes,
-				sql.replaceFirst("^(CREATE INDEX|\\w+).*", "$1"), time.join() / 1e9, (cpuNanos() - cpuBefore) / 1e9,
-				takePeakMemory() / 1_000_000, longestRead / 1e9);
+				sql.replaceFirst("^(CREATE INDEX|\\w+).*", "$1"), time.join() / 1e9,
+				(NodeProcess.cpuNanos(this.nodes) - cpuBefore) / 1e9, takePeakMemory() / 1_000_000, longestRead / 1e9);
 	}
 
 	private static long time(Connection connection, String sql) {
@@ -116,22 +112,6 @@ public final class LargeTransactionCheck {
 			throw new IllegalStateException(sql + " failed", ex);
 		}
 		return System.nanoTime() - start;
-	}
-
-	/**
-	 * Wait until the followers have applied everything, and snapshots are written.
-	 */
-	private void awaitQuiet() {
-		double before;
-		do {
-			before = cpuNanos();
-			LockSupport.parkNanos(QUIET_NANOS);
-		}
-		while (cpuNanos() - before > QUIET_NANOS / 10.0);
-	}
-
-	private double cpuNanos() {
-		return this.nodes.stream().mapToDouble((node) -> node.cpuTime().toNanos()).sum();
 	}
 
 	private long takePeakMemory() throws IOException {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.node.DqliteNodeMain;
@@ -95,6 +96,23 @@ final class NodeProcess implements AutoCloseable {
 			.stream()
 			.flatMap((setting) -> Stream.of("--" + setting.getKey(), setting.getValue()))
 			.toArray(String[]::new);
+	}
+
+	/**
+	 * Wait until the followers have applied everything, and snapshots are written.
+	 * @param quiet for how long the nodes must use less than a tenth of a core
+	 */
+	static void awaitQuiet(List<NodeProcess> nodes, Duration quiet) {
+		double before;
+		do {
+			before = cpuNanos(nodes);
+			LockSupport.parkNanos(quiet.toNanos());
+		}
+		while (cpuNanos(nodes) - before > quiet.toNanos() / 10.0);
+	}
+
+	static double cpuNanos(List<NodeProcess> nodes) {
+		return nodes.stream().mapToDouble((node) -> node.cpuTime().toNanos()).sum();
 	}
 
 	private ChildProcess launch() throws IOException {

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
@@ -29,6 +30,8 @@ final class Servers implements AutoCloseable {
 
 	private final Deque<Runnable> stops = new ArrayDeque<>();
 
+	private final List<NodeProcess> nodes = new ArrayList<>();
+
 	/**
 	 * Start the servers.
 	 * @param peer the database
@@ -49,11 +52,11 @@ final class Servers implements AutoCloseable {
 				postgresql.await("ready", START_TIMEOUT);
 			}
 			else {
-				List<NodeProcess> nodes = NodeProcess.startCluster(this.directory, forServers, direct,
-						NodeProcess.flags(nodeSettings));
-				nodes.forEach((node) -> this.stops.push(node::close));
+				this.nodes.addAll(
+						NodeProcess.startCluster(this.directory, forServers, direct, NodeProcess.flags(nodeSettings)));
+				this.nodes.forEach((node) -> this.stops.push(node::close));
 				// a handover would only take time
-				nodes.forEach((node) -> this.stops.push(node::kill));
+				this.nodes.forEach((node) -> this.stops.push(node::kill));
 			}
 			for (Route route : Route.values()) {
 				this.addresses.put(route, (route == Route.DIRECT) ? direct : relay(route.roundTrip(), direct));
@@ -84,6 +87,31 @@ final class Servers implements AutoCloseable {
 		// without allowedNodes, the driver would leave the route for the address that the
 		// leader advertises
 		return Database.url(hosts, process) + "&allowedNodes=";
+	}
+
+	/**
+	 * Wait until the dqlite nodes have finished their work.
+	 */
+	void awaitQuiet() {
+		NodeProcess.awaitQuiet(this.nodes, Duration.ofMillis(100));
+	}
+
+	/**
+	 * Return the CPU time of all dqlite nodes.
+	 */
+	double cpuNanos() {
+		return NodeProcess.cpuNanos(this.nodes);
+	}
+
+	/**
+	 * Return the resident memory of all dqlite nodes in bytes.
+	 */
+	long memory() throws IOException {
+		long sum = 0;
+		for (NodeProcess node : this.nodes) {
+			sum += node.memory();
+		}
+		return sum;
 	}
 
 	@Override
