@@ -1,7 +1,6 @@
 # A follower keeps the connection with which it applies entries.
 #
-# Before, it opened a connection for each entry, and parsed the whole schema, before it could respond to the leader. An update on
-# three nodes took 2.5 ms with an empty schema and 5.4 ms with 300 tables. Now it takes 1.2 ms with either.
+# Before, it opened a connection for each entry, and parsed the whole schema, before it could respond to the leader.
 needs 'read-statements';
 change 'src/db.h', qr/(?=\tint leaders; )/, "\tstruct sqlite3 *follower;     /* Applies the entries of other nodes, or NULL */\n";
 include 'src/db.c', 'follower.h';

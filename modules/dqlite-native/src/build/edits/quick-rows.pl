@@ -1,8 +1,7 @@
 # Each value of a row is read and encoded once.
 #
 # Before, each value was read three times, with the declared type of its column, and its size and position in the message were
-# computed in many small steps. A scan took 290 ns of CPU time per row, and now takes 175 ns. Declared types are only checked in
-# results that contain one of those that the protocol supports.
+# computed in many small steps. Declared types are only checked in results that contain one of those that the protocol supports.
 include 'src/query.c', 'rows.h';
 reveal 'src/query.c', 'value_type';
 change 'src/query.c', qr/\/\* Append a single row .*?\n\}\n\n/s, '';

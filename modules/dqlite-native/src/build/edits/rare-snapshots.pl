@@ -1,7 +1,6 @@
 # A node only takes the next snapshot when the log has grown by an eighth of the last one, and not always after 512 entries.
 #
-# A snapshot writes all databases. With 200 MB of data, a cluster ran 100 to 270 transactions per second, and 400 to 430 with
-# fewer snapshots.
+# A snapshot writes all databases, so its cost grows with them.
 needs 'node-limits';
 include 'src/raft.h', 'snapshot_pace.h';
 change 'src/raft.h', qr/uint64_t reserved\[7\];\n\K(?=\t\} snapshot;)/, "\t\tstruct snapshot_pace pace;\n";
