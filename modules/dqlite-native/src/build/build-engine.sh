@@ -17,12 +17,17 @@ case $kind in
 	sanitized) output="$target/sanitized" ;;
 	*) fail "The kind of the engine is $kind, and must be local, release or sanitized." ;;
 esac
-rm -rf "$output" "$target/engine-source" "$target/other-platform"
-mkdir -p "$output"
+rm -rf "$target/engine-source" "$target/other-platform"
+
+empty_output() {
+	rm -rf "$output"
+	mkdir -p "$output"
+}
 
 # Ends this script because the machine lacks something. A fault of our own sources is never this, but an error.
 missing() {
 	[ "$kind" = local ] || fail "The engine can't be built. $*"
+	empty_output
 	echo "$*" >"$output/missing.txt"
 	warn "The engine can't be built. $*"
 	exit 0
@@ -41,6 +46,7 @@ built="$cache/engine-$kind-$({ content_digest "$here" && echo "${CC:-}"; } | dig
 
 build() {
 	say "building the engine, once on this machine; it takes a few minutes"
+	empty_output
 	architectures=$own
 	if [ "$kind" != sanitized ] && has "$other-cc"; then
 		architectures="$own $other"
@@ -79,7 +85,11 @@ if [ ! -d "$built" ] || [ "$kind" = release ]; then
 	[ -z "$unpinned" ] || built="$built-$(cat "$work"/archives/*/* | digest | cut -c 1-12)"
 	[ -d "$built" ] || build
 fi
-cp -R "$built/." "$output"
+# Maven takes a new copy for a change, and would compile every module that uses the engine.
+if [ ! -d "$output" ] || [ "$(content_digest "$output")" != "$(content_digest "$built")" ]; then
+	empty_output
+	cp -R "$built/." "$output"
+fi
 [ "$kind" != release ] || complete_release
 [ "$kind" = sanitized ] || [ -d "$output/$(folder_of "$other")" ] || say "no library for $other, because there was no $other-linux-gnu-gcc"
 say "$kind build of $(cat "$output/versions.txt")"
