@@ -128,6 +128,7 @@
 							</includes>
 							<excludes>
 								<exclude>**/RewrittenBatchTests.java</exclude>
+								<exclude>**/*RecordTests.java</exclude>
 							</excludes>
 							<excludedGroups>alone</excludedGroups>
 						</configuration>

@@ -1,8 +1,6 @@
 package io.github.dqlite4j.alter;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -12,6 +10,7 @@ import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.testing.CaseFile;
 import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class AlterTableTests {
 
-	private static final String FAMILY = """
+	static final String FAMILY = """
 			create table p (id serial primary key, name varchar(20) unique, n int default 3 check (n > 0));
 			create table c (id int primary key, p_id int references p on delete cascade);
 			create table s (id int, p_id int references p (id) on delete set null);
@@ -52,13 +51,8 @@ class AlterTableTests {
 
 	static List<Arguments> cases() throws IOException {
 		List<Arguments> cases = new ArrayList<>();
-		for (String file : List.of("postgresql", "mysql", "h2", "sqlite")) {
-			try (InputStream in = AlterTableTests.class.getResourceAsStream("/alter/" + file + ".txt")) {
-				for (String text : new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\\R\\R")) {
-					List<String> lines = text.lines().toList();
-					cases.add(Arguments.of(lines.get(0), lines.subList(1, lines.size())));
-				}
-			}
+		for (CaseFile file : CaseFile.in("alter")) {
+			file.cases().forEach((each) -> cases.add(Arguments.of(each.title(), each.steps())));
 		}
 		return cases;
 	}

@@ -1,14 +1,13 @@
 package io.github.dqlite4j.definitions;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.testing.CaseFile;
 import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Named;
@@ -34,13 +33,8 @@ class DefinitionScriptTests {
 
 	static Stream<Named<List<String>>> scripts() throws IOException {
 		List<Named<List<String>>> scripts = new ArrayList<>();
-		for (String file : List.of("postgresql", "mysql", "h2", "sqlite", "refused", "format-1")) {
-			try (InputStream in = DefinitionScriptTests.class.getResourceAsStream("/definitions/" + file + ".txt")) {
-				for (String script : new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\n\n")) {
-					List<String> steps = List.of(script.strip().split("\n(?!\t)"));
-					scripts.add(Named.of(file + " " + steps.get(0), steps.subList(1, steps.size())));
-				}
-			}
+		for (CaseFile file : CaseFile.in("definitions")) {
+			file.cases().forEach((each) -> scripts.add(Named.of(file + " " + each.title(), each.steps())));
 		}
 		return scripts.stream();
 	}

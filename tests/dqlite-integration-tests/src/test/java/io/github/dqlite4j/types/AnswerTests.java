@@ -1,9 +1,7 @@
 package io.github.dqlite4j.types;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -23,6 +21,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.testing.CaseFile;
 import io.github.dqlite4j.testing.Nodes;
 import io.github.dqlite4j.testing.RestoresTimeZone;
 import io.github.dqlite4j.testing.Sql;
@@ -48,7 +47,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @RestoresTimeZone
 class AnswerTests {
 
-	private static final String ITEM = """
+	static final String ITEM = """
 			create table item (id bigint not null primary key, name varchar(20), price numeric(12,2),
 			total decimal_text(38,2), qty integer, active boolean, due date, opens time,
 			created timestamp default current_timestamp, seen timestamp with time zone default current_timestamp,
@@ -71,20 +70,21 @@ class AnswerTests {
 		url = "jdbc:dqlite://" + nodes.single().address() + "/answers";
 		Sql.execute(url + false, ITEM);
 		Sql.execute(url + true, ITEM);
-		for (int i = 0; i < INDEXED.size(); i++) {
-			Sql.execute(url + true, "create index item" + i + " on item (" + INDEXED.get(i) + ")");
-		}
+		Sql.execute(url + true, indexes().toArray(String[]::new));
+	}
+
+	static List<String> indexes() {
+		return INDEXED.stream()
+			.map((key) -> "create index item" + INDEXED.indexOf(key) + " on item (" + key + ")")
+			.toList();
 	}
 
 	static List<Arguments> cases() throws IOException {
 		List<Arguments> cases = new ArrayList<>();
-		for (String file : List.of("decimals", "times", "texts", "functions", "statements", "differences")) {
-			try (InputStream in = AnswerTests.class.getResourceAsStream("/answers/" + file + ".txt")) {
-				for (String text : new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\\R\\R")) {
-					List<String> lines = text.lines().toList();
-					cases.add(Arguments.of(lines.get(0), false, lines.subList(1, lines.size())));
-					cases.add(Arguments.of(lines.get(0), true, lines.subList(1, lines.size())));
-				}
+		for (CaseFile file : CaseFile.in("answers")) {
+			for (CaseFile.Case each : file.cases()) {
+				cases.add(Arguments.of(each.title(), false, each.steps()));
+				cases.add(Arguments.of(each.title(), true, each.steps()));
 			}
 		}
 		return cases;
@@ -93,8 +93,7 @@ class AnswerTests {
 	@ParameterizedTest(name = "{0}, indexed: {1}")
 	@MethodSource("cases")
 	void answer(String title, boolean indexed, List<String> steps) throws SQLException {
-		Matcher named = ZONE.matcher(title);
-		TimeZone.setDefault(TimeZone.getTimeZone(named.find() ? named.group(1) : "UTC"));
+		enterZone(title);
 		try (Connection connection = DriverManager
 			.getConnection(url + indexed + "?strict=" + title.contains("@strict"))) {
 			connection.setAutoCommit(false);
@@ -103,6 +102,11 @@ class AnswerTests {
 			}
 			connection.rollback();
 		}
+	}
+
+	static void enterZone(String title) {
+		Matcher named = ZONE.matcher(title);
+		TimeZone.setDefault(TimeZone.getTimeZone(named.find() ? named.group(1) : "UTC"));
 	}
 
 	@Test
@@ -147,13 +151,18 @@ class AnswerTests {
 		}
 	}
 
-	private static String run(Connection connection, String step) throws SQLException {
+	static PreparedStatement prepare(Connection connection, String step) throws SQLException {
 		String sql = step.replaceFirst("^text:", "").replaceFirst("^old:", SqlParser.VERBATIM);
-		try (PreparedStatement statement = connection.prepareStatement(PARAMETER.matcher(sql).replaceAll("?"))) {
-			Matcher parameter = PARAMETER.matcher(sql);
-			for (int i = 1; parameter.find(); i++) {
-				statement.setObject(i, value(parameter.group(1), parameter.group(2)));
-			}
+		PreparedStatement statement = connection.prepareStatement(PARAMETER.matcher(sql).replaceAll("?"));
+		Matcher parameter = PARAMETER.matcher(sql);
+		for (int i = 1; parameter.find(); i++) {
+			statement.setObject(i, value(parameter.group(1), parameter.group(2)));
+		}
+		return statement;
+	}
+
+	private static String run(Connection connection, String step) throws SQLException {
+		try (PreparedStatement statement = prepare(connection, step)) {
 			if (!statement.execute()) {
 				return Integer.toString(statement.getUpdateCount());
 			}

@@ -24,7 +24,7 @@ final class Database implements AutoCloseable {
 	}
 
 	private String url(boolean strict) {
-		return this.url + ((strict && !isPostgreSql()) ? "?strict=true" : "");
+		return this.url + ((strict && !isPostgreSql()) ? (this.url.contains("?") ? "&" : "?") + "strict=true" : "");
 	}
 
 	/**

@@ -30,6 +30,7 @@ final class HqlSession extends Session {
 		Table written = scenario.tables().get(0);
 		Table generated = scenario.tables().get(1);
 		dropTables();
+		this.listener.announce("(Hibernate creates the tables)");
 		this.connection.commit();
 		this.factory.getSchemaManager().create(false);
 		execute("drop table t");
@@ -41,6 +42,7 @@ final class HqlSession extends Session {
 			for (int id = 1; id <= generated.rows().size(); id++) {
 				Map<String, Object> values = new HashMap<>();
 				generated.rows().get(id - 1).forEach((column, value) -> values.put(column.name(), value.value()));
+				this.listener.announce("(Hibernate inserts row " + id + ")");
 				session.insert(new Item.Generated(id, values));
 			}
 		}
@@ -51,7 +53,8 @@ final class HqlSession extends Session {
 	}
 
 	@Override
-	List<List<String>> ask(Node statement, boolean classic) {
+	List<List<String>> ask(Node statement, boolean classic) throws SQLException {
+		this.listener.announce(statement.describe());
 		AtomicInteger position = new AtomicInteger();
 		String hql = statement.write((parameter) -> "?" + position.incrementAndGet());
 		List<Node> columns = Case.results(statement);

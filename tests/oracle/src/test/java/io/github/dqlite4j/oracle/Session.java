@@ -25,6 +25,15 @@ class Session implements AutoCloseable {
 
 	final Connection connection;
 
+	/**
+	 * Without the values, an answer has only its rows or its refusal, and takes less
+	 * time.
+	 */
+	boolean readsValues = true;
+
+	Listener listener = (statement) -> {
+	};
+
 	Session(Database database, Scenario scenario) throws SQLException {
 		this.database = database;
 		this.connection = database.connect(scenario.strict());
@@ -70,6 +79,7 @@ class Session implements AutoCloseable {
 	}
 
 	void execute(String sql) throws SQLException {
+		this.listener.announce(sql);
 		try (Statement statement = this.connection.createStatement()) {
 			statement.execute(sql);
 		}
@@ -121,6 +131,7 @@ class Session implements AutoCloseable {
 	}
 
 	private List<List<String>> run(Node sql, boolean classic) throws SQLException {
+		this.listener.announce(sql.describe());
 		try (PreparedStatement statement = this.connection.prepareStatement(sql.sql())) {
 			int index = 1;
 			for (Node parameter : sql.parameters()) {
@@ -129,7 +140,7 @@ class Session implements AutoCloseable {
 			if (!statement.execute()) {
 				return List.of(List.of("changed " + statement.getUpdateCount()));
 			}
-			List<Node> columns = Case.results(sql);
+			List<Node> columns = this.readsValues ? Case.results(sql) : List.of();
 			List<List<String>> rows = new ArrayList<>();
 			try (ResultSet result = statement.getResultSet()) {
 				while (result.next()) {
@@ -175,6 +186,15 @@ class Session implements AutoCloseable {
 	public void close() throws SQLException {
 		this.connection.rollback();
 		this.connection.close();
+	}
+
+	/**
+	 * Is told of each statement before it runs.
+	 */
+	interface Listener {
+
+		void announce(String statement) throws SQLException;
+
 	}
 
 }
