@@ -13,7 +13,6 @@ import io.github.dqlite4j.client.DataVersion;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.client.backup.internal.BranchArchive;
 import io.github.dqlite4j.client.backup.internal.VersionDatabases;
-import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.tool.cli.CommandFailure;
@@ -48,6 +47,10 @@ final class BranchesRestore {
 
 	static boolean hasVersions(SourceFile source) throws SQLException {
 		return source.number("SELECT EXISTS (" + VersionDatabases.HAS_VERSIONS + ")") != 0;
+	}
+
+	static boolean isRegistry(SourceFile source) throws SQLException {
+		return source.number("SELECT EXISTS (" + VersionDatabases.IS_REGISTRY + ")") != 0;
 	}
 
 	/**
@@ -137,25 +140,16 @@ final class BranchesRestore {
 			if (!registry.texts(VersionDatabases.HAS_NUMBERS).isEmpty()) {
 				for (String number : registry.texts(VersionDatabases.NUMBERS)) {
 					try (RestoreTarget branch = open(this.names.branch(Integer.parseInt(number)))) {
-						clear(branch, name);
+						DatabaseRestore.discard(branch, name);
 					}
 				}
 			}
-			clear(registry, name);
-		}
-	}
-
-	private static void clear(RestoreTarget target, String name) throws SQLException {
-		if (!target.names("%").isEmpty() || target.unfinished() != null) {
-			target.begin(name);
-			DatabaseRestore.clear(target);
-			target.finish();
-			target.shrink();
+			DatabaseRestore.discard(registry, name);
 		}
 	}
 
 	private RestoreTarget open(DatabaseName database) {
-		return new RestoreTarget(new DqliteDataSource(this.options.toBuilder().database(database.value()).build()));
+		return RestoreTarget.of(this.options, database);
 	}
 
 	/**

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 
+import io.github.dqlite4j.jdbc.FailureOutcome;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.tool.backup.SchemaObject.Kind;
 import io.github.dqlite4j.tool.cli.CommandFailure;
@@ -31,11 +32,15 @@ final class DatabaseRestore {
 
 	private final Progress progress;
 
+	private final String activity;
+
 	private final Consumer<String> violations;
 
 	private long copied;
 
-	DatabaseRestore(SourceFile source, RestoreTarget target, Progress progress, Consumer<String> violations) {
+	DatabaseRestore(SourceFile source, RestoreTarget target, Progress progress, String activity,
+			Consumer<String> violations) {
+		this.activity = activity;
 		this.violations = violations;
 		this.source = source;
 		this.target = target;
@@ -100,22 +105,56 @@ final class DatabaseRestore {
 	}
 
 	/**
+	 * Delete everything in a database that nothing is restored to, and free its memory.
+	 * @param name the source of the restore
+	 */
+	static void discard(RestoreTarget target, String name) throws SQLException {
+		if (!target.names("%").isEmpty() || target.unfinished() != null) {
+			target.begin(name);
+			clear(target);
+			target.finish();
+			target.shrink();
+		}
+	}
+
+	/**
 	 * Delete everything in a database.
 	 * @param target the database with the unfinished restore
 	 */
-	static void clear(RestoreTarget target) throws SQLException {
+	private static void clear(RestoreTarget target) throws SQLException {
 		for (String name : target.names("trigger")) {
 			drop(target, "trigger", name);
 		}
 		// this also drops their shadow tables, and may need their content
 		for (String name : target
 			.texts("SELECT name FROM sqlite_schema WHERE type = 'table' AND sql LIKE 'CREATE VIRTUAL%'")) {
-			drop(target, "table", name);
+			dropVirtual(target, name);
 		}
 		for (String type : List.of("view", "table")) {
 			for (String name : target.names(type)) {
 				drop(target, type, name);
 			}
+		}
+	}
+
+	/**
+	 * DROP TABLE fails if the module can't open the table. The table has no pages of its
+	 * own, so it is enough to remove its definition; its shadow tables become plain ones.
+	 */
+	private static void dropVirtual(RestoreTarget target, String name) throws SQLException {
+		try {
+			drop(target, "table", name);
+		}
+		catch (SQLException ex) {
+			if (FailureOutcome.of(ex) != FailureOutcome.REJECTED) {
+				throw ex;
+			}
+			target.inTransaction((connection) -> {
+				RestoreTarget.set(connection, "writable_schema = ON");
+				RestoreTarget.execute(connection,
+						"DELETE FROM sqlite_schema WHERE type = 'table' AND name = " + Quoting.literal(name));
+				RestoreTarget.set(connection, "writable_schema = RESET");
+			});
 		}
 	}
 
@@ -148,7 +187,7 @@ final class DatabaseRestore {
 			try {
 				copy.run((rows) -> {
 					this.copied += rows;
-					this.progress.show("restore " + name, this.copied, total, "rows");
+					this.progress.show(this.activity + " " + name, this.copied, total, "rows");
 				});
 			}
 			catch (SQLException ex) {

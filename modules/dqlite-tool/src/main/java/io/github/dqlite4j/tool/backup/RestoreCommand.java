@@ -17,7 +17,6 @@ import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.OptionKey;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.client.backup.internal.VersionDatabases;
-import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.internal.backup.FileCheck;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.tool.cli.ClusterOptions;
@@ -28,6 +27,7 @@ import io.github.dqlite4j.tool.cli.Progress;
 import io.github.dqlite4j.tool.cli.TemporaryDirectory;
 import io.github.dqlite4j.tool.cli.internal.ScriptFile;
 import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -72,8 +72,14 @@ public final class RestoreCommand implements Callable<Integer> {
 			description = "Also copy the table flyway_schema_history of the other database, to go on with the same scripts.")
 	private boolean keepsHistory;
 
-	@Option(names = "--force", description = "Delete everything in the database first, with its branches and tags.")
+	@Option(names = "--force",
+			description = "Delete everything in the database, with its branches and tags, after a trial has shown"
+					+ " that the file can be restored.")
 	private boolean force;
+
+	@Option(names = "--no-trial",
+			description = "Delete without the trial, for nodes that have no room for a second copy of the database.")
+	private boolean withoutTrial;
 
 	@Option(names = "--no-check",
 			description = "Do not check the indexes of the file, and restore it also if it is damaged or fails"
@@ -147,7 +153,7 @@ public final class RestoreCommand implements Callable<Integer> {
 			.verify(file);
 		try (SourceFile source = SourceFile.open(file);
 				TemporaryDirectory unpacked = TemporaryDirectory.create();
-				RestoreTarget target = new RestoreTarget(new DqliteDataSource(options))) {
+				RestoreTarget target = RestoreTarget.of(options, options.database())) {
 			TargetEngines engines = new TargetEngines(new Cluster(options), this.cluster.timeout());
 			requireBackup(source, options.database());
 			check(source, engines);
@@ -161,20 +167,26 @@ public final class RestoreCommand implements Callable<Integer> {
 				findBranches(source, branches, unpacked.path(), engines, verified);
 				sequences.clear();
 			}
-			prepare(target, branches, options);
-			target.begin(name);
-			branches.run(name, (part, database) -> copy(part, database, progress, engines));
-			RestoreResult result = copy(source, target, progress, engines);
-			target.inTransaction((connection) -> {
-				for (String sequence : sequences) {
-					RestoreTarget.execute(connection, sequence);
-				}
+			boolean replaces = replaces(target, branches, options);
+			RestoreFailures failures = new RestoreFailures(name, options.database(), replaces);
+			if (replaces && !this.withoutTrial) {
+				failures.inTrial(() -> new TrialRestore(options, progress, engines::requireTolerant).run(source,
+						sequences, branches.files()));
+			}
+			failures.whileWriting(() -> {
+				target.begin(name);
+				branches.run(name, (part, database) -> copy(part, database, progress, engines));
+				RestoreResult result = copy(source, target, progress, engines);
+				target.run(sequences);
+				BranchesRestore.Counts restored = branches.count();
+				target.finish();
+				progress.clear();
+				report(options, result, counters, restored, verified);
 			});
-			BranchesRestore.Counts restored = branches.count();
-			target.finish();
-			progress.clear();
-			report(options, result, counters, restored, verified);
 			return ExitStatus.OK;
+		}
+		catch (SQLiteException ex) {
+			throw RestoreFailures.unreadable(name, ex);
 		}
 		finally {
 			progress.clear();
@@ -183,8 +195,8 @@ public final class RestoreCommand implements Callable<Integer> {
 
 	private RestoreResult copy(SourceFile source, RestoreTarget target, Progress progress, TargetEngines engines)
 			throws SQLException {
-		return new DatabaseRestore(source, target, progress, (violation) -> {
-			engines.requireTolerant("The restore is not finished. " + violation);
+		return new DatabaseRestore(source, target, progress, "restore", (violation) -> {
+			engines.requireTolerant(violation);
 			progress.clear();
 			warn(violation + " They are restored as they are.");
 		}).run();
@@ -245,6 +257,10 @@ public final class RestoreCommand implements Callable<Integer> {
 			throw new CommandFailure(refusal + " has only the counters of a backup's sequences."
 					+ " Name the file without -sequences; the restore finds this one next to it.");
 		}
+		if (!database.isReserved() && BranchesRestore.isRegistry(source)) {
+			throw new CommandFailure(refusal + " has only the names of a backup's branches and tags."
+					+ " Name the main file of the backup; the restore finds FILE-branches.zip next to it.");
+		}
 	}
 
 	private void check(SourceFile source, TargetEngines engines) throws SQLException {
@@ -268,12 +284,16 @@ public final class RestoreCommand implements Callable<Integer> {
 		this.output.err().println("Warning: " + sentence);
 	}
 
-	private void prepare(RestoreTarget target, BranchesRestore branches, ConnectionOptions options)
+	/**
+	 * Return whether the restore deletes anything.
+	 * @throws CommandFailure if it may not
+	 */
+	private boolean replaces(RestoreTarget target, BranchesRestore branches, ConnectionOptions options)
 			throws IOException, SQLException {
 		String unfinished = target.unfinished();
 		if (unfinished != null) {
 			this.output.say("A previous restore of " + unfinished + " was not finished: starting again.");
-			return;
+			return true;
 		}
 		int objects = target.names("%").size();
 		if (objects > 0 && !this.force) {
@@ -285,6 +305,7 @@ public final class RestoreCommand implements Callable<Integer> {
 			throw new CommandFailure("The database '" + options.database() + "' is not empty: it has "
 					+ present.branches() + " branches and " + present.tags() + " tags. Use --force to delete them.");
 		}
+		return objects + present.branches() + present.tags() > 0;
 	}
 
 	private void report(ConnectionOptions options, RestoreResult result, int sequences, BranchesRestore.Counts versions,

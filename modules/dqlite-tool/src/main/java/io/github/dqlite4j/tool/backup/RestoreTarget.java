@@ -13,10 +13,13 @@ import java.util.List;
 
 import javax.sql.DataSource;
 
+import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.FailureOutcome;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.protocol.DatabaseName;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +49,13 @@ final class RestoreTarget implements Closeable {
 
 	RestoreTarget(DataSource dataSource) {
 		this.dataSource = dataSource;
+	}
+
+	/**
+	 * Return another database of the cluster that options name.
+	 */
+	static RestoreTarget of(ConnectionOptions options, DatabaseName database) {
+		return new RestoreTarget(new DqliteDataSource(options.toBuilder().database(database.value()).build()));
 	}
 
 	/**
@@ -120,6 +130,17 @@ final class RestoreTarget implements Closeable {
 				this.step = next;
 			});
 		}
+	}
+
+	/**
+	 * Run statements in one transaction.
+	 */
+	void run(List<String> statements) throws SQLException {
+		inTransaction((connection) -> {
+			for (String statement : statements) {
+				execute(connection, statement);
+			}
+		});
 	}
 
 	/**

@@ -2,8 +2,6 @@ package io.github.dqlite4j.tool.backup;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -51,13 +49,11 @@ final class SourceFile implements Closeable {
 	 * Open a file.
 	 * @param path the file
 	 * @return the open file
-	 * @throws IOException if it does not exist
-	 * @throws SQLException if it is not a SQLite database
+	 * @throws IOException if it can't be read
+	 * @throws SQLException if SQLite can't open it
 	 */
 	static SourceFile open(Path path) throws IOException, SQLException {
-		if (!Files.isRegularFile(path)) {
-			throw new NoSuchFileException(path.toString(), null, "there is no such file");
-		}
+		FileKind.requireDatabase(path);
 		SQLiteConfig config = new SQLiteConfig();
 		config.setReadOnly(true);
 		Connection connection = config.createConnection("jdbc:sqlite:" + path.toAbsolutePath());

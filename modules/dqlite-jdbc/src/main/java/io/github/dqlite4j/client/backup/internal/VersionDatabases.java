@@ -31,6 +31,13 @@ public record VersionDatabases(DatabaseName main) {
 	public static final String HAS_NUMBERS = "SELECT name FROM sqlite_schema WHERE name = 'branch'";
 
 	/**
+	 * Returns a row if a file is a registry, and not an application's database that has a
+	 * table of the same name.
+	 */
+	public static final String IS_REGISTRY = HAS_NUMBERS
+			+ " AND sql GLOB 'CREATE TABLE branch (number INTEGER PRIMARY KEY, name TEXT UNIQUE, ready INTEGER*'";
+
+	/**
 	 * Returns the numbers of the databases of branches, including those of deleted ones.
 	 */
 	public static final String NUMBERS = "SELECT CAST(number AS TEXT) FROM branch ORDER BY number";
