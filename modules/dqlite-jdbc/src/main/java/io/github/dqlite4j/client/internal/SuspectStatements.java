@@ -141,7 +141,9 @@ public final class SuspectStatements {
 			try {
 				for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
 					String[] parts = line.split(" ");
-					this.suspects.put(parts[0], new Losses(Integer.parseInt(parts[1]), Instant.parse(parts[2])));
+					// the clock may have been set back since
+					Instant last = Collections.min(List.of(Instant.parse(parts[2]), this.clock.instant()));
+					this.suspects.put(parts[0], new Losses(Integer.parseInt(parts[1]), last));
 				}
 			}
 			catch (IOException | IndexOutOfBoundsException | NumberFormatException | DateTimeParseException ex) {

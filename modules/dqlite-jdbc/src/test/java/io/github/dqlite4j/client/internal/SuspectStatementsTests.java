@@ -62,6 +62,16 @@ class SuspectStatementsTests {
 		assertThat(suspects.nodesLost("b")).isZero();
 	}
 
+	@Test
+	void timeInTheFutureCountsAsNow() throws IOException {
+		Files.writeString(this.directory.resolve("suspect-statements"),
+				"a 2 " + START.plus(Duration.ofDays(400)) + "\nb 2 " + Instant.MAX + "\nc 2 " + Instant.MIN);
+		SuspectStatements suspects = processAt(START);
+		assertThat(suspects.refusedUntil("a")).isEqualTo(START.plus(Duration.ofMinutes(10)));
+		assertThat(suspects.refusedUntil("b")).isEqualTo(START.plus(Duration.ofMinutes(10)));
+		assertThat(suspects.refusedUntil("c")).isNull();
+	}
+
 	private SuspectStatements processAt(Instant time) {
 		SuspectStatements suspects = new SuspectStatements(Clock.fixed(time, ZoneOffset.UTC));
 		suspects.keepIn(this.directory);
