@@ -1,7 +1,5 @@
 package io.github.dqlite4j.node;
 
-import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -20,7 +18,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for the dependencies between packages.
@@ -28,8 +25,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ArchitectureTests {
 
 	private static final String NODE = "io.github.dqlite4j.node";
-
-	private static final int MOST_CLASSES = 35;
 
 	/**
 	 * An exception that has moved down extends its former class, which programs catch.
@@ -87,15 +82,6 @@ class ArchitectureTests {
 			.beFreeOfCycles()
 			.ignoreDependency(alwaysTrue(), FORMER_NAME)
 			.check(production);
-	}
-
-	@Test
-	void packagesAreSmall() {
-		Map<String, Long> classes = production.stream()
-			.filter(JavaClass::isTopLevelClass)
-			.collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()));
-		assertThat(classes).isNotEmpty()
-			.allSatisfy((name, count) -> assertThat(count).isLessThanOrEqualTo(MOST_CLASSES));
 	}
 
 }

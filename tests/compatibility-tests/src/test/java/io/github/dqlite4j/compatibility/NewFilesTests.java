@@ -29,7 +29,7 @@ class NewFilesTests {
 	/**
 	 * The length of the list. It only goes down.
 	 */
-	private static final int MOST_OLD_FILES = 1277;
+	private static final int MOST_OLD_FILES = 1276;
 
 	private static final Pattern PUBLIC_TYPE = Pattern.compile("(?m)^public ");
 
