@@ -36,10 +36,11 @@ class FailoverTests {
 
 	/**
 	 * The limit for the median time in milliseconds until all clients can write again
-	 * after an election. It is not checked by default, because a single time on a busy
-	 * machine is not reliable.
+	 * after an election. A client that misses the election waits for its read timeout of
+	 * 30 seconds, and one on a busy machine needs a fraction of a second. The profile
+	 * {@code soak}, for a machine that is not busy, allows less.
 	 */
-	private static final long LONGEST_MEDIAN = Long.getLong("dqlite.test.longest-failover-millis", Long.MAX_VALUE);
+	private static final long LONGEST_MEDIAN = Long.getLong("dqlite.test.longest-failover-millis", 10_000);
 
 	private static final Map<String, List<Long>> times = new TreeMap<>();
 

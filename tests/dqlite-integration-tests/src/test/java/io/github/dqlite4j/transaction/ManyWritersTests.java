@@ -8,6 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
+import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.JavaProcess;
 import io.github.dqlite4j.testing.Nodes;
 import org.junit.jupiter.api.AfterEach;
@@ -35,10 +38,10 @@ class ManyWritersTests {
 	private static final int ROWS = Integer.getInteger("dqlite.test.rows-per-writer", 20);
 
 	/**
-	 * The minimum throughput of all writers relative to a single one. It is not checked
-	 * by default, because a short run on a busy machine is not reliable.
+	 * The minimum throughput of all writers relative to a single one. Only the profile
+	 * {@code soak} compares them, because on a busy machine that measures the machine.
 	 */
-	private static final double LEAST_RATIO = Double.parseDouble(System.getProperty("dqlite.test.least-ratio", "0"));
+	private static final String LEAST_RATIO = System.getProperty("dqlite.test.least-ratio");
 
 	/**
 	 * How many times as many rows the single writer writes.
@@ -62,8 +65,9 @@ class ManyWritersTests {
 
 	@Test
 	void writersOfThreeProcessesWaitInTurn() throws Exception {
+		String address = this.nodes.single().address();
 		// long enough for a busy machine
-		String url = "jdbc:dqlite://" + this.nodes.single().address() + "/db?busyTimeout=2m";
+		String url = "jdbc:dqlite://" + address + "/db?busyTimeout=2m";
 		try (Connection connection = DriverManager.getConnection(url);
 				Statement statement = connection.createStatement()) {
 			statement.executeUpdate(Writers.TABLE);
@@ -86,7 +90,25 @@ class ManyWritersTests {
 		logger.info("Median and maximum duration of a write in microseconds, start and end, by process: {}", durations);
 		assertThat(durations)
 			.allSatisfy((each) -> assertThat(each.longest()).as("%s", each).isLessThan(PATIENCE * each.median()));
-		assertNotSlowerThanOne(url, rowsPerSecond(rows, durations));
+		if (!"development".equals(System.getProperty("dqlite.test.node"))) {
+			assertCommitsAreShared(NodeAddress.parse(address), rows);
+		}
+		logger.info("{} rows/s", Math.round(rowsPerSecond(rows, durations)));
+		if (LEAST_RATIO != null) {
+			assertNotSlowerThanOne(url, rowsPerSecond(rows, durations));
+		}
+	}
+
+	/**
+	 * Many writers are faster than one because their commits share entries of the log.
+	 * Without that, there are at least two entries for every three rows.
+	 */
+	private static void assertCommitsAreShared(NodeAddress node, int rows) throws Exception {
+		long entries = new ClusterAdministration(List.of(node), Awaiting.DEADLINE).status(node)
+			.orElseThrow()
+			.committed();
+		logger.info("{} entries of the log for {} rows", entries, rows);
+		assertThat(entries).as("entries of the log for %d rows", rows).isPositive().isLessThan(2 * rows / 3);
 	}
 
 	/**
@@ -99,7 +121,8 @@ class ManyWritersTests {
 		double ratio = together / alone;
 		logger.info("{} rows/s by {} writers, {} rows/s by one: {} times as many", Math.round(together),
 				THREADS + 2 * OTHER_THREADS, Math.round(alone), String.format(Locale.ROOT, "%.2f", ratio));
-		assertThat(ratio).as("throughput of many writers / of one").isGreaterThanOrEqualTo(LEAST_RATIO);
+		assertThat(ratio).as("throughput of many writers / of one")
+			.isGreaterThanOrEqualTo(Double.parseDouble(LEAST_RATIO));
 	}
 
 	private static double rowsPerSecond(int rows, List<Writers.Durations> durations) {
