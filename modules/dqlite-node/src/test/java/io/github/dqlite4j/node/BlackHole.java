@@ -23,6 +23,8 @@ final class BlackHole implements AutoCloseable {
 
 	private static final int CONNECT_MILLIS = 200;
 
+	private static final int LOCAL_ADDRESS = 1;
+
 	private static final int REMOTE_ADDRESS = 2;
 
 	private static final int STATE = 3;
@@ -43,9 +45,9 @@ final class BlackHole implements AutoCloseable {
 
 	BlackHole(TcpAddress endpoint) throws IOException {
 		this.endpoint = endpoint;
-		this.hexPort = String.format(Locale.ROOT, ":%04X", endpoint.port());
+		this.hexPort = hex(endpoint.port());
 		open();
-		while (sockets(ESTABLISHED).count() > this.queued.size() - 1) {
+		while (hasOtherClient()) {
 			// another process has connected and would wait for a response
 			close();
 			open();
@@ -69,21 +71,35 @@ final class BlackHole implements AutoCloseable {
 	}
 
 	/**
-	 * Return the sockets of this machine that are connected to the address or connecting.
+	 * Return whether an engine has got into the queue before it was full.
 	 */
-	private Stream<String> sockets(String state) throws IOException {
+	private boolean hasOtherClient() throws IOException {
+		List<String> own = this.queued.stream().map((socket) -> hex(socket.getLocalPort())).toList();
+		return sockets(ESTABLISHED).anyMatch((columns) -> own.stream().noneMatch(columns[LOCAL_ADDRESS]::endsWith));
+	}
+
+	/**
+	 * Return the IPv4 sockets of this machine that are connected to the address or
+	 * connecting. The engine has such sockets. Those of Java are only among them on a
+	 * machine without IPv6.
+	 */
+	private Stream<String[]> sockets(String state) throws IOException {
 		return Files.readAllLines(Path.of("/proc/self/net/tcp"))
 			.stream()
 			.map((line) -> line.strip().split("\\s+"))
-			.filter((columns) -> columns[REMOTE_ADDRESS].endsWith(this.hexPort) && columns[STATE].equals(state))
-			.map((columns) -> "socket:[" + columns[INODE] + "]");
+			.filter((columns) -> columns[REMOTE_ADDRESS].endsWith(this.hexPort) && columns[STATE].equals(state));
+	}
+
+	private static String hex(int port) {
+		return String.format(Locale.ROOT, ":%04X", port);
 	}
 
 	/**
 	 * Return whether a process is connecting.
 	 */
 	boolean isContactedBy(long pid) throws IOException {
-		Set<String> attempts = sockets(SYN_SENT).collect(Collectors.toSet());
+		Set<String> attempts = sockets(SYN_SENT).map((columns) -> "socket:[" + columns[INODE] + "]")
+			.collect(Collectors.toSet());
 		try (Stream<Path> descriptors = Files.list(Path.of("/proc/" + pid + "/fd"))) {
 			return descriptors.anyMatch((file) -> {
 				try {

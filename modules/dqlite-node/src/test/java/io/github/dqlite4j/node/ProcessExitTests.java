@@ -14,7 +14,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.transport.TcpAddress;
+import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.JavaProcess;
 import org.junit.jupiter.api.AfterEach;
@@ -27,7 +30,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * A process can exit without stopping its node. Threads of the engine that call Java must
@@ -39,7 +41,7 @@ class ProcessExitTests {
 
 	private static final int MEMBERS = 3;
 
-	private static final Duration CONNECT_DEADLINE = Duration.ofSeconds(20);
+	private static final Duration CONNECT_DEADLINE = Duration.ofSeconds(60);
 
 	@TempDir
 	private Path directory;
@@ -96,19 +98,32 @@ class ProcessExitTests {
 	 * The thread that connects to the lost node runs Java code for seconds.
 	 */
 	private void endWhileConnectingToALostNode(String how) throws Exception {
+		awaitVoters();
 		JavaProcess lost = this.processes.get(2);
 		lost.kill();
 		lost.awaitEnd();
 		try (BlackHole hole = new BlackHole(TcpAddress.resolve(this.addresses.get(2)))) {
-			// sometimes no node tries to connect within a minute, for an unknown reason
 			AtomicReference<JavaProcess> connecting = new AtomicReference<>();
 			boolean connected = Awaiting.holdsWithin(CONNECT_DEADLINE, () -> {
 				connecting.set(connecting(hole));
 				return connecting.get() != null;
 			});
-			assumeThat(connected).as("the leader connects to the lost node").isTrue();
+			assertThat(connected).as("the leader connects to the lost node").isTrue();
 			end(connecting.get(), how);
 		}
+	}
+
+	/**
+	 * The engine does not connect to a spare.
+	 */
+	private void awaitVoters() {
+		ClusterAdministration cluster = new ClusterAdministration(
+				this.addresses.stream().map(NodeAddress::parse).toList(), CONNECT_DEADLINE);
+		Awaiting.until("all nodes vote",
+				() -> cluster.members()
+					.stream()
+					.filter((member) -> member.role() == NodeRole.VOTER)
+					.count() == MEMBERS);
 	}
 
 	private JavaProcess connecting(BlackHole hole) throws IOException {
