@@ -1,6 +1,8 @@
 package io.github.dqlite4j.upgrade;
 
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import com.sun.jna.Platform;
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
@@ -83,6 +86,29 @@ class UpgradeCheck {
 		awaitProgress(20);
 		endWriters();
 		compareWithRecords(rows(instance.address()));
+	}
+
+	@Test
+	void startsWithTheEngineOfThePreviousVersion() throws Exception {
+		Path library = this.directory.resolve("libdqlite.so.0");
+		try (Stream<Path> files = Files.list(Path.of(System.getProperty("dqlite.test.previous")));
+				FileSystem jar = FileSystems
+					.newFileSystem(files.filter((file) -> file.getFileName().toString().startsWith("dqlite-native-"))
+						.findFirst()
+						.orElseThrow())) {
+			Files.copy(jar.getPath("io/github/dqlite4j/native", Platform.RESOURCE_PREFIX, "libdqlite.so.0"), library);
+		}
+		NodeProcess node = NodeProcess.launch(this.directory.resolve("node"), "--address", FreePort.address(),
+				"--library", library.toString());
+		this.instances.add(node);
+		String url = "jdbc:dqlite://" + node.awaitReady().address() + "/shop";
+		try (Connection connection = DriverManager.getConnection(url)) {
+			Sql.execute(connection, "CREATE TABLE item (price NUMERIC(10,2))", "INSERT INTO item VALUES (0.1), (0.2)");
+		}
+		node.kill();
+		node.restart();
+		assertThat(Sql.rows(url, "SELECT sum(price) FROM item")).containsExactly("0.30");
+		assertThat(node.log()).contains(library.toString());
 	}
 
 	@ParameterizedTest
