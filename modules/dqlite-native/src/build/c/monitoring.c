@@ -151,6 +151,7 @@ int handle_status(struct gateway *g, struct handle *req)
 	add_value(&table, "lock_timeouts", 0, locks->timeouts);
 	add_value(&table, "lock_holds", 0, locks->holds);
 	add_value(&table, "lock_hold_us", 0, locks->hold_ns / 1000);
+	add_value(&table, "abandonments", 0, locks->abandonments);
 	if (raft_state(raft) == RAFT_LEADER) {
 		add_lags(&table, raft);
 	}

@@ -66,6 +66,7 @@ static void fail_all(struct shared_commit *commit, int status_of_entry)
 	}
 	move_all(&commit->gathered, &commit->sent);
 	commit->seen = NULL;
+	CONTAINER_OF(commit, struct db, commit)->config->lock_meters.abandonments++;
 	pending_abandon(file_of_first(&commit->sent));
 }
 

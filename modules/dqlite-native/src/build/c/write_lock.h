@@ -22,6 +22,7 @@ struct lock_meters {
 	uint64_t timeouts;
 	uint64_t holds;
 	uint64_t hold_ns;
+	uint64_t abandonments; /* of pending commits, which holders of the lock may have seen */
 };
 
 /* Sets the active leader of a database, which may be NULL. */

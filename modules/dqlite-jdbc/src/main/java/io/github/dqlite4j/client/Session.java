@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import io.github.dqlite4j.client.internal.Tenure;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
@@ -87,10 +88,10 @@ public final class Session implements Closeable {
 	}
 
 	/**
-	 * Return whether a writer can see commits that are not durable yet.
+	 * Return the tenure of a node whose writers see pending commits, or {@code null}.
 	 */
-	public boolean sharesCommits() {
-		return this.offered.sharesCommits();
+	public @Nullable Tenure tenure() {
+		return this.offered.tenure();
 	}
 
 	/**

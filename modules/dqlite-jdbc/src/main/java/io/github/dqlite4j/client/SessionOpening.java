@@ -3,6 +3,7 @@ package io.github.dqlite4j.client;
 import java.io.IOException;
 import java.util.List;
 
+import io.github.dqlite4j.client.internal.Tenure;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeConnection;
@@ -12,13 +13,15 @@ import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.protocol.RowBatch;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The first exchange of a session. It introduces the client, opens the database, warms up
  * the connection, prepares the {@link SchemaCheck} and rejects engines that are too old,
- * all in one round trip.
+ * all in one round trip. A leader that shares commits is then asked for its
+ * {@link Tenure}.
  */
 final class SessionOpening {
 
@@ -75,7 +78,7 @@ final class SessionOpening {
 		connection.interruptible(false);
 		logger.debug("Opened the database {} at {}", cluster.options().database(), connection.address());
 		cluster.writeQueue().allowOvertaking(connection.isBundledEngine());
-		cluster.writeQueue().waitAtNode(opened.sharesCommits());
+		cluster.writeQueue().waitAtNode(opened.tenure() != null);
 		connection.observeBy(cluster.leaderWatch());
 		return new Session(cluster, connection, introduction, opened);
 	}
@@ -119,8 +122,10 @@ final class SessionOpening {
 					"it runs a version of dqlite before 1.18.3, which can lose data or stop after a change of leader."
 							+ " Upgrade the nodes"));
 		}
-		return new Outcome((listed instanceof Response.Members members) ? members.nodes() : List.of(),
-				(offered & SHARED_COMMIT) != 0, (offered & FUNCTIONS) != 0, (offered & RESERVATIONS) != 0);
+		Tenure tenure = ((offered & SHARED_COMMIT) != 0)
+				? Tenure.read(connection.identity().id(), connection.exchange(Request.status(), deadline)) : null;
+		return new Outcome((listed instanceof Response.Members members) ? members.nodes() : List.of(), tenure,
+				(offered & FUNCTIONS) != 0, (offered & RESERVATIONS) != 0);
 	}
 
 	/**
@@ -138,12 +143,13 @@ final class SessionOpening {
 	 * What a node has told a new session.
 	 *
 	 * @param members the members of the cluster
-	 * @param sharesCommits whether it commits the transactions of its clients together
+	 * @param tenure its time as the leader, if it commits the transactions of its clients
+	 * together
 	 * @param hasFunctions whether it has the functions of translated statements, and
 	 * checks the version of their schema
 	 * @param reservesLock whether it can reserve the write lock for inner transactions
 	 */
-	record Outcome(List<NodeInfo> members, boolean sharesCommits, boolean hasFunctions, boolean reservesLock) {
+	record Outcome(List<NodeInfo> members, @Nullable Tenure tenure, boolean hasFunctions, boolean reservesLock) {
 	}
 
 }

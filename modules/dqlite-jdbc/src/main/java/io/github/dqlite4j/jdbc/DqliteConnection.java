@@ -638,27 +638,39 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	/**
 	 * Close the connection. A statement of another thread has a short time to finish, and
 	 * is then aborted as by {@link #abort}.
+	 * @throws SQLException where {@link #rollback()} would; it is closed then too
 	 */
 	@Override
-	public void close() {
+	public void close() throws SQLException {
 		if (!lockedInTime()) {
 			this.sessions.close();
 			this.lock.lock();
 		}
 		try {
 			if (!this.closed.get()) {
-				this.closed.set(true);
-				this.sessions.end();
-				this.executor.transaction().ended();
-				this.loan.over();
-				this.sequences.close();
-				for (DqliteStatement statement : this.statements) {
-					statement.abandon();
-				}
+				end();
 			}
 		}
 		finally {
 			this.lock.unlock();
+		}
+	}
+
+	private void end() throws SQLException {
+		Transaction transaction = this.executor.transaction();
+		try {
+			if (transaction.isUnconfirmed()) {
+				this.statements.forEach(DqliteStatement::interrupt);
+				transaction.rollBackToClose();
+			}
+		}
+		finally {
+			this.closed.set(true);
+			this.sessions.end();
+			transaction.ended();
+			this.loan.over();
+			this.sequences.close();
+			this.statements.forEach(DqliteStatement::abandon);
 		}
 	}
 

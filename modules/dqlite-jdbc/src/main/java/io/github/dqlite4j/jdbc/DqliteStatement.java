@@ -262,6 +262,10 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	@Override
 	public void cancel() throws SQLException {
 		requireOpen();
+		interrupt();
+	}
+
+	void interrupt() {
 		this.ending.lock();
 		try {
 			RowStream rows = this.streamed;

@@ -11,6 +11,7 @@ import io.github.dqlite4j.client.internal.WritingLoan;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.execution.Transaction;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -123,6 +124,8 @@ final class PoolLoan {
 	 * The statements stay open, because a pool may keep them.
 	 */
 	private void closeResults() {
+		Transaction transaction = this.executor.transaction();
+		boolean unconfirmed = transaction.isUnconfirmed();
 		try {
 			for (DqliteStatement statement : this.statements) {
 				statement.getMoreResults(Statement.CLOSE_ALL_RESULTS);
@@ -130,6 +133,9 @@ final class PoolLoan {
 		}
 		catch (SQLException ex) {
 			logger.debug("Could not close a result that a borrower has left open: {}", ex.getMessage());
+			if (!transaction.isUnconfirmed()) {
+				transaction.failedInSilence(unconfirmed);
+			}
 		}
 	}
 

@@ -100,6 +100,9 @@ final class SequenceCounters {
 				this.connection.close();
 			}
 		}
+		catch (SQLException ex) {
+			logger.debug("The counters were closed in a transaction, which nobody relies on", ex);
+		}
 		finally {
 			this.lock.unlock();
 		}

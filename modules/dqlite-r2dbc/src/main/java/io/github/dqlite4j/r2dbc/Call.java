@@ -65,6 +65,12 @@ final class Call<T> extends Mono<T> {
 		default void discard(T value) {
 		}
 
+		/**
+		 * Note a failure that nobody gets. Called by the thread that has run the task.
+		 */
+		default void failedInSilence(Throwable failure) {
+		}
+
 	}
 
 	private final class Delivery implements Subscription, Runnable {
@@ -104,6 +110,7 @@ final class Call<T> extends Mono<T> {
 				Call.this.worker.signal(() -> this.subscriber.onError(failure));
 			}
 			else {
+				Call.this.task.failedInSilence(failure);
 				logger.debug("A cancelled call has ended with an error: {}", failure.getMessage());
 			}
 		}

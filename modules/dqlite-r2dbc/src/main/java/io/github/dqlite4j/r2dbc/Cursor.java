@@ -140,9 +140,16 @@ final class Cursor {
 			close();
 		}
 		catch (SQLException ex) {
-			// if this has ended a transaction, its next statement says so
-			logger.debug("The rest of a result was not received: {}", ex.getMessage());
+			failedInSilence(ex);
 		}
+	}
+
+	/**
+	 * Note a failure that the subscriber does not get, because it has cancelled.
+	 */
+	void failedInSilence(Throwable failure) {
+		this.link.transactions().failedInSilence(failure);
+		logger.debug("The rest of a result was not received: {}", failure.getMessage());
 	}
 
 	void close() throws SQLException {

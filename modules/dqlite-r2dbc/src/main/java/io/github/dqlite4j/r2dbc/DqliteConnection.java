@@ -218,8 +218,7 @@ final class DqliteConnection implements Connection, Lifecycle {
 				aborts.dispose();
 				this.link.worker().stop();
 				this.link.discardResults();
-				this.transactions.forget();
-				this.link.jdbc().close();
+				this.transactions.close();
 			});
 		});
 	}

@@ -99,6 +99,11 @@ final class Execution implements Call.Task<List<DqliteResult>> {
 		unwanted.forEach(DqliteResult::discard);
 	}
 
+	@Override
+	public void failedInSilence(Throwable failure) {
+		this.link.transactions().failedInSilence(failure);
+	}
+
 	private void runStatement(SqlText text, List<List<Argument>> sets) throws SQLException {
 		if (sets.size() == 1) {
 			runOnce(text, sets.get(0));

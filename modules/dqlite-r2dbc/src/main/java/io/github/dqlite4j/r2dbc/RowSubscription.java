@@ -192,6 +192,9 @@ final class RowSubscription<T> implements Subscription, Runnable {
 			// the subscriber first: its rollback spares receiving the rest
 			this.worker.signal(() -> this.subscriber.onError(failure));
 		}
+		else {
+			this.cursor.failedInSilence(failure);
+		}
 		this.worker.execute(this.cursor::discard);
 	}
 

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.r2dbc.spi.IsolationLevel;
+import io.r2dbc.spi.R2dbcException;
 import io.r2dbc.spi.TransactionDefinition;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +46,7 @@ final class Transactions {
 	private @Nullable Object scope;
 
 	/**
-	 * Why the transaction could not begin. Its statements report that.
+	 * Why the transaction could not begin or go on. Its statements report that.
 	 */
 	private @Nullable SQLException failure;
 
@@ -145,6 +146,18 @@ final class Transactions {
 	}
 
 	/**
+	 * Note a failure that no subscriber gets. If it is the loss of the transaction, the
+	 * next call reports it.
+	 */
+	void failedInSilence(Throwable ex) {
+		Throwable cause = (ex instanceof R2dbcException) ? ex.getCause() : ex;
+		if (!commitsEachStatement() && cause instanceof SQLException lost && "40001".equals(lost.getSQLState())) {
+			this.failure = lost;
+			this.untold = true;
+		}
+	}
+
+	/**
 	 * Return whether a statement that runs now commits by itself.
 	 */
 	boolean commitsEachStatement() {
@@ -203,6 +216,18 @@ final class Transactions {
 		}
 	}
 
+	/**
+	 * Close the JDBC connection, which rolls back.
+	 */
+	void close() throws SQLException {
+		SQLException lost = this.untold ? this.failure : null;
+		forget();
+		this.jdbc.close();
+		if (lost != null) {
+			throw lost;
+		}
+	}
+
 	private void ended() throws SQLException {
 		Attributes attributes = this.open;
 		forget();
@@ -223,7 +248,7 @@ final class Transactions {
 	/**
 	 * Forget the open transaction, which the JDBC connection has ended or is about to.
 	 */
-	void forget() {
+	private void forget() {
 		if (this.scope != null) {
 			this.outer.ended(this.scope, this.worker);
 		}

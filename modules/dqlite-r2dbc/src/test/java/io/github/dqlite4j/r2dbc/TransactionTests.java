@@ -26,6 +26,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -165,6 +166,41 @@ class TransactionTests {
 			finally {
 				pool.dispose();
 			}
+		}
+	}
+
+	@Test
+	void closeReportsALoss() throws Exception {
+		String node = DqliteUrl.parse(this.database.jdbcUrl()).nodes().get(0).toString();
+		try (CuttingProxy proxy = new CuttingProxy(node)) {
+			Connection behind = this.database
+				.connect(this.database.url().replace(node, proxy.address()) + "&allowedNodes=");
+			await(Flux.concat(behind.beginTransaction(), update(behind, INSERT)));
+			proxy.loseResponses();
+			CompletableFuture<Void> closed = Mono.from(behind.close()).toFuture();
+			proxy.awaitLoss();
+			proxy.heal();
+			assertFails(Mono.fromFuture(closed), R2dbcRollbackException.class, "40001");
+		}
+	}
+
+	/**
+	 * The node stays unreachable, so nothing can confirm what the transaction has read,
+	 * whether the cancellation or the loss ends its statement.
+	 */
+	@Test
+	void rollbackReportsALossThatACancelledStatementHasMet() throws Exception {
+		String node = DqliteUrl.parse(this.database.jdbcUrl()).nodes().get(0).toString();
+		try (CuttingProxy proxy = new CuttingProxy(node)) {
+			Connection behind = this.database
+				.connect(this.database.url().replace(node, proxy.address()) + "&allowedNodes=");
+			await(Flux.concat(behind.beginTransaction(), update(behind, INSERT)));
+			proxy.loseResponses();
+			Disposable cancelled = update(behind, INSERT).subscribe();
+			proxy.awaitLoss();
+			cancelled.dispose();
+			proxy.close();
+			assertFails(behind.rollbackTransaction(), R2dbcRollbackException.class, "40001");
 		}
 	}
 

@@ -2,8 +2,11 @@ package io.github.dqlite4j.failover;
 
 import java.io.IOException;
 import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
+import java.sql.Statement;
 import java.util.concurrent.CompletableFuture;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -57,6 +60,28 @@ class FailedRollbackTests {
 			}
 			assertThat(Sql.rows(this.direct, "SELECT a FROM t")).containsExactly("next");
 		}
+	}
+
+	@Test
+	void closeReportsItAndFreesTheLock() throws SQLException {
+		Connection connection = DriverManager.getConnection(this.url);
+		Sql.execute(connection, "BEGIN", "SELECT a FROM t FOR UPDATE");
+		assertReportsTheLoss(connection::close);
+		assertThat(connection.isClosed()).isTrue();
+		connection.close();
+		Sql.execute(this.url, "INSERT INTO t VALUES ('next')");
+	}
+
+	@Test
+	void closeReportsNothingIfTheLeaderIsFineAndRowsAreArriving() throws SQLException {
+		try (Connection connection = DriverManager.getConnection(this.url)) {
+			Sql.execute(connection, "BEGIN", "INSERT INTO t VALUES ('left')");
+			Statement statement = connection.createStatement();
+			ResultSet endless = statement
+				.executeQuery("WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT i FROM n");
+			assertThat(endless.next()).isTrue();
+		}
+		assertThat(Sql.rows(this.direct, "DELETE FROM t RETURNING a")).isEmpty();
 	}
 
 	private void assertReportsTheLoss(ThrowingCallable ending) {

@@ -54,8 +54,6 @@ public final class SessionHolder {
 
 	private boolean functions;
 
-	private boolean sharesCommits;
-
 	private long token;
 
 	private volatile boolean closed;
@@ -208,7 +206,6 @@ public final class SessionHolder {
 			this.closedByCancel = false;
 			this.session = opened;
 			this.functions = opened.hasFunctions();
-			this.sharesCommits = opened.sharesCommits();
 			this.state.sessionOpened();
 			if (this.closed) {
 				opened.close();
@@ -329,14 +326,6 @@ public final class SessionHolder {
 	 */
 	public boolean hasFunctions() {
 		return this.functions;
-	}
-
-	/**
-	 * Return whether the node of the last session shows a writer commits that are not
-	 * durable yet.
-	 */
-	boolean sharesCommits() {
-		return this.sharesCommits;
 	}
 
 	/**

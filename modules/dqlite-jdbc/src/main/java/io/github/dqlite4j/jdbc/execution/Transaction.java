@@ -98,6 +98,12 @@ public final class Transaction {
 	private Runnable beforeWriting = () -> {
 	};
 
+	/**
+	 * The session on which it may have seen {@link PendingCommits}, until they are
+	 * confirmed or the application knows that they may be lost.
+	 */
+	private @Nullable Session unconfirmed;
+
 	Transaction(SessionHolder sessions, RowCounters counters, Lock connectionLock) {
 		this.sessions = sessions;
 		this.nesting = new Nesting(sessions, this, counters, connectionLock);
@@ -132,6 +138,7 @@ public final class Transaction {
 	 */
 	void steppedAside() {
 		this.state = State.ASIDE;
+		this.unconfirmed = null;
 		release();
 	}
 
@@ -195,7 +202,7 @@ public final class Transaction {
 	 * of the write lock sees them, and only its own end confirms them.
 	 */
 	public boolean isUnconfirmed() {
-		return this.untold || this.state == State.WRITING && this.sessions.sharesCommits();
+		return this.untold || this.unconfirmed != null;
 	}
 
 	/**
@@ -253,6 +260,9 @@ public final class Transaction {
 	void updateFrom(Session session) {
 		if (session.isInTransaction() && !isBegun()) {
 			this.state = (this.permit != null) ? State.WRITING : State.READING;
+		}
+		if (this.state == State.WRITING && session.tenure() != null) {
+			this.unconfirmed = session;
 		}
 	}
 
@@ -406,6 +416,11 @@ public final class Transaction {
 	public SQLException broken(SQLException cause) {
 		this.state = State.BROKEN;
 		this.failure = cause;
+		if (cause instanceof SQLTransactionRollbackException || cause instanceof SQLRecoverableException
+				|| SqlExceptions.ENDS_NODES.equals(cause.getSQLState()) && this.sessions.current() == null) {
+			// these say that it must be repeated, or that its node is lost
+			this.unconfirmed = null;
+		}
 		if (this.sessions.current() == null) {
 			release();
 		}
@@ -436,26 +451,39 @@ public final class Transaction {
 
 	/**
 	 * Roll back because the application asks for it. It may act on what it has read, so
-	 * it must learn if that could be lost. A cancellation counts as a failure that it
-	 * knows of.
+	 * it must learn if that could be lost.
 	 * @param deadline when to give up
 	 * @throws SQLException if the transaction is {@link #isUnconfirmed() unconfirmed} and
-	 * has lost its session; it has ended then too
+	 * stays so; it has ended then too
 	 */
 	public void rollBackAsAsked(Deadline deadline) throws SQLException {
-		Exception lost = null;
+		Session seenOn = this.unconfirmed;
+		boolean knowsOfEnd = !this.untold && (!isUsable() || this.sessions.wasClosedByCancel());
+		Exception lost = this.untold ? this.failure : null;
 		try {
-			if (isUnconfirmed() && !this.sessions.wasClosedByCancel()) {
-				lost = this.untold ? this.failure : undo(deadline);
+			if (lost == null && seenOn != null) {
+				lost = seenOn.isClosed() ? endOfSession() : undo(deadline);
 			}
 		}
 		finally {
 			rollback(deadline);
 		}
-		if (lost != null) {
+		if (lost != null && !(knowsOfEnd && seenOn != null
+				&& PendingCommits.areDurable(seenOn, this.sessions.cluster(), deadline))) {
 			throw SqlExceptions.restart("it lost the leader while it had the write lock, so what it has read may "
 					+ "include commits that are lost. Do not act on it", lost);
 		}
+	}
+
+	private Exception endOfSession() {
+		return (this.failure != null) ? this.failure : new IOException("its connection is closed");
+	}
+
+	/**
+	 * Like {@link #rollBackAsAsked}, for a connection that is being closed.
+	 */
+	public void rollBackToClose() throws SQLException {
+		rollBackAsAsked(Deadline.within(PendingCommits.PATIENCE));
 	}
 
 	/**
@@ -520,6 +548,7 @@ public final class Transaction {
 		this.state = State.NONE;
 		this.failure = null;
 		this.untold = false;
+		this.unconfirmed = null;
 		this.savepoints.clear();
 		this.recording.end();
 		this.sessions.state().transactionEnded();
