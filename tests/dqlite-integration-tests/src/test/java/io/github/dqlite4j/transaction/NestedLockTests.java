@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
+import java.sql.SQLTransactionRollbackException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -23,6 +24,7 @@ import static io.github.dqlite4j.testing.Sql.execute;
 import static io.github.dqlite4j.testing.Sql.number;
 import static io.github.dqlite4j.testing.Sql.rows;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * The locks of a transaction hold while it is aside, or it fails.
@@ -120,6 +122,31 @@ class NestedLockTests extends NestedConnections {
 			assertRestart(() -> execute(cluster.url("db"), "INSERT INTO t (a) VALUES ('unprotected')"));
 			assertRestart(first::commit);
 			assertThat(rows(first, "SELECT * FROM t")).containsExactly("2|inner");
+		}
+	}
+
+	/**
+	 * Stepping aside has confirmed what it has read, so nothing speaks against acting on
+	 * it.
+	 */
+	@Test
+	@Tag("slow")
+	void outerThatIsAsideDuringATransferRollsBackButDoesNotCommit() throws Exception {
+		ClusterProcesses cluster = nodes.cluster();
+		try (Connection first = DriverManager.getConnection(cluster.url("db"));
+				Connection second = DriverManager.getConnection(cluster.url("other"))) {
+			execute(first, "CREATE TABLE t (a)", "BEGIN", "SELECT a FROM t FOR UPDATE");
+			execute(cluster.url("db"), "INSERT INTO t VALUES ('inner')");
+			execute(second, "CREATE TABLE t (a)", "BEGIN", "SELECT a FROM t FOR UPDATE");
+			execute(cluster.url("other"), "INSERT INTO t VALUES ('inner')");
+			NodeProcess leader = cluster.leader();
+			cluster.transferLeadershipTo(cluster.others(leader).get(0));
+			cluster.awaitOtherLeader(leader);
+			first.rollback();
+			assertThat(rows(first, "SELECT a FROM t")).containsExactly("inner");
+			assertThatExceptionOfType(SQLTransactionRollbackException.class).isThrownBy(second::commit)
+				.withMessageContaining("can be repeated")
+				.withMessageContaining("because the leader has changed meanwhile");
 		}
 	}
 

@@ -433,8 +433,11 @@ final class Nesting {
 	}
 
 	private static SQLException restart(Exception cause) {
+		String why = (cause instanceof EngineException ex && ex.kind().isLossOfLeader())
+				? ", because the leader has changed meanwhile, which has ended its lock. The node said" : "";
 		return SqlExceptions.restart(
-				"it has stepped aside for another transaction of its thread (REQUIRES_NEW), and can't go on", cause);
+				"it has stepped aside for another transaction of its thread (REQUIRES_NEW), and can't go on" + why,
+				cause);
 	}
 
 	private record Writer(Cluster cluster, Thread thread) {
