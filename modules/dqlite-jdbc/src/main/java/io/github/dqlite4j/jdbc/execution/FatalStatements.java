@@ -76,6 +76,12 @@ final class FatalStatements {
 
 	private @Nullable RowStream arriving;
 
+	/**
+	 * The session that was open when the next statement was found to be no suspect. That
+	 * can change while another one is opened.
+	 */
+	private @Nullable Session clearedOn;
+
 	FatalStatements(SessionHolder sessions) {
 		this.sessions = sessions;
 	}
@@ -92,8 +98,10 @@ final class FatalStatements {
 	 */
 	@Nullable SQLException refusal(@Nullable String sql, Parameters parameters) {
 		if (sql == null || !isSuspect(sql, parameters)) {
+			this.clearedOn = this.sessions.current();
 			return null;
 		}
+		this.clearedOn = null;
 		for (String key : nextLoss(sql, parameters).keySet()) {
 			Instant until = suspects.refusedUntil(key);
 			if (until != null) {
@@ -104,12 +112,13 @@ final class FatalStatements {
 	}
 
 	/**
-	 * Note that an exchange begins. Before a suspect, the node must show that it lives.
+	 * Note that an exchange begins, after its {@link #refusal}. Before a suspect, the
+	 * node must show that it lives.
 	 * @param sql its statement, or {@code null} if it only begins or ends a transaction
 	 */
 	void sending(@Nullable String sql, Parameters parameters, Session session, Deadline deadline)
 			throws UnsentException, EngineException {
-		if (sql != null && isSuspect(sql, parameters)) {
+		if (sql != null && session != this.clearedOn && isSuspect(sql, parameters)) {
 			beginTrial(nextLoss(sql, parameters), session, deadline);
 		}
 		this.sql = sql;
