@@ -23,10 +23,10 @@ import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Nodes;
 import io.github.dqlite4j.testing.Relay;
+import io.github.dqlite4j.testing.SimultaneousWrites;
 import io.github.dqlite4j.testing.Sql;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -54,8 +54,7 @@ class FatalStatementTests {
 
 	private String url;
 
-	@BeforeEach
-	void startCluster() throws Exception {
+	private void startCluster(String... settings) throws Exception {
 		List<NodeProcess> members = new ArrayList<>();
 		for (int i = 0; i < 3; i++) {
 			int index = i;
@@ -64,6 +63,7 @@ class FatalStatementTests {
 					() -> Relay.socketAddress(listen), () -> new Trap(members, index));
 			this.relays.add(relay);
 			List<String> arguments = new ArrayList<>(List.of("--address", relay.address(), "--bind", listen));
+			arguments.addAll(List.of(settings));
 			if (i > 0) {
 				arguments.addAll(List.of("--join", this.relays.get(0).address()));
 			}
@@ -82,6 +82,7 @@ class FatalStatementTests {
 
 	@Test
 	void queryFailsAfterTheSecondNodeAndEndsNoRestartedOne() throws Exception {
+		startCluster();
 		SQLException failure = failureOf(() -> Sql.rows(this.url, "SELECT 'secret' AS fatal, 4711"));
 		assertThat(failure.getSQLState()).isEqualTo("58000");
 		assertThat(failure.getMessage()).contains("probably ended 2 nodes").endsWith(": SELECT ? AS fatal, ?");
@@ -96,6 +97,7 @@ class FatalStatementTests {
 
 	@Test
 	void writeThatTheApplicationRepeatsIsInDoubtTwiceAndThenRefused() throws Exception {
+		startCluster();
 		ThrowingCallable write = () -> Sql.execute(this.url, "INSERT INTO t VALUES ('fatal')");
 		assertThat(failureOf(write).getSQLState()).isEqualTo("08007");
 		SQLException second = failureOf(write);
@@ -106,8 +108,33 @@ class FatalStatementTests {
 		assertThat(this.ended).hasSize(2);
 	}
 
+	/**
+	 * Where the node does not share commits, the driver sends waiting writes as a group.
+	 */
+	@Test
+	void nodeThatIsLostDuringAGroupCountsForItsWrites() throws Exception {
+		startCluster("--shared-commit", "false");
+		List<String> writes = List.of("UPDATE t SET a = 'changed'", "INSERT INTO t VALUES ('fatal')");
+		try (Connection blocker = DriverManager.getConnection(this.url);
+				Connection first = DriverManager.getConnection(this.url);
+				Connection second = DriverManager.getConnection(this.url)) {
+			List<Long> states = SimultaneousWrites.run(blocker, "DELETE FROM t WHERE a = 'none'",
+					List.of(first, second), (connection, number) -> Long
+						.parseLong(failureOf(() -> Sql.execute(connection, writes.get(number))).getSQLState()));
+			assertThat(states).containsExactly(8007L, 8007L);
+		}
+		assertThat(this.ended).hasSize(1);
+		ThrowingCallable fatal = () -> Sql.execute(this.url, writes.get(1));
+		assertThat(failureOf(fatal).getMessage()).contains("probably ended 2 nodes");
+		restartTwoEndedNodes();
+		assertThat(failureOf(fatal).getSQLState()).isEqualTo("58000");
+		Sql.execute(this.url, writes.get(0));
+		assertThat(this.ended).hasSize(2);
+	}
+
 	@Test
 	void valueThatEndsNodesInTransactionsDoesNotStopOtherValues() throws Exception {
+		startCluster();
 		assertThat(failureOf(() -> change("fatal")).getSQLState()).isEqualTo("40001");
 		change("sound");
 		assertThat(failureOf(() -> change("fatal")).getSQLState()).isEqualTo("58000");
@@ -121,6 +148,7 @@ class FatalStatementTests {
 
 	@Test
 	void askingForTheColumnsOfOneQueryDoesNotStopThoseOfOthers() throws Exception {
+		startCluster();
 		this.fatalWords = List.of("dqlite_columns", "fatal");
 		SQLException failure = failureOf(() -> firstObject("SELECT a AS fatal FROM t"));
 		assertThat(failure.getSQLState()).isEqualTo("58000");
@@ -132,6 +160,7 @@ class FatalStatementTests {
 
 	@Test
 	void killsDuringAQueryStayUnnoticedIfItIsAnsweredInBetween() throws Exception {
+		startCluster();
 		for (int kills = 1; kills <= 2; kills++) {
 			this.mostEnds.set(kills);
 			assertThat(Sql.rows(this.url, "SELECT a AS fatal FROM t")).containsExactly("sound");
