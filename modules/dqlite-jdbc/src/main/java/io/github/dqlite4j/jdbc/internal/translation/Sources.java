@@ -2,8 +2,11 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
@@ -14,6 +17,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 
 /**
  * Adds the tables of WITH and FROM to a scope.
@@ -45,29 +49,55 @@ final class Sources {
 					.sources()
 					.stream()
 					.anyMatch((source) -> source.name().equalsIgnoreCase(table.name())));
+			Set<Integer> exact = new HashSet<>();
 			Rows rows = Rows.of(this.context, table.query(), scope, (first) -> {
 				if (recursive) {
-					scope.define(table.name(), numbers(first).named(table.columns()));
+					exact.addAll(exactColumns(first));
+					scope.define(table.name(), numbers(first, exact).named(table.columns()));
 				}
 			});
 			boolean asNumbers = recursive || !rows.relation().complete() && !table.columns().isEmpty();
-			this.text.put(table.query().place(), rows
-				.writeAsTable((index, value) -> asNumbers ? DecimalSql.number(this.context, value) : value.sql()));
-			scope.define(table.name(), (asNumbers ? numbers(rows.relation()) : rows.relation()).named(table.columns()));
+			this.text.put(table.query().place(), rows.writeAsTable((index, value) -> {
+				if (index < 0 && !exact.isEmpty()) {
+					throw SqlExceptions.state("The recursive query " + table.name()
+							+ " has decimals, and a * whose columns " + "are not known: name the columns instead",
+							"0A000");
+				}
+				return exact.contains(index)
+						? Comparisons.distinct(this.context, DecimalSql.digits(this.context, value)).sql()
+						: asNumbers ? DecimalSql.number(this.context, value) : value.sql();
+			}));
+			scope.define(table.name(),
+					(asNumbers ? numbers(rows.relation(), exact) : rows.relation()).named(table.columns()));
 		}
 		return scope;
 	}
 
 	/**
+	 * Return the positions of the decimals that keep all their digits from step to step.
+	 * That needs {@code strict}, because a long series of products then fails.
+	 */
+	private List<Integer> exactColumns(Relation first) {
+		return IntStream.range(0, this.context.checksOnNode() ? first.columns().size() : 0)
+			.filter((index) -> first.at(index).is(Kind.DECIMAL))
+			.boxed()
+			.toList();
+	}
+
+	/**
 	 * A recursive query needs the form of its columns before all its parts are known.
 	 */
-	private static Relation numbers(Relation relation) {
+	private static Relation numbers(Relation relation, Set<Integer> exact) {
 		List<Relation.Output> columns = new ArrayList<>();
 		for (Relation.Output column : relation.columns()) {
 			Value value = column.value().like("");
-			columns.add(new Relation.Output(column.name(),
-					value.is(Kind.DECIMAL) ? Value.of("", value.type(), Form.STORED).softIf(value.soft()) : value,
-					column.copies()));
+			if (exact.contains(columns.size())) {
+				value = DecimalSql.result("", -1, false);
+			}
+			else if (value.is(Kind.DECIMAL)) {
+				value = Value.of("", value.type(), Form.STORED).softIf(value.soft());
+			}
+			columns.add(new Relation.Output(column.name(), value, column.copies()));
 		}
 		return new Relation(columns, relation.complete());
 	}
@@ -150,7 +180,7 @@ final class Sources {
 			.writeAsTable((index, value) -> asNumbers ? DecimalSql.number(this.context, value) : value.sql());
 		this.context.ascend(LEVELS_OF_A_VIEW);
 		if (this.context.isStored()) {
-			return numbers(rows.relation()).named(view.columns());
+			return numbers(rows.relation(), Set.of()).named(view.columns());
 		}
 		if (!sql.equals(view.query().place().text())) {
 			if (!view.columns().isEmpty()) {
