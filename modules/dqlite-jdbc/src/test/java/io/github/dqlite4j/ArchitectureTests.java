@@ -73,7 +73,7 @@ class ArchitectureTests {
 			Map.entry("jdbc.execution",
 					"jdbc.internal.session protocol client.net client client.internal jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.nesting"),
 			Map.entry("jdbc.internal.identity",
-					"protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.execution"),
+					"protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.execution jdbc.internal.nesting"),
 			Map.entry("jdbc",
 					"jdbc.internal.session jdbc.internal.stored jdbc.internal.identity protocol client.tls client.net client client.internal jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution jdbc.internal.alter "
 							+ "jdbc.internal.hook jdbc.internal.columns jdbc.internal.translation jdbc.internal.schema "

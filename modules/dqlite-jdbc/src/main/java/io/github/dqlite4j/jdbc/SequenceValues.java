@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -289,11 +290,17 @@ final class SequenceValues {
 	}
 
 	/**
-	 * While this connection has the write lock, the counter has its id.
+	 * While this connection has the write lock, the counter has its id, unless it has
+	 * stepped aside.
 	 */
 	private long id(String schema, String table, Deadline deadline) throws SQLException {
 		Long id = this.ids.get(table);
 		Transaction transaction = this.connection.executor().transaction();
+		OptionalLong beforeAside = (id != null) ? OptionalLong.empty()
+				: transaction.betweenStatements().lastKeyBeforeAside(table);
+		if (beforeAside.isPresent()) {
+			return beforeAside.getAsLong();
+		}
 		if (id == null && (!transaction.isBegun() || transaction.hasOnlyRead())) {
 			throw SqlExceptions.state("The last id of this connection in " + table
 					+ " is only known in the transaction of its INSERT: use one transaction, or the generated keys",

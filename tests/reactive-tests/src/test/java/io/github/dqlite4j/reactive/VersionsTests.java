@@ -30,8 +30,11 @@ import org.springframework.boot.r2dbc.autoconfigure.R2dbcTransactionManagerAutoC
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.ApplicationContext;
+import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.r2dbc.core.DatabaseClient;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
 
 import static io.github.dqlite4j.reactive.ApplicationTests.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -87,6 +90,22 @@ class VersionsTests {
 			assertThat(texts(context, "select name from product")).isEmpty();
 			await(client.sql("call dolt_merge('spring')").then());
 			assertThat(texts(context, "select name from product")).containsExactly("tea");
+		});
+	}
+
+	@Test
+	void firstInsertOnABranchStepsAside() {
+		this.flyway.run((context) -> {
+			await(context.getBean(DatabaseClient.class).sql("call dolt_branch('spring')").then());
+			DatabaseClient spring = onBranch(context.getBean(R2dbcConnectionDetails.class), "spring");
+			R2dbcTransactionManager transactions = new R2dbcTransactionManager(spring.getConnectionFactory());
+			Mono<Void> inner = TransactionalOperator
+				.create(transactions, new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_REQUIRES_NEW))
+				.transactional(spring.sql(INSERT.replace("tea", "rum")).then());
+			await(TransactionalOperator.create(transactions).transactional(spring.sql(INSERT).then().then(inner)));
+			assertThat(await(
+					spring.sql("select name from product order by id").mapValue(String.class).all().collectList()))
+				.containsExactly("tea", "rum");
 		});
 	}
 

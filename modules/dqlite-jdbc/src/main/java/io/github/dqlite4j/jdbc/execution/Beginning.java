@@ -86,8 +86,7 @@ final class Beginning {
 			SqlStatement savepoint = SqlParser.parse("SAVEPOINT " + Quoting.name(name)).get(0);
 			Response.Result result = this.retry.run(false, deadline, (session) -> session.execute(savepoint.sql(),
 					Parameters.NONE, this.sessions.exchangeDeadline(deadline)));
-			this.transaction.recording().add(savepoint, savepoint.sql(), Parameters.NONE);
-			this.transaction.recording().told(result);
+			this.transaction.recording().addEarlySavepoint(savepoint, result);
 		}
 	}
 

@@ -1,8 +1,10 @@
 package io.github.dqlite4j.jdbc.execution;
 
 import java.sql.SQLException;
+import java.util.OptionalLong;
 
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.internal.nesting.Bookkeeping;
 import io.github.dqlite4j.jdbc.internal.nesting.RepeatableAction;
 import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +37,16 @@ final class PlacedActions implements TransactionActions {
 		if (mayHaveWritten()) {
 			run(action);
 		}
+	}
+
+	@Override
+	public <T extends @Nullable Object> T asBookkeeping(String table, Bookkeeping.Work<T> work) throws SQLException {
+		return this.transaction.recording().runAndAdd(table, work);
+	}
+
+	@Override
+	public OptionalLong lastKeyBeforeAside(String table) {
+		return this.transaction.recording().lastKeyBeforeAside(table);
 	}
 
 	@Override

@@ -3,11 +3,13 @@ package io.github.dqlite4j.jdbc.internal.identity;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -46,7 +48,7 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 				+ Quoting.literal(table.name()) + " COLLATE NOCASE");
 		this.executor.execute(statement, parameters, this.deadline);
 		if (existing == null) {
-			set(schema, table.name(), GeneratedIds.firstId(statement.sql()));
+			raise(schema, table.name(), GeneratedIds.firstId(statement.sql()));
 		}
 	}
 
@@ -86,6 +88,10 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	 * @throws SQLException if the table has this id or a higher one (55000)
 	 */
 	public void restart(Counter counter, long next) throws SQLException {
+		if (next > last(counter.schema(), counter.table())) {
+			raise(counter.schema(), counter.table(), next);
+			return;
+		}
 		Long highest = number("SELECT " + Quoting.identifier(counter.column()) + " FROM " + counter.schema() + "."
 				+ Quoting.name(counter.table()) + " ORDER BY 1 DESC LIMIT 1");
 		if (highest != null && highest >= next) {
@@ -100,10 +106,21 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	 * Return the id after which a table continues.
 	 */
 	public long last(String schema, String table) throws SQLException {
-		Long last = number("SELECT max(ifnull((SELECT max(_rowid_) FROM " + schema + "." + Quoting.name(table)
+		String query = "SELECT max(ifnull((SELECT max(_rowid_) FROM " + schema + "." + Quoting.name(table)
 				+ "), 0), ifnull((SELECT seq FROM " + schema + ".sqlite_sequence WHERE name = " + Quoting.literal(table)
-				+ " COLLATE NOCASE), 0))");
-		return (last != null) ? last : 0;
+				+ " COLLATE NOCASE), 0))";
+		return actions().asBookkeeping(table, () -> Objects.requireNonNullElse(number(query), 0L));
+	}
+
+	private void raise(String schema, String table, long next) throws SQLException {
+		actions().asBookkeeping(table, () -> {
+			set(schema, table, next);
+			return true;
+		});
+	}
+
+	private TransactionActions actions() {
+		return this.executor.transaction().betweenStatements();
 	}
 
 	private void set(String schema, String table, long next) throws SQLException {

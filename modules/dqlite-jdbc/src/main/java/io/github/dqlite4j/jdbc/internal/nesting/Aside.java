@@ -34,13 +34,18 @@ public final class Aside {
 	}
 
 	/**
-	 * End the transaction on the node, and reserve its keys.
+	 * End the transaction on the node, commit its bookkeeping, and reserve its keys.
 	 * @param exchanges the session in which it is open
 	 * @throws NotRepeatableException if the transaction is lost; the caller rolls back
 	 */
 	public void leave(Exchanges exchanges) throws IOException, EngineException, NotRepeatableException {
 		new Rehearsal(this.survey, this.witnesses, exchanges, this.counters).run();
-		if (this.keys.reserve(this.survey, exchanges)) {
+		boolean settled = false;
+		for (Step step : this.survey.steps()) {
+			Bookkeeping bookkeeping = step.bookkeeping();
+			settled |= bookkeeping != null && bookkeeping.settle(exchanges);
+		}
+		if (this.keys.reserve(this.survey, exchanges) || settled) {
 			exchanges.session().commit(exchanges.deadlines().get());
 		}
 		else {

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.nesting;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.FailureKind;
@@ -50,6 +51,11 @@ public final class Recording {
 
 	private List<Step> steps = new ArrayList<>();
 
+	/**
+	 * The steps of the bookkeeping that is running.
+	 */
+	private @Nullable List<Step> own;
+
 	private boolean started;
 
 	private boolean isolated;
@@ -83,6 +89,9 @@ public final class Recording {
 		if (!this.steps.isEmpty()) {
 			this.steps = new ArrayList<>();
 		}
+		if (this.own != null) {
+			this.own.clear();
+		}
 		this.started = false;
 		this.length = 0;
 		this.refusal = null;
@@ -99,7 +108,7 @@ public final class Recording {
 			return;
 		}
 		this.length += sql.length() + parameters.length() + (long) VALUE_LENGTH * parameters.count();
-		if (this.steps.size() == MAX_STATEMENTS) {
+		if (this.steps.size() >= MAX_STATEMENTS) {
 			refuse("it has run more than " + MAX_STATEMENTS + " statements");
 		}
 		else if (this.length > MAX_LENGTH) {
@@ -107,7 +116,7 @@ public final class Recording {
 		}
 		else {
 			this.locked |= statement.has(SqlStatement.Trait.LOCKS_ROWS);
-			this.steps.add(new Step(sql.equals(statement.sql()) ? statement : statement.withSql(sql), copy(parameters),
+			current().add(new Step(sql.equals(statement.sql()) ? statement : statement.withSql(sql), copy(parameters),
 					this.locked));
 		}
 	}
@@ -135,6 +144,42 @@ public final class Recording {
 		for (int i = 0; i < statements.size(); i++) {
 			add(statements.get(i), texts.get(i), Parameters.NONE);
 			told(new Response.Result(0, 0));
+		}
+	}
+
+	/**
+	 * Add a savepoint that the application had set before the first write, which may be
+	 * one of bookkeeping.
+	 */
+	public void addEarlySavepoint(SqlStatement savepoint, Response.Result result) {
+		List<Step> running = this.own;
+		this.own = null;
+		add(savepoint, savepoint.sql(), Parameters.NONE);
+		told(result);
+		this.own = running;
+	}
+
+	/**
+	 * Run {@link Bookkeeping}, and add it as one step if it has changed a row.
+	 */
+	public <T extends @Nullable Object> T runAndAdd(String table, Bookkeeping.Work<T> work) throws SQLException {
+		if (this.own != null || this.paused) {
+			return work.run();
+		}
+		List<Step> ran = new ArrayList<>();
+		long before = this.length;
+		this.own = ran;
+		try {
+			return work.run();
+		}
+		finally {
+			this.own = null;
+			if (isRecording() && ran.stream().anyMatch((step) -> step.count() > 0)) {
+				this.steps.add(Step.of(new Bookkeeping(table, ran.stream().filter(Step::hasSucceeded).toList())));
+			}
+			else {
+				this.length = Math.min(before, this.length);
+			}
 		}
 	}
 
@@ -197,7 +242,7 @@ public final class Recording {
 	 * Note that the last statement has violated a constraint, unless it has succeeded.
 	 */
 	public void violated() {
-		if (!this.paused && !this.steps.isEmpty()) {
+		if (!this.paused && !current().isEmpty()) {
 			last().violated();
 		}
 	}
@@ -212,7 +257,27 @@ public final class Recording {
 	}
 
 	private Step last() {
-		return this.steps.get(this.steps.size() - 1);
+		return current().get(current().size() - 1);
+	}
+
+	private List<Step> current() {
+		return (this.own != null) ? this.own : this.steps;
+	}
+
+	/**
+	 * Return the last key that the transaction has inserted into a table, if it has
+	 * stepped aside since. The counter of the table may then have that of an inner one.
+	 */
+	public OptionalLong lastKeyBeforeAside(String table) {
+		for (int i = this.steps.size() - 1; i >= 0; i--) {
+			Step step = this.steps.get(i);
+			if (step.count() > 0 && step.insertsInto(table)) {
+				Effect effect = step.effect();
+				Table.Name target = (effect != null) ? effect.target() : null;
+				return (effect != null && target != null) ? effect.insertedKeys(target).max() : OptionalLong.empty();
+			}
+		}
+		return OptionalLong.empty();
 	}
 
 	/**

@@ -87,7 +87,11 @@ final class Rehearsal {
 		long length = 0;
 		for (Step step : this.survey.steps()) {
 			Effect effect = step.effect();
-			if (effect != null) {
+			Bookkeeping bookkeeping = step.bookkeeping();
+			if (bookkeeping != null) {
+				earlier.repeat(bookkeeping);
+			}
+			else if (effect != null) {
 				earlier.repeat(step, effect);
 			}
 			else if (step.changesRows()) {

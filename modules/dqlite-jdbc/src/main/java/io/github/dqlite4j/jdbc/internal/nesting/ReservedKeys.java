@@ -111,8 +111,11 @@ public final class ReservedKeys {
 	 */
 	private static String withKey(String sql, SqlTokens tokens, Reservation reservation) {
 		String column = reservation.table().column(0);
-		String next = "(SELECT iif(max(" + column + ") >= " + reservation.key() + ", NULL, " + (reservation.key() + 1)
-				+ ") FROM " + reservation.table().quoted() + ")";
+		// an inner transaction may have taken a range of IDs for its branch
+		String counted = "EXISTS (SELECT 1 FROM main.sqlite_schema WHERE name = "
+				+ Quoting.literal(reservation.table().id().name()) + " AND instr(sql, " + Survey.BRANCH_COUNTER + "))";
+		String next = "(SELECT iif(max(" + column + ") >= " + reservation.key() + " OR " + counted + ", NULL, "
+				+ (reservation.key() + 1) + ") FROM " + reservation.table().quoted() + ")";
 		if (tokens.skip("AS")) {
 			tokens.next();
 		}

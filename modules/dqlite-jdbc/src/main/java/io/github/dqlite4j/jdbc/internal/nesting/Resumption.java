@@ -51,8 +51,12 @@ final class Resumption {
 			Step step = steps.get(i);
 			Effect effect = step.effect();
 			RepeatableAction action = step.action();
+			Bookkeeping bookkeeping = step.bookkeeping();
 			if (action != null) {
 				repeat(action);
+			}
+			else if (bookkeeping != null) {
+				repeat(bookkeeping);
 			}
 			else if (effect != null) {
 				Set<Table.Name> moving = moving(i, effect);
@@ -87,6 +91,13 @@ final class Resumption {
 		}
 		catch (SQLException ex) {
 			throw new NotRepeatableException("the commit of its version fails now: " + ex.getMessage());
+		}
+	}
+
+	void repeat(Bookkeeping bookkeeping) throws IOException, EngineException, NotRepeatableException {
+		if (!bookkeeping.isSettled()) {
+			this.replay.end();
+			bookkeeping.repeat(this.exchanges);
 		}
 	}
 

@@ -1,7 +1,10 @@
 package io.github.dqlite4j.jdbc.internal.nesting;
 
+import java.util.Set;
+
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Response;
@@ -32,6 +35,8 @@ final class Step {
 
 	private @Nullable RepeatableAction action;
 
+	private @Nullable Bookkeeping bookkeeping;
+
 	/**
 	 * Create a step.
 	 * @param statement the statement as it is sent
@@ -44,15 +49,29 @@ final class Step {
 		this.locked = locked;
 	}
 
-	/**
-	 * Return the step for an action. To everything but its repetition, it is a query
-	 * without a table.
-	 */
 	static Step of(RepeatableAction action) {
-		Step step = new Step(SqlStatement.ofCatalog("SELECT 1", 0), Parameters.NONE, false);
+		Step step = placeholder();
 		step.action = action;
+		return step;
+	}
+
+	static Step of(Bookkeeping bookkeeping) {
+		Step step = placeholder();
+		step.bookkeeping = bookkeeping;
+		return step;
+	}
+
+	/**
+	 * Return a step that is a query without a table to everything but its repetition.
+	 */
+	private static Step placeholder() {
+		Step step = new Step(SqlStatement.ofCatalog("SELECT 1", 0), Parameters.NONE, false);
 		step.told(new Response.Result(0, 0));
 		return step;
+	}
+
+	@Nullable Bookkeeping bookkeeping() {
+		return this.bookkeeping;
 	}
 
 	@Nullable RepeatableAction action() {
@@ -73,6 +92,12 @@ final class Step {
 
 	boolean changesRows() {
 		return this.statement.kind().countsRows() || this.statement.kind() == StatementKind.RETURNING;
+	}
+
+	boolean insertsInto(String table) {
+		SqlTokens tokens = new SqlTokens(this.statement.sql());
+		tokens.skipTo(Set.of("INTO"));
+		return tokens.skip("INTO") && tokens.takeQualifiedName().equalsIgnoreCase(table);
 	}
 
 	boolean onlyReads() {

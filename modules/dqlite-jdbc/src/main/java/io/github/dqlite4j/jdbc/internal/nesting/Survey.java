@@ -41,6 +41,12 @@ final class Survey {
 
 	private static final Pattern VERSION_TABLE = Pattern.compile("\\bvc_(d_\\d+|commit|point|staged)\\b");
 
+	/**
+	 * The counter that dqlite-versions gives a plain key before a branch generates one.
+	 * It does not change what a write does with given keys.
+	 */
+	static final String BRANCH_COUNTER = "' /* for branches */ AUTOINCREMENT'";
+
 	private final Savepoints savepoints;
 
 	private final List<Step> steps;
@@ -94,7 +100,7 @@ final class Survey {
 			throw new NotRepeatableException(step, "changes the schema in a way that depends on the data");
 		}
 		if (step.changesRows() && mentions(step, ENGINE_TABLE)) {
-			throw new NotRepeatableException(step, "uses a table of the engine");
+			throw new NotRepeatableException(step, "uses a table of the engine, as restarting the ids of a table does");
 		}
 		if (step.changesRows() && statement.has(SqlStatement.Trait.ASKS_CONNECTION)
 				&& (!followsWrite || statement.sql().toLowerCase(Locale.ROOT).contains("total_changes"))) {
@@ -168,12 +174,12 @@ final class Survey {
 	private static List<List<String>> definitions(Collection<Table.Name> names, Exchanges exchanges)
 			throws IOException, EngineException, NotRepeatableException {
 		String list = names.stream().map((name) -> Quoting.literal(name.name())).collect(Collectors.joining(", "));
-		return exchanges
-			.rows("SELECT name, sql FROM (SELECT type, name, tbl_name, sql FROM main.sqlite_schema UNION ALL "
-					+ "SELECT type, name, tbl_name, sql FROM temp.sqlite_schema) s WHERE type IN ('table', 'trigger') "
-					+ "AND tbl_name COLLATE NOCASE IN (" + list + ") OR type = 'table' AND sql LIKE '%REFERENCES%' "
-					+ "AND EXISTS (SELECT 1 FROM pragma_foreign_key_list(s.name) f WHERE f.\"table\" COLLATE NOCASE IN ("
-					+ list + ") AND (f.on_update GLOB '[CS]*' OR f.on_delete GLOB '[CS]*')) ORDER BY name, sql");
+		return exchanges.rows("SELECT name, replace(sql, " + BRANCH_COUNTER + ", '') "
+				+ "FROM (SELECT type, name, tbl_name, sql FROM main.sqlite_schema UNION ALL "
+				+ "SELECT type, name, tbl_name, sql FROM temp.sqlite_schema) s WHERE type IN ('table', 'trigger') "
+				+ "AND tbl_name COLLATE NOCASE IN (" + list + ") OR type = 'table' AND sql LIKE '%REFERENCES%' "
+				+ "AND EXISTS (SELECT 1 FROM pragma_foreign_key_list(s.name) f WHERE f.\"table\" COLLATE NOCASE IN ("
+				+ list + ") AND (f.on_update GLOB '[CS]*' OR f.on_delete GLOB '[CS]*')) ORDER BY name, sql");
 	}
 
 	void requireSameSchema(Exchanges exchanges) throws IOException, EngineException, NotRepeatableException {

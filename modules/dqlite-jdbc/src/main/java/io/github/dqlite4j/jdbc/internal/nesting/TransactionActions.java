@@ -1,6 +1,9 @@
 package io.github.dqlite4j.jdbc.internal.nesting;
 
 import java.sql.SQLException;
+import java.util.OptionalLong;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * Places actions between the statements of the transaction of a connection. They run with
@@ -26,9 +29,27 @@ public interface TransactionActions {
 	void afterWrites(RepeatableAction action) throws SQLException;
 
 	/**
+	 * Run statements that look at the counter of a table, and may move it forward. Unlike
+	 * other statements, they never keep a transaction from stepping aside: their queries
+	 * are not compared, and their changes are {@link Bookkeeping committed} then. This
+	 * works in auto-commit mode too.
+	 * @param <T> the type of the result
+	 * @param table the name of the table
+	 * @param work runs the statements, which must change no row of the application
+	 * @return its result
+	 */
+	<T extends @Nullable Object> T asBookkeeping(String table, Bookkeeping.Work<T> work) throws SQLException;
+
+	/**
 	 * Forget an action if it still waits for the write lock.
 	 * @param action the action
 	 */
 	void cancel(RepeatableAction action);
+
+	/**
+	 * Return the last key that the transaction has inserted into a table, if it has
+	 * stepped aside since.
+	 */
+	OptionalLong lastKeyBeforeAside(String table);
 
 }

@@ -43,7 +43,8 @@ public record IdRanges(Branches branches, Database database) {
 	 * Return a table if the engine generates its key, otherwise {@code null}.
 	 */
 	public IdCounters.@Nullable Table find(String name) throws SQLException {
-		return new IdCounters(this.database).find(name);
+		return this.database.<IdCounters.@Nullable Table>asBookkeeping(name,
+				() -> new IdCounters(this.database).find(name));
 	}
 
 	/**
@@ -51,6 +52,10 @@ public record IdRanges(Branches branches, Database database) {
 	 * @return whether the table has a range; one that was never committed has none
 	 */
 	public boolean prepare(IdCounters.Table table) throws SQLException {
+		return this.database.asBookkeeping(table.name(), () -> hasOrTakesRange(table));
+	}
+
+	private boolean hasOrTakesRange(IdCounters.Table table) throws SQLException {
 		int format = StoredFormat.of(this.database);
 		if (format == StoredFormat.CURRENT && hasSpace(table, MARGIN)) {
 			return true;
@@ -112,14 +117,14 @@ public record IdRanges(Branches branches, Database database) {
 	public void guard(String name, Database.Work<?> insert) throws SQLException {
 		long lacking = this.database.atomically(() -> {
 			IdCounters.Table table = Objects.requireNonNull(find(name));
-			long before = new IdCounters(this.database).last(table);
+			long before = last(table);
 			this.database.run("SAVEPOINT vc_ids");
 			insert.run();
-			long after = new IdCounters(this.database).last(table);
-			boolean fits = hasSpace(table, 0) || extend(table, after + MARGIN);
+			long after = last(table);
+			boolean fits = this.database.asBookkeeping(name, () -> hasSpace(table, 0) || extend(table, after + MARGIN));
 			if (!fits) {
 				this.database.run("ROLLBACK TO vc_ids");
-				take(table, after - before + GeneratedIds.RANGE);
+				this.database.asBookkeeping(name, () -> take(table, after - before + GeneratedIds.RANGE));
 			}
 			this.database.run("RELEASE vc_ids");
 			return fits ? 0 : after - before;
@@ -129,6 +134,10 @@ public record IdRanges(Branches branches, Database database) {
 					+ " would reach those of another branch. This branch has taken a larger range: repeat the statement",
 					"55000");
 		}
+	}
+
+	private long last(IdCounters.Table table) throws SQLException {
+		return this.database.asBookkeeping(table.name(), () -> new IdCounters(this.database).last(table));
 	}
 
 	private boolean extend(IdCounters.Table table, long last) throws SQLException {

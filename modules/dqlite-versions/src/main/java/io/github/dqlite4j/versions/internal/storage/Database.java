@@ -13,8 +13,10 @@ import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
+import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
+import io.github.dqlite4j.jdbc.internal.nesting.Bookkeeping;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -231,7 +233,7 @@ public final class Database {
 	public <T> T atomically(Work<T> work) throws SQLException {
 		if (!this.connection.getAutoCommit() || !begin()) {
 			// takes the write lock, so that no other client changes what is read first
-			run("DELETE FROM vc_staged WHERE 0");
+			asBookkeeping("vc_staged", () -> update("DELETE FROM vc_staged WHERE 0"));
 			return work.run();
 		}
 		boolean done = false;
@@ -246,6 +248,14 @@ public final class Database {
 				run("ROLLBACK");
 			}
 		}
+	}
+
+	/**
+	 * Run an action that looks at the counter of a table, and may move it forward. Its
+	 * changes are committed if the transaction steps aside for an inner one.
+	 */
+	public <T extends @Nullable Object> T asBookkeeping(String table, Bookkeeping.Work<T> work) throws SQLException {
+		return this.connection.unwrap(DqliteConnection.class).actions().asBookkeeping(table, work);
 	}
 
 	/**
