@@ -140,8 +140,15 @@ final class ConnectionOptionsFactory {
 	ConnectionOptions forEmbeddedNode(NodeAddress address, @Nullable BundleTls tls) {
 		Set<NodeAddress> nodes = new LinkedHashSet<>();
 		nodes.add(address);
-		nodes.addAll(addresses(DatabaseSelection.NODE_JOIN, this.properties.getNode().getJoin()));
+		nodes.addAll(join());
 		return encrypt(forNodes(List.copyOf(nodes)), tls);
+	}
+
+	/**
+	 * Return the addresses that the embedded node joins.
+	 */
+	List<NodeAddress> join() {
+		return addresses(DatabaseSelection.NODE_JOIN, this.properties.getNode().getJoin());
 	}
 
 	/**

@@ -1,14 +1,19 @@
 package io.github.dqlite4j.spring.boot.autoconfigure;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.jdbc.DqliteDriver;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.directory.DataDirectory;
+import io.github.dqlite4j.node.directory.IdentityFile;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.spring.boot.autoconfigure.BundleTls.Use;
 import io.github.dqlite4j.spring.boot.autoconfigure.DatabaseSelection.Kind;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.NewNodeCheck;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.R2dbcUrl;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.TypedValuesBindHandler;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -151,14 +156,22 @@ public final class DqliteDataSourceAutoConfiguration {
 		@Bean
 		@Lazy
 		EmbeddedNode dqliteEmbeddedNode(DqliteProperties properties, ObjectProvider<SslBundles> sslBundles,
-				Environment environment, StrayPropertiesCheck strays) throws NodeStartException {
+				Environment environment, StrayPropertiesCheck strays, ObjectProvider<NewNodeCheck> checks)
+				throws NodeStartException {
 			CompiledSelection.require(environment, Kind.CONFIGURED_NODE, Kind.DEFAULT_NODE);
 			ConnectionOptionsFactory options = new ConnectionOptionsFactory(properties);
 			options.validateForEmbeddedNode();
 			BundleTls tls = BundleTls.of(Use.NODE, properties.getNode().getSsl(), sslBundles);
 			EmbeddedNodeSettings settings = EmbeddedNodeSettings.of(properties.getNode(), tls);
-			if (!DataDirectory.holdsNode(settings.node().dataDirectory())) {
-				strays.beforeNewNode(settings.node().dataDirectory(), options.database());
+			Path directory = settings.node().dataDirectory();
+			if (!DataDirectory.holdsNode(directory)) {
+				strays.beforeNewNode(directory, options.database());
+				// a node that has begun to join may be a member already, and must finish
+				if (!Files.exists(directory.resolve(IdentityFile.NAME))) {
+					ClusterSearch search = new ClusterSearch(options.join(), properties.getNode().getJoinTimeout(),
+							tls);
+					checks.forEach((check) -> check.beforeNewNode(directory, options.database(), search::finds));
+				}
 			}
 			EmbeddedNode node = EmbeddedNodeRegistry.SHARED.acquire(settings);
 			ConnectionOptions connections = options.forEmbeddedNode(node.address(), node.tls());

@@ -11,9 +11,14 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -109,6 +114,27 @@ final class BackupDirectory {
 	 * Return the backups of a database, of whichever cluster, the newest first.
 	 */
 	List<StoredBackup> backups(String database) throws IOException {
+		return backups(database::equals);
+	}
+
+	/**
+	 * Return the backup to restore for each database: the newest whole one, or the newest
+	 * if none is known to be whole.
+	 */
+	SortedMap<String, Path> toRestore() throws IOException {
+		SortedMap<String, Path> files = new TreeMap<>();
+		Set<String> whole = new HashSet<>();
+		for (StoredBackup backup : backups((database) -> true)) {
+			files.putIfAbsent(backup.database(), backup.file());
+			if (!whole.contains(backup.database()) && backup.isWhole()) {
+				whole.add(backup.database());
+				files.put(backup.database(), backup.file());
+			}
+		}
+		return files;
+	}
+
+	private List<StoredBackup> backups(Predicate<String> databases) throws IOException {
 		List<StoredBackup> backups = new ArrayList<>();
 		if (!Files.isDirectory(this.path)) {
 			return backups;
@@ -116,9 +142,9 @@ final class BackupDirectory {
 		try (Stream<Path> files = Files.list(this.path)) {
 			for (Path file : files.toList()) {
 				Matcher matcher = NAME.matcher(file.getFileName().toString());
-				Instant time = (matcher.matches() && matcher.group(1).equals(database)) ? time(matcher.group(2)) : null;
+				Instant time = (matcher.matches() && databases.test(matcher.group(1))) ? time(matcher.group(2)) : null;
 				if (time != null && Files.isRegularFile(file)) {
-					backups.add(StoredBackup.read(file, database, time));
+					backups.add(StoredBackup.read(file, matcher.group(1), time));
 				}
 			}
 		}

@@ -168,7 +168,7 @@ class DqliteBackupAutoConfigurationTests {
 		embedded().withPropertyValues("spring.datasource.dqlite.node.data-dir=" + this.directory.resolve("new"))
 			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
 				.isInstanceOf(DqliteConfigurationException.class)
-				.hasMessageContainingAll("'app' is empty", "dqlite restore", "move the backups away"));
+				.hasMessageContainingAll("[app, second]", "dqlite restore", "move the backups away"));
 		embedded().run((context) -> assertThat(context).hasNotFailed());
 	}
 
