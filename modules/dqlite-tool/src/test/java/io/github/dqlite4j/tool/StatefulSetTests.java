@@ -16,6 +16,7 @@ import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.JavaProcess;
 import io.github.dqlite4j.testing.LeashedMain;
+import io.github.dqlite4j.testing.SharedClasses;
 import io.github.dqlite4j.testing.TemporaryDirectory;
 import io.github.dqlite4j.tool.testing.Tool;
 import org.junit.jupiter.api.AfterEach;
@@ -57,11 +58,10 @@ class StatefulSetTests {
 		this.container = set.at("/spec/template/spec/containers/0");
 		this.port = FreePort.next();
 		this.pods = IntStream.range(0, set.at("/spec/replicas").asInt()).mapToObj(Pod::new).toList();
-		String java = JavaProcess
-			.command("-Ddqlite.log.level=INFO", "-cp", System.getProperty("java.class.path"),
-					LeashedMain.class.getName(), DqliteTool.class.getName())
-			.stream()
-			.collect(Collectors.joining("' '", "'", "'"));
+		List<String> command = JavaProcess.command("-Ddqlite.log.level=INFO");
+		command.addAll(SharedClasses.options(System.getProperty("java.class.path")));
+		command.addAll(List.of(LeashedMain.class.getName(), DqliteTool.class.getName()));
+		String java = command.stream().collect(Collectors.joining("' '", "'", "'"));
 		Path tool = Files.writeString(this.directory.resolve("dqlite"), "#!/bin/sh\nexec " + java + " \"$@\"\n");
 		assertThat(tool.toFile().setExecutable(true)).isTrue();
 	}

@@ -43,7 +43,11 @@ public final class JavaProcess implements AutoCloseable {
 	 * @return the process
 	 */
 	public static JavaProcess start(Class<?> main, String... arguments) throws IOException {
-		List<String> command = command("-cp", System.getProperty("java.class.path"), main.getName());
+		String classPath = System.getProperty("java.class.path");
+		boolean runsNode = main.getPackageName().equals("io.github.dqlite4j.node");
+		List<String> command = command();
+		command.addAll(runsNode ? SharedClasses.options(classPath) : List.of("-cp", classPath));
+		command.add(main.getName());
 		command.addAll(List.of(arguments));
 		return new JavaProcess(Files.createTempFile(main.getSimpleName(), ".log"), true, command);
 	}
