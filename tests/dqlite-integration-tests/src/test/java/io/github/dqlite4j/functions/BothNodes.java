@@ -56,9 +56,11 @@ final class BothNodes implements BeforeAllCallback, AfterAllCallback {
 	 * Return the values or the failure of a query, on which both nodes must agree.
 	 */
 	List<Object> values(String sql, Object... parameters) throws IOException {
-		List<Object> values = this.ofEngine.values(sql, parameters);
+		this.ofEngine.sendQuery(sql, parameters);
+		this.ofDevelopment.sendQuery(sql, parameters);
+		List<Object> values = this.ofEngine.receiveValues();
 		assertThat(values).as(() -> sql + " on the engine with " + Arrays.deepToString(parameters))
-			.isEqualTo(this.ofDevelopment.values(sql, parameters));
+			.isEqualTo(this.ofDevelopment.receiveValues());
 		return values;
 	}
 

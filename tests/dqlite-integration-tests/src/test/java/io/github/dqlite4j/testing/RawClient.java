@@ -97,7 +97,14 @@ public final class RawClient implements AutoCloseable {
 	 * of a failure alone
 	 */
 	public List<Object> values(String sql, Object... parameters) throws IOException {
-		send(9, words(0), text(sql), tuple(parameters));
+		sendQuery(sql, parameters);
+		return receiveValues();
+	}
+
+	/**
+	 * Wait for the {@link #values values} of the oldest query.
+	 */
+	public List<Object> receiveValues() throws IOException {
 		List<Object> values = new ArrayList<>();
 		Message message;
 		do {
@@ -149,6 +156,13 @@ public final class RawClient implements AutoCloseable {
 	 */
 	public void sendQuery(String sql) throws IOException {
 		send(9, words(0), text(sql));
+	}
+
+	/**
+	 * Send a query with parameters, without waiting for the response.
+	 */
+	public void sendQuery(String sql, Object[] parameters) throws IOException {
+		send(9, words(0), text(sql), tuple(parameters));
 	}
 
 	/**
