@@ -93,6 +93,23 @@
 							<sourceRoot>${project.build.directory}/generated-sources/adapters</sourceRoot>
 						</configuration>
 					</execution>
+					<execution>
+						<?m2e ignore?>
+						<id>write-commit</id>
+						<phase>generate-resources</phase>
+						<goals>
+							<goal>exec</goal>
+						</goals>
+						<configuration>
+							<executable>${java.home}/bin/java</executable>
+							<arguments>
+								<argument>-XX:TieredStopAtLevel=1</argument>
+								<argument>${project.basedir}/src/build/BuildCommit.java</argument>
+								<argument>${project.basedir}/../..</argument>
+								<argument>${project.build.outputDirectory}/io/github/dqlite4j/client/internal/commit.txt</argument>
+							</arguments>
+						</configuration>
+					</execution>
 				</executions>
 			</plugin>
 		</plugins>

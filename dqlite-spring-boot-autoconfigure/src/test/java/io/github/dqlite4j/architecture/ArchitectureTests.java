@@ -50,8 +50,9 @@ class ArchitectureTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "protocol, ''", "client, protocol", "jdbc, protocol client", "node, protocol client",
-			"development, protocol node jdbc", "hibernate, protocol client jdbc", "flyway, protocol client jdbc",
-			"liquibase, protocol client jdbc", "versions, protocol client jdbc", "r2dbc, protocol client jdbc" })
+			"development, protocol client.internal node jdbc", "hibernate, protocol client jdbc",
+			"flyway, protocol client jdbc", "liquibase, protocol client jdbc", "versions, protocol client jdbc",
+			"r2dbc, protocol client jdbc" })
 	void layersOnlyUseLowerLayers(String layer, String below) {
 		String[] allowed = Stream.of((layer + " " + below).split(" "))
 			.map((name) -> BASE + name + "..")

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.github.dqlite4j.client.internal.Build;
 import io.github.dqlite4j.node.RunningNode;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
@@ -87,7 +88,7 @@ public final class DevelopmentNode implements RunningNode {
 								+ " change all data. Set a loopback address, such as 127.0.0.1",
 						listener.getLocalSocketAddress());
 			}
-			logger.info("Started {}", node);
+			logger.info("Started {}, built from commit {}", node, Build.commit());
 			return node;
 		}
 		finally {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
+import io.github.dqlite4j.client.internal.Build;
 import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
@@ -255,8 +256,9 @@ final class NodeStartup {
 		agent.start();
 		indexes.atStart(deadline);
 		ClusterIdentity known = cluster.identity();
-		logger.info("Started dqlite node {} at {} in {} ({})", identity.displayId(), identity.address(),
-				this.directory.path(), (known != null) ? "cluster " + known : "its cluster has no identity yet");
+		logger.info("Started dqlite node {} at {} in {} ({}), built from commit {}", identity.displayId(),
+				identity.address(), this.directory.path(),
+				(known != null) ? "cluster " + known : "its cluster has no identity yet", Build.commit());
 		return new NodeService(identity, node, transport, agent, membership, new Handover(identity, own, transport),
 				indexes);
 	}

@@ -24,6 +24,9 @@ class RunnableJarTests {
 
 	private static final String JAR = System.getProperty("dqlite.tool.jar");
 
+	private static final String BUILD = ", built from commit "
+			+ (Files.exists(Path.of("../../.git")) ? "[0-9a-f]{8}(-dirty)?" : "([0-9a-f]{8}|unknown)");
+
 	@TempDir
 	private Path directory;
 
@@ -71,10 +74,11 @@ class RunnableJarTests {
 			assertThat(wrong.status()).isEqualTo(ExitStatus.FAILED);
 			assertThat(wrong.err()).contains("standard input, line 2");
 			server.terminate();
-			assertThat(server.awaitEnd()).contains("Stopped dqlite node");
+			assertThat(server.awaitEnd()).contains("Stopped dqlite node")
+				.containsPattern("Started dqlite node .*" + BUILD);
 			assertThat(run(address, "", "leader", "--timeout", "1s").status()).isEqualTo(ExitStatus.UNREACHABLE);
 		}
-		assertThat(run("", "", "--version").out()).contains("0.1.0");
+		assertThat(run("", "", "--version").out()).matches("dqlite 0\\.1\\.0\\S*" + BUILD + "\n");
 		assertThat(run("", "", "--help").out()).contains("recover").contains("Exit codes");
 	}
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 
+import io.github.dqlite4j.client.internal.Build;
 import io.github.dqlite4j.client.internal.ClusterCondition;
 import io.github.dqlite4j.client.internal.MemberState;
 import io.github.dqlite4j.client.internal.OpenConnection;
@@ -92,11 +93,12 @@ public class DqliteEndpoint {
 				.map((member) -> NodeDescriptor.of(member, state.leader(), condition))
 				.toList();
 			return new ClusterDescriptor(database, state.leader().toString(), versions.sqlite(), versions.driver(),
-					engine, nodes, null, connections, connectionsProblem, condition.warning(), backups, certificate);
+					Build.commit(), engine, nodes, null, connections, connectionsProblem, condition.warning(), backups,
+					certificate);
 		}
 		catch (IOException | EngineException ex) {
-			return new ClusterDescriptor(database, null, null, Versions.ofDriver().driver(), engine, List.of(),
-					ex.getMessage(), null, null, condition.warning(), backups, certificate);
+			return new ClusterDescriptor(database, null, null, Versions.ofDriver().driver(), Build.commit(), engine,
+					List.of(), ex.getMessage(), null, null, condition.warning(), backups, certificate);
 		}
 	}
 
@@ -107,6 +109,7 @@ public class DqliteEndpoint {
 	 * @param leader the address of the leader, if known
 	 * @param sqliteVersion the version of SQLite on the leader, if known
 	 * @param driverVersion the version of the driver
+	 * @param buildCommit the commit that the driver was built from, or {@code unknown}
 	 * @param engineVersion the versions of the embedded node's engine and its libraries,
 	 * if there is such a node
 	 * @param nodes the members
@@ -118,9 +121,9 @@ public class DqliteEndpoint {
 	 * @param certificate the first certificate to expire, if any is known
 	 */
 	public record ClusterDescriptor(String database, @Nullable String leader, @Nullable String sqliteVersion,
-			String driverVersion, @Nullable String engineVersion, List<NodeDescriptor> nodes, @Nullable String problem,
-			@Nullable List<ConnectionDescriptor> connections, @Nullable String connectionsProblem,
-			@Nullable String warning, @Nullable BackupDescriptor backup,
+			String driverVersion, String buildCommit, @Nullable String engineVersion, List<NodeDescriptor> nodes,
+			@Nullable String problem, @Nullable List<ConnectionDescriptor> connections,
+			@Nullable String connectionsProblem, @Nullable String warning, @Nullable BackupDescriptor backup,
 			@Nullable CertificateDescriptor certificate) implements OperationResponseBody {
 
 	}

@@ -8,6 +8,7 @@ import java.sql.DriverManager;
 import java.time.Instant;
 import java.util.List;
 
+import io.github.dqlite4j.client.internal.Build;
 import io.github.dqlite4j.client.tls.KeyMaterial;
 import io.github.dqlite4j.client.tls.Password;
 import io.github.dqlite4j.client.tls.RenewableSslContext;
@@ -55,6 +56,7 @@ class DqliteEndpointAutoConfigurationTests {
 					assertThat(cluster.leader()).isEqualTo(node.address());
 					assertThat(cluster.sqliteVersion()).startsWith("3.");
 					assertThat(cluster.driverVersion()).isNotBlank();
+					assertThat(cluster.buildCommit()).isEqualTo(Build.commit());
 					assertThat(cluster.problem()).isNull();
 					DqliteEndpoint endpoint = context.getBean(DqliteEndpoint.class);
 					Awaiting.until("the member is checked",
