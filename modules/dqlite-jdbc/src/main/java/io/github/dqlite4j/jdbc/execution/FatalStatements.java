@@ -3,7 +3,6 @@ package io.github.dqlite4j.jdbc.execution;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -17,6 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.Session;
+import io.github.dqlite4j.client.internal.Sha256;
 import io.github.dqlite4j.client.internal.SuspectStatements;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
@@ -274,20 +274,15 @@ final class FatalStatements {
 	}
 
 	private static String digest(String text, Parameters parameters) {
-		try {
-			MessageDigest digest = MessageDigest.getInstance("SHA-256");
-			digest.update(text.getBytes(StandardCharsets.UTF_8));
-			for (int i = 0; i < parameters.count(); i++) {
-				Object value = parameters.value(i);
-				digest.update((byte) 0);
-				digest.update((value instanceof byte[] bytes) ? bytes
-						: String.valueOf(value).getBytes(StandardCharsets.UTF_8));
-			}
-			return HexFormat.of().formatHex(digest.digest(), 0, 16);
+		MessageDigest digest = Sha256.newDigest();
+		digest.update(text.getBytes(StandardCharsets.UTF_8));
+		for (int i = 0; i < parameters.count(); i++) {
+			Object value = parameters.value(i);
+			digest.update((byte) 0);
+			digest.update(
+					(value instanceof byte[] bytes) ? bytes : String.valueOf(value).getBytes(StandardCharsets.UTF_8));
 		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("Every JVM has SHA-256", ex);
-		}
+		return HexFormat.of().formatHex(digest.digest(), 0, 16);
 	}
 
 }

@@ -9,10 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Properties;
 
+import io.github.dqlite4j.client.internal.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,7 +125,7 @@ public record BackupSeal(@Nullable String cluster, String pages, @Nullable Strin
 	public void verify(Path file) throws IOException {
 		try (FileChannel channel = FileChannel.open(file)) {
 			long size = Header.of(channel).size();
-			MessageDigest digest = sha256();
+			MessageDigest digest = Sha256.newDigest();
 			int step = 64 * 1024;
 			for (long position = 0; position < size; position += step) {
 				digest.update(read(channel, position, (int) Math.min(step, size - position)).array());
@@ -157,16 +157,7 @@ public record BackupSeal(@Nullable String cluster, String pages, @Nullable Strin
 	}
 
 	private static String checksumOf(String text) {
-		return HexFormat.of().formatHex(sha256().digest(text.getBytes(StandardCharsets.ISO_8859_1)));
-	}
-
-	static MessageDigest sha256() {
-		try {
-			return MessageDigest.getInstance("SHA-256");
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("Every JDK has SHA-256", ex);
-		}
+		return HexFormat.of().formatHex(Sha256.newDigest().digest(text.getBytes(StandardCharsets.ISO_8859_1)));
 	}
 
 	/**

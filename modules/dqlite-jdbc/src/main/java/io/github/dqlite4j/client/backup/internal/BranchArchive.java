@@ -22,6 +22,7 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
+import io.github.dqlite4j.client.internal.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +53,7 @@ public record BranchArchive(String checksum, String lastCommit, @Nullable Path r
 	 * Return the SHA-256 of a file.
 	 */
 	public static String checksumOf(Path file) throws IOException {
-		try (DigestOutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), BackupSeal.sha256())) {
+		try (DigestOutputStream out = new DigestOutputStream(OutputStream.nullOutputStream(), Sha256.newDigest())) {
 			Files.copy(file, out);
 			return HexFormat.of().formatHex(out.getMessageDigest().digest());
 		}

@@ -2,7 +2,6 @@ package io.github.dqlite4j.versions.internal.storage;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.HashMap;
@@ -14,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
+import io.github.dqlite4j.client.internal.Sha256;
 import io.github.dqlite4j.jdbc.DqliteResultSet;
 
 /**
@@ -182,7 +182,7 @@ public record VirtualTables(Database database) {
 				.forEach((trigger) -> kept.addAll(VirtualTable.writtenBy(trigger)));
 		}
 		for (VirtualTable table : tables) {
-			MessageDigest digest = sha256();
+			MessageDigest digest = Sha256.newDigest();
 			digest.update(table.sql().getBytes(StandardCharsets.UTF_8));
 			if (table.content() == null && !kept.contains(table.name())) {
 				this.database.forEach((row) -> {
@@ -195,15 +195,6 @@ public record VirtualTables(Database database) {
 			digests.put(table, HexFormat.of().formatHex(digest.digest()));
 		}
 		return digests;
-	}
-
-	private static MessageDigest sha256() {
-		try {
-			return MessageDigest.getInstance("SHA-256");
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException(ex);
-		}
 	}
 
 }
