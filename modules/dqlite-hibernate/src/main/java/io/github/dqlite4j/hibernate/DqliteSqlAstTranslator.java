@@ -140,6 +140,21 @@ final class DqliteSqlAstTranslator<T extends JdbcOperation> extends TextValueSql
 		}, operator.invert());
 	}
 
+	/**
+	 * {@inheritDoc}
+	 * <p>
+	 * The {@code cycle} clause searches its path this way. Hibernate would call
+	 * {@code position}, which it can't render here, because that is itself emulated.
+	 */
+	@Override
+	protected void renderStringContainsExactlyPredicate(Expression haystack, Expression needle) {
+		appendSql("instr(");
+		haystack.accept(this);
+		appendSql(',');
+		needle.accept(this);
+		appendSql(")>0");
+	}
+
 	@Override
 	protected void renderFetchFirstRow() {
 		appendSql(" limit 1");

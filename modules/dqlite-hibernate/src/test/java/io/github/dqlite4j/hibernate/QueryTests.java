@@ -89,6 +89,20 @@ class QueryTests {
 	}
 
 	@Test
+	void cycleEndsARecursionAndIsMarked(TestDatabase database) {
+		// 1 is a part of 11, but no repetition of it
+		assertThat(rows(database,
+				"with n as (select 11 as i union all select case x.i when 11 then 1 when 1 then 2 else 1 end as i "
+						+ "from n x) cycle i set looped select i, looped from n order by 1, 2"))
+			.containsExactly("[1, false]", "[1, true]", "[2, false]", "[11, false]");
+		assertThat(rows(database, "with n as (select e.id as i, e.firstName as f from Employee e where e.id = 1 "
+				+ "union all select e.id as i, e.firstName as f from n x join Employee e on e.id = mod(x.i, 3) + 1) "
+				+ "search depth first by i set place cycle i, f set looped to 'yes' default 'no' "
+				+ "select f, looped from n order by place"))
+			.containsExactly("[Ann, no]", "[Bob, no]", "[Cy, no]", "[Ann, yes]");
+	}
+
+	@Test
 	void windowFunctions(TestDatabase database) {
 		assertThat(rows(database, "select e.firstName, rank() over (partition by e.team.id order by e.salary desc), "
 				+ "sum(e.salary) over (order by e.id rows between 1 preceding and current row), "
