@@ -1,0 +1,44 @@
+package io.github.dqlite4j.spring.boot.autoconfigure.jpa;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicReference;
+
+import io.github.dqlite4j.jdbc.DqliteConnection;
+import jakarta.persistence.EntityManager;
+import org.hibernate.Session;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.annotation.Import;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+
+/**
+ * What a caller of JPA learns of a statement that the driver does not support.
+ */
+@JpaSlice
+@Import(BookRepositoryTests.Auditing.class)
+@Transactional(propagation = Propagation.NOT_SUPPORTED)
+class RefusedStatementTests {
+
+	@Test
+	void reasonReachesTheCallerAndThePoolKeepsTheConnection(@Autowired EntityManager entities,
+			@Autowired PlatformTransactionManager transactions) throws SQLException {
+		AtomicReference<Connection> used = new AtomicReference<>();
+		assertThatException().isThrownBy(() -> new TransactionTemplate(transactions).executeWithoutResult((status) -> {
+			entities.unwrap(Session.class).doWork((pooled) -> used.set(pooled.unwrap(DqliteConnection.class)));
+			entities.createNativeQuery("select array[1, 2]").getResultList();
+		}))
+			.withMessageContaining("An array as a value is not supported")
+			.havingRootCause()
+			.isInstanceOfSatisfying(SQLException.class, (ex) -> assertThat(ex.getSQLState()).isEqualTo("0A000"));
+		assertThat(used.get().isClosed()).isFalse();
+	}
+
+}
