@@ -35,6 +35,11 @@
 			<artifactId>reactor-core</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>org.springframework</groupId>
+			<artifactId>spring-r2dbc</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
 			<groupId>io.github.dqlite4j</groupId>
 			<artifactId>dqlite-node</artifactId>
 			<scope>test</scope>

@@ -47,7 +47,7 @@ public sealed class DqliteR2dbcDialect extends RelationalDialect implements R2db
 
 	@Override
 	public BindMarkersFactory getBindMarkersFactory() {
-		return DqliteBindMarkersProvider.MARKERS;
+		return BindMarkersFactory.indexed("$", 1);
 	}
 
 	@Override

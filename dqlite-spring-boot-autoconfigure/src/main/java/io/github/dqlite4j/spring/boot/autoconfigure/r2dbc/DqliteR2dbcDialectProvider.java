@@ -2,6 +2,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.r2dbc;
 
 import java.util.Optional;
 
+import io.github.dqlite4j.r2dbc.DqliteConnectionFactoryProvider;
 import io.r2dbc.spi.ConnectionFactory;
 
 import org.springframework.data.r2dbc.dialect.DialectResolver.R2dbcDialectProvider;
@@ -12,10 +13,13 @@ import org.springframework.data.r2dbc.dialect.R2dbcDialect;
  */
 final class DqliteR2dbcDialectProvider implements R2dbcDialectProvider {
 
+	private static boolean isDqlite(ConnectionFactory factory) {
+		return DqliteConnectionFactoryProvider.DRIVER.equals(factory.getMetadata().getName());
+	}
+
 	@Override
 	public Optional<R2dbcDialect> getDialect(ConnectionFactory factory) {
-		return DqliteBindMarkersProvider.isDqlite(factory) ? Optional.of(DqliteR2dbcDialect.INSTANCE)
-				: Optional.empty();
+		return isDqlite(factory) ? Optional.of(DqliteR2dbcDialect.INSTANCE) : Optional.empty();
 	}
 
 }

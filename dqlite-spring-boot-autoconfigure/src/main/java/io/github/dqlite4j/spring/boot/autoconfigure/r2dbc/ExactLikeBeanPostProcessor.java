@@ -3,6 +3,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.r2dbc;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.github.dqlite4j.r2dbc.DqliteConnectionFactoryProvider;
 import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.ConnectionFactory;
 import reactor.core.publisher.Flux;
@@ -21,7 +22,8 @@ final class ExactLikeBeanPostProcessor implements BeanPostProcessor {
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		return (bean instanceof DatabaseClient client
-				&& DqliteBindMarkersProvider.isDqlite(client.getConnectionFactory())) ? new Client(client) : bean;
+				&& DqliteConnectionFactoryProvider.DRIVER.equals(client.getConnectionFactory().getMetadata().getName()))
+						? new Client(client) : bean;
 	}
 
 	private record Client(DatabaseClient delegate) implements DatabaseClient {
