@@ -251,12 +251,14 @@ public final class ClusterAdministration {
 	 * @param node the node, which need not be the leader
 	 * @return the status; empty if the node runs an engine that has none, and has not
 	 * stopped
-	 * @throws IOException if it can't be asked
+	 * @throws IOException if it can't be asked, or belongs to another cluster than the
+	 * known one
 	 * @throws EngineException if it rejects the request
 	 */
 	public Optional<NodeReport> status(NodeAddress node) throws IOException, EngineException {
 		Deadline deadline = Deadline.after(this.timeout);
 		try (NodeConnection connection = connect(node, deadline)) {
+			requireOwnCluster(connection, deadline);
 			Optional<NodeReport> status = status(connection, deadline);
 			// the leader may have been elected while it was asked
 			if (status.isEmpty() && knowsNoLeader(connection, deadline) && isVoterOfALeader(node, deadline)
@@ -265,6 +267,19 @@ public final class ClusterAdministration {
 					.of(new NodeReport(NodeReport.Raft.STOPPED, Duration.ZERO, NodeReport.LockUse.NONE, Map.of()));
 			}
 			return status;
+		}
+	}
+
+	private void requireOwnCluster(NodeConnection node, Deadline deadline) throws IOException, EngineException {
+		ClusterIdentity own = this.cluster.identity();
+		if (own == null) {
+			return;
+		}
+		ClusterIdentity told = ClusterIdentity
+			.of(node.exchange(Request.leaderAndCluster(), Response.Leader.class, deadline));
+		if (told != null && !told.equals(own) && !told.succeeds(own)) {
+			throw new IOException("the node at this address belongs to another cluster (" + told + ", not " + own
+					+ "): to make it a member, start it with an empty data directory and let it join");
 		}
 	}
 

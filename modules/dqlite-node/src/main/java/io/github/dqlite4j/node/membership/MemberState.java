@@ -1,14 +1,18 @@
 package io.github.dqlite4j.node.membership;
 
+import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.node.transport.NodeClient;
+import io.github.dqlite4j.node.transport.NodeSession;
 import io.github.dqlite4j.node.transport.Parallel;
 import io.github.dqlite4j.node.transport.Transport;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
+import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;
 
@@ -33,27 +37,40 @@ public record MemberState(NodeInfo info, boolean online, long failureDomain, lon
 	private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
 	/**
-	 * Ask all members for their state.
+	 * Ask all members for their state. If a node of another cluster answers at the
+	 * address of one, that member is offline.
+	 * @param own the id of this node, whose answer tells the cluster
 	 * @param members the members
 	 * @param transport how they are reached
 	 * @return their states, in the same order
 	 */
-	static List<MemberState> ask(List<NodeInfo> members, Transport transport) {
-		return Parallel
-			.ask(members,
-					(member) -> new NodeClient(transport.endpointOf(NodeAddress.parse(member.address())),
-							ANSWER_TIMEOUT)
-						.describe(),
-					TIMEOUT)
-			.entrySet()
-			.stream()
-			.map((entry) -> of(entry.getKey(), entry.getValue().value()))
-			.toList();
+	static List<MemberState> ask(long own, List<NodeInfo> members, Transport transport) {
+		Map<NodeInfo, Description> answers = new HashMap<>();
+		long cluster = 0;
+		for (var entry : Parallel.ask(members, (member) -> describe(member, transport), TIMEOUT).entrySet()) {
+			Description answer = entry.getValue().value();
+			if (answer != null) {
+				answers.put(entry.getKey(), answer);
+				cluster = (entry.getKey().id() == own) ? answer.cluster() : cluster;
+			}
+		}
+		long ownCluster = cluster;
+		return members.stream().map((member) -> of(member, answers.get(member), ownCluster)).toList();
 	}
 
-	private static MemberState of(NodeInfo member, Response.@Nullable Metadata description) {
-		return (description != null) ? new MemberState(member, true, description.failureDomain(), description.weight())
-				: new MemberState(member, false, 0, 0);
+	private static Description describe(NodeInfo member, Transport transport) throws IOException {
+		try (NodeSession session = new NodeSession(transport.endpointOf(NodeAddress.parse(member.address())),
+				ANSWER_TIMEOUT)) {
+			return new Description(session.ask(Request.describe(), Response.Metadata.class),
+					session.ask(Request.leaderAndCluster(), Response.Leader.class).cluster());
+		}
+	}
+
+	private static MemberState of(NodeInfo member, @Nullable Description answer, long cluster) {
+		if (answer == null || cluster != 0 && answer.cluster() != 0 && answer.cluster() != cluster) {
+			return new MemberState(member, false, 0, 0);
+		}
+		return new MemberState(member, true, answer.metadata().failureDomain(), answer.metadata().weight());
 	}
 
 	long id() {
@@ -74,6 +91,16 @@ public record MemberState(NodeInfo info, boolean online, long failureDomain, lon
 	 */
 	boolean isAvailable() {
 		return this.online && this.weight != LEAVING;
+	}
+
+	/**
+	 * What answers at the address of a member.
+	 *
+	 * @param metadata its failure domain and weight
+	 * @param cluster the identity of its cluster, or 0 if it tells none
+	 */
+	private record Description(Response.Metadata metadata, long cluster) {
+
 	}
 
 }

@@ -53,7 +53,8 @@ public final class RoleKeeper {
 	 * progress
 	 */
 	boolean adjust(List<NodeInfo> members) throws IOException {
-		Optional<RoleChange> change = this.policy.next(this.leader, MemberState.ask(members, this.transport));
+		Optional<RoleChange> change = this.policy.next(this.leader,
+				MemberState.ask(this.leader, members, this.transport));
 		if (change.isEmpty()) {
 			return true;
 		}

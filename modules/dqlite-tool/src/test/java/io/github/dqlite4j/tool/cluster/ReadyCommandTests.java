@@ -185,6 +185,31 @@ class ReadyCommandTests {
 		}
 	}
 
+	@Test
+	@Tag("slow")
+	void nodeOfAnotherClusterAtTheAddressOfAVoterIsGoneAndIsReplaced() throws Exception {
+		try (DqliteNode first = DqliteNode.builder(this.directory.resolve("a")).start();
+				DqliteNode second = join("b", first);
+				NodeProcess third = Servers.start(this.directory.resolve("c"), "--join", first.address())) {
+			String nodes = first.address() + "," + second.address();
+			Awaiting.until("all vote", () -> member(nodes, second.address()).get("role").asString().equals("voter")
+					&& member(nodes, third.address()).get("role").asString().equals("voter"));
+			third.kill();
+			try (DqliteNode stranger = DqliteNode.builder(this.directory.resolve("d"))
+				.address(third.address())
+				.start()) {
+				assertThat(state(nodes, stranger)).isEqualTo("gone");
+				assertThat(Tool.run("cluster", "--nodes", nodes).ok().err()).contains("The next failure stops");
+				Tool.run("ready", stranger.address(), "--nodes", nodes)
+					.failed(ExitStatus.UNREACHABLE, "belongs to another cluster");
+				try (DqliteNode fourth = join("e", first)) {
+					Awaiting.until("the new node has the vote",
+							() -> member(nodes, fourth.address()).get("role").asString().equals("voter"));
+				}
+			}
+		}
+	}
+
 	private static void commitMany(String nodes) throws SQLException {
 		try (Connection connection = DriverManager.getConnection("jdbc:dqlite://" + nodes + "/app")) {
 			Sql.execute(connection, "CREATE TABLE note (number INTEGER)");

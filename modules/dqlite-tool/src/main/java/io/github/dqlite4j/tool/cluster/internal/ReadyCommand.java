@@ -51,6 +51,8 @@ public final class ReadyCommand implements Callable<Integer> {
 					+ " has stopped: it neither votes nor receives data. Its log says why. Restart it.");
 		}
 		NodeAddress leader = within(cluster, deadline).leader();
+		// only now is it known which cluster the node must belong to
+		report = status(within(cluster, deadline), address);
 		if (report != null && report.raft() != NodeReport.Raft.LEADER) {
 			requireCaughtUp(cluster, deadline, address, report);
 		}
