@@ -10,3 +10,22 @@ link_other_artifacts() {
 		done
 	done
 }
+
+# link_built_artifacts DIRECTORY: adds what this work tree has packaged, as mvn install would after running every plugin again
+link_built_artifacts() {
+	version=$(sed -n 's|^	<version>\(.*\)</version>|\1|p' pom.xml)
+	for module in . $(sed -n 's|.*<module>\(.*\)</module>|\1|p' pom.xml); do
+		artifact=$(artifact_in "$module")
+		place=$1/io/github/dqlite4j/$artifact/$version
+		mkdir -p "$place"
+		ln -s "$PWD/$module/pom.xml" "$place/$artifact-$version.pom"
+		for jar in "$PWD/$module/target/$artifact-$version"*.jar; do
+			[ ! -e "$jar" ] || ln -s "$jar" "$place"
+		done
+	done
+}
+
+# artifact_in DIRECTORY: prints the name of the module there
+artifact_in() {
+	sed -n 's|^	<artifactId>\(.*\)</artifactId>|\1|p' "$1/pom.xml"
+}

@@ -1,0 +1,74 @@
+# Runs the tests of built modules side by side. Maven itself starts a module only after the tests of those below it, and
+# most tests wait for nodes. For bash, in the root of the project. JOBS is the number that run at once, by default
+# one for each core: a job runs several clusters, whose leaders need their share.
+. build/local-repository.sh
+jobs=$PWD/target/jobs
+slots=${JOBS:-$(nproc)}
+
+# Call this after the build.
+begin_jobs() {
+	rm -rf "$jobs"
+	link_other_artifacts "$jobs/repository"
+	link_built_artifacts "$jobs/repository"
+	# A job gets a process group of its own. Without one it would ignore SIGINT and SIGQUIT, which tests send.
+	set -m
+	trap 'for group in $(jobs -p); do kill -- "-$group" 2>/dev/null || :; done' EXIT
+	trap 'exit 1' INT TERM
+}
+
+# job NAME COMMAND ...: starts a command as soon as a slot is free
+job() {
+	local job=$1
+	shift
+	while [ "$(jobs -pr | wc -l)" -ge "$slots" ]; do
+		wait -n || :
+	done
+	touch "$jobs/$job.unfinished"
+	(
+		set +e
+		began=$SECONDS
+		(set -e && "$@") >"$jobs/$job.log" 2>&1 </dev/null
+		if [ $? = 0 ]; then
+			rm "$jobs/$job.unfinished"
+			echo "$job passed in $((SECONDS - began)) s. $(counts "$jobs/$job.log")"
+		else
+			echo "$job FAILED after $((SECONDS - began)) s. $(counts "$jobs/$job.log")"
+		fi
+	) &
+}
+
+counts() {
+	sed -n 's/.*\(Tests run: [0-9]*, Failures: [0-9]*, Errors: [0-9]*, Skipped: [0-9]*\)[^,]*$/\1/p' "$1" | paste -sd ';'
+}
+
+# in_module ARTIFACT ARGUMENT ...: runs Maven on one module, with the jars of the others
+in_module() {
+	mvn --batch-mode "-Dmaven.repo.local=$jobs/repository" -pl ":$1" "${@:2}"
+}
+
+# tests ARTIFACT[@EXECUTION] OPTION ...: runs the compiled tests of a module, and fails if there is none
+tests() {
+	local execution=default-test
+	[[ $1 != *@* ]] || execution=${1#*@}
+	in_module "${1%@*}" "surefire:test@$execution" -DfailIfNoTests "-DtempDir=surefire-$job" \
+		"-Dsurefire.reportNameSuffix=$job" "${@:2}"
+}
+
+await_jobs() {
+	wait
+}
+
+# Waits for all jobs, prints the times of the test classes and then what has failed, and fails if a job did.
+end_jobs() {
+	await_jobs
+	build/test-times.sh "$jobs"/*.log
+	local status=0 unfinished
+	for unfinished in "$jobs"/*.unfinished; do
+		[ -e "$unfinished" ] || continue
+		status=1
+		printf '\nFAILED, see %s\n' "${unfinished%.*}.log"
+		{ grep -a -A 12 -E -- '-- Time elapsed.*<<< |^\[ERROR\] Failed to execute' "${unfinished%.*}.log" ||
+			tail -n 40 "${unfinished%.*}.log"; } | grep -avE '^\s+at (java|jdk|org)\.' | cut -c 1-400 | sed -n 1,80p
+	done
+	return $status
+}

@@ -1,0 +1,123 @@
+#!/usr/bin/env bash
+# Formats, lints, builds and tests what has changed. A changed path has a subject, and a subject has tests.
+# A merge still needs .ci/run.
+#
+# usage: build/test-change.sh [--list] [COMMIT | PATH ...]
+#
+#   COMMIT  what the work tree is compared with; by default, the commit at which it left its upstream branch, or else HEAD
+#   PATH    test as if only these had changed
+#   --list  only print the tests
+set -euo pipefail
+cd "$(dirname "$0")/.."
+. build/jobs.sh
+
+driver=modules/dqlite-jdbc/src/main/java/io/github/dqlite4j
+
+subject_of() {
+	case $1 in
+		*/src/test/java/*/Abstract*) echo "module ${1%%/src/*}" ;;
+		*/src/test/java/*Tests.java) [ ! -e "$1" ] || echo "class $1" ;;
+		*/src/test/record/*) echo sql ;;
+		*.md | docs/*) echo "page ${1##*/}" ;;
+		deploy/*) echo "page deploy" ;;
+		$driver/jdbc/execution/* | $driver/jdbc/internal/nesting/*) echo transactions ;;
+		$driver/jdbc/*/*) echo sql ;;
+		$driver/jdbc/*) echo jdbc ;;
+		modules/dqlite-jdbc/src/main/*) echo client ;;
+		modules/dqlite-native/src/build/*) echo engine ;;
+		modules/dqlite-node/src/main/*) echo node ;;
+		modules/dqlite-development-node/*) echo development-node ;;
+		dqlite-spring-boot-starter/*) echo "module sample-app" ;;
+		tests/dqlite-test-support/* | modules/dqlite-bom/* | build/* | .ci/* | .mvn/*) echo everything ;;
+		*/src/* | */pom.xml) echo "module ${1%%/src/*}" ;;
+		*) echo everything ;;
+	esac
+}
+
+# Prints lines of a module, "quick" or "all" for the tags, and the patterns of its test classes unless it is all of them.
+tests_of() {
+	case $1 in
+		sql)
+			echo 'dqlite-jdbc quick ArchitectureTests,**/jdbc/*/**/*Tests'
+			echo 'dqlite-integration-tests quick **/alter/*Tests,**/definitions/*Tests,**/types/*Tests,**/functions/*Tests'
+			echo 'oracle-tests quick'
+			;;
+		jdbc)
+			echo 'dqlite-jdbc quick ArchitectureTests,**/jdbc/**/*Tests'
+			echo 'dqlite-integration-tests quick **/jdbc/**/*Tests,**/guard/*Tests,**/roundtrip/*Tests,**/sequence/*Tests'
+			;;
+		transactions)
+			echo 'dqlite-jdbc quick ArchitectureTests,**/jdbc/**/*Tests'
+			echo 'dqlite-integration-tests all **/transaction/*Tests,**/failover/*Tests'
+			;;
+		client)
+			echo 'dqlite-jdbc quick'
+			echo 'dqlite-integration-tests all **/failover/*Tests,**/jdbc/tls/*Tests'
+			;;
+		engine)
+			echo 'dqlite-native all'
+			echo 'dqlite-integration-tests all **/engine/*Tests,**/guard/*Tests,**/functions/*Tests'
+			;;
+		node) echo 'dqlite-node all' ;;
+		development-node)
+			echo 'dqlite-integration-tests quick **/development/*Tests'
+			echo 'dqlite-integration-tests@development-node all'
+			;;
+		page) { git grep -lE "[\"/]$2[\"/]" -- '*/src/test/*.java' || :; } | while read -r reader; do
+			if [[ $reader = *Tests.java ]]; then
+				tests_of class "$reader"
+			else
+				echo "$(artifact_in "${reader%%/src/*}") quick **/$(basename "${reader%/*}")/*Tests"
+			fi
+		done ;;
+		class)
+			local execution=
+			[[ $2 != */dqlite-tool/*JarTests.java ]] || execution=@jar
+			! grep -q '^@Tag("alone")' "$2" || execution=@alone
+			echo "$(artifact_in "${2%%/src/*}")$execution all $(basename "$2" .java)"
+			;;
+		module) echo "$(artifact_in "${2%/pom.xml}") quick" ;;
+		everything) git ls-files '*/src/test/*Tests.java' ':!build' | sed 's|/src/.*||' | uniq | while read -r module; do
+			tests_of module "$module"
+		done ;;
+	esac
+}
+
+changed_paths() {
+	if [ $# != 0 ] && [ -e "$1" ]; then
+		realpath --relative-to=. "$@"
+	else
+		git diff --name-only --no-renames "${1:-$(git merge-base HEAD '@{upstream}' 2>/dev/null || echo HEAD)}" --
+		git ls-files --others --exclude-standard
+	fi
+}
+
+list=false
+if [ "${1:-}" = --list ]; then
+	list=true
+	shift
+fi
+paths=$(changed_paths "$@")
+[ -n "$paths" ] || { echo "Nothing has changed. Name a commit to compare with, or paths."; exit 1; }
+chosen=$(while read -r path; do subject_of "$path"; done <<<"$paths" | sort -u |
+	while read -r subject argument; do tests_of "$subject" "$argument"; done | sort -u |
+	awk '{ key = $1 " " $2; if (NF == 2) whole[key] = 1; classes[key] = classes[key] "," $3 }
+		END { for (key in classes) print key (whole[key] ? "" : " " substr(classes[key], 2)) }' | sort)
+[ -n "$chosen" ] || { echo "No test reads what has changed."; exit 0; }
+echo "$chosen"
+! $list || exit 0
+
+# Only the modules with changed Java files are formatted and linted.
+edited=$(sed -n 's|/src/.*\.java$||p' <<<"$paths" | sed '/^build\//d' | sort -u | paste -sd ,)
+[ -z "$edited" ] || mvn --quiet -pl "$edited" spring-javaformat:apply checkstyle:check@checkstyle-validation -Plint
+mvn --quiet package -DskipTests -Dspring-javaformat.skip -am -pl "$(sed 's/[ @].*//; s/^/:/' <<<"$chosen" | uniq | paste -sd ,)"
+echo "Formatted, linted and built after $SECONDS s."
+
+begin_jobs
+while read -r module tags classes; do
+	options=(${classes:+"-Dtest=$classes"})
+	[ "$tags" = quick ] || options+=('-Dtest.tags=any() | none()' '-Dexcluded.tags=none()')
+	job "$module-$tags" tests "$module" "${options[@]}"
+done <<<"$chosen"
+CLASSES=5 end_jobs
+echo "The change has passed after $SECONDS s."
