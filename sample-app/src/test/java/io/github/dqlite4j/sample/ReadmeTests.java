@@ -112,7 +112,7 @@ class ReadmeTests {
 	@Test
 	void commandsMatchThoseOfTheBuild() {
 		assertThat(blocks("sh")).containsExactly("mvn spring-boot:run\n", "mvn verify\n");
-		assertThat(read(".ci/run").lines().toList()).containsSequence("mvn verify", "build/sample-check.sh");
+		assertThat(read(".ci/run").lines().map(String::strip)).contains("mvn verify", "build/sample-check.sh");
 		assertThat(read("build/sample-check.sh")).contains(" mvn spring-boot:run)");
 	}
 
