@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
 class VersionsUpgradeCheck {
 
-	private static final int STEPS = 40;
+	private static final int STEPS = Integer.getInteger("dqlite.test.upgrade-steps", 40);
 
 	private static final String MAIN = "main";
 
