@@ -75,6 +75,9 @@ class ArchitectureTests {
 	void onlyTheAutoConfigurationUsesSpring() {
 		check(noClasses().that()
 			.resideOutsideOfPackage(AUTO_CONFIGURE)
+			// a service that only Spring loads
+			.and()
+			.doNotHaveSimpleName("DqliteBindMarkersProvider")
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("org.springframework.."));
