@@ -2,8 +2,14 @@ package io.github.dqlite4j.spring.boot.autoconfigure.jpa;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
+import javax.sql.DataSource;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.SQLExceptionOverride;
 import io.github.dqlite4j.jdbc.DqliteConnection;
 import jakarta.persistence.EntityManager;
 import org.hibernate.Session;
@@ -39,6 +45,26 @@ class RefusedStatementTests {
 			.havingRootCause()
 			.isInstanceOfSatisfying(SQLException.class, (ex) -> assertThat(ex.getSQLState()).isEqualTo("0A000"));
 		assertThat(used.get().isClosed()).isFalse();
+	}
+
+	@Test
+	void poolWithTheOverrideOfTheManualKeepsTheConnection(@Autowired DataSource dataSource) throws SQLException {
+		HikariConfig config = new HikariConfig();
+		try (Connection connection = dataSource.getConnection()) {
+			config.setJdbcUrl(connection.getMetaData().getURL());
+		}
+		Set<String> kept = Set.of("08001", "08007", "0A000", "57P01");
+		config.setExceptionOverride(new SQLExceptionOverride() {
+			public Override adjudicate(SQLException ex) {
+				return kept.contains(String.valueOf(ex.getSQLState())) ? Override.DO_NOT_EVICT
+						: Override.CONTINUE_EVICT;
+			}
+		});
+		try (HikariDataSource pool = new HikariDataSource(config); Connection connection = pool.getConnection()) {
+			assertThatException().isThrownBy(() -> connection.createStatement().executeQuery("select array[1, 2]"))
+				.withMessageContaining("An array as a value is not supported");
+			assertThat(connection.isClosed()).isFalse();
+		}
 	}
 
 }
