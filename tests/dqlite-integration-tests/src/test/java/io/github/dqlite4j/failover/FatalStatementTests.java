@@ -165,6 +165,7 @@ class FatalStatementTests {
 			this.mostEnds.set(kills);
 			assertThat(Sql.rows(this.url, "SELECT a AS fatal FROM t")).containsExactly("sound");
 			assertThat(this.ended).hasSize(kills);
+			this.ended.get(kills - 1).awaitEnd();
 			this.ended.get(kills - 1).restart();
 		}
 	}
@@ -191,6 +192,8 @@ class FatalStatementTests {
 
 	private void restartTwoEndedNodes() {
 		assertThat(this.ended).hasSize(2).doesNotHaveDuplicates();
+		// the client can notice the loss before the process is gone
+		this.ended.forEach(NodeProcess::awaitEnd);
 		this.ended.forEach(NodeProcess::relaunch);
 		this.ended.forEach(NodeProcess::awaitReady);
 	}
