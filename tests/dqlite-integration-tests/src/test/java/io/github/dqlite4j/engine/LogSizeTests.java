@@ -61,7 +61,8 @@ class LogSizeTests {
 	@Tag("slow")
 	void keepsAllEntriesWithoutALimit() throws Exception {
 		try (DqliteNode node = start("0")) {
-			Sql.execute(url(node), "CREATE TABLE t (v)", "INSERT INTO t VALUES (zeroblob(280000000))", "DELETE FROM t");
+			Sql.execute(url(node) + "?readTimeout=5m", "CREATE TABLE t (v)",
+					"INSERT INTO t VALUES (zeroblob(280000000))", "DELETE FROM t");
 		}
 		assertThat(files("snapshot-.*")).isEmpty();
 		assertThat(bytesOfFullFiles()).isGreaterThan(280_000_000);
