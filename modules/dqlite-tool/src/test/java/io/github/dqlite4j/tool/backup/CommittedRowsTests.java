@@ -208,7 +208,7 @@ class CommittedRowsTests {
 		Content.create(check, "CREATE TABLE b (x CHECK (x > 0))", "PRAGMA ignore_check_constraints = ON",
 				"INSERT INTO b VALUES (-1)");
 		try (DqliteNode leader = DqliteNode.builder(this.directory.resolve("node")).voters(1).standbys(0).start();
-				EarlierEngineProxy spare = new EarlierEngineProxy(node.address())) {
+				EarlierEngineProxy spare = new EarlierEngineProxy(leader.address())) {
 			new ClusterAdministration(List.of(NodeAddress.parse(leader.address())), Awaiting.DEADLINE).add(2,
 					NodeAddress.parse(spare.address()));
 			String url = "jdbc:dqlite://" + leader.address() + "/app";
