@@ -51,7 +51,9 @@ public final class Relay<L extends Relay.Link> implements AutoCloseable {
 	 * @throws IOException if it is not possible to listen on the address
 	 */
 	public Relay(InetSocketAddress listen, Supplier<InetSocketAddress> node, Supplier<L> links) throws IOException {
-		this.listener = new ServerSocket(listen.getPort(), BACKLOG, listen.getAddress());
+		// a driver remembers the cluster at an address, and the system may repeat a port
+		int port = (listen.getPort() != 0) ? listen.getPort() : FreePort.next();
+		this.listener = new ServerSocket(port, BACKLOG, listen.getAddress());
 		this.node = node;
 		this.links = links;
 		start(this::accept);
