@@ -71,9 +71,9 @@
 		<test.tags>!slow</test.tags>
 		<!-- choices among the warnings that JDK 17 does not know -->
 		<newer-lint/>
-		<!-- tests are over before the optimizing compiler pays, and verifying classes is a tenth of starting Spring;
-			profiles replace this by what they need -->
-		<argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
+		<!-- tests are over before the optimizing compiler pays, verifying classes is a tenth of starting Spring,
+			and a small metaspace grows by full collections; profiles replace this by what they need -->
+		<argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</argLine>
 
 		<spring-boot.version>4.1.3</spring-boot.version>
 		<jna.version>5.19.1</jna.version>

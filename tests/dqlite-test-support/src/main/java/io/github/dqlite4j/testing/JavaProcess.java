@@ -76,7 +76,7 @@ public final class JavaProcess implements AutoCloseable {
 		List<String> command = new ArrayList<>(
 				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx160m",
 						"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:+UnlockDiagnosticVMOptions",
-						"-XX:-BytecodeVerificationRemote"));
+						"-XX:-BytecodeVerificationRemote", "-XX:MetaspaceSize=256m"));
 		command.addAll(List.of(program));
 		return command;
 	}
