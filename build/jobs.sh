@@ -58,6 +58,12 @@ await_jobs() {
 	wait
 }
 
+# failures_in LOG: repeats what has failed. Tests run side by side, so that is seldom at the end.
+failures_in() {
+	{ grep -a -A 12 -E -- '-- Time elapsed.*<<< |ERROR.*Failed to execute' "$1" || tail -n 40 "$1"; } |
+		grep -avE '^\s+at (java|jdk|org)\.' | cut -c 1-400 | sed -n 1,100p
+}
+
 # Waits for all jobs, prints the times of the test classes and then what has failed, and fails if a job did.
 end_jobs() {
 	await_jobs
@@ -67,8 +73,7 @@ end_jobs() {
 		[ -e "$unfinished" ] || continue
 		status=1
 		printf '\nFAILED, see %s\n' "${unfinished%.*}.log"
-		{ grep -a -A 12 -E -- '-- Time elapsed.*<<< |^\[ERROR\] Failed to execute' "${unfinished%.*}.log" ||
-			tail -n 40 "${unfinished%.*}.log"; } | grep -avE '^\s+at (java|jdk|org)\.' | cut -c 1-400 | sed -n 1,80p
+		failures_in "${unfinished%.*}.log"
 	done
 	return $status
 }
