@@ -345,6 +345,9 @@ public final class SqlParser {
 		}
 
 		private StatementKind kind() {
+			if (SqlParser.this.sql.charAt(this.start) == '(') {
+				return StatementKind.QUERY;
+			}
 			String first = this.words.isEmpty() ? "" : this.words.get(0);
 			return switch (first) {
 				case "SELECT", "VALUES" -> isSequenceQuery() ? StatementKind.SEQUENCE_QUERY : StatementKind.QUERY;

@@ -156,10 +156,7 @@ public final class Table {
 	 * other.
 	 */
 	public static String signature(Expression expression) {
-		Expression bare = expression;
-		while (bare instanceof Expression.Group group && group.items().size() == 1) {
-			bare = group.items().get(0);
-		}
+		Expression bare = expression.bare();
 		List<String> words = new ArrayList<>();
 		for (SqlToken token : SqlTokens.all(bare.place().text())) {
 			if (token.is('.') && !words.isEmpty()) {

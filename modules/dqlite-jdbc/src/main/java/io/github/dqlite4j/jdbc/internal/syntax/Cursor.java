@@ -1,7 +1,9 @@
 package io.github.dqlite4j.jdbc.internal.syntax;
 
 import java.sql.SQLException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -33,9 +35,16 @@ final class Cursor {
 	private static final Set<String> NO_ALIAS = Set.of("CROSS", "FULL", "INDEXED", "INNER", "LEFT", "NATURAL", "OUTER",
 			"RIGHT");
 
+	private static final List<String> BEHIND_PART = List.of("UNION", "INTERSECT", "EXCEPT", "ORDER", "LIMIT", "OFFSET");
+
 	private final String sql;
 
 	private final List<SqlToken> tokens;
+
+	/**
+	 * At the index of each opening parenthesis, that of its closing one or of the end.
+	 */
+	private final int[] closings;
 
 	private final ParameterNumbers numbers = new ParameterNumbers();
 
@@ -54,6 +63,22 @@ final class Cursor {
 		this.sql = sql;
 		this.respelling = respelling;
 		this.tokens = SqlTokens.all(sql);
+		this.closings = closings(this.tokens);
+	}
+
+	private static int[] closings(List<SqlToken> tokens) {
+		int[] closings = new int[tokens.size()];
+		Deque<Integer> open = new ArrayDeque<>();
+		for (int i = 0; i < closings.length; i++) {
+			if (tokens.get(i).is('(')) {
+				closings[i] = closings.length;
+				open.push(i);
+			}
+			else if (tokens.get(i).is(')') && !open.isEmpty()) {
+				closings[open.pop()] = i;
+			}
+		}
+		return closings;
 	}
 
 	@Nullable SqlToken peek(int ahead) {
@@ -154,9 +179,13 @@ final class Cursor {
 	}
 
 	boolean isAtName() {
-		SqlToken token = peek(0);
+		return isName(0);
+	}
+
+	boolean isName(int ahead) {
+		SqlToken token = peek(ahead);
 		return token != null && switch (token.type()) {
-			case WORD -> !RESERVED.contains(operator());
+			case WORD -> !RESERVED.contains(token.text().toUpperCase(Locale.ROOT));
 			case QUOTED_NAME, LITERAL -> true;
 			default -> false;
 		};
@@ -188,8 +217,26 @@ final class Cursor {
 				: null;
 	}
 
+	/**
+	 * Return whether a query begins. It only begins with a parenthesis if more of it
+	 * follows that.
+	 */
 	boolean isAtQuery(int ahead) {
-		return is(ahead, "SELECT") || is(ahead, "VALUES") || is(ahead, "WITH");
+		int first = ahead;
+		if (is(ahead, '(') && continuesQuery(this.closings[this.position + ahead] + 1 - this.position)) {
+			while (is(first, '(')) {
+				first++;
+			}
+		}
+		return is(first, "SELECT") || is(first, "VALUES") || is(first, "WITH");
+	}
+
+	boolean endsItem(int ahead) {
+		return peek(ahead) == null || is(ahead, ',') || is(ahead, ')') || is(ahead, "FROM");
+	}
+
+	boolean continuesQuery(int ahead) {
+		return BEHIND_PART.stream().anyMatch((word) -> is(ahead, word));
 	}
 
 	void descend() throws SQLException {

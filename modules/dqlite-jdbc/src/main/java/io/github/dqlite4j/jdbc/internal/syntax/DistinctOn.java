@@ -72,7 +72,7 @@ record DistinctOn(Query.Select select, List<Expression> keys, int start, Place r
 	 * The columns of a star are not known here, so its table is read again.
 	 */
 	private String byRowid(Cursor cursor, String number) throws SQLException {
-		List<Query.Source> sources = this.select.from().sources();
+		List<Query.Source> sources = this.select.from().tables().toList();
 		if (sources.size() != 1 || sources.get(0).query() != null || this.select.items().size() > 1) {
 			throw cursor.unsupported("DISTINCT ON with * of anything but one table", "List the columns");
 		}

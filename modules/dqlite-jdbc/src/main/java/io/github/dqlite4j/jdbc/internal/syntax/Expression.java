@@ -16,6 +16,14 @@ public sealed interface Expression {
 	Place place();
 
 	/**
+	 * Return this expression without the parentheses around it.
+	 * @return the expression inside them, or this one
+	 */
+	default Expression bare() {
+		return (this instanceof Group group && group.items().size() == 1) ? group.items().get(0).bare() : this;
+	}
+
+	/**
 	 * A number, a text, bytes or NULL.
 	 */
 	record Literal(Place place, Kind kind, String value) implements Expression {
@@ -54,7 +62,7 @@ public sealed interface Expression {
 	}
 
 	/**
-	 * A sign, NOT, a test for NULL or a collation.
+	 * A sign, NOT, a test for NULL, a collation, or IN with the name of a table.
 	 */
 	record Unary(Place place, String operator, Expression operand) implements Expression {
 	}

@@ -40,9 +40,10 @@ final class ExpressionParser {
 		return switch (operator) {
 			case "OR" -> 1;
 			case "AND" -> 2;
-			case "=", "==", "<>", "!=", "IS", "ISNULL", "NOTNULL", "NOT", "BETWEEN", "IN", "LIKE", "ILIKE", "GLOB",
-					"MATCH", "REGEXP" ->
+			case "=", "==", "<>", "!=", "IS", "ISNULL", "NOTNULL", "NOT", "BETWEEN", "IN", "LIKE", "GLOB", "MATCH",
+					"REGEXP" ->
 				EQUALITY;
+			case "ILIKE" -> this.cursor.endsItem(1) ? 0 : EQUALITY;
 			case "<", "<=", ">", ">=" -> 5;
 			case "&", "|", "<<", ">>" -> 6;
 			case "||" -> 7;
@@ -145,10 +146,22 @@ final class ExpressionParser {
 			return new Expression.Unary(from(left), operator, left);
 		}
 		Expression right = above(precedence);
-		// both engines take the whole concatenation as the document
-		Cursor.require(!(operator.equals("||") && right instanceof Expression.Binary binary
-				&& binary.operator().startsWith("->")));
-		return new Expression.Binary(from(left), left, operator, right);
+		return operator.equals("||") ? concatenation(left, right)
+				: new Expression.Binary(from(left), left, operator, right);
+	}
+
+	/**
+	 * In {@code a || b -> c}, both engines take the whole concatenation as the document.
+	 */
+	private Expression concatenation(Expression left, Expression right) throws SQLException {
+		Place place = new Place(left.place().sql(), left.place().start(), right.place().end());
+		if (!(right instanceof Expression.Binary part) || !part.operator().startsWith("->")) {
+			return new Expression.Binary(place, left, "||", right);
+		}
+		this.cursor.descend();
+		Expression document = concatenation(left, part.left());
+		this.cursor.ascend();
+		return new Expression.Binary(place, document, part.operator(), part.right());
 	}
 
 	private Place from(Expression first) {
@@ -199,17 +212,37 @@ final class ExpressionParser {
 	}
 
 	private Expression in(Expression left, boolean negated) throws SQLException {
-		this.cursor.expect('(');
+		if (!this.cursor.skip('(')) {
+			return inTable(left);
+		}
 		Query query = this.cursor.isAtQuery(0) ? this.queries.query() : null;
 		List<Expression> items = (query != null || this.cursor.is(0, ')')) ? List.of() : expressions();
 		this.cursor.expect(')');
+		if (items.size() == 1 && items.get(0).bare() instanceof Expression.Subquery only && !only.exists()) {
+			return new Expression.In(from(left), left, negated, List.of(), only.query());
+		}
 		return new Expression.In(from(left), left, negated, items, query);
+	}
+
+	/**
+	 * Read SQLite's {@code IN table}, which is short for a query of all its rows.
+	 */
+	private Expression inTable(Expression left) throws SQLException {
+		do {
+			this.cursor.name();
+		}
+		while (this.cursor.skip('.'));
+		if (this.cursor.skip('(') && !this.cursor.skip(')')) {
+			expressions();
+			this.cursor.expect(')');
+		}
+		return new Expression.Unary(from(left), "IN", left);
 	}
 
 	private Expression operand() throws SQLException {
 		SqlToken token = this.cursor.token();
 		int start = token.start();
-		String word = this.cursor.operator();
+		String word = token.is('~') ? "~" : this.cursor.operator();
 		switch (word) {
 			case "NOT", "-", "+", "~" -> {
 				this.cursor.take();
@@ -312,14 +345,13 @@ final class ExpressionParser {
 		this.cursor.expect('(');
 		Expression operand = expression();
 		this.cursor.expect("AS");
-		int typeStart = this.cursor.start();
-		do {
+		int typeStart = this.cursor.is(0, ')') ? this.cursor.since(start).end() : this.cursor.start();
+		while (!this.cursor.is(0, ')')) {
 			this.cursor.name();
 			if (this.cursor.is(0, '(')) {
 				group();
 			}
 		}
-		while (!this.cursor.is(0, ')'));
 		Place type = this.cursor.since(typeStart);
 		this.cursor.expect(')');
 		return new Expression.Cast(this.cursor.since(start), operand, type);
@@ -331,7 +363,8 @@ final class ExpressionParser {
 			return respelled;
 		}
 		boolean distinct = !this.cursor.skip("ALL") && this.cursor.skip("DISTINCT");
-		List<Expression> arguments = (this.cursor.skip('*') || this.cursor.is(0, ')')) ? List.of() : expressions();
+		List<Expression> arguments = (this.cursor.skip('*') || this.cursor.is(0, ')') || this.cursor.is(0, "ORDER"))
+				? List.of() : expressions();
 		if (arguments.size() == 1 && (this.cursor.is(0, "FROM") || this.cursor.is(0, "FOR"))) {
 			return this.foreign.callWithWords(start, name, arguments.get(0));
 		}
@@ -345,7 +378,8 @@ final class ExpressionParser {
 			filter = expression();
 			this.cursor.expect(')');
 		}
-		Expression.Window window = this.cursor.skip("OVER") ? window() : null;
+		Expression.Window window = ((this.cursor.is(1, '(') || this.cursor.isName(1)) && this.cursor.skip("OVER"))
+				? window() : null;
 		return new Expression.Call(this.cursor.since(start), name, distinct, arguments, order, argumentsEnd, filter,
 				window);
 	}

@@ -250,7 +250,8 @@ final class ForeignExpressions {
 	private @Nullable Expression interval(int start) throws SQLException {
 		int sign = this.cursor.is(1, '-') ? 1 : 0;
 		SqlToken unit = this.cursor.peek(2 + sign);
-		boolean hasUnit = unit != null && UNIT.matcher(unit.text()).matches() && !this.cursor.is(1, "AS");
+		boolean hasUnit = unit != null && UNIT.matcher(unit.text()).matches() && (this.cursor.isName(1 + sign)
+				|| this.cursor.is(1 + sign, SqlToken.Type.NUMBER) || this.cursor.is(1 + sign, SqlToken.Type.PARAMETER));
 		if (!hasUnit && !this.cursor.isText(1)) {
 			return null;
 		}
@@ -293,7 +294,8 @@ final class ForeignExpressions {
 			Cursor.require(this.cursor.skip("IN") || this.cursor.skip(','));
 			return finish(start, name, "strpos(" + next() + ", " + part);
 		}
-		if (name.equals("TRIM") && Set.of("LEADING", "TRAILING", "BOTH", "FROM").contains(this.cursor.operator())) {
+		if (name.equals("TRIM") && Set.of("LEADING", "TRAILING", "BOTH", "FROM").contains(this.cursor.operator())
+				&& !this.cursor.is(1, ')') && !this.cursor.is(1, ',')) {
 			String function = this.cursor.skip("LEADING") ? "ltrim" : this.cursor.skip("TRAILING") ? "rtrim" : "btrim";
 			this.cursor.skip("BOTH");
 			boolean blanks = this.cursor.skip("FROM");

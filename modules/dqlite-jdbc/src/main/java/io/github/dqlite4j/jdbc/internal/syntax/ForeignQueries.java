@@ -41,7 +41,7 @@ final class ForeignQueries {
 	 */
 	Query.Part unwrap(int start, Query query, boolean alone) throws SQLException {
 		boolean simple = query.with().isEmpty() && query.parts().size() == 1 && query.order().isEmpty()
-				&& query.limit().isEmpty();
+				&& query.limit().isEmpty() && !query.place().text().startsWith("(");
 		String text = this.cursor.text(query.place());
 		this.cursor.respell(start, (alone || simple) ? text : "SELECT * FROM (" + text + ") WHERE true");
 		return (query.order().isEmpty() && query.limit().isEmpty() && (alone || simple))
@@ -83,7 +83,7 @@ final class ForeignQueries {
 		Place place = this.cursor.respell(start,
 				"(SELECT column1 AS " + Quoting.identifier(names.isEmpty() ? alias : names.get(0)) + " FROM " + rows
 						+ ") AS " + Quoting.identifier(alias));
-		return new Query.Source(place, null, alias, null, null, null, false, List.of());
+		return new Query.Source(place, null, alias, null, null, null, null, Query.Join.NONE);
 	}
 
 	/**

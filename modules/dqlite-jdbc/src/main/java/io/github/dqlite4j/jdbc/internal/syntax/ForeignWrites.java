@@ -60,8 +60,7 @@ final class ForeignWrites {
 		this.cursor.expect("FROM");
 		int tables = this.cursor.start();
 		Query.Source target = this.queries.tables()
-			.sources()
-			.stream()
+			.tables()
 			.filter((source) -> name.equalsIgnoreCase(Objects.requireNonNullElse(source.alias(), source.name())))
 			.findFirst()
 			.orElseThrow(NotUnderstoodException::new);

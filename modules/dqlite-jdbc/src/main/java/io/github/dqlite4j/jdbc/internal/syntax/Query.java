@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.syntax;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
@@ -89,18 +90,40 @@ public record Query(Place place, List<CommonTable> with, List<Part> parts, boole
 
 		public static final From NONE = new From(List.of(), List.of());
 
+		/**
+		 * Return the sources, with those inside parentheses in place of the parentheses.
+		 */
+		public Stream<Source> tables() {
+			return this.sources.stream()
+				.flatMap((source) -> (source.nested() != null) ? source.nested().tables() : Stream.of(source));
+		}
+
 	}
 
 	/**
-	 * A table, a function with arguments, or a query. The place has no alias.
+	 * A table, a function with arguments, a query, or joins in parentheses. The place has
+	 * no alias.
 	 */
 	public record Source(Place place, @Nullable String schema, String name, @Nullable String alias,
-			@Nullable List<Expression> arguments, @Nullable Query query, boolean natural, List<String> using) {
+			@Nullable List<Expression> arguments, @Nullable Query query, @Nullable From nested, Join join) {
 
-		Source joined(boolean isNatural, List<String> columns) {
-			return new Source(this.place, this.schema, this.name, this.alias, this.arguments, this.query, isNatural,
-					columns);
+		Source joined(Join how) {
+			return new Source(this.place, this.schema, this.name, this.alias, this.arguments, this.query, this.nested,
+					how);
 		}
+
+	}
+
+	/**
+	 * How a source is joined to those before it.
+	 *
+	 * @param words JOIN and the words before it, in upper case; none for a comma and for
+	 * the first source
+	 * @param using the columns of USING
+	 */
+	public record Join(Set<String> words, List<String> using) {
+
+		static final Join NONE = new Join(Set.of(), List.of());
 
 	}
 

@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc.internal.syntax;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -119,7 +120,7 @@ final class QueryParser {
 			int start = this.cursor.take().start();
 			Query query = query();
 			this.cursor.expect(')');
-			boolean last = !Set.of("UNION", "INTERSECT", "EXCEPT", "ORDER", "LIMIT").contains(this.cursor.operator());
+			boolean last = !this.cursor.continuesQuery(0);
 			return this.foreign.unwrap(start, query, first && last);
 		}
 		if (this.cursor.is(0, "VALUE") && this.cursor.is(1, '(')) {
@@ -206,39 +207,40 @@ final class QueryParser {
 	 * Read tables and their joins.
 	 */
 	Query.From tables() throws SQLException {
+		this.cursor.descend();
 		Query.From from = new Query.From(new ArrayList<>(), new ArrayList<>());
-		joins(from);
+		Set<String> words = Set.of();
+		do {
+			Source source = source();
+			if (!isAtConflict() && this.cursor.skip("ON")) {
+				from.conditions().add(this.expressions.expression());
+			}
+			from.sources()
+				.add(source.joined(new Query.Join(words, this.cursor.skip("USING") ? this.cursor.names() : List.of())));
+			Cursor.require(from.tables().count() <= Limits.TABLES);
+			words = joinWords();
+		}
+		while (!words.isEmpty() || this.cursor.skip(','));
+		this.cursor.ascend();
 		return from;
 	}
 
-	private void joins(Query.From from) throws SQLException {
-		this.cursor.descend();
-		boolean natural = false;
-		do {
-			int first = from.sources().size();
-			if (!this.cursor.isAtQuery(1) && this.cursor.skip('(')) {
-				joins(from);
-				this.cursor.expect(')');
-			}
-			else {
-				from.sources().add(source());
-				Cursor.require(from.sources().size() <= Limits.TABLES);
-			}
-			if (!this.cursor.is(1, "CONFLICT") && !this.cursor.is(1, "DUPLICATE") && this.cursor.skip("ON")) {
-				from.conditions().add(this.expressions.expression());
-			}
-			List<String> using = this.cursor.skip("USING") ? this.cursor.names() : List.of();
-			if (natural || !using.isEmpty()) {
-				Cursor.require(from.sources().size() == first + 1);
-				from.sources().set(first, from.sources().get(first).joined(natural, using));
-			}
-			natural = false;
-			while (JOINS.contains(this.cursor.operator())) {
-				natural |= this.cursor.take().is("NATURAL");
-			}
+	private boolean isAtConflict() {
+		return this.cursor.is(1, "DUPLICATE") && this.cursor.is(2, "KEY") || this.cursor.is(1, "CONFLICT")
+				&& (this.cursor.is(2, '(') || this.cursor.is(2, "DO") || this.cursor.is(2, "ON"));
+	}
+
+	private Set<String> joinWords() {
+		Set<String> words = new HashSet<>();
+		while (JOINS.contains(this.cursor.operator())) {
+			words.add(this.cursor.operator());
+			this.cursor.take();
 		}
-		while (this.cursor.skip("JOIN") || this.cursor.skip(','));
-		this.cursor.ascend();
+		if (!words.isEmpty() || this.cursor.is(0, "JOIN")) {
+			this.cursor.expect("JOIN");
+			words.add("JOIN");
+		}
+		return words;
 	}
 
 	Source source() throws SQLException {
@@ -246,6 +248,12 @@ final class QueryParser {
 			return table(true);
 		}
 		int start = this.cursor.take().start();
+		if (!this.cursor.isAtQuery(0)) {
+			Query.From nested = tables();
+			this.cursor.expect(')');
+			return new Source(this.cursor.since(start), null, "", this.cursor.alias(), null, null, nested,
+					Query.Join.NONE);
+		}
 		Query query = query();
 		this.cursor.expect(')');
 		Place place = this.cursor.since(start);
@@ -253,7 +261,7 @@ final class QueryParser {
 		if (alias != null && this.cursor.is(0, '(')) {
 			this.foreign.nameColumns(start, query, alias);
 		}
-		return new Source(place, null, "", alias, null, query, false, List.of());
+		return new Source(place, null, "", alias, null, query, null, Query.Join.NONE);
 	}
 
 	/**
@@ -284,7 +292,7 @@ final class QueryParser {
 		if (!this.cursor.skip("NOT", "INDEXED") && this.cursor.skip("INDEXED", "BY")) {
 			this.cursor.name();
 		}
-		return new Source(place, schema, name, alias, arguments, null, false, List.of());
+		return new Source(place, schema, name, alias, arguments, null, null, Query.Join.NONE);
 	}
 
 }

@@ -112,7 +112,7 @@ public final class StatementParser {
 		}
 		int start = this.cursor.start();
 		List<Query.CommonTable> with = this.queries.with();
-		if (this.cursor.isAtQuery(0)) {
+		if (this.cursor.isAtQuery(0) || this.cursor.is(0, '(')) {
 			return this.queries.query(start, with);
 		}
 		if (this.cursor.skip("DELETE", "FROM")) {
@@ -191,6 +191,7 @@ public final class StatementParser {
 		do {
 			List<String> columns = this.cursor.is(0, '(') ? this.cursor.names() : List.of(this.cursor.name());
 			this.cursor.expect('=');
+			this.cursor.skip('=');
 			assignments.add(new Statement.Assignment(columns, this.expressions.expression()));
 		}
 		while (this.cursor.skip(','));
@@ -209,7 +210,7 @@ public final class StatementParser {
 			return new Statement.Insert(with, target, List.of(), this.cursor.since(start), null, List.of(),
 					returning());
 		}
-		List<String> columns = this.cursor.isAtQuery(1) ? List.of() : this.cursor.names();
+		List<String> columns = (this.cursor.isAtQuery(1) || this.cursor.is(1, '(')) ? List.of() : this.cursor.names();
 		Place list = this.cursor.since(start);
 		Place names = columns.isEmpty() ? null : new Place(list.sql(), list.start() + 1, list.end() - 1);
 		this.foreign.beforeRows();

@@ -218,7 +218,8 @@ final class Coercions {
 	 * take for a number.
 	 */
 	static boolean isOfOtherDatabase(String declared, SqlType type) {
-		return declared.endsWith("]") || type.kind() == Kind.UNKNOWN && !OF_NUMBERS.matcher(declared).matches();
+		return declared.endsWith("]")
+				|| type.kind() == Kind.UNKNOWN && !declared.isEmpty() && !OF_NUMBERS.matcher(declared).matches();
 	}
 
 	/**

@@ -105,7 +105,7 @@ final class Definitions {
 		if (expression != null) {
 			Context context = context(false);
 			Scope scope = new Scope();
-			scope.add(table.name(), decimalsAndSpellings(table), (name) -> false);
+			scope.add(table.name(), decimalsAndSpellings(table));
 			Value value = new Expressions(context, scope).of(expression);
 			String translated = (column != null && column.type().kind() == Kind.DECIMAL && value.is(Kind.DECIMAL))
 					? Coercions.stored(context, value, column.type(), column.fullName()) : value.sql();

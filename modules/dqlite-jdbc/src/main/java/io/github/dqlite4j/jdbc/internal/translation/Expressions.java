@@ -198,6 +198,9 @@ final class Expressions {
 		return switch (unary.operator()) {
 			case "-" -> Arithmetic.negated(this.context, value, sql);
 			case "+" -> value.like(sql);
+			case "IN" ->
+				Value.of(new Splice(unary.place()).put(unary.operand(), DecimalSql.number(this.context, value)).text(),
+						Kind.BOOLEAN);
 			case "COLLATE" ->
 				value.is(Form.DIGITS) ? value : value.is(Kind.TEXT) ? value.like(sql) : Value.of(sql, Kind.UNKNOWN);
 			default -> Value.of(sql, unary.operator().equals("~") ? Kind.INTEGER : Kind.BOOLEAN);

@@ -30,9 +30,12 @@ final class Results {
 
 	private final boolean named;
 
+	private final Scope scope;
+
 	Results(Expressions expressions, Scope scope, List<Query.Item> items, boolean named) throws SQLException {
 		this.items = items;
 		this.named = named;
+		this.scope = scope;
 		for (Query.Item item : items) {
 			Expression expression = item.expression();
 			Relation columns = (expression == null) ? scope.star(item.name()) : new Relation(
@@ -52,10 +55,7 @@ final class Results {
 		if (item.name() != null) {
 			return item.name();
 		}
-		Expression bare = expression;
-		while (bare instanceof Expression.Group group && group.items().size() == 1) {
-			bare = group.items().get(0);
-		}
+		Expression bare = expression.bare();
 		if (bare instanceof Expression.Call call && ForeignCalls.has(call.name())) {
 			return call.name().toLowerCase(Locale.ROOT);
 		}
@@ -98,7 +98,7 @@ final class Results {
 			Query.Item item = this.items.get(i);
 			Relation original = this.written.get(i);
 			List<String> columns = new ArrayList<>();
-			boolean changed = false;
+			boolean changed = item.expression() == null && this.scope.mustList(item.name());
 			for (Relation.Output column : original.columns()) {
 				String sql = delivery.sql(complete ? index : -1, this.values.get(index++));
 				Expression expression = item.expression();

@@ -2,15 +2,18 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,18 @@ final class Scope {
 
 	private final List<Source> sources = new ArrayList<>();
 
+	/**
+	 * The joins in parentheses that have an alias.
+	 */
+	private final Map<String, Scope> joins = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+	/**
+	 * The columns of a star, which has those of USING and NATURAL only once.
+	 */
+	private final List<Column> columns = new ArrayList<>();
+
+	private final Set<String> merged = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
 	private final Map<String, Value> aliases = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
 	/**
@@ -34,6 +49,13 @@ final class Scope {
 	private final @Nullable Scope user;
 
 	private final String view;
+
+	/**
+	 * Where the columns behind the last comma begin.
+	 */
+	private int firstJoined;
+
+	private boolean reordered;
 
 	Scope() {
 		this(null, null, "");
@@ -77,20 +99,65 @@ final class Scope {
 	}
 
 	/**
-	 * Add a table of FROM.
-	 * @param joined the columns that it shares with earlier tables
+	 * Add a table.
 	 */
-	void add(String name, Relation relation, Predicate<String> joined) throws SQLException {
-		Set<String> shared = new HashSet<>();
-		for (Relation.Output column : relation.columns()) {
-			if (joined.test(column.name())) {
-				shared.add(column.name());
-				for (Source earlier : this.sources) {
-					Comparisons.requireOneForm(column.name(), column.value(), earlier.relation.find(column.name()));
-				}
+	void add(String name, Relation relation) {
+		this.sources.add(new Source(name, relation));
+		relation.columns().forEach((column) -> this.columns.add(new Column(name, column)));
+	}
+
+	/**
+	 * Give all tables so far one name.
+	 */
+	Scope as(String alias) {
+		Scope named = new Scope();
+		if (this.sources.size() == 1) {
+			named.add(alias, this.sources.get(0).relation);
+		}
+		else {
+			named.addAll(this, this.columns);
+			named.joins.put(alias, this);
+		}
+		return named;
+	}
+
+	/**
+	 * Return the names of the columns by which USING or NATURAL joins other tables.
+	 */
+	List<String> shared(Scope right, Query.Join join) {
+		return join.words().contains("NATURAL")
+				? this.columns.stream().map(Column::name).filter(right::hasColumn).toList() : join.using();
+	}
+
+	/**
+	 * Add the tables on the right side of a comma or a join.
+	 * @param sharedFirst whether a star begins with the shared columns, as in PostgreSQL
+	 */
+	void join(Scope right, Query.Join join, boolean sharedFirst) throws SQLException {
+		List<String> shared = shared(right, join);
+		for (Column column : right.columns) {
+			for (Source earlier : (column.positionIn(shared) < shared.size()) ? this.sources : List.<Source>of()) {
+				Comparisons.requireOneForm(column.name(), column.output.value(), earlier.relation.find(column.name()));
 			}
 		}
-		this.sources.add(new Source(name, relation, shared));
+		this.firstJoined = join.words().isEmpty() ? this.columns.size() : this.firstJoined;
+		if (sharedFirst && !shared.isEmpty()) {
+			List<Column> left = this.columns.subList(this.firstJoined, this.columns.size());
+			List<Column> before = List.copyOf(left);
+			left.sort(Comparator.comparingInt((column) -> column.positionIn(shared)));
+			this.reordered |= !left.equals(before);
+		}
+		this.merged.addAll(shared);
+		addAll(right, right.columns.stream().filter((column) -> column.positionIn(shared) == shared.size()).toList());
+	}
+
+	private void addAll(Scope other, List<Column> added) {
+		this.sources.addAll(other.sources);
+		this.columns.addAll(added);
+		this.joins.putAll(other.joins);
+		this.merged.addAll(other.merged);
+		// the engine has an order of its own for USING in parentheses
+		this.reordered |= !other.merged.isEmpty();
 	}
 
 	void alias(String name, Value value) {
@@ -132,6 +199,11 @@ final class Scope {
 	 */
 	@Nullable Value find(Expression.Name name) {
 		String qualifier = name.qualifier();
+		Scope join = (qualifier != null) ? this.joins.get(qualifier) : null;
+		if (join != null) {
+			return Objects.requireNonNullElse(join.star(null).find(name.name()), Value.of("", Kind.UNKNOWN))
+				.at(name.place().text());
+		}
 		boolean uncertain = false;
 		for (Source source : this.sources) {
 			if (qualifier == null || qualifier.equalsIgnoreCase(source.name)) {
@@ -161,32 +233,53 @@ final class Scope {
 
 	/**
 	 * Return the columns of a star.
-	 * @param table the name before it
+	 * @param table the name before it, if any
 	 */
 	Relation star(@Nullable String table) {
-		List<Relation.Output> columns = new ArrayList<>();
-		boolean complete = true;
-		for (Source source : this.sources) {
-			if (table == null || table.equalsIgnoreCase(source.name)) {
-				complete &= source.relation.complete();
-				for (Relation.Output column : source.relation.columns()) {
-					if (table != null || !source.shared.contains(column.name())) {
-						columns.add(new Relation.Output(column.name(),
-								column.value().at(reference(source, column.name(), table == null))));
-					}
-				}
-			}
+		Scope whole = (table != null) ? this.joins.get(table) : this;
+		List<Source> meant = (whole != null) ? whole.sources
+				: this.sources.stream().filter((source) -> source.name.equalsIgnoreCase(table)).toList();
+		Stream<Column> all = (whole != null) ? whole.columns.stream() : meant.stream()
+			.flatMap((source) -> source.relation.columns().stream().map((column) -> new Column(source.name, column)));
+		List<Relation.Output> outputs = all.map((column) -> reference(column, whole != null && whole.isMerged(column)))
+			.toList();
+		return new Relation(outputs,
+				!outputs.isEmpty() && meant.stream().allMatch((source) -> source.relation.complete()));
+	}
+
+	/**
+	 * Return whether the engine would not give the columns of {@link #star}.
+	 */
+	boolean mustList(@Nullable String table) {
+		return (table != null) ? this.joins.containsKey(table) : this.reordered;
+	}
+
+	private boolean isMerged(Column column) {
+		return this.merged.contains(column.name());
+	}
+
+	private Relation.Output reference(Column column, boolean isMerged) {
+		boolean bare = column.table.isEmpty() || this.sources.size() == 1 || isMerged;
+		return new Relation.Output(column.name(), column.output.value()
+			.at((bare ? "" : Quoting.identifier(column.table) + ".") + Quoting.identifier(column.name())));
+	}
+
+	private record Source(String name, Relation relation) {
+	}
+
+	private record Column(String table, Relation.Output output) {
+
+		String name() {
+			return this.output.name();
 		}
-		return new Relation(columns, complete && !columns.isEmpty());
-	}
 
-	private String reference(Source source, String column, boolean merged) {
-		boolean bare = source.name.isEmpty() || this.sources.size() == 1 || merged
-				&& this.sources.stream().anyMatch((other) -> other.shared.stream().anyMatch(column::equalsIgnoreCase));
-		return (bare ? "" : Quoting.identifier(source.name) + ".") + Quoting.identifier(column);
-	}
+		/**
+		 * Return the size of the list if it lacks this name.
+		 */
+		int positionIn(List<String> names) {
+			return (int) names.stream().takeWhile((name) -> !name.equalsIgnoreCase(name())).count();
+		}
 
-	private record Source(String name, Relation relation, Set<String> shared) {
 	}
 
 }

@@ -45,10 +45,8 @@ final class Sources {
 			boolean recursive = table.query()
 				.parts()
 				.stream()
-				.anyMatch((part) -> part instanceof Query.Select select && select.from()
-					.sources()
-					.stream()
-					.anyMatch((source) -> source.name().equalsIgnoreCase(table.name())));
+				.anyMatch((part) -> part instanceof Query.Select select
+						&& select.from().tables().anyMatch((source) -> source.name().equalsIgnoreCase(table.name())));
 			Set<Integer> exact = new HashSet<>();
 			Rows rows = Rows.of(this.context, table.query(), scope, (first) -> {
 				if (recursive) {
@@ -107,28 +105,50 @@ final class Sources {
 	 * @param outer the scope of their queries, which do not see each other
 	 */
 	void from(Query.From from, Scope scope, Scope outer) throws SQLException {
-		Expressions expressions = new Expressions(this.context, scope);
+		from(from, scope, outer, this.context.isStrict());
+	}
+
+	private void from(Query.From from, Scope scope, Scope outer, boolean sharedFirst) throws SQLException {
 		for (Query.Source source : from.sources()) {
-			Relation relation = Relation.UNKNOWN;
-			if (source.query() != null) {
-				Rows rows = Rows.of(this.context, source.query(), outer);
-				this.text.put(source.query().place(), rows.writeAsTable((index, value) -> value.sql()));
-				relation = rows.relation();
-			}
-			else if (source.arguments() != null) {
-				for (Expression argument : source.arguments()) {
-					expressions.put(this.text, argument);
-				}
+			if (source.nested() != null && source.alias() == null && source == from.sources().get(0)) {
+				// these parentheses change nothing
+				from(source.nested(), scope, outer, sharedFirst);
 			}
 			else {
-				relation = named(source, scope);
+				scope.join(tables(source, scope, outer), source.join(), sharedFirst);
 			}
-			scope.add(name(source), relation, (column) -> source.natural() ? scope.hasColumn(column)
-					: source.using().stream().anyMatch(column::equalsIgnoreCase));
 		}
 		for (Expression condition : from.conditions()) {
-			expressions.put(this.text, condition);
+			new Expressions(this.context, scope).put(this.text, condition);
 		}
+	}
+
+	/**
+	 * Return a scope with only the tables of one source.
+	 */
+	private Scope tables(Query.Source source, Scope scope, Scope outer) throws SQLException {
+		Scope tables = outer.inner();
+		if (source.nested() != null) {
+			from(source.nested(), tables, outer, true);
+			return (source.alias() != null) ? tables.as(source.alias()) : tables;
+		}
+		tables.add(name(source), relation(source, scope, outer));
+		return tables;
+	}
+
+	private Relation relation(Query.Source source, Scope scope, Scope outer) throws SQLException {
+		if (source.query() != null) {
+			Rows rows = Rows.of(this.context, source.query(), outer);
+			this.text.put(source.query().place(), rows.writeAsTable((index, value) -> value.sql()));
+			return rows.relation();
+		}
+		if (source.arguments() == null) {
+			return named(source, scope);
+		}
+		for (Expression argument : source.arguments()) {
+			new Expressions(this.context, scope).put(this.text, argument);
+		}
+		return Relation.UNKNOWN;
 	}
 
 	/**

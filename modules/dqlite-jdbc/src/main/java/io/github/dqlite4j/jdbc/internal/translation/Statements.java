@@ -105,14 +105,14 @@ final class Statements {
 
 	private Scope scope(String name, @Nullable Table table, Scope outer) throws SQLException {
 		Scope scope = outer.inner();
-		scope.add(name, Relation.of(table), (column) -> false);
+		scope.add(name, Relation.of(table));
 		return scope;
 	}
 
 	private void upserts(Statement.Insert insert, @Nullable Table table, Scope outer) throws SQLException {
 		String name = Sources.name(insert.target());
 		Scope scope = scope(name, table, outer);
-		scope.add("excluded", Relation.of(table), (column) -> false);
+		scope.add("excluded", Relation.of(table));
 		for (Statement.Upsert upsert : insert.upserts()) {
 			new Assignments(this.context, table).put(this.text, upsert.assignments(), name, scope);
 			new Expressions(this.context, scope).put(this.text, upsert.where());

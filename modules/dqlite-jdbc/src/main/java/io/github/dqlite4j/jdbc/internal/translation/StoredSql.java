@@ -63,7 +63,7 @@ public final class StoredSql {
 	 */
 	static String expression(String sql, Table table, Table.@Nullable Column column) throws SQLException {
 		Scope scope = new Scope();
-		scope.add(table.name(), Relation.of(table), (name) -> false);
+		scope.add(table.name(), Relation.of(table));
 		return expression(Context.stored(NO_TABLES, NOW_IN_CHECK), sql, scope, column);
 	}
 
@@ -159,8 +159,8 @@ public final class StoredSql {
 		for (Place part : parts) {
 			Context context = Context.stored(catalog, NOW);
 			Scope scope = new Scope();
-			scope.add("new", row, (name) -> false);
-			scope.add("old", row, (name) -> false);
+			scope.add("new", row);
+			scope.add("old", row);
 			String respelled = StatementParser.respell(part.text(), null);
 			Statement statement = StatementParser.parse(respelled);
 			if (statement != null) {
