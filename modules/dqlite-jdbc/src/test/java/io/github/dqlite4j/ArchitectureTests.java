@@ -77,7 +77,7 @@ class ArchitectureTests {
 			Map.entry("jdbc",
 					"jdbc.internal.session jdbc.internal.stored jdbc.internal.identity protocol client.tls client.net client client.internal jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution jdbc.internal.alter "
 							+ "jdbc.internal.hook jdbc.internal.columns jdbc.internal.translation jdbc.internal.schema "
-							+ "jdbc.internal.definitions jdbc.internal.nesting"));
+							+ "jdbc.internal.definitions jdbc.internal.nesting jdbc.internal.syntax"));
 
 	@ArchTest
 	void packagesOnlyUseAllowedPackages(JavaClasses classes) {

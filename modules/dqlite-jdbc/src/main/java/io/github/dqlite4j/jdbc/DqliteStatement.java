@@ -21,7 +21,6 @@ import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.translation.Generation;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
-import io.github.dqlite4j.jdbc.sql.ForeignSql;
 import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -136,23 +135,15 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 					this.results.add(hooked.run(this, statement, arguments, !outermost));
 					continue;
 				}
-				int done = this.results.size();
 				SchemaChange change = SchemaStatements.plan(statement);
 				if (change != null) {
 					new SchemaStatements(this.connection, deadline).run(statement, change);
 					this.results.add(StatementResult.of(0));
 				}
-				for (int attempts = 1; this.results.size() == done; attempts++) {
-					Translations.Translated translated = null;
-					try {
-						translated = this.connection.translations().of(statement, arguments, deadline);
-						boolean generates = !translated.translation().generation().steps().isEmpty();
-						this.results.add(generates ? runWithGeneratedValues(translated, arguments, deadline)
-								: runOne(translated, translated.bind(arguments), deadline));
-					}
-					catch (SQLException ex) {
-						this.connection.translations().recover(ex, translated, attempts);
-					}
+				else {
+					this.results.add(this.connection.translations()
+						.run(statement, arguments, false, deadline,
+								(translated) -> runTranslated(translated, arguments, deadline)));
 				}
 			}
 		}
@@ -160,8 +151,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 			if (this.continued) {
 				throw ex;
 			}
-			throw ForeignSql.explain(this.connection.options().strict() ? SqlExceptions.precise(ex) : ex,
-					statements.get(this.results.size()).sql());
+			throw this.connection.options().strict() ? SqlExceptions.precise(ex) : ex;
 		}
 		finally {
 			try {
@@ -278,8 +268,11 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 		}
 	}
 
-	private StatementResult runWithGeneratedValues(Translations.Translated translated, @Nullable Object[] arguments,
+	private StatementResult runTranslated(Translations.Translated translated, @Nullable Object[] arguments,
 			Deadline deadline) throws SQLException {
+		if (translated.translation().generation().steps().isEmpty()) {
+			return runOne(translated, translated.bind(arguments), deadline);
+		}
 		return this.connection.sequences()
 			.values()
 			.run(translated, arguments, deadline, (parameters) -> runOne(translated, parameters, deadline));

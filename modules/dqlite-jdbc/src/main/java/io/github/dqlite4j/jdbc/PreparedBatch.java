@@ -1,6 +1,5 @@
 package io.github.dqlite4j.jdbc;
 
-import java.sql.BatchUpdateException;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
@@ -57,7 +56,6 @@ final class PreparedBatch {
 	 * Run the batch for the values of the application.
 	 */
 	long[] translateAndRun(List<@Nullable Object[]> executions, Deadline deadline) throws SQLException {
-		Translations translations = this.connection.translations();
 		SqlStatement original = this.statement;
 		SchemaChange change = SchemaStatements.plan(original);
 		if (change != null) {
@@ -66,37 +64,30 @@ final class PreparedBatch {
 			}
 			return new long[executions.size()];
 		}
-		@Nullable Object[] typical = TypedText.typical(executions);
-		for (int attempts = 1;; attempts++) {
-			Translations.Translated translated = null;
-			try {
-				translated = translations.of(original, typical, deadline);
-				SequenceValues sequences = this.connection.sequences().values();
-				Generation generation = translated.translation().generation();
-				if (generation.asksDatabase() && executions.size() > 1) {
-					return runInTurn(original, executions, deadline);
-				}
-				if (generation.asksDatabase()) {
-					this.executor.prepareContext(translated.statement(), deadline);
-				}
-				List<Parameters> values = new ArrayList<>(executions.size());
-				for (@Nullable
-				Object[] arguments : executions) {
-					values.add(sequences.bind(translated, arguments, deadline));
-				}
-				sequences.inserted(generation, null);
-				this.keys.useByDefault(generation.keys());
-				this.statement = translated.statement();
-				return run(values, deadline);
-			}
-			catch (SQLException ex) {
-				if (ex instanceof BatchUpdateException failed
-						&& Arrays.stream(failed.getLargeUpdateCounts()).anyMatch((count) -> count >= 0)) {
-					throw ex;
-				}
-				translations.recover(ex, translated, attempts);
-			}
+		return this.connection.translations()
+			.run(original, TypedText.typical(executions), false, deadline,
+					(translated) -> bindAndRun(translated, executions, deadline));
+	}
+
+	private long[] bindAndRun(Translations.Translated translated, List<@Nullable Object[]> executions,
+			Deadline deadline) throws SQLException {
+		SequenceValues sequences = this.connection.sequences().values();
+		Generation generation = translated.translation().generation();
+		if (generation.asksDatabase() && executions.size() > 1) {
+			return runInTurn(translated.original(), executions, deadline);
 		}
+		if (generation.asksDatabase()) {
+			this.executor.prepareContext(translated.statement(), deadline);
+		}
+		List<Parameters> values = new ArrayList<>(executions.size());
+		for (@Nullable
+		Object[] arguments : executions) {
+			values.add(sequences.bind(translated, arguments, deadline));
+		}
+		sequences.inserted(generation, null);
+		this.keys.useByDefault(generation.keys());
+		this.statement = translated.statement();
+		return run(values, deadline);
 	}
 
 	/**

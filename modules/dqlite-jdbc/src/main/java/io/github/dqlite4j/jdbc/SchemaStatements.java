@@ -169,20 +169,11 @@ final class SchemaStatements implements SchemaSession {
 	}
 
 	private void send(SqlStatement statement, boolean strict) throws SQLException {
-		Translations translations = this.connection.translations();
-		for (int attempts = 1;; attempts++) {
-			Translations.Translated translated = null;
-			try {
-				translated = strict ? translations.strictly(statement, this.deadline)
-						: translations.of(statement, NO_ARGUMENTS, this.deadline);
-				send(translated.statement(),
-						this.connection.sequences().values().bind(translated, NO_ARGUMENTS, this.deadline));
-				return;
-			}
-			catch (SQLException ex) {
-				translations.recover(ex, translated, attempts);
-			}
-		}
+		this.connection.translations().run(statement, NO_ARGUMENTS, strict, this.deadline, (translated) -> {
+			send(translated.statement(),
+					this.connection.sequences().values().bind(translated, NO_ARGUMENTS, this.deadline));
+			return true;
+		});
 	}
 
 	private void send(SqlStatement translated, Parameters parameters) throws SQLException {

@@ -2,7 +2,9 @@ package io.github.dqlite4j.jdbc;
 
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
 import java.sql.SQLTransactionRollbackException;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +18,8 @@ import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
+import io.github.dqlite4j.jdbc.internal.translation.EngineErrors;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -97,6 +101,29 @@ final class Translations {
 	}
 
 	/**
+	 * Translate a statement and run it. If the schema has changed in between, nothing was
+	 * executed, and both are repeated.
+	 * @param strictly whether values are checked as on a strict connection
+	 */
+	<T> T run(SqlStatement statement, @Nullable Object[] arguments, boolean strictly, Deadline deadline,
+			Execution<T> execution) throws SQLException {
+		for (int attempts = 1;; attempts++) {
+			Translated translated = null;
+			try {
+				translated = strictly ? strictly(statement, deadline) : of(statement, arguments, deadline);
+				T result = execution.run(translated);
+				DoubtLog.once(translated.warning);
+				return result;
+			}
+			catch (SQLException ex) {
+				if (!recover(ex, translated, attempts)) {
+					throw (ex instanceof SQLSyntaxErrorException syntax) ? EngineErrors.explain(syntax, statement) : ex;
+				}
+			}
+		}
+	}
+
+	/**
 	 * Translate a statement.
 	 * @param statement the statement
 	 * @param arguments the values of its parameters
@@ -106,7 +133,7 @@ final class Translations {
 	 */
 	Translated of(SqlStatement statement, @Nullable Object[] arguments, Deadline deadline) throws SQLException {
 		if (!Translator.concerns(statement)) {
-			return new Translated(Translation.none(statement, arguments.length), statement, -1);
+			return new Translated(Translation.none(statement, arguments.length), statement, -1, null);
 		}
 		this.tables.check(deadline);
 		if (this.generation != this.tables.generation() || this.functions != this.sessions.hasFunctions()) {
@@ -132,11 +159,11 @@ final class Translations {
 	 * Translate a statement without parameters as a strict connection would. The caller
 	 * has the write lock, so the schema does not change.
 	 */
-	Translated strictly(SqlStatement statement, Deadline deadline) throws SQLException {
+	private Translated strictly(SqlStatement statement, Deadline deadline) throws SQLException {
 		this.tables.outdated();
 		this.tables.check(deadline);
 		Translator translator = new Translator(new Reading(this.tables, deadline), this.sessions.hasFunctions(), true);
-		return new Translated(translator.translate(statement, new Object[0], null), statement, -1);
+		return accept(translator.translate(statement, new Object[0], null), statement, -1);
 	}
 
 	private Translated translate(SqlStatement statement, @Nullable Object[] arguments, List<Translated> earlier,
@@ -144,7 +171,7 @@ final class Translations {
 		Reading catalog = new Reading(this.tables, deadline);
 		Translation translation = new Translator(catalog, this.functions, this.sessions.cluster().options().strict())
 			.translate(statement, arguments, earlier.isEmpty() ? null : earlier.get(0).translation);
-		Translated translated = new Translated(translation, statement,
+		Translated translated = accept(translation, statement,
 				(catalog.used && this.functions) ? (int) this.tables.version() : -1);
 		if (statement.sql().length() <= MAX_CACHED_LENGTH && statement.kind() != StatementKind.DEFINITION
 				&& arguments.length == statement.parameterCount()) {
@@ -158,29 +185,41 @@ final class Translations {
 	}
 
 	/**
+	 * Refuse a translation with a doubt if the connection is strict.
+	 */
+	private Translated accept(Translation translation, SqlStatement original, int schemaVersion) throws SQLException {
+		Doubt doubt = translation.doubt();
+		if (doubt != null && this.sessions.cluster().options().strict()) {
+			throw doubt.refusal();
+		}
+		return new Translated(translation, original, schemaVersion,
+				(doubt != null) ? DoubtLog.warning(doubt, original) : null);
+	}
+
+	/**
 	 * Prepare for another attempt after a failure, if the statement was translated for
 	 * another schema or node. It was then not executed.
-	 * @param failure what the translation or the execution has thrown
-	 * @param used the translation, or {@code null} if there was none
-	 * @param attempts the number of attempts so far
-	 * @throws SQLException the failure, if another attempt would not help
+	 * @return whether to make the attempt
 	 */
-	void recover(SQLException failure, @Nullable Translated used, int attempts) throws SQLException {
+	private boolean recover(SQLException failure, @Nullable Translated used, int attempts) throws SQLException {
+		if (failure instanceof BatchUpdateException batch
+				&& Arrays.stream(batch.getLargeUpdateCounts()).anyMatch((count) -> count >= 0)) {
+			return false;
+		}
 		boolean outdated = used != null && used.schemaVersion >= 0
 				&& failure.getErrorCode() == FailureKind.SCHEMA_CHANGED_CODE;
 		if (outdated) {
 			this.tables.outdated();
 			pause(failure, attempts);
-			return;
+			return true;
 		}
 		boolean lacksFunction = used != null && this.functions && !this.sessions.hasFunctions()
 				&& failure.getErrorCode() == 1 && String.valueOf(failure.getMessage()).contains(": dqlite_");
 		// the driver itself may have refused a value for a column that has changed
-		boolean refusedHere = attempts == 1 && failure.getErrorCode() == 0 && isRefusal(failure)
+		boolean refusedHere = attempts == 1 && failure.getErrorCode() == 0
+				&& (isRefusal(failure) || used == null && failure instanceof SQLSyntaxErrorException)
 				&& this.tables.hasChanged(Deadline.NEVER);
-		if (!lacksFunction && !refusedHere) {
-			throw failure;
-		}
+		return lacksFunction || refusedHere;
 	}
 
 	private static boolean isRefusal(SQLException failure) {
@@ -209,6 +248,13 @@ final class Translations {
 			Thread.currentThread().interrupt();
 			throw SqlExceptions.timedOut("The thread was interrupted while it waited for a change of the schema", ex);
 		}
+	}
+
+	@FunctionalInterface
+	interface Execution<T> {
+
+		T run(Translated translated) throws SQLException;
+
 	}
 
 	/**
@@ -247,8 +293,9 @@ final class Translations {
 	 * @param translation its text, parameters and result types
 	 * @param original the statement of the application
 	 * @param schemaVersion the version of the schema for the node to check, or -1
+	 * @param warning what to log once it has run
 	 */
-	record Translated(Translation translation, SqlStatement original, int schemaVersion) {
+	record Translated(Translation translation, SqlStatement original, int schemaVersion, @Nullable String warning) {
 
 		/**
 		 * Return the statement to send.

@@ -22,7 +22,6 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.net.UnsentException;
-import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
@@ -231,7 +230,7 @@ final class FatalStatements {
 		String key = this.keys.get(subject);
 		if (key == null) {
 			key = digest(this.sessions.cluster().options().nodes().stream().map(NodeAddress::toString).sorted().toList()
-					+ withoutValues(subject), Parameters.NONE);
+					+ SqlTokens.withoutValues(subject), Parameters.NONE);
 			if (this.keys.size() >= MOST_KEYS) {
 				this.keys.clear();
 			}
@@ -252,25 +251,11 @@ final class FatalStatements {
 	}
 
 	private static String explain(String sql, Parameters parameters, int nodes, Instant until) {
-		String name = withoutValues(subject(sql, parameters));
+		String name = SqlTokens.withoutValues(subject(sql, parameters));
 		return "A statement has probably ended " + nodes + " nodes, which were lost one after the other while they ran"
 				+ " it. It is not sent to another node before " + until.truncatedTo(ChronoUnit.SECONDS)
 				+ ". Look for the cause in the logs of the nodes, and change the statement: "
 				+ ((name.length() > LONGEST_NAME) ? name.substring(0, LONGEST_NAME) + "…" : name);
-	}
-
-	/**
-	 * Return SQL on one line, without comments, and with a question mark for each value.
-	 */
-	private static String withoutValues(String sql) {
-		StringBuilder text = new StringBuilder();
-		int end = 0;
-		for (SqlToken token : SqlTokens.all(sql)) {
-			boolean isValue = token.type() == SqlToken.Type.LITERAL || token.type() == SqlToken.Type.NUMBER;
-			text.append((token.start() > end && end > 0) ? " " : "").append(isValue ? "?" : token.text());
-			end = token.end();
-		}
-		return text.toString();
 	}
 
 	private static String digest(String text, Parameters parameters) {

@@ -48,6 +48,20 @@ public final class SqlTokens {
 	}
 
 	/**
+	 * Return SQL on one line, without comments, and with a question mark for each value.
+	 */
+	public static String withoutValues(String sql) {
+		StringBuilder text = new StringBuilder();
+		int end = 0;
+		for (SqlToken token : all(sql)) {
+			boolean isValue = token.type() == SqlToken.Type.LITERAL || token.type() == SqlToken.Type.NUMBER;
+			text.append((token.start() > end && end > 0) ? " " : "").append(isValue ? "?" : token.text());
+			end = token.end();
+		}
+		return text.toString();
+	}
+
+	/**
 	 * Return the token at an index, or {@code null} behind the end.
 	 */
 	private @Nullable SqlToken token(int index) {

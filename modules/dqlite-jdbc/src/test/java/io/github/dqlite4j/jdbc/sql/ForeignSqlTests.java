@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc.sql;
 
 import java.sql.SQLSyntaxErrorException;
 
+import io.github.dqlite4j.jdbc.internal.translation.EngineErrors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,15 +23,15 @@ class ForeignSqlTests {
 	@Test
 	void adviceIsAppendedToTheMessage() {
 		SQLSyntaxErrorException ex = new SQLSyntaxErrorException("no such function: array_agg (1)", "42000", 1);
-		assertThat(ForeignSql.explain(ex, "select array_agg(a) from t").getMessage())
+		assertThat(EngineErrors.explain(ex, SqlParser.parse("select array_agg(a) from t").get(0)).getMessage())
 			.isEqualTo("no such function: array_agg (1). In dqlite (SQLite) use json_group_array(value)");
-		assertThat((Object) ForeignSql.explain(ex, "select 1")).isSameAs(ex);
 	}
 
 	@Test
 	void errorWithAnotherCauseGetsNoAdvice() {
 		SQLSyntaxErrorException ex = new SQLSyntaxErrorException("no such table: t (1)", "42000", 1);
-		assertThat((Object) ForeignSql.explain(ex, "select array_agg(a) from t")).isSameAs(ex);
+		assertThat((Object) EngineErrors.explain(ex, SqlParser.parse("select array_agg(a) from t").get(0)))
+			.isSameAs(ex);
 	}
 
 }

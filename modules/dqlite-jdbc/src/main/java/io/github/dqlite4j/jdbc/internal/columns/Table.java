@@ -144,7 +144,8 @@ public final class Table {
 			.stream()
 			.anyMatch((each) -> each.primary() && each.columns().stream().anyMatch(column.name()::equalsIgnoreCase));
 		TableDefinition.Span value = column.defaultValue();
-		return new Column(this.name, column.name(), SqlType.declared(rowid ? "BIGINT" : column.declaredType()),
+		return new Column(this.name, column.name(), column.declaredType(),
+				SqlType.declared(rowid ? "BIGINT" : column.declaredType()),
 				(value != null) ? Objects.requireNonNullElse(StoredDefault.original(value.of(sql)), value.of(sql))
 						: null,
 				column.generated() != null, key && !rowid && !column.notNull(), use, leads,
@@ -235,6 +236,7 @@ public final class Table {
 	 *
 	 * @param table the name of the table
 	 * @param name its own name
+	 * @param declaredType the type as it is written
 	 * @param type its declared type
 	 * @param defaultValue the SQL of its default
 	 * @param generated whether the engine calculates it
@@ -245,8 +247,9 @@ public final class Table {
 	 * @param labels those of its enum in their order; none for other types
 	 * @param enumName the name of its type, if CREATE TYPE has defined it
 	 */
-	public record Column(String table, String name, SqlType type, @Nullable String defaultValue, boolean generated,
-			boolean nullableKey, Use use, boolean leads, List<String> labels, @Nullable String enumName) {
+	public record Column(String table, String name, String declaredType, SqlType type, @Nullable String defaultValue,
+			boolean generated, boolean nullableKey, Use use, boolean leads, List<String> labels,
+			@Nullable String enumName) {
 
 		/**
 		 * Return the name with that of the table, for messages.

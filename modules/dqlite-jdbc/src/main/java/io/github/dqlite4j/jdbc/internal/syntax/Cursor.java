@@ -152,6 +152,13 @@ final class Cursor {
 		require(skip(words));
 	}
 
+	/**
+	 * Describe the place at which reading has stopped.
+	 */
+	Doubt stop() {
+		return MissingSyntax.at(this.sql, this.tokens, Math.min(this.position, this.tokens.size()));
+	}
+
 	static void require(boolean condition) {
 		if (!condition) {
 			throw new NotUnderstoodException();

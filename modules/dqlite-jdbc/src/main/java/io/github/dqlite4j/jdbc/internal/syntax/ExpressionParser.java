@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Expression.Literal;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -19,6 +20,9 @@ final class ExpressionParser {
 	private static final int EQUALITY = 4;
 
 	private static final int SIGN = 12;
+
+	private static final Set<String> FRAME = Set.of("ROWS", "RANGE", "GROUPS", "BETWEEN", "AND", "UNBOUNDED",
+			"PRECEDING", "FOLLOWING", "CURRENT", "ROW", "EXCLUDE", "NO", "OTHERS", "GROUP", "TIES");
 
 	private final Cursor cursor;
 
@@ -175,6 +179,7 @@ final class ExpressionParser {
 			case "ISNULL", "NOTNULL", "NULL" -> new Expression.Unary(from(left), "ISNULL", left);
 			case "IN" -> in(left, negated);
 			case "BETWEEN" -> {
+				Cursor.require(!this.cursor.is(0, "SYMMETRIC") || this.cursor.is(1, "AND"));
 				Expression low = above(NOT);
 				this.cursor.expect("AND");
 				Expression high = above(EQUALITY);
@@ -278,6 +283,7 @@ final class ExpressionParser {
 		}
 		if (token.type() == SqlToken.Type.NUMBER || token.is("NULL")
 				|| token.type() == SqlToken.Type.LITERAL && !this.cursor.is(1, '.')) {
+			Cursor.require(!token.text().regionMatches(true, 0, "B'", 0, 2));
 			return literal(this.cursor.take());
 		}
 		String name = this.cursor.name();
@@ -400,11 +406,14 @@ final class ExpressionParser {
 		boolean range = this.cursor.is(0, "RANGE");
 		boolean hasOffset = false;
 		while (!this.cursor.skip(')')) {
-			if (this.cursor.token().type() == SqlToken.Type.WORD && !this.cursor.is(1, '(')) {
+			if (FRAME.contains(this.cursor.operator())) {
 				this.cursor.take();
 			}
 			else {
-				above(EQUALITY);
+				if (this.cursor.hasRespelled(above(NOT).place())) {
+					throw this.cursor.unsupported("An interval or a cast with :: in the frame of a window",
+							"Order by extract(epoch FROM time), and give the distance as a number");
+				}
 				hasOffset = true;
 			}
 		}

@@ -242,7 +242,9 @@ final class ForeignWrites {
 		int sourceStart = this.cursor.start();
 		this.queries.source();
 		String source = this.cursor.text(this.cursor.since(sourceStart));
-		this.cursor.expect("ON");
+		if (!this.cursor.skip("ON")) {
+			throw this.cursor.unsupported("MERGE with a join behind USING", "Put the join into a subquery");
+		}
 		String matches = this.cursor.text(this.expressions.expression());
 		if (this.cursor.skip("WHEN", "NOT", "MATCHED", "THEN", "INSERT")) {
 			List<String> columns = this.cursor.names();

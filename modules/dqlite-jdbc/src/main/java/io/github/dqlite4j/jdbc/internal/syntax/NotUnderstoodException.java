@@ -1,7 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.syntax;
 
 /**
- * The text is not what the parser knows. The engine will run it or report the mistake.
+ * The text is not what the parser knows. The {@link Cursor} stays where that was found.
  */
 final class NotUnderstoodException extends RuntimeException {
 

@@ -14,12 +14,19 @@ import org.jspecify.annotations.Nullable;
  * @param place the text
  * @param with the tables of WITH
  * @param parts the parts
- * @param comparesRows whether an operator other than UNION ALL connects parts
+ * @param operators what connects the parts, such as {@code UNION ALL}
  * @param order the expressions of ORDER BY
  * @param limit the expressions of LIMIT and OFFSET
  */
-public record Query(Place place, List<CommonTable> with, List<Part> parts, boolean comparesRows, List<Expression> order,
-		List<Expression> limit) implements Statement {
+public record Query(Place place, List<CommonTable> with, List<Part> parts, List<String> operators,
+		List<Expression> order, List<Expression> limit) implements Statement {
+
+	/**
+	 * Return whether an operator other than UNION ALL connects parts.
+	 */
+	public boolean comparesRows() {
+		return !this.operators.stream().allMatch("UNION ALL"::equals);
+	}
 
 	/**
 	 * Return the words behind a term of ORDER BY, with a blank before them.
@@ -72,9 +79,10 @@ public record Query(Place place, List<CommonTable> with, List<Part> parts, boole
 	}
 
 	/**
-	 * A table of WITH, with the names that it gives its columns.
+	 * A table of WITH, with the names that it gives its columns, and whether its WITH
+	 * says RECURSIVE.
 	 */
-	public record CommonTable(String name, List<String> columns, Query query) {
+	public record CommonTable(String name, List<String> columns, Query query, boolean recursive) {
 	}
 
 	/**
@@ -123,7 +131,7 @@ public record Query(Place place, List<CommonTable> with, List<Part> parts, boole
 	 */
 	public record Join(Set<String> words, List<String> using) {
 
-		static final Join NONE = new Join(Set.of(), List.of());
+		public static final Join NONE = new Join(Set.of(), List.of());
 
 	}
 

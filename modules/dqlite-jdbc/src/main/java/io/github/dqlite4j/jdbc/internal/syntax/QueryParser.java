@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 
@@ -50,11 +51,17 @@ final class QueryParser {
 		this.cursor.descend();
 		List<Query.Part> parts = new ArrayList<>(List.of(part(with.isEmpty())));
 		DistinctOn first = takeDistinctOn();
-		boolean comparesRows = false;
-		while (this.cursor.skip("UNION") || this.cursor.skip("INTERSECT") || this.cursor.skip("EXCEPT")) {
-			comparesRows |= !this.cursor.skip("ALL");
+		List<String> operators = new ArrayList<>();
+		while (Set.of("UNION", "INTERSECT", "EXCEPT").contains(this.cursor.operator())) {
+			operators.add(this.cursor.skip("UNION", "ALL") ? "UNION ALL"
+					: this.cursor.take().text().toUpperCase(Locale.ROOT));
+			if (this.cursor.is(0, "DISTINCT")) {
+				this.cursor.respell(this.cursor.take().start(), "");
+			}
 			parts.add(part(false));
-			Cursor.require(first == null && takeDistinctOn() == null);
+			if (first != null || takeDistinctOn() != null) {
+				throw this.cursor.unsupported("DISTINCT ON beside " + operators.get(0), "Put its query in parentheses");
+			}
 		}
 		List<Expression> order = this.expressions.order();
 		if (first != null) {
@@ -63,7 +70,7 @@ final class QueryParser {
 		}
 		List<Expression> limit = limit();
 		this.cursor.ascend();
-		return new Query(this.cursor.since(start), with, parts, comparesRows, order, limit);
+		return new Query(this.cursor.since(start), with, parts, operators, order, limit);
 	}
 
 	private @Nullable DistinctOn takeDistinctOn() {
@@ -94,7 +101,7 @@ final class QueryParser {
 		List<Query.CommonTable> tables = new ArrayList<>();
 		if (this.cursor.skip("WITH")) {
 			this.cursor.descend();
-			this.cursor.skip("RECURSIVE");
+			boolean recursive = this.cursor.skip("RECURSIVE");
 			do {
 				String name = this.cursor.name();
 				List<String> columns = this.cursor.names();
@@ -106,7 +113,7 @@ final class QueryParser {
 					throw this.cursor.unsupported(this.cursor.operator() + " inside WITH",
 							"Run it as a statement of its own, and find its rows again by a unique column or currval");
 				}
-				tables.add(new Query.CommonTable(name, columns, query()));
+				tables.add(new Query.CommonTable(name, columns, query(), recursive));
 				this.cursor.expect(')');
 			}
 			while (this.cursor.skip(','));
@@ -244,6 +251,8 @@ final class QueryParser {
 	}
 
 	Source source() throws SQLException {
+		Cursor.require(!this.cursor.is(0, "LATERAL")
+				|| !this.cursor.is(1, '(') && !(this.cursor.isName(1) && this.cursor.is(2, '(')));
 		if (!this.cursor.is(0, '(')) {
 			return table(true);
 		}

@@ -5,10 +5,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A statement that has expressions.
+ * The tree of a statement.
  */
-public sealed interface Statement
-		permits Query, Statement.Insert, Statement.Change, Statement.Derived, Statement.Index {
+public sealed interface Statement permits Query, Statement.Insert, Statement.Change, Statement.Derived, Statement.Index,
+		Statement.Command, Statement.Unknown {
+
+	/**
+	 * A statement that is neither a query nor a write, and of which only the first words
+	 * were read.
+	 */
+	record Command() implements Statement {
+	}
+
+	/**
+	 * A statement with a mistake, or with SQL that the parser lacks.
+	 */
+	record Unknown(Doubt doubt) implements Statement {
+	}
 
 	/**
 	 * An INSERT. The names are the text in its list of columns. Without a query it has

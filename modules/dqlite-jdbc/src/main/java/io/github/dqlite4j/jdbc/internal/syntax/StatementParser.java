@@ -3,6 +3,8 @@ package io.github.dqlite4j.jdbc.internal.syntax;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * word.
  */
 public final class StatementParser {
+
+	private static final Set<String> COMMANDS = Set.of("ALTER", "ANALYZE", "ATTACH", "BEGIN", "COMMIT", "DETACH",
+			"DROP", "END", "PRAGMA", "REINDEX", "RELEASE", "ROLLBACK", "SAVEPOINT", "VACUUM");
 
 	private final Cursor cursor;
 
@@ -32,21 +37,28 @@ public final class StatementParser {
 	}
 
 	/**
-	 * Parse a query, a write, or the definition of a view, an index or a table with a
-	 * query. EXPLAIN is skipped.
-	 * @param sql the statement
-	 * @return the tree, or {@code null} for other statements and mistakes
+	 * Parse a statement in the spelling of SQLite, as a schema keeps it. EXPLAIN is
+	 * skipped.
 	 * @throws SQLException if it exceeds the {@link Limits}
 	 */
-	public static @Nullable Statement parse(String sql) throws SQLException {
-		try {
-			StatementParser parser = new StatementParser(sql);
-			Statement statement = parser.statement();
-			return parser.cursor.isAtEnd() ? statement : null;
+	public static Statement parse(String sql) throws SQLException {
+		return new StatementParser(sql).whole();
+	}
+
+	/**
+	 * Parse a statement that may have spellings of other databases.
+	 * @param keys tells what the statement leaves to its table
+	 * @throws SQLException if it has a construct that is known and not supported
+	 */
+	public static Parsed read(String sql, @Nullable TableKeys keys) throws SQLException {
+		Respelling respelling = new Respelling();
+		Statement tree = new StatementParser(sql, respelling, keys).whole();
+		Place all = new Place(sql, 0, sql.length());
+		if (tree instanceof Statement.Unknown || !respelling.changes(all)) {
+			return new Parsed(sql, tree);
 		}
-		catch (NotUnderstoodException ex) {
-			return null;
-		}
+		String respelled = respelling.text(all);
+		return new Parsed(respelled, parse(respelled));
 	}
 
 	/**
@@ -67,36 +79,30 @@ public final class StatementParser {
 	}
 
 	/**
-	 * Return a statement of another database in a spelling that {@link #parse} reads.
-	 * @param keys tells what the statement leaves to its table
+	 * Return an expression of another database in a spelling that {@link #expression}
+	 * reads.
 	 * @return the new text, or the same one if it has no such spelling or a mistake
-	 * @throws SQLException if it has a construct that is known and not supported
-	 */
-	public static String respell(String sql, @Nullable TableKeys keys) throws SQLException {
-		return respell(sql, keys, false);
-	}
-
-	/**
-	 * Like {@link #respell(String, TableKeys)}, for an {@link #expression}.
 	 */
 	public static String respellExpression(String sql) throws SQLException {
-		return respell(sql, null, true);
-	}
-
-	private static String respell(String sql, @Nullable TableKeys keys, boolean expression) throws SQLException {
 		try {
 			Respelling respelling = new Respelling();
-			StatementParser parser = new StatementParser(sql, respelling, keys);
-			if (expression) {
-				parser.expressions.expression();
-			}
-			else {
-				parser.statement();
-			}
+			StatementParser parser = new StatementParser(sql, respelling, null);
+			parser.expressions.expression();
 			return parser.cursor.isAtEnd() ? respelling.text(new Place(sql, 0, sql.length())) : sql;
 		}
 		catch (NotUnderstoodException ex) {
 			return sql;
+		}
+	}
+
+	private Statement whole() throws SQLException {
+		try {
+			Statement statement = statement();
+			Cursor.require(statement instanceof Statement.Command || this.cursor.isAtEnd());
+			return Objects.requireNonNullElseGet(statement, Statement.Command::new);
+		}
+		catch (NotUnderstoodException ex) {
+			return new Statement.Unknown(this.cursor.stop());
 		}
 	}
 
@@ -106,6 +112,11 @@ public final class StatementParser {
 	private @Nullable Statement statement() throws SQLException {
 		if (this.cursor.skip("EXPLAIN")) {
 			this.cursor.skip("QUERY", "PLAN");
+			boolean measures = this.cursor.is(0, "ANALYZE") && this.cursor.peek(2) != null && !this.cursor.is(2, '.');
+			Cursor.require(!measures && (!this.cursor.is(0, '(') || this.cursor.isAtQuery(1)));
+		}
+		if (COMMANDS.contains(this.cursor.operator())) {
+			return new Statement.Command();
 		}
 		if (this.cursor.skip("CREATE")) {
 			return definition();
@@ -155,10 +166,15 @@ public final class StatementParser {
 		}
 		boolean view = this.cursor.skip("VIEW");
 		boolean index = !view && this.cursor.skip("INDEX");
-		Cursor.require(view || index || this.cursor.skip("TABLE"));
+		if (!view && !index && !this.cursor.skip("TABLE")) {
+			return new Statement.Command();
+		}
 		this.cursor.skip("IF", "NOT", "EXISTS");
 		String name = this.cursor.name();
 		name = this.cursor.skip('.') ? this.cursor.name() : name;
+		if (!view && !index && !this.cursor.is(0, "AS")) {
+			return new Statement.Command();
+		}
 		if (!index) {
 			List<String> columns = view ? this.cursor.names() : List.of();
 			this.cursor.expect("AS");
@@ -259,6 +275,12 @@ public final class StatementParser {
 		}
 		this.cursor.expect("DO", "UPDATE", "SET");
 		return new Statement.Upsert(assignments(), this.queries.condition("WHERE"));
+	}
+
+	/**
+	 * A tree with the text that its places are in.
+	 */
+	public record Parsed(String sql, Statement tree) {
 	}
 
 }

@@ -11,6 +11,23 @@ import org.jspecify.annotations.Nullable;
 public interface TableKeys {
 
 	/**
+	 * For a statement that is only read to find its mistake.
+	 */
+	TableKeys ANY = new TableKeys() {
+
+		@Override
+		public List<String> columns(Query.Source table) {
+			return List.of("any");
+		}
+
+		@Override
+		public List<String> key(Query.Source table, @Nullable String name) {
+			return columns(table);
+		}
+
+	};
+
+	/**
 	 * Return the columns that an INSERT without a list of them fills.
 	 */
 	List<String> columns(Query.Source table) throws SQLException;

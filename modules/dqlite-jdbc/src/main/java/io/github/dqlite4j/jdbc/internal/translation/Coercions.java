@@ -292,7 +292,7 @@ final class Coercions {
 					|| converts && value.known() != null
 							&& (value.is(Kind.TEXT) || widest.is(Kind.BOOLEAN) && value.is(Kind.INTEGER)
 									|| widest.is(Kind.BYTEA) && value.is(Kind.BINARY)));
-		Value common = alike ? Value.of("", SqlType.of(widest.kind()), widest.form()) : Value.of("", Kind.UNKNOWN);
+		Value common = alike ? Value.of("", SqlType.of(widest.kind()), widest.form()) : mixed(typed);
 		common = common.sortedBy(EnumOrder.forChoice(values));
 		List<Value> unified = new ArrayList<>();
 		for (Value value : values) {
@@ -301,6 +301,17 @@ final class Coercions {
 					? stored(context, value, common.type(), "the value") : value.sql()));
 		}
 		return unified;
+	}
+
+	/**
+	 * Return what stands for values of several kinds. PostgreSQL would give them one
+	 * type, unless one of them is only SQLite's.
+	 */
+	private static Value mixed(List<Value> values) {
+		boolean numbers = values.stream()
+			.allMatch((value) -> value.is(Kind.INTEGER) || value.is(Kind.DOUBLE) || value.is(Kind.BOOLEAN));
+		return (numbers || values.stream().anyMatch((value) -> value.is(Kind.UNKNOWN) && !value.is(Form.UNTYPED)))
+				? Value.of("", Kind.UNKNOWN) : Value.untyped("");
 	}
 
 	private static List<Value> typed(List<Value> values) {
@@ -321,7 +332,7 @@ final class Coercions {
 		for (Value value : values) {
 			String sql = asDigits ? DecimalSql.digits(context, value).sql() : DecimalSql.number(context, value);
 			unified.add(exact ? Value.of(sql, type, asDigits ? Form.DIGITS : Form.STORED).softIf(soft)
-					: Value.of(sql, approximate ? Kind.DOUBLE : Kind.UNKNOWN));
+					: approximate ? Value.of(sql, Kind.DOUBLE) : mixed(typed).at(sql));
 		}
 		return unified;
 	}

@@ -15,8 +15,10 @@ import io.github.dqlite4j.jdbc.internal.columns.Slot;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.columns.TimeValue;
+import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +54,8 @@ final class Context {
 	private final SequenceCalls sequences;
 
 	private @Nullable String storedClock;
+
+	private @Nullable Doubt firstDoubt;
 
 	private boolean exact;
 
@@ -90,6 +94,10 @@ final class Context {
 		return this.storedClock != null;
 	}
 
+	FalseFriends falseFriends() {
+		return new FalseFriends(this);
+	}
+
 	SequenceCalls sequences() {
 		return this.sequences;
 	}
@@ -107,6 +115,19 @@ final class Context {
 		finally {
 			this.exact = before;
 		}
+	}
+
+	/**
+	 * Note a part that is left to the rules of SQLite, although PostgreSQL's may differ.
+	 */
+	void doubt(String problem, Place place, String remedy) {
+		if (this.firstDoubt == null) {
+			this.firstDoubt = new Doubt(problem, place, remedy);
+		}
+	}
+
+	@Nullable Doubt firstDoubt() {
+		return this.firstDoubt;
 	}
 
 	/**

@@ -66,6 +66,7 @@ final class Expressions {
 	}
 
 	private Value checked(Expression expression, int mark, Value translated) throws SQLException {
+		this.context.falseFriends().inExpression(expression);
 		Value value = this.operands.writeOnce(mark, expression, translated);
 		Limits.requireProportion(value.sql().length(), expression.place().sql());
 		// the engine passes a collation on from any operand, however deep
@@ -75,6 +76,10 @@ final class Expressions {
 		Value own = inherits ? value.at("(" + value.sql() + " COLLATE BINARY)") : value;
 		this.operands.add(own);
 		return this.context.isIndexed(expression) ? own.indexedAs(expression.place().text()) : own;
+	}
+
+	Context context() {
+		return this.context;
 	}
 
 	List<Value> of(List<Expression> expressions) throws SQLException {
@@ -97,6 +102,7 @@ final class Expressions {
 	void putOrder(Splice text, List<Expression> order) throws SQLException {
 		for (Expression term : order) {
 			Value value = of(term);
+			this.context.falseFriends().ordered(term, value);
 			text.put(term, Comparisons.noPosition(term, value, Comparisons.order(this.context, value)));
 		}
 	}
@@ -107,6 +113,7 @@ final class Expressions {
 		}
 		for (Expression term : window.order()) {
 			Value value = of(term);
+			this.context.falseFriends().ordered(term, value);
 			text.put(term,
 					window.hasRangeOffset() ? DecimalSql.number(this.context, value)
 							: (EnumOrder.forSorting(value) != null) ? Comparisons.order(this.context, value)
@@ -177,6 +184,10 @@ final class Expressions {
 			Value time = TimeSql.localWord(this.context, name);
 			value = (time != null) ? time : value;
 		}
+		if (value == null && name.qualifier() == null && this.scope.hasTable(name.name())) {
+			this.context.doubt("A row as a value is not supported", name.place(),
+					"name its columns, or build it with json_object");
+		}
 		return (value != null) ? value : Value.of(name.place().text(), Kind.UNKNOWN);
 	}
 
@@ -210,6 +221,7 @@ final class Expressions {
 	private Value binary(Expression.Binary binary, Value left) throws SQLException {
 		String operator = binary.operator();
 		Value right = of(binary.right());
+		this.context.falseFriends().inOperation(binary, left, right);
 		Arithmetic.Operation plain = (first,
 				second) -> new Splice(binary.place()).put(binary.left(), first).put(binary.right(), second).text();
 		if (operator.equals("*")) {
@@ -258,6 +270,7 @@ final class Expressions {
 			put(text, call.window());
 		}
 		List<Value> arguments = of(call.arguments());
+		this.context.falseFriends().inCall(call, arguments);
 		Value foreign = new ForeignCalls(this.context, call, arguments, text).translate();
 		if (foreign != null) {
 			return this.context.foreign(foreign);

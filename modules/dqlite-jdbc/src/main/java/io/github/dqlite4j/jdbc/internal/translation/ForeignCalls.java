@@ -160,6 +160,15 @@ final class ForeignCalls {
 		}
 	}
 
+	/**
+	 * Return how many arguments a function takes, or {@code null} if there is none of
+	 * this name.
+	 */
+	static @Nullable String arity(String name) {
+		Rule rule = RULES.get(name);
+		return (rule != null) ? rule.least() + ((rule.most() > rule.least()) ? " to " + rule.most() : "") : null;
+	}
+
 	static boolean has(String name) {
 		return RULES.containsKey(name) && !name.equals("JSONB_SET");
 	}

@@ -83,6 +83,9 @@ final class Predicates {
 				column.add(items(operand).get(i));
 			}
 			List<Value> values = this.expressions.of(column);
+			for (int j = 0; orders && j < values.size(); j++) {
+				this.context.falseFriends().ordered(column.get(j), values.get(j));
+			}
 			if (orders && values.size() == 2 && values.get(1).is(Kind.DECIMAL) && values.get(1).known() != null) {
 				values.set(0, this.expressions.fraction(column.get(0), values.get(0)));
 			}
@@ -132,6 +135,7 @@ final class Predicates {
 
 	private String like(Expression.Like like) throws SQLException {
 		Value value = this.expressions.of(like.value());
+		this.context.falseFriends().inLike(like, value);
 		Value pattern = this.expressions.of(like.pattern());
 		Value escape = (like.escape() != null) ? this.expressions.of(like.escape()) : null;
 		String sql = Texts.like(this.context, like, value, pattern, escape);

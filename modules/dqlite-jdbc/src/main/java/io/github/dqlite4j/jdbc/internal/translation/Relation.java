@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
-import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
 import org.jspecify.annotations.Nullable;
 
@@ -44,8 +43,7 @@ record Relation(List<Output> columns, boolean complete) {
 	 * Return the value at a position, which has no type if that is not known.
 	 */
 	Value at(int index) {
-		return (this.complete && index < this.columns.size()) ? this.columns.get(index).value
-				: Value.of("", Kind.UNKNOWN);
+		return (this.complete && index < this.columns.size()) ? this.columns.get(index).value : Value.untyped("");
 	}
 
 	private int copiesAt(int index) {

@@ -30,14 +30,20 @@ final class Results {
 
 	private final boolean named;
 
+	private final Context context;
+
 	private final Scope scope;
 
 	Results(Expressions expressions, Scope scope, List<Query.Item> items, boolean named) throws SQLException {
 		this.items = items;
 		this.named = named;
+		this.context = expressions.context();
 		this.scope = scope;
 		for (Query.Item item : items) {
 			Expression expression = item.expression();
+			if (expression != null) {
+				this.context.falseFriends().inItem(item, expression);
+			}
 			Relation columns = (expression == null) ? scope.star(item.name()) : new Relation(
 					List.of(new Relation.Output(name(item, expression), expressions.of(expression))), true);
 			this.written.add(columns);
@@ -106,7 +112,12 @@ final class Results {
 				boolean needsName = this.named && (expression == null || item.name() == null);
 				columns.add(needsName ? sql + " AS " + Quoting.identifier(column.name()) : sql);
 			}
-			if (changed && original.complete()) {
+			if (changed && item.expression() == null && this.scope.mustList(item.name()) && (!original.complete()
+					|| original.columns().stream().map((column) -> column.value().sql()).distinct().count() < columns
+						.size())) {
+				this.context.doubt("The order of the columns of this * is not known", item.place(), "list the columns");
+			}
+			else if (changed && original.complete()) {
 				text.put((item.expression() != null) ? item.expression().place() : item.place(),
 						String.join(", ", columns));
 			}

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
@@ -69,6 +68,7 @@ final class Rows {
 	 */
 	static Rows of(Context context, Query query, Scope outer, Consumer<Relation> afterFirst) throws SQLException {
 		context.descend(LEVELS_OF_A_QUERY);
+		context.falseFriends().inQuery(query);
 		Rows rows = new Rows(context, query);
 		SequenceCalls.Numbering numbering = context.sequences().number(null);
 		int randomValues = context.randomValues();
@@ -131,6 +131,7 @@ final class Rows {
 		for (Expression term : (this.query.parts().size() == 1) ? this.query.order() : List.<Expression>of()) {
 			Value item = item(term, results, scope, true);
 			Value value = (item != null) ? item : expressions.of(term);
+			this.context.falseFriends().ordered(select.meant(term), value);
 			this.text.put(term, key(term, value, item != null, Comparisons.order(this.context, value)));
 		}
 		if (select.distinct()) {
@@ -232,7 +233,7 @@ final class Rows {
 		}
 		for (Results part : (this.parts.size() > 1 && !aligned) ? this.parts : List.<Results>of()) {
 			for (int i = 0; i < part.values().size(); i++) {
-				part.values().set(i, Value.of(DecimalSql.number(this.context, part.values().get(i)), Kind.UNKNOWN));
+				part.values().set(i, Value.untyped(DecimalSql.number(this.context, part.values().get(i))));
 			}
 		}
 		this.relation = this.parts.get(0).relation();

@@ -55,6 +55,8 @@ final class Scope {
 	 */
 	private int firstJoined;
 
+	private boolean comma;
+
 	private boolean reordered;
 
 	Scope() {
@@ -121,6 +123,14 @@ final class Scope {
 		return named;
 	}
 
+	boolean hasComma() {
+		return this.comma;
+	}
+
+	List<String> namesBeforeComma() {
+		return this.columns.stream().limit(this.firstJoined).map(Column::name).toList();
+	}
+
 	/**
 	 * Return the names of the columns by which USING or NATURAL joins other tables.
 	 */
@@ -140,7 +150,10 @@ final class Scope {
 				Comparisons.requireOneForm(column.name(), column.output.value(), earlier.relation.find(column.name()));
 			}
 		}
-		this.firstJoined = join.words().isEmpty() ? this.columns.size() : this.firstJoined;
+		if (join.words().isEmpty()) {
+			this.firstJoined = this.columns.size();
+			this.comma = !this.sources.isEmpty();
+		}
 		if (sharedFirst && !shared.isEmpty()) {
 			List<Column> left = this.columns.subList(this.firstJoined, this.columns.size());
 			List<Column> before = List.copyOf(left);
@@ -173,6 +186,11 @@ final class Scope {
 	 */
 	boolean hasRows() {
 		return !this.sources.isEmpty() || this.outer != null && this.outer.hasRows() || this.user != null;
+	}
+
+	boolean hasTable(String name) {
+		return this.sources.stream().anyMatch((source) -> source.name.equalsIgnoreCase(name))
+				|| this.outer != null && this.outer.hasTable(name);
 	}
 
 	boolean hasColumn(String name) {

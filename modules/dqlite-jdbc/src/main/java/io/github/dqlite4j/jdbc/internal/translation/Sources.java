@@ -26,6 +26,11 @@ final class Sources {
 
 	private static final int LEVELS_OF_A_VIEW = 5;
 
+	/**
+	 * Stands for a table of WITH that is not translated yet.
+	 */
+	private static final Relation LATER = new Relation(List.of(), false);
+
 	private final Context context;
 
 	private final Splice text;
@@ -40,35 +45,47 @@ final class Sources {
 	 */
 	Scope with(List<Query.CommonTable> tables, Scope outer) throws SQLException {
 		Scope scope = tables.isEmpty() ? outer : outer.inner();
-		tables.forEach((table) -> scope.define(table.name(), Relation.UNKNOWN));
+		tables.forEach((table) -> scope.define(table.name(), LATER));
 		for (Query.CommonTable table : tables) {
-			boolean recursive = table.query()
-				.parts()
-				.stream()
-				.anyMatch((part) -> part instanceof Query.Select select
-						&& select.from().tables().anyMatch((source) -> source.name().equalsIgnoreCase(table.name())));
-			Set<Integer> exact = new HashSet<>();
-			Rows rows = Rows.of(this.context, table.query(), scope, (first) -> {
-				if (recursive) {
-					exact.addAll(exactColumns(first));
-					scope.define(table.name(), numbers(first, exact).named(table.columns()));
-				}
-			});
-			boolean asNumbers = recursive || !rows.relation().complete() && !table.columns().isEmpty();
-			this.text.put(table.query().place(), rows.writeAsTable((index, value) -> {
-				if (index < 0 && !exact.isEmpty()) {
-					throw SqlExceptions.state("The recursive query " + table.name()
-							+ " has decimals, and a * whose columns " + "are not known: name the columns instead",
-							"0A000");
-				}
-				return exact.contains(index)
-						? Comparisons.distinct(this.context, DecimalSql.digits(this.context, value)).sql()
-						: asNumbers ? DecimalSql.number(this.context, value) : value.sql();
-			}));
-			scope.define(table.name(),
-					(asNumbers ? numbers(rows.relation(), exact) : rows.relation()).named(table.columns()));
+			define(table, scope, outer);
 		}
 		return scope;
+	}
+
+	private void define(Query.CommonTable table, Scope scope, Scope outer) throws SQLException {
+		boolean recursive = table.query()
+			.parts()
+			.stream()
+			.anyMatch((part) -> part instanceof Query.Select select && select.from()
+				.tables()
+				.anyMatch((source) -> source.schema() == null && source.name().equalsIgnoreCase(table.name())));
+		if (recursive && !table.recursive()
+				&& (outer.commonTable(table.name()) != null || this.context.table(null, table.name()) != null)) {
+			this.context.doubt(
+					"The query " + table.name() + " of WITH would read itself instead of the table of that name",
+					table.query().place(), "give it another name, or write WITH RECURSIVE");
+		}
+		Set<Integer> exact = new HashSet<>();
+		Rows rows = Rows.of(this.context, table.query(), scope, (first) -> {
+			if (recursive) {
+				exact.addAll(exactColumns(first));
+				scope.define(table.name(), numbers(first, exact).named(table.columns()));
+			}
+		});
+		boolean asNumbers = recursive || !rows.relation().complete() && !table.columns().isEmpty();
+		this.text.put(table.query().place(), rows.writeAsTable((index, value) -> {
+			if (index < 0 && !exact.isEmpty()) {
+				throw SqlExceptions.state(
+						"The recursive query " + table.name()
+								+ " has decimals, and a * whose columns are not known: name the columns instead",
+						"0A000");
+			}
+			return exact.contains(index)
+					? Comparisons.distinct(this.context, DecimalSql.digits(this.context, value)).sql()
+					: asNumbers ? DecimalSql.number(this.context, value) : value.sql();
+		}));
+		scope.define(table.name(),
+				(asNumbers ? numbers(rows.relation(), exact) : rows.relation()).named(table.columns()));
 	}
 
 	/**
@@ -108,6 +125,15 @@ final class Sources {
 		from(from, scope, outer, this.context.isStrict());
 	}
 
+	/**
+	 * Add the FROM of an UPDATE, whose tables are joined with each other first.
+	 */
+	void besides(Query.From from, Scope target, Scope outer) throws SQLException {
+		Scope tables = target.inner();
+		from(from, tables, outer);
+		target.join(tables, Query.Join.NONE, false);
+	}
+
 	private void from(Query.From from, Scope scope, Scope outer, boolean sharedFirst) throws SQLException {
 		for (Query.Source source : from.sources()) {
 			if (source.nested() != null && source.alias() == null && source == from.sources().get(0)) {
@@ -115,7 +141,9 @@ final class Sources {
 				from(source.nested(), scope, outer, sharedFirst);
 			}
 			else {
-				scope.join(tables(source, scope, outer), source.join(), sharedFirst);
+				Scope right = tables(source, scope, outer);
+				this.context.falseFriends().inJoin(source, scope, right);
+				scope.join(right, source.join(), sharedFirst);
 			}
 		}
 		for (Expression condition : from.conditions()) {
@@ -168,6 +196,10 @@ final class Sources {
 
 	private Relation named(Query.Source source, Scope scope) throws SQLException {
 		Relation common = (source.schema() == null) ? scope.commonTable(source.name()) : null;
+		if (common == LATER) {
+			this.context.doubt("The query " + source.name() + " of WITH is used before it is defined", source.place(),
+					"define it first, and under a name that no table has");
+		}
 		if (common != null) {
 			return common;
 		}

@@ -125,7 +125,7 @@ final class Statements {
 		Table table = this.context.table(change.target().schema(), change.target().name());
 		String name = Sources.name(change.target());
 		Scope scope = scope(name, table, outer);
-		sources.from(change.from(), scope, outer);
+		sources.besides(change.from(), scope, outer);
 		boolean plain = change.from().sources().isEmpty() && change.order().isEmpty() && table != null
 				&& table.hasRowid() && table.view() == null;
 		this.context.sequences().number(plain ? () -> "dqlite_numbers.dqlite_number" : null);

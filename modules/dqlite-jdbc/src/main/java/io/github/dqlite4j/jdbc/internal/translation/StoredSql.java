@@ -43,7 +43,7 @@ public final class StoredSql {
 	 * Return whether a definition other than a table may have something to translate.
 	 */
 	static boolean isForeign(String definition) throws SQLException {
-		return ForeignCalls.occurIn(definition) || !StatementParser.respell(definition, null).equals(definition)
+		return ForeignCalls.occurIn(definition) || !StatementParser.read(definition, null).sql().equals(definition)
 				|| !triggerParts(definition).isEmpty();
 	}
 
@@ -129,8 +129,9 @@ public final class StoredSql {
 		if (!isForeign(sql)) {
 			return sql;
 		}
-		String respelled = StatementParser.respell(sql, null);
-		Statement tree = StatementParser.parse(respelled);
+		StatementParser.Parsed parsed = StatementParser.read(sql, null);
+		String respelled = parsed.sql();
+		Statement tree = parsed.tree();
 		Splice text = new Splice(new Place(respelled, 0, respelled.length()));
 		if (tree instanceof Statement.Derived view) {
 			Context context = Context.stored(catalog, NOW);
@@ -161,11 +162,10 @@ public final class StoredSql {
 			Scope scope = new Scope();
 			scope.add("new", row);
 			scope.add("old", row);
-			String respelled = StatementParser.respell(part.text(), null);
-			Statement statement = StatementParser.parse(respelled);
-			if (statement != null) {
-				Splice translated = new Splice(new Place(respelled, 0, respelled.length()));
-				new Statements(context, translated, scope).translate(statement);
+			StatementParser.Parsed parsed = StatementParser.read(part.text(), null);
+			if (!(parsed.tree() instanceof Statement.Unknown) && !part.text().startsWith("(")) {
+				Splice translated = new Splice(new Place(parsed.sql(), 0, parsed.sql().length()));
+				new Statements(context, translated, scope).translate(parsed.tree());
 				text.put(part, checked(context, translated.text()));
 			}
 			else {
@@ -194,7 +194,7 @@ public final class StoredSql {
 			}
 			String part = sql.substring(start, Math.max(start, tokens.previousEnd()));
 			if (ForeignCalls.occurIn(part) || !part
-				.equals(condition ? StatementParser.respellExpression(part) : StatementParser.respell(part, null))) {
+				.equals(condition ? StatementParser.respellExpression(part) : StatementParser.read(part, null).sql())) {
 				parts.add(new Place(sql, start, start + part.length()));
 			}
 		}

@@ -9,6 +9,7 @@ import io.github.dqlite4j.jdbc.internal.columns.Slot;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.TypedText;
+import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,8 @@ public final class Translation {
 	private final @Nullable ZoneId zone;
 
 	private final Generation generation;
+
+	private @Nullable Doubt doubt;
 
 	Translation(SqlStatement statement, List<Slot> slots, List<@Nullable SqlType> resultTypes, @Nullable Kind[] kinds,
 			@Nullable ZoneId zone, Generation generation) {
@@ -56,6 +59,18 @@ public final class Translation {
 	 */
 	public SqlStatement statement() {
 		return this.statement;
+	}
+
+	Translation with(@Nullable Doubt found) {
+		this.doubt = found;
+		return this;
+	}
+
+	/**
+	 * Return the first part of the statement that may not give PostgreSQL's answer.
+	 */
+	public @Nullable Doubt doubt() {
+		return this.doubt;
 	}
 
 	/**

@@ -23,7 +23,8 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates statements. What it does not understand passes unchanged.
+ * Translates statements. What it does not understand passes unchanged, with a
+ * {@link Translation#doubt()}.
  *
  * @param catalog the tables
  * @param functions whether the node has the functions of the bundled engine; without
@@ -56,7 +57,7 @@ public record Translator(Catalog catalog, boolean functions, boolean strict) {
 	public static boolean definesByQuery(SqlStatement statement) throws SQLException {
 		return statement.words().contains("TABLE") && !statement.words().contains("VIEW")
 				&& !statement.has(SqlStatement.Trait.VERBATIM)
-				&& StatementParser.parse(StatementParser.respell(statement.sql(), null)) instanceof Statement.Derived;
+				&& StatementParser.read(statement.sql(), null).tree() instanceof Statement.Derived;
 	}
 
 	/**
@@ -87,25 +88,24 @@ public record Translator(Catalog catalog, boolean functions, boolean strict) {
 					arguments.length);
 		}
 		String sql = Placeholders.numbered(statement.sql(), this.strict);
-		Statement tree = hasParameterZero(sql) ? null : StatementParser.parse(sql);
-		if (tree == null && !hasParameterZero(sql)) {
-			String respelled = StatementParser.respell(sql, new Keys(this.catalog));
-			tree = respelled.equals(sql) ? null : StatementParser.parse(respelled);
-			sql = (tree != null) ? respelled : sql;
+		if (hasParameterZero(sql)) {
+			return unchanged(statement, statement.sql(), arguments);
 		}
-		if (tree == null) {
-			return unchanged(statement, this.strict ? sql : statement.sql(), arguments);
+		StatementParser.Parsed parsed = StatementParser.read(sql, new Keys(this.catalog));
+		if (parsed.tree() instanceof Statement.Unknown unknown) {
+			return unchanged(statement, statement.sql(), arguments).with(unknown.doubt());
 		}
 		Context context = new Context(this, Translation.kinds(statement.parameterCount(), arguments, earlier));
-		Splice text = new Splice(new Place(sql, 0, sql.length()));
-		List<@Nullable SqlType> types = new Statements(context, text, new Scope()).translate(tree);
+		Splice text = new Splice(new Place(parsed.sql(), 0, parsed.sql().length()));
+		List<@Nullable SqlType> types = new Statements(context, text, new Scope()).translate(parsed.tree());
 		List<Slot> slots = new ArrayList<>();
 		String translated = Placeholders.renumbered(text.text(), context.slots(), slots);
 		Intervals.requireNoneLeft(translated);
 		return new Translation(
 				new SqlStatement(translated, statement.kind(), statement.words(), null, slots.size(),
 						statement.traits(), statement.lockTimeout()),
-				slots, types, context.usedKinds(), context.usedZone(), context.sequences().generation());
+				slots, types, context.usedKinds(), context.usedZone(), context.sequences().generation())
+			.with(context.firstDoubt());
 	}
 
 	/**

@@ -32,9 +32,15 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 		return new Value(sql, type, form, false, null, null, null, null, null, null);
 	}
 
+	static Value untyped(String sql) {
+		return of(sql, SqlType.UNKNOWN, Form.UNTYPED);
+	}
+
 	static Value of(Table.Column column) {
 		boolean digits = column.type().kind() == Kind.DECIMAL && column.type().keepsText();
-		return new Value("", column.type(), digits ? Form.DIGITS : Form.STORED, false, column, null, null, null, null,
+		boolean untyped = column.type().kind() == Kind.UNKNOWN;
+		return new Value("", column.type(), digits ? Form.DIGITS : untyped ? Form.UNTYPED : Form.STORED, false, column,
+				null, null, null, null,
 				(column.enumName() != null && !column.labels().isEmpty()) ? new EnumOrder(column.labels()) : null);
 	}
 
@@ -71,7 +77,7 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 	 */
 	Value like(String text) {
 		Form kept = switch (this.form) {
-			case DIGITS, SPELLED -> this.form;
+			case DIGITS, SPELLED, UNTYPED -> this.form;
 			case NOW -> Form.SPELLED;
 			default -> (this.known != null && is(Kind.INSTANT)) ? Form.SPELLED : Form.STORED;
 		};
@@ -138,6 +144,12 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 
 		/** {@code CURRENT_TIMESTAMP}, which is in UTC and has whole seconds. */
 		NOW,
+
+		/**
+		 * In no known way, although PostgreSQL would know a type. What only SQLite has,
+		 * such as a column of {@code json_each}, is {@link #STORED}.
+		 */
+		UNTYPED,
 
 		LOWER, UPPER,
 

@@ -1,0 +1,40 @@
+package io.github.dqlite4j.jdbc.internal.syntax;
+
+import java.sql.SQLException;
+
+import io.github.dqlite4j.jdbc.sql.ForeignSql;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+
+/**
+ * A part of a statement for which the engine may not give PostgreSQL's answer.
+ *
+ * @param problem names the construct, without any value of the statement
+ * @param place where it begins
+ * @param remedy what to write instead, as the end of a sentence
+ */
+public record Doubt(String problem, Place place, String remedy) {
+
+	private static final int SHOWN = 40;
+
+	/**
+	 * Return the refusal. Its SQLState is one after which pools keep the connection.
+	 */
+	public SQLException refusal() {
+		return SqlExceptions.syntax(message(), "42000");
+	}
+
+	/**
+	 * Return the problem, its place and the remedy.
+	 */
+	public String message() {
+		String sql = this.place.sql();
+		int start = this.place.start();
+		long line = 1 + sql.chars().limit(start).filter((c) -> c == '\n').count();
+		String shown = (sql.length() > start + SHOWN) ? sql.substring(start, start + SHOWN) + "…"
+				: sql.substring(start);
+		return this.problem + " (line " + line + " of the statement, at "
+				+ (shown.isEmpty() ? "its end" : shown.replaceAll("\\s+", " ")) + "). " + ForeignSql.PREFIX
+				+ this.remedy;
+	}
+
+}

@@ -1,0 +1,194 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.columns.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds what the engine accepts, but with another meaning than PostgreSQL.
+ */
+final class FalseFriends {
+
+	private static final String DIFFERS = " means something else in SQLite than in PostgreSQL";
+
+	private static final Pattern OWN_FORMATS = Pattern.compile("%[-*\\d]*+[$IL]");
+
+	/**
+	 * Their values are stored as texts that sort differently.
+	 */
+	private static final Pattern UNORDERED_TYPES = Pattern.compile("(?i)(INTERVAL|INET|CIDR)\\b");
+
+	private static final Set<String> BIT_OPERATORS = Set.of("&", "|", "<<", ">>");
+
+	private final Context context;
+
+	FalseFriends(Context context) {
+		this.context = context;
+	}
+
+	private void differs(String construct, Place place, String remedy) {
+		this.context.doubt(construct + DIFFERS, place, remedy);
+	}
+
+	void inQuery(Query query) {
+		if (query.operators().stream().dropWhile("INTERSECT"::equals).anyMatch("INTERSECT"::equals)) {
+			differs("INTERSECT behind UNION or EXCEPT", query.place(),
+					"put parentheses around the queries that belong together");
+		}
+	}
+
+	/**
+	 * The engine takes a subscript or a literal behind a value for its alias.
+	 */
+	void inItem(Query.Item item, Expression expression) {
+		String alias = new SqlTokens(item.place().sql().substring(expression.place().end(), item.place().end())).text();
+		if (alias.startsWith("[")) {
+			differs("A subscript", item.place(), "write value ->> 0 or value ->> 'key', or AS before an alias");
+		}
+		else if (alias.startsWith("'")
+				&& (expression instanceof Expression.Name || !expression.place().text().endsWith(")"))) {
+			differs("A literal behind a name or another literal", item.place(),
+					"write 'value'::type, || between texts, or AS before an alias");
+		}
+	}
+
+	/**
+	 * For the engine a comma is a join like any other. In PostgreSQL it binds less.
+	 */
+	void inJoin(Query.Source source, Scope left, Scope right) {
+		Set<String> words = source.join().words();
+		List<String> apart = left.namesBeforeComma();
+		if (left.hasComma() && (words.contains("RIGHT") || words.contains("FULL")) || left.shared(right, source.join())
+			.stream()
+			.anyMatch((name) -> apart.stream().anyMatch(name::equalsIgnoreCase))) {
+			differs("This join behind a comma", source.place(), "put the joined tables in parentheses");
+		}
+		if (source.arguments() != null && source.name().equalsIgnoreCase("jsonb_each")) {
+			differs("jsonb_each", source.place(), "use json_each, whose column value has texts without quotes");
+		}
+	}
+
+	void inExpression(Expression expression) {
+		if (bindsOtherwise(expression)) {
+			differs("This order of operators", expression.place(), "put parentheses around what belongs together");
+		}
+		if (expression instanceof Expression.Unary unary && unary.operator().equals("IN")) {
+			this.context.doubt("IN with the name of a table is not translated", expression.place(),
+					"write IN (SELECT column FROM table)");
+		}
+	}
+
+	private static boolean bindsOtherwise(Expression expression) {
+		if (expression instanceof Expression.Binary binary) {
+			String operator = binary.operator();
+			return Arithmetic.isOperator(operator) && binary.left() instanceof Expression.Unary unary
+					&& unary.operator().equals("~")
+					|| BIT_OPERATORS.contains(operator) && binary.right() instanceof Expression.Binary right
+							&& right.operator().equals("||")
+					|| (operator.equals("=") || operator.equals("<>")) && comparison(binary.left()).startsWith("IS");
+		}
+		Expression tested = (expression instanceof Expression.In in) ? in.value()
+				: (expression instanceof Expression.Like like) ? like.value()
+						: (expression instanceof Expression.Between between) ? between.value() : null;
+		return !comparison(tested).isEmpty();
+	}
+
+	/**
+	 * Return the operator that compares two values, or an empty text. IS NULL and IS TRUE
+	 * have only one.
+	 */
+	private static String comparison(@Nullable Expression expression) {
+		return (expression instanceof Expression.Binary binary && Comparisons.isOperator(binary.operator())
+				&& !(binary.operator().startsWith("IS")
+						&& binary.right().place().text().matches("(?i)NULL|TRUE|FALSE"))) ? binary.operator() : "";
+	}
+
+	void inOperation(Expression.Binary binary, Value left, Value right) {
+		if (Arithmetic.isOperator(binary.operator())) {
+			calculated(binary.left(), left);
+			calculated(binary.right(), right);
+		}
+		else if (BIT_OPERATORS.contains(binary.operator()) && Stream.of(left, right)
+			.anyMatch((value) -> value.is(Form.UNTYPED) || value.is(Kind.TEXT) && value.column() != null)) {
+			differs("The operator " + binary.operator() + " on anything but integers", binary.place(),
+					"cast both operands to bigint, or calculate in the application");
+		}
+	}
+
+	private void calculated(Expression operand, Value value) {
+		if (value.is(Form.UNTYPED)) {
+			Table.Column column = value.column();
+			this.context.doubt(
+					"The driver can't calculate with " + ((column == null) ? "a value whose type it does not know"
+							: column.fullName() + ", which has "
+									+ (column.declaredType().isEmpty() ? "no type"
+											: "the type " + column.declaredType())),
+					operand.place(), "declare or cast it as a number or a time, such as numeric(12, 2)");
+		}
+	}
+
+	/**
+	 * Check a value that is sorted, or compared by its size.
+	 */
+	void ordered(Expression term, Value value) {
+		Table.Column column = value.column();
+		if (column != null && UNORDERED_TYPES.matcher(column.declaredType()).lookingAt()) {
+			differs("The order of the type " + column.declaredType(), term.place(),
+					"keep a number in another column, and use that");
+		}
+		if (term.bare() instanceof Expression.Binary part && part.operator().equals("->")) {
+			differs("The order of JSON", term.place(), "write (document ->> 'key')::numeric, or ->> alone for a text");
+		}
+	}
+
+	void inLike(Expression.Like like, Value value) {
+		if (value.is(Kind.BYTEA)) {
+			differs("LIKE on bytes", like.place(), "compare encode(value, 'hex')");
+		}
+	}
+
+	void inCall(Expression.Call call, List<Value> arguments) {
+		if (arguments.isEmpty()) {
+			return;
+		}
+		Value first = arguments.get(0);
+		String remedy = switch (call.name()) {
+			case "FORMAT" -> formatsAlike(arguments) ? null
+					: "join the parts with || or concat, or call printf for the formats of SQLite";
+			case "SUBSTRING" -> (arguments.size() > 1 && arguments.get(1).text() != null)
+					? "give positions as numbers, or use split_part" : null;
+			case "JSON_OBJECT" ->
+				String.valueOf(first.text()).startsWith("{") ? "list the keys and values in json_build_object" : null;
+			case "STRING_AGG" -> first.is(Kind.BYTEA) ? "aggregate encode(value, 'hex')" : null;
+			default -> null;
+		};
+		if (remedy != null) {
+			differs(call.name().toLowerCase(Locale.ROOT) + " with these arguments", call.place(), remedy);
+		}
+		if (Set.of("SUM", "AVG", "ROUND", "ABS", "MOD").contains(call.name())) {
+			calculated(call.arguments().get(0), first);
+		}
+		for (int i = 0; i < arguments.size() && Set.of("MIN", "MAX", "LEAST", "GREATEST").contains(call.name()); i++) {
+			ordered(call.arguments().get(i), arguments.get(i));
+		}
+	}
+
+	private static boolean formatsAlike(List<Value> arguments) {
+		String format = arguments.get(0).text();
+		return format != null && !OWN_FORMATS.matcher(format).find()
+				&& (!format.matches("(?s).*%[-*\\d]*+s.*") || arguments.stream()
+					.allMatch((value) -> value.is(Kind.TEXT) || value.is(Kind.INTEGER) || value.is(Kind.NULL)));
+	}
+
+}

@@ -1,0 +1,109 @@
+package io.github.dqlite4j.types;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
+import java.sql.Statement;
+import java.util.List;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import com.zaxxer.hikari.HikariDataSource;
+import io.github.dqlite4j.testing.Nodes;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.slf4j.LoggerFactory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * What happens to a statement that the driver can't give PostgreSQL's meaning.
+ * {@code answers/refusals.txt} lists such statements.
+ */
+class DoubtTests {
+
+	private static final String DOUBTFUL = "select 1 union select 2 intersect select 2";
+
+	@RegisterExtension
+	static final Nodes nodes = new Nodes();
+
+	private static String cluster;
+
+	private final Logger logger = (Logger) LoggerFactory.getLogger("io.github.dqlite4j.sql");
+
+	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+
+	@BeforeAll
+	static void startNode() {
+		cluster = "jdbc:dqlite://" + nodes.single().address() + "/";
+	}
+
+	@BeforeEach
+	void listen() {
+		this.log.start();
+		this.logger.setLevel(Level.WARN);
+		this.logger.addAppender(this.log);
+	}
+
+	@AfterEach
+	void stopListening() {
+		this.logger.detachAppender(this.log);
+		this.logger.setLevel(null);
+	}
+
+	@Test
+	void isLoggedOnceAndWithoutValues() throws SQLException {
+		String url = cluster + "logged";
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> Sql.execute(url, "select from where"));
+		for (String secret : List.of("'first'", "'second'", "'second'")) {
+			assertThat(Sql.number(url, DOUBTFUL + " as once where '' <> " + secret)).isEqualTo(2);
+		}
+		assertThat(this.log.list).map(ILoggingEvent::getFormattedMessage)
+			.singleElement()
+			.asString()
+			.startsWith("INTERSECT behind UNION")
+			.endsWith("as once where ? <> ?");
+	}
+
+	@Test
+	void refusalLeavesTheTransactionAndItsConnectionInThePool() throws SQLException {
+		try (HikariDataSource pool = new HikariDataSource()) {
+			pool.setJdbcUrl(cluster + "pooled?strict=true");
+			try (Connection connection = pool.getConnection(); Statement statement = connection.createStatement()) {
+				connection.setAutoCommit(false);
+				statement.execute("create table t (n integer)");
+				statement.execute("insert into t values (7)");
+				try (PreparedStatement batch = connection.prepareStatement("insert into t " + DOUBTFUL)) {
+					batch.addBatch();
+					assertThatExceptionOfType(SQLSyntaxErrorException.class).isThrownBy(batch::executeBatch)
+						.withMessageContaining("INTERSECT");
+				}
+				connection.commit();
+			}
+		}
+		assertThat(Sql.number(cluster + "pooled", "select sum(n) from t")).isEqualTo(7);
+	}
+
+	@Test
+	void refusalEndsWhenAnotherConnectionDeclaresTheType() throws SQLException {
+		String url = cluster + "changed?strict=true";
+		Sql.execute(url, "create table t (cost money)", "insert into t values (10)");
+		try (Connection connection = DriverManager.getConnection(url);
+				PreparedStatement update = connection.prepareStatement("update t set cost = cost / 4")) {
+			assertThatExceptionOfType(SQLException.class).isThrownBy(update::execute).withMessageContaining("t.cost");
+			Sql.execute(url, "alter table t alter column cost type numeric(8, 2)");
+			update.execute();
+		}
+		assertThat(Sql.number(url, "select cost * 100 from t")).isEqualTo(250);
+	}
+
+}
