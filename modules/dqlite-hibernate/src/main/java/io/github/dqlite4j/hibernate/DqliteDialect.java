@@ -1,5 +1,7 @@
 package io.github.dqlite4j.hibernate;
 
+import java.sql.DatabaseMetaData;
+import java.sql.SQLException;
 import java.util.Locale;
 import java.util.UUID;
 
@@ -9,6 +11,7 @@ import io.github.dqlite4j.hibernate.id.DqliteSequenceInformationExtractor;
 import io.github.dqlite4j.hibernate.id.DqliteSequenceSupport;
 import io.github.dqlite4j.hibernate.json.JsonAggregateSupport;
 import io.github.dqlite4j.hibernate.json.JsonFunctions;
+import org.hibernate.HibernateException;
 import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.boot.model.TypeContributions;
 import org.hibernate.dialect.DatabaseVersion;
@@ -37,6 +40,7 @@ import org.hibernate.tool.schema.spi.Exporter;
 import org.hibernate.type.SqlTypes;
 import org.hibernate.type.descriptor.jdbc.JdbcType;
 import org.hibernate.type.descriptor.jdbc.spi.JdbcTypeRegistry;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Hibernate dialect for dqlite with the dqlite JDBC driver.
@@ -53,11 +57,14 @@ public class DqliteDialect extends TextTemporalDialect {
 
 	private final Exporter<Table> tableExporter = new DqliteTableExporter(this);
 
+	private final boolean verbatim;
+
 	/**
 	 * Create a dialect for the oldest supported version of SQLite.
 	 */
 	public DqliteDialect() {
 		super(MINIMUM_VERSION);
+		this.verbatim = false;
 	}
 
 	/**
@@ -66,6 +73,16 @@ public class DqliteDialect extends TextTemporalDialect {
 	 */
 	public DqliteDialect(DialectResolutionInfo info) {
 		super(info);
+		this.verbatim = isVerbatim(info.getDatabaseMetadata());
+	}
+
+	private static boolean isVerbatim(@Nullable DatabaseMetaData database) {
+		try {
+			return database != null && String.valueOf(database.getURL()).matches(".*[?&]verbatim=true(&.*)?");
+		}
+		catch (SQLException ex) {
+			throw new HibernateException("The URL of the connection can't be read", ex);
+		}
 	}
 
 	@Override
@@ -148,6 +165,12 @@ public class DqliteDialect extends TextTemporalDialect {
 	@Override
 	public void initializeFunctionRegistry(FunctionContributions functionContributions) {
 		super.initializeFunctionRegistry(functionContributions);
+		// Hibernate would only log a failure of the constructor
+		if (this.verbatim) {
+			throw new HibernateException(
+					"The connection has verbatim=true, with which Hibernate would get wrong decimals and times. "
+							+ "Remove it, and begin single native queries with /* verbatim */");
+		}
 		DqliteFunctions.register(functionContributions);
 		JsonFunctions.register(functionContributions);
 	}

@@ -2,7 +2,10 @@ package io.github.dqlite4j.hibernate;
 
 import java.util.ServiceLoader;
 
+import io.github.dqlite4j.testing.SharedNode;
+import org.hibernate.HibernateException;
 import org.hibernate.SessionFactory;
+import org.hibernate.cfg.Configuration;
 import org.hibernate.dialect.Dialect;
 import org.hibernate.engine.jdbc.dialect.spi.DialectResolutionInfo;
 import org.hibernate.engine.jdbc.dialect.spi.DialectResolver;
@@ -12,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 @ExtendWith(DqliteExtension.class)
 class DialectResolutionTests {
@@ -23,6 +27,14 @@ class DialectResolutionTests {
 		assertThat(dialect).isInstanceOf(DqliteDialect.class);
 		String version = database.query("select sqlite_version()").get(0);
 		assertThat(version).startsWith(dialect.getVersion().getMajor() + "." + dialect.getVersion().getMinor() + ".");
+	}
+
+	@Test
+	void refusesAVerbatimConnection() {
+		Configuration configuration = new Configuration().setProperty("hibernate.connection.url",
+				SharedNode.createDatabase() + "?verbatim=true");
+		assertThatExceptionOfType(HibernateException.class).isThrownBy(configuration::buildSessionFactory)
+			.withMessageContaining("verbatim=true");
 	}
 
 	@Test

@@ -48,12 +48,14 @@ import org.jspecify.annotations.Nullable;
  * @param applicationName the name by which operators know the application, or
  * {@code null}
  * @param strict whether to refuse what PostgreSQL refuses
+ * @param verbatim whether all statements run by the rules of SQLite
  */
 public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
 		Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
 		int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
 		boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
-		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName, boolean strict) {
+		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName, boolean strict,
+		boolean verbatim) {
 
 	private static final Duration MAX_DURATION = Duration.ofDays(1);
 
@@ -79,6 +81,10 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		check("leaderTimeout", leaderTimeout, Duration.ofMillis(1));
 		check("readTimeout", readTimeout, Duration.ZERO);
 		check("busyTimeout", busyTimeout, Duration.ZERO);
+		if (strict && verbatim) {
+			throw new IllegalArgumentException(
+					"strict and verbatim are both true, but verbatim statements are not checked: remove one of them");
+		}
 		if (statementCacheSize < 0) {
 			throw new IllegalArgumentException("statementCacheSize is " + statementCacheSize + ": use 0 or more");
 		}
@@ -90,6 +96,20 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 			throw new IllegalArgumentException("maxBufferedResult is " + maxBufferedResult + ": use "
 					+ MIN_BUFFERED_RESULT + " to " + Integer.MAX_VALUE + " bytes");
 		}
+	}
+
+	/**
+	 * Create options that are not verbatim.
+	 */
+	public ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
+			Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
+			int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
+			boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
+			@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName,
+			boolean strict) {
+		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode,
+				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
+				groupCommit, allowList, dataVersion, tls, applicationName, strict, false);
 	}
 
 	/**
@@ -333,6 +353,15 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		}
 
 		/**
+		 * Set whether all statements run by the rules of SQLite.
+		 * @param verbatim whether they do; default {@code false}
+		 * @return this
+		 */
+		public Builder verbatim(boolean verbatim) {
+			return put(OptionKey.VERBATIM, verbatim);
+		}
+
+		/**
 		 * Set whether to insert batches with multi-row statements.
 		 * @param rewriteBatchedInserts whether to use them; default {@code true}
 		 * @return this
@@ -447,7 +476,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 					get(OptionKey.GROUP_COMMIT), get(OptionKey.ALLOWED_NODES),
 					versions ? new DataVersion(get(OptionKey.BRANCH), get(OptionKey.AT)) : null,
 					(this.tls != null) ? this.tls.build() : null, get(OptionKey.APPLICATION_NAME),
-					get(OptionKey.STRICT));
+					get(OptionKey.STRICT), get(OptionKey.VERBATIM));
 		}
 
 	}

@@ -77,6 +77,9 @@ public enum OptionKey {
 			"Whether to refuse what PostgreSQL refuses, such as a text that is too long for its column: true or false",
 			SettingText::flag, false, ConnectionOptions::strict),
 
+	VERBATIM("verbatim", "Whether all statements run by the rules of SQLite, without translation: true or false",
+			SettingText::flag, false, ConnectionOptions::verbatim),
+
 	VERSIONS("versions", "Whether the data has versions, which needs dqlite-versions on the class path: true or false",
 			SettingText::flag, false, (options) -> options.dataVersion() != null),
 

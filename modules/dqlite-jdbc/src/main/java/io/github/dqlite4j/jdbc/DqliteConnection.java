@@ -111,7 +111,14 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 
 	private final @Nullable HookedStatements hooked;
 
-	private DqliteConnection(SessionHolder sessions) {
+	/**
+	 * Only the application's own statements are verbatim. Those of versions need the
+	 * driver's rules.
+	 */
+	private final boolean verbatim;
+
+	private DqliteConnection(SessionHolder sessions, boolean verbatim) {
+		this.verbatim = verbatim;
 		this.sessions = sessions;
 		this.lock = new ReentrantLock();
 		this.statements = ConcurrentHashMap.newKeySet();
@@ -129,6 +136,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	 * Create a connection that shares everything with another one, but has a hook.
 	 */
 	private DqliteConnection(DqliteConnection plain, StatementHook hook) {
+		this.verbatim = plain.options().verbatim();
 		this.sessions = plain.sessions;
 		this.lock = plain.lock;
 		this.statements = plain.statements;
@@ -150,7 +158,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	 */
 	static Connection connect(ConnectionOptions options) throws SQLException {
 		if (options.dataVersion() == null) {
-			return open(options);
+			return open(options, options.verbatim());
 		}
 		ConnectionOptions plain = options.withoutDataVersion();
 		return ServiceLoader.load(ConnectionExtension.class, DqliteConnection.class.getClassLoader())
@@ -167,9 +175,13 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	 * @throws SQLException if no leader is found in time
 	 */
 	static DqliteConnection open(ConnectionOptions options) throws SQLException {
+		return open(options, false);
+	}
+
+	private static DqliteConnection open(ConnectionOptions options, boolean verbatim) throws SQLException {
 		SessionHolder sessions = new SessionHolder(Cluster.shared(options));
 		sessions.session(Deadline.after(options.leaderTimeout()));
-		return new DqliteConnection(sessions);
+		return new DqliteConnection(sessions, verbatim);
 	}
 
 	@Override
@@ -515,8 +527,12 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 		return opened(new DqlitePreparedStatement(this, parseOne(sql), scrollable, keys));
 	}
 
+	List<SqlStatement> parse(String sql) {
+		return this.translations.parse(this.verbatim ? SqlParser.verbatim(sql) : sql);
+	}
+
 	private SqlStatement parseOne(String sql) throws SQLException {
-		List<SqlStatement> parsed = this.translations.parse(nativeSQL(sql));
+		List<SqlStatement> parsed = parse(nativeSQL(sql));
 		if (parsed.size() != 1) {
 			throw SqlExceptions.state("prepareStatement accepts one statement, but the text has " + parsed.size()
 					+ ": use Statement.execute for scripts", "42000");

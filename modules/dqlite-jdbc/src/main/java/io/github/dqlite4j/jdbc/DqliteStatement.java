@@ -349,7 +349,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	}
 
 	List<SqlStatement> parse(String sql) throws SQLException {
-		return this.connection.translations().parse(this.escapeProcessing ? this.connection.nativeSQL(sql) : sql);
+		return this.connection.parse(this.escapeProcessing ? this.connection.nativeSQL(sql) : sql);
 	}
 
 	/**

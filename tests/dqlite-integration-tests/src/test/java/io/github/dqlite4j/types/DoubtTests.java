@@ -20,6 +20,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -91,6 +93,23 @@ class DoubtTests {
 			}
 		}
 		assertThat(Sql.number(cluster + "pooled", "select sum(n) from t")).isEqualTo(7);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void verbatimConnectionHasTheRulesOfSqlite(boolean versions) throws SQLException {
+		String url = cluster + "verbatim" + versions + "?versions=" + versions;
+		try (Connection connection = DriverManager.getConnection(url + "&verbatim=true");
+				Statement statement = connection.createStatement()) {
+			statement.execute(
+					"create table t (id integer primary key, price numeric(8, 2), paid boolean); insert into t values (1, 10, 'Y')");
+			connection.prepareStatement("update t set price = price / 4 where 2 in (" + DOUBTFUL + ")").execute();
+		}
+		assertThat(Sql.number(url, "select price * 100 from t where typeof(paid) = 'text'")).isEqualTo(200);
+		assertThat(this.log.list).isEmpty();
+		assertThatExceptionOfType(SQLException.class)
+			.isThrownBy(() -> DriverManager.getConnection(url + "&verbatim=true&strict=true"))
+			.withMessageContaining("remove one");
 	}
 
 	@Test

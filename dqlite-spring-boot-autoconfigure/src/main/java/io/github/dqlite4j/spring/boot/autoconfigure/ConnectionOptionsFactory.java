@@ -233,6 +233,9 @@ final class ConnectionOptionsFactory {
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("declaredTypeGuard", value));
 		map.from(this.properties::getStrict).as(String::valueOf).to((value) -> settings.setProperty("strict", value));
+		map.from(this.properties::getVerbatim)
+			.as(String::valueOf)
+			.to((value) -> settings.setProperty("verbatim", value));
 		map.from(this.properties::getAllowedNodes)
 			.as((values) -> String.join(",", values))
 			.to((value) -> settings.setProperty("allowedNodes", value));

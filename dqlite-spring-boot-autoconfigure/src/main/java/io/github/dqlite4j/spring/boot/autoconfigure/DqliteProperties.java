@@ -94,6 +94,11 @@ public class DqliteProperties {
 	private @Nullable Boolean strict;
 
 	/**
+	 * Whether all statements run by the rules of SQLite, without translation.
+	 */
+	private @Nullable Boolean verbatim;
+
+	/**
 	 * Whether to rewrite batches of inserts to multi-row statements if the result is the
 	 * same.
 	 */
@@ -243,6 +248,14 @@ public class DqliteProperties {
 
 	public void setStrict(@Nullable Boolean strict) {
 		this.strict = strict;
+	}
+
+	public @Nullable Boolean getVerbatim() {
+		return this.verbatim;
+	}
+
+	public void setVerbatim(@Nullable Boolean verbatim) {
+		this.verbatim = verbatim;
 	}
 
 	public @Nullable Boolean getRewriteBatchedInserts() {

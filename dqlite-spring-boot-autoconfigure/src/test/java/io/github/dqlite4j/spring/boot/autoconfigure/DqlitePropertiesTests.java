@@ -138,6 +138,7 @@ class DqlitePropertiesTests {
 			.containsEntry("statement-cache-size", options.statementCacheSize())
 			.containsEntry("declared-type-guard", options.declaredTypeGuard())
 			.containsEntry("strict", options.strict())
+			.containsEntry("verbatim", options.verbatim())
 			.containsEntry("rewrite-batched-inserts", options.rewriteBatchedInserts())
 			.containsEntry("group-commit", options.groupCommit())
 			.containsEntry("max-message-size", options.maxMessageSize() / 1024 / 1024 + "MB")
