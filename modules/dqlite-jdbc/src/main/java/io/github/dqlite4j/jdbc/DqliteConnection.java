@@ -18,6 +18,7 @@ import java.sql.Savepoint;
 import java.sql.Statement;
 import java.sql.Struct;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -538,6 +539,23 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 					+ ": use Statement.execute for scripts", "42000");
 		}
 		return parsed.get(0);
+	}
+
+	/**
+	 * Return what the engine would get for each statement of a text, without running any.
+	 * This is no API.
+	 * @param sql the text, whose parameters are taken for NULL
+	 * @return the statements, with comments for what can't be shown
+	 * @throws SQLException if the driver would refuse one
+	 */
+	public List<String> translate(String sql) throws SQLException {
+		return locked(() -> {
+			List<String> texts = new ArrayList<>();
+			for (SqlStatement statement : parse(nativeSQL(sql))) {
+				texts.add(Preview.of(this, statement));
+			}
+			return texts;
+		});
 	}
 
 	@Override

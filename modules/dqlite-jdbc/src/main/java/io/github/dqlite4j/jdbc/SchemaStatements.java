@@ -192,6 +192,7 @@ final class SchemaStatements implements SchemaSession {
 	public void executeStored(List<String> statements) throws SQLException {
 		List<SqlStatement> definitions = new ArrayList<>();
 		for (String sql : statements) {
+			SqlLog.step(sql);
 			SqlStatement statement = stored(sql);
 			if (statement.kind() == StatementKind.DEFINITION) {
 				definitions.add(statement);

@@ -112,7 +112,7 @@ final class Translations {
 			try {
 				translated = strictly ? strictly(statement, deadline) : of(statement, arguments, deadline);
 				T result = execution.run(translated);
-				DoubtLog.once(translated.warning);
+				SqlLog.once(translated.warning);
 				return result;
 			}
 			catch (SQLException ex) {
@@ -156,6 +156,15 @@ final class Translations {
 	}
 
 	/**
+	 * Translate a statement that is not sent, so that the node can't report an outdated
+	 * schema.
+	 */
+	Translated ofCurrentSchema(SqlStatement statement) throws SQLException {
+		this.tables.outdated();
+		return of(statement, new Object[statement.parameterCount()], Deadline.NEVER);
+	}
+
+	/**
 	 * Translate a statement without parameters as a strict connection would. The caller
 	 * has the write lock, so the schema does not change.
 	 */
@@ -192,8 +201,9 @@ final class Translations {
 		if (doubt != null && this.sessions.cluster().options().strict()) {
 			throw doubt.refusal();
 		}
+		SqlLog.translated(original.sql(), translation.statement().sql());
 		return new Translated(translation, original, schemaVersion,
-				(doubt != null) ? DoubtLog.warning(doubt, original) : null);
+				(doubt != null) ? SqlLog.warning(doubt, original) : null);
 	}
 
 	/**

@@ -36,6 +36,10 @@ final class ShellCommands {
 					"show or hide execution times", "read FILE", "run statements from a file", "quit",
 					"leave the shell (also Ctrl-D)", "help", "show this list"));
 
+	static {
+		HELP.put("translate SQL", "show what the driver would send, without running it");
+	}
+
 	private final SqlRunner runner;
 
 	private final Script script;
@@ -86,6 +90,7 @@ final class ShellCommands {
 						+ (argument.isEmpty() ? "" : " AND tbl_name LIKE " + Quoting.literal(argument))
 						+ " ORDER BY 2, 1");
 			case "schema" -> schema(argument);
+			case "translate" -> this.runner.translate(argument);
 			case "mode" -> this.runner.settings().mode(mode(argument));
 			case "headers" -> this.runner.settings().headers(isOn(name, argument));
 			case "timer" -> this.runner.settings().timer(isOn(name, argument));

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
+import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.internal.script.Copy;
 import io.github.dqlite4j.jdbc.internal.script.CreateSchema;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -111,6 +112,16 @@ final class SqlRunner {
 		if (this.out.checkError()) {
 			throw new CommandFailure("The script is stopped, because " + StandardStreams.OUTPUT_FAILED);
 		}
+	}
+
+	/**
+	 * Print what the driver would send for a text.
+	 */
+	void translate(String sql) throws SQLException {
+		if (sql.isEmpty()) {
+			throw new IllegalArgumentException("the statement is missing: use .translate SQL");
+		}
+		this.connection.unwrap(DqliteConnection.class).translate(sql).forEach(this.out::println);
 	}
 
 	/**

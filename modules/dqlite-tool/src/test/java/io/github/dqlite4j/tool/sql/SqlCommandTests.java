@@ -115,6 +115,20 @@ class SqlCommandTests {
 	}
 
 	@Test
+	void translateShowsAStatementWithoutRunningIt() throws Exception {
+		run("-c", "create table fee (amount numeric(8, 2)); insert into fee values (10)").ok();
+		assertThat(lines("-c", ".translate delete from fee where amount / 4 > ?; drop table fee")).satisfiesExactly(
+				(delete) -> assertThat(delete).startsWith("delete from fee where dqlite_divide(amount, 2, 4, 0)"),
+				(drop) -> assertThat(drop).startsWith("-- The driver runs this in steps"));
+		assertThat(lines("-c", ".translate delete from fee where 2 ^ 3 = 8").get(0))
+			.contains("strict=true would refuse", "power(a, b)");
+		assertThat(lines("-c", ".translate delete from fee")).containsExactly("delete from fee;");
+		assertThat(lines("-m", "csv", "--no-headers", "-c", "select count(*) from fee; drop table fee"))
+			.containsExactly("1");
+		run("-c", ".translate").failed(ExitStatus.FAILED, "use .translate SQL");
+	}
+
+	@Test
 	void commandsShowTheSchema() throws Exception {
 		assertThat(lines("-m", "csv", "--no-headers", "-c", ".tables it%")).containsExactly("item,table");
 		assertThat(lines("-c", "\\d item")).containsExactly(

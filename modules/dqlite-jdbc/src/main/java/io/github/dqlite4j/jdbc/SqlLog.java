@@ -12,10 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs each statement once that a strict connection would have refused. Statements that
- * differ only in their values are one.
+ * Logs what statements become, and warns of those that a strict connection would refuse.
  */
-final class DoubtLog {
+final class SqlLog {
 
 	private static final Logger logger = LoggerFactory.getLogger("io.github.dqlite4j.sql");
 
@@ -25,7 +24,7 @@ final class DoubtLog {
 
 	private static final Set<String> logged = ConcurrentHashMap.newKeySet();
 
-	private DoubtLog() {
+	private SqlLog() {
 	}
 
 	static String warning(Doubt doubt, SqlStatement statement) {
@@ -35,6 +34,19 @@ final class DoubtLog {
 				+ ((sql.length() > LONGEST) ? sql.substring(0, LONGEST) + "…" : sql);
 	}
 
+	static void translated(String original, String sent) {
+		if (logger.isDebugEnabled()) {
+			logger.debug("{} {}", original, original.equals(sent) ? "needs no translation" : "becomes " + sent);
+		}
+	}
+
+	static void step(String sql) {
+		logger.debug("A step of a change of the schema: {}", sql);
+	}
+
+	/**
+	 * Statements that differ only in their values have the same warning.
+	 */
 	static void once(@Nullable String warning) {
 		if (warning != null && logged.size() < MOST && logged.add(warning)) {
 			logger.warn("{}{}", warning,
