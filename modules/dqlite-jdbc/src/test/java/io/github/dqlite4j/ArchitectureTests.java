@@ -66,7 +66,7 @@ class ArchitectureTests {
 			Map.entry("jdbc.internal.schema", "jdbc.sql"), Map.entry("jdbc.internal.session", ""),
 			Map.entry("jdbc.internal.hook", "jdbc.internal.session client jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.definitions",
-					"jdbc.internal.stored jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.internal.schema"),
+					"jdbc.internal.stored jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.internal.schema jdbc.internal.functions"),
 			Map.entry("jdbc.internal.alter",
 					"jdbc.internal.stored jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.columns jdbc.internal.schema "
 							+ "jdbc.internal.definitions"),

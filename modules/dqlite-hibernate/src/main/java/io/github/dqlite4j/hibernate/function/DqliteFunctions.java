@@ -64,7 +64,7 @@ public final class DqliteFunctions {
 			.setExactArgumentCount(2)
 			.setArgumentTypeResolver(StandardFunctionArgumentTypeResolvers.ARGUMENT_OR_IMPLIED_RESULT_TYPE)
 			.register();
-		this.factory.leastGreatest_minMax();
+		this.factory.leastGreatest();
 		// SQLite's random() is a 64-bit integer
 		this.registry.patternDescriptorBuilder("rand", "(0.5-random()/18446744073709551616.0)")
 			.setInvariantType(this.types.getBasicTypeRegistry().resolve(StandardBasicTypes.DOUBLE))
@@ -94,13 +94,10 @@ public final class DqliteFunctions {
 		this.factory.soundex();
 		this.factory.hex("hex(?1)");
 		this.factory.chr_char();
-		this.registry.patternDescriptorBuilder("ascii", "unicode(?1)")
-			.setInvariantType(this.types.getBasicTypeRegistry().resolve(StandardBasicTypes.INTEGER))
-			.setExactArgumentCount(1)
-			.register();
-		pattern("repeat", "replace(hex(zeroblob(max(?2,0))),'00',?1)", 2, "(STRING string, INTEGER times)");
-		pattern("space", "replace(hex(zeroblob(max(?1,0))),'00',' ')", 1, "(INTEGER count)");
-		registerPadding();
+		this.factory.ascii();
+		this.factory.repeat();
+		this.factory.pad();
+		pattern("space", "repeat(' ',?1)", 1, "(INTEGER count)");
 		registerLocate();
 	}
 
@@ -110,18 +107,6 @@ public final class DqliteFunctions {
 			.setExactArgumentCount(arguments)
 			.setArgumentListSignature(signature)
 			.register();
-	}
-
-	private void registerPadding() {
-		String filler = "replace(hex(zeroblob(max(?2,0))),'00',%s)";
-		String left = "(substr(" + filler + ",1,max(?2-length(?1),0))||substr(?1,1,?2))";
-		String right = "substr(?1||" + filler + ",1,?2)";
-		this.registry.registerBinaryTernaryPattern("lpad", this.string, left.formatted("' '"), left.formatted("?3"),
-				FunctionParameterType.STRING, FunctionParameterType.INTEGER, FunctionParameterType.STRING, this.types)
-			.setArgumentListSignature("(STRING string, INTEGER length[, STRING padding])");
-		this.registry.registerBinaryTernaryPattern("rpad", this.string, right.formatted("' '"), right.formatted("?3"),
-				FunctionParameterType.STRING, FunctionParameterType.INTEGER, FunctionParameterType.STRING, this.types)
-			.setArgumentListSignature("(STRING string, INTEGER length[, STRING padding])");
 	}
 
 	private void registerLocate() {

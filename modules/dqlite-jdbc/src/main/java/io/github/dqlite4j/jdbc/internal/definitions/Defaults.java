@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.functions.TextSql;
 import io.github.dqlite4j.jdbc.internal.stored.StoredDefault;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -33,17 +34,6 @@ final class Defaults {
 
 	private static final Set<String> LITERAL_PREFIXES = Set.of("N", "_UTF8", "_UTF8MB3", "_UTF8MB4", "DATE", "TIME",
 			"TIMESTAMP", "TIMESTAMPTZ", "JSON", "UUID", "INTERVAL");
-
-	private static final String END_OF_UUID = " || substr(hex(randomblob(2)), 2) || '-' || substr('89ab', 1 + (random() & 3), 1)"
-			+ " || substr(hex(randomblob(2)), 2) || '-' || hex(randomblob(6)))";
-
-	private static final String RANDOM_UUID = "lower(hex(randomblob(4)) || '-' || hex(randomblob(2)) || '-4'"
-			+ END_OF_UUID;
-
-	private static final String MILLISECONDS = "CAST(round((julianday('now') - 2440587.5) * 86400000) AS INTEGER)";
-
-	private static final String ORDERED_UUID = "lower(printf('%08x-%04x-7', " + MILLISECONDS + " >> 16, " + MILLISECONDS
-			+ " & 65535)" + END_OF_UUID;
 
 	private Defaults() {
 	}
@@ -147,10 +137,10 @@ final class Defaults {
 		if (name.equals("UUID_TO_BIN") && !arguments.isEmpty()
 				&& arguments.get(0).replace(" ", "").equalsIgnoreCase("uuid()")
 				|| called && arguments.isEmpty() && RANDOM_UUIDS.contains(name)) {
-			return StoredDefault.of("gen_random_uuid()", RANDOM_UUID);
+			return StoredDefault.of("gen_random_uuid()", TextSql.RANDOM_UUID);
 		}
 		if (called && arguments.isEmpty() && ORDERED_UUIDS.contains(name)) {
-			return "(" + ORDERED_UUID + ")";
+			return "(" + TextSql.ORDERED_UUID + ")";
 		}
 		if (arguments.isEmpty() && USERS.contains(name) && (called || !name.equals("USER"))) {
 			return USER;

@@ -8,11 +8,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TextSql {
 
+	private static final String END_OF_UUID = " || substr(hex(randomblob(2)), 2) || '-' || substr('89ab', 1 + (random() & 3), 1)"
+			+ " || substr(hex(randomblob(2)), 2) || '-' || hex(randomblob(6)))";
+
+	private static final String MILLISECONDS = "CAST(round((julianday('now') - 2440587.5) * 86400000) AS INTEGER)";
+
 	/**
 	 * A new UUID of version 4.
 	 */
-	public static final String RANDOM_UUID = "lower(hex(randomblob(4)) || '-' || hex(randomblob(2)) || '-4' || substr(hex(randomblob(2)), 2) || '-'"
-			+ " || substr('89ab', 1 + (random() & 3), 1) || substr(hex(randomblob(2)), 2) || '-' || hex(randomblob(6)))";
+	public static final String RANDOM_UUID = "lower(hex(randomblob(4)) || '-' || hex(randomblob(2)) || '-4'"
+			+ END_OF_UUID;
+
+	/**
+	 * A new UUID of version 7.
+	 */
+	public static final String ORDERED_UUID = "lower(printf('%08x-%04x-7', " + MILLISECONDS + " >> 16, " + MILLISECONDS
+			+ " & 65535)" + END_OF_UUID;
 
 	/**
 	 * Marks a place in a text. Unicode keeps this code for such use.

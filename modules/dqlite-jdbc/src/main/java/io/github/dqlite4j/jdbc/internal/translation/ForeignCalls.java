@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -46,8 +47,9 @@ final class ForeignCalls {
 	static {
 		addTimes();
 		addTexts();
-		add("GEN_RANDOM_UUID UUID_GENERATE_V4 UUIDV4 RANDOM_UUID UUID UUID_GENERATE_V1 UUID_GENERATE_V1MC", 0, 0,
+		add("GEN_RANDOM_UUID UUID_GENERATE_V4 UUIDV4 RANDOM_UUID UUID NEWID UUID_GENERATE_V1 UUID_GENERATE_V1MC", 0, 0,
 				(call) -> call.context.random(Value.of(TextSql.RANDOM_UUID, Kind.UUID)));
+		add("UUIDV7 UUID_GENERATE_V7", 0, 0, (call) -> call.context.random(Value.of(TextSql.ORDERED_UUID, Kind.UUID)));
 		add("GREATEST", 1, MANY, (call) -> call.extreme("max"));
 		add("LEAST", 1, MANY, (call) -> call.extreme("min"));
 		add("BOOL_AND EVERY", 1, 1, (call) -> call.renamed("min", Kind.BOOLEAN));
@@ -167,6 +169,10 @@ final class ForeignCalls {
 	static @Nullable String arity(String name) {
 		Rule rule = RULES.get(name);
 		return (rule != null) ? rule.least() + ((rule.most() > rule.least()) ? " to " + rule.most() : "") : null;
+	}
+
+	static Set<String> names() {
+		return Set.copyOf(RULES.keySet());
 	}
 
 	static boolean has(String name) {
