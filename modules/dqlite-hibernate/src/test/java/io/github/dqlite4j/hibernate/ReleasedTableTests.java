@@ -85,7 +85,8 @@ class ReleasedTableTests {
 			session.persist(new Stay());
 			session.createMutationQuery("update Stay set arrived = departed").executeUpdate();
 		});
-		assertThat(database.query("select arrived from Stay")).containsExactly("2024-03-01 12:00:00.000000000Z");
+		assertThat(database.query("/* verbatim */ select arrived from Stay"))
+			.containsExactly("2024-03-01 12:00:00.000000000Z");
 		assertThat(select(factory, "select id from Stay where arrived = departed")).containsExactly(1L);
 		assertThat(select(factory, "select id from Stay where arrived < current_timestamp - 1 day"))
 			.containsExactly(1L);

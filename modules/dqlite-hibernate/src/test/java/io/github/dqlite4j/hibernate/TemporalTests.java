@@ -60,8 +60,9 @@ class TemporalTests {
 		// does not exist on the clocks of Berlin
 		event.dateTime = LocalDateTime.of(2026, 3, 29, 2, 30);
 		factory.inTransaction((session) -> session.persist(event));
-		assertThat(database.query("select instant || ' | ' || zoned || ' | ' || dateTime from Event")).containsExactly(
-				"2026-11-20 12:00:00.000000001Z | 2026-11-20 12:00:00.000000001Z | 2026-03-29 02:30:00.000000000");
+		assertThat(database.query("/* verbatim */ select instant || ' | ' || zoned || ' | ' || dateTime from Event"))
+			.containsExactly(
+					"2026-11-20 12:00:00.000000001Z | 2026-11-20 12:00:00.000000001Z | 2026-03-29 02:30:00.000000000");
 		factory.inSession((session) -> {
 			Event read = session.find(Event.class, 1L);
 			assertThat(read.instant).isEqualTo(NOON);

@@ -156,7 +156,13 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 		RowBatch row = value(column);
 		BigDecimal decimal = TypedValues.decimal(type(column), row, column - 1);
 		return (decimal != null && Math.abs(decimal.scale()) < Short.MAX_VALUE) ? decimal.toPlainString()
-				: ColumnReader.getString(row, column - 1);
+				: (row.type(column - 1) == ValueType.TEXT) ? shown(row, column)
+						: ColumnReader.getString(row, column - 1);
+	}
+
+	private String shown(RowBatch row, int column) {
+		String text = row.getText(column - 1);
+		return (this.query != null) ? this.query.shown(column - 1, text) : text;
 	}
 
 	private @Nullable SqlType type(int column) {
@@ -292,7 +298,7 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 		CatalogColumn declared = origins().get(column - 1);
 		Class<?> type = (declared != null) ? declared.type().javaType() : String.class;
 		return (type == Date.class || type == Timestamp.class)
-				? TemporalReader.getDeclared(row, column - 1, type == Date.class) : row.getText(column - 1);
+				? TemporalReader.getDeclared(row, column - 1, type == Date.class) : shown(row, column);
 	}
 
 	/**

@@ -73,7 +73,8 @@ final class PreparedBatch {
 			Deadline deadline) throws SQLException {
 		SequenceValues sequences = this.connection.sequences().values();
 		Generation generation = translated.translation().generation();
-		if (generation.asksDatabase() && executions.size() > 1) {
+		if (executions.size() > 1 && (generation.asksDatabase()
+				|| !executions.stream().allMatch(translated.translation()::fitsSpellings))) {
 			return runInTurn(translated.original(), executions, deadline);
 		}
 		if (generation.asksDatabase()) {
@@ -91,7 +92,8 @@ final class PreparedBatch {
 	}
 
 	/**
-	 * Run executions that count their rows for a sequence, each after the one before it.
+	 * Run executions that count their rows for a sequence, or need different
+	 * translations, each after the one before it.
 	 */
 	private long[] runInTurn(SqlStatement original, List<@Nullable Object[]> executions, Deadline deadline)
 			throws SQLException {

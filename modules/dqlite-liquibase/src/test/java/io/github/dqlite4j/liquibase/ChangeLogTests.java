@@ -38,7 +38,7 @@ class ChangeLogTests {
 		run((liquibase) -> liquibase.update("test"));
 		List<String> schema = schema();
 		assertThat(this.database
-			.query("select id, name, price, amount, listed, added, built, details, supplier from product"))
+			.query("select id, name, price, amount, listed, trim(added), built, details, supplier from product"))
 			.containsExactly("1000|Bob's pen|1.50|5|0|2026-03-01 10:15:30.000000000|2026-01-31|007|unknown");
 		assertThat(this.database.query("select code, name from category order by code")).containsExactly("INK|Inks",
 				"PAP|Paper", "PEN|Pens");

@@ -166,7 +166,7 @@ class StatementResultsTests extends AbstractMetadataTests {
 				assertThat(rows.next()).isTrue();
 				assertThat(rows.getAsciiStream(1)).hasContent("abc");
 				assertThat(rows.getBinaryStream(2)).hasBinaryContent(new byte[] { 1, 2 });
-				assertThat(rows.getString(3)).isEqualTo("1970-01-01 09:00:00.000000000");
+				assertThat(rows.getString(3)).isEqualTo("1970-01-01 09:00:00");
 				assertThat(rows.getTimestamp(3, tokyo)).isEqualTo(new Timestamp(0));
 				assertThat(rows.getTime(4, tokyo)).isEqualTo(new Time(0));
 				assertThat(rows.getString(5)).isEqualTo("1970-01-01");

@@ -41,7 +41,7 @@ class DeclaredClassTests {
 				arguments("TIMESTAMP", "'2026-11-21 14:30:00.000000000'", Timestamp.valueOf("2026-11-21 14:30:00")),
 				arguments("TIMESTAMP WITH TIME ZONE", "'2026-11-21 14:30:00Z'",
 						Timestamp.from(Instant.parse("2026-11-21T14:30:00Z"))),
-				arguments("TIME", "'14:30'", "14:30:00.000000000"));
+				arguments("TIME", "'14:30'", "14:30:00"));
 	}
 
 	@ParameterizedTest

@@ -82,7 +82,7 @@ class DoubtTests {
 		Sql.execute(cluster + "debug", "create table t (price numeric(8, 2))", "select price / 4 as p from t",
 				"drop table t");
 		assertThat(this.log.list).map(ILoggingEvent::getFormattedMessage)
-			.contains("select price / 4 as p from t becomes select dqlite_divide(price, 2, 4, 0) as p from t")
+			.contains("select price / 4 as p from t becomes select dqlite_divide((price) + 0, 2, 4, 0) as p from t")
 			.anyMatch((line) -> line.startsWith("A step of a change of the schema: DROP"));
 	}
 

@@ -45,6 +45,21 @@ class SpellingTests {
 		url = "jdbc:dqlite://" + nodes.single().address() + "/";
 	}
 
+	@Test
+	void eachExecutionOfABatchFindsItsOwnSpelling() throws SQLException {
+		String id = "A0EEBC99-9C0B-4EF8-BB6D-6BB9BD380A11";
+		try (Connection connection = connect("mixed")) {
+			execute(connection, "create table t (id uuid primary key); insert into t values ('" + id + "')");
+			try (PreparedStatement insert = connection.prepareStatement("insert or ignore into t values (?)")) {
+				for (String each : List.of("b0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11", id, id.replace("-", ""))) {
+					insert.setString(1, each);
+					insert.addBatch();
+				}
+				assertThat(insert.executeBatch()).containsExactly(1, 0, 0);
+			}
+		}
+	}
+
 	private static Connection connect(String database) throws SQLException {
 		return DriverManager.getConnection(url + database);
 	}

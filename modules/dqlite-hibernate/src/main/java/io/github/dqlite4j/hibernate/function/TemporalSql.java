@@ -49,7 +49,7 @@ public final class TemporalSql {
 	 * @return SQL for the same text
 	 */
 	public static String withoutZone(String sql) {
-		return "(" + sql + "||'')";
+		return "trim(" + sql + ")";
 	}
 
 	/**
@@ -159,7 +159,7 @@ public final class TemporalSql {
 	 * @return SQL for a timestamp
 	 */
 	public static String onSomeDay(String sql) {
-		return "('2000-01-01 '||" + sql + ")";
+		return "('2000-01-01 '||trim(" + sql + "))";
 	}
 
 	/**

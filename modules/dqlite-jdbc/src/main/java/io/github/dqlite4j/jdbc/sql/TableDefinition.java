@@ -240,8 +240,12 @@ public final class TableDefinition {
 	 * @param name its name, or {@code null}
 	 * @param deferrable whether it is declared deferrable
 	 * @param deferred whether it is checked at the commit
+	 * @param columns its columns
+	 * @param parent the table that it refers to
+	 * @param parentColumns the columns there; none for the primary key
 	 */
-	public record ForeignKey(@Nullable String name, boolean deferrable, boolean deferred) {
+	public record ForeignKey(@Nullable String name, boolean deferrable, boolean deferred, List<String> columns,
+			String parent, List<String> parentColumns) {
 
 	}
 

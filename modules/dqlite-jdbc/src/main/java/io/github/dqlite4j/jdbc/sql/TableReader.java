@@ -168,7 +168,7 @@ final class TableReader {
 		}
 		else if (this.tokens.skip("FOREIGN", "KEY") || kind.equals("REFERENCES")) {
 			names = this.tokens.takeNames();
-			readForeignKey(constraint);
+			readForeignKey(constraint, (column != null) ? List.of(column) : names);
 		}
 		else if (this.tokens.skip("CHECK")) {
 			expression = readParentheses();
@@ -236,10 +236,10 @@ final class TableReader {
 		return from(start);
 	}
 
-	private void readForeignKey(@Nullable String constraint) {
+	private void readForeignKey(@Nullable String constraint, List<String> names) {
 		this.tokens.skip("REFERENCES");
-		this.tokens.takeQualifiedName();
-		this.tokens.takeNames();
+		String parent = this.tokens.takeQualifiedName();
+		List<String> parentColumns = this.tokens.takeNames();
 		while (this.tokens.skip("MATCH") || this.tokens.skip("ON", "DELETE") || this.tokens.skip("ON", "UPDATE")) {
 			if (!this.tokens.skip("SET", "NULL") && !this.tokens.skip("SET", "DEFAULT")
 					&& !this.tokens.skip("NO", "ACTION")) {
@@ -249,7 +249,7 @@ final class TableReader {
 		this.tokens.skip("NOT", "DEFERRABLE");
 		boolean deferrable = this.tokens.skip("DEFERRABLE");
 		boolean deferred = deferrable && this.tokens.skip("INITIALLY", "DEFERRED");
-		this.foreignKeys.add(new ForeignKey(constraint, deferrable, deferred));
+		this.foreignKeys.add(new ForeignKey(constraint, deferrable, deferred, names, parent, parentColumns));
 	}
 
 	/**

@@ -41,7 +41,9 @@ interface ResultPrinter {
 	 * Return a value as it is stored.
 	 */
 	static @Nullable Object value(ResultSet rows, int column) throws SQLException {
-		return rows.unwrap(DqliteResultSet.class).getStoredValue(column);
+		Object stored = rows.unwrap(DqliteResultSet.class).getStoredValue(column);
+		// a time has no zeros at its end
+		return (stored instanceof String) ? rows.getString(column) : stored;
 	}
 
 }

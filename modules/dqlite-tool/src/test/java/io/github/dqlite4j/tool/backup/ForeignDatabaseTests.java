@@ -71,7 +71,7 @@ class ForeignDatabaseTests {
 		assertThat(run.err()).isEmpty();
 		try (Connection connection = node.connect("moved")) {
 			assertThat(Content.query(connection,
-					"select concat_ws('|', id, name, credit, active, created, ref, tags, hex(photo), exact, born, made)"
+					"select concat_ws('|', id, name, credit, active, trim(created), ref, tags, hex(photo), exact, born, trim(made))"
 							+ " from customer"))
 				.containsExactly("7|Ada|1.50|true|2026-11-21 13:30:00.000000000Z|123e4567-e89b-12d3-a456-426614174000|"
 						+ "[\"a\",\"b\"]|00FF|12345678901234567890.5000000000|1815-12-10|2026-11-21 14:30:00.000000000");

@@ -118,7 +118,7 @@ class SqlCommandTests {
 	void translateShowsAStatementWithoutRunningIt() throws Exception {
 		run("-c", "create table fee (amount numeric(8, 2)); insert into fee values (10)").ok();
 		assertThat(lines("-c", ".translate delete from fee where amount / 4 > ?; drop table fee")).satisfiesExactly(
-				(delete) -> assertThat(delete).startsWith("delete from fee where dqlite_divide(amount, 2, 4, 0)"),
+				(delete) -> assertThat(delete).startsWith("delete from fee where dqlite_divide((amount) + 0, 2, 4, 0)"),
 				(drop) -> assertThat(drop).startsWith("-- The driver runs this in steps"));
 		assertThat(lines("-c", ".translate delete from fee where 2 ^ 3 = 8").get(0))
 			.contains("strict=true would refuse", "power(a, b)");

@@ -78,9 +78,9 @@ class ValueMappingTests {
 	@Test
 	void columnsContainTheSameValuesAsWithJpa() {
 		this.measurements.save(measurement());
-		assertThat(this.jdbc
-			.sql("SELECT concat_ws('|', day, clock, opening, local, moment, shifted, zoned, CAST(valid AS INTEGER), "
-					+ "exact, uuid, weekday, since) FROM measurement")
+		assertThat(this.jdbc.sql(
+				"/* verbatim */ SELECT concat_ws('|', day, clock, opening, local, moment, shifted, zoned, CAST(valid AS INTEGER), "
+						+ "exact, uuid, weekday, since) FROM measurement")
 			.query(String.class)
 			.single()
 			.split("\\|")).containsExactly("2026-03-29", "23:59:59.999999999", "09:30:00.000000000+05:30",

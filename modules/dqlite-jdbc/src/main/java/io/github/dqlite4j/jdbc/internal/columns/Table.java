@@ -45,6 +45,10 @@ public final class Table {
 	 */
 	private final Map<String, List<String>> namedKeys = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
+	private final List<TableDefinition.ForeignKey> foreignKeys;
+
+	private final List<String> checks;
+
 	private List<String> primaryKey = List.of();
 
 	private @Nullable Column counted;
@@ -64,6 +68,8 @@ public final class Table {
 		TableDefinition table = TableDefinition.parse(definition);
 		this.name = table.name();
 		this.hasRowid = !table.withoutRowid();
+		this.foreignKeys = table.foreignKeys();
+		this.checks = table.checks().stream().map((check) -> check.of(definition)).toList();
 		List<List<String>> keys = new ArrayList<>();
 		table.keys().forEach((key) -> keys.add(key.columns()));
 		table.keys().forEach(this::noteKey);
@@ -106,6 +112,27 @@ public final class Table {
 	 */
 	public List<String> key(@Nullable String keyName) {
 		return (keyName != null) ? this.namedKeys.getOrDefault(keyName, List.of()) : this.primaryKey;
+	}
+
+	/**
+	 * Return the columns of the primary key and of each other unique key.
+	 */
+	public List<List<String>> keys() {
+		return this.namedKeys.values().stream().distinct().toList();
+	}
+
+	/**
+	 * Return the keys by which rows refer to others.
+	 */
+	public List<TableDefinition.ForeignKey> foreignKeys() {
+		return this.foreignKeys;
+	}
+
+	/**
+	 * Return the conditions of CHECK.
+	 */
+	public List<String> checks() {
+		return this.checks;
 	}
 
 	/**

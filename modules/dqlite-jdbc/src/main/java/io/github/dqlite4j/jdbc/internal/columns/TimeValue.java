@@ -54,6 +54,24 @@ public record TimeValue(Object value) {
 		return zone.normalized().equals(ZoneOffset.UTC);
 	}
 
+	/**
+	 * Return a time in its stored form without the zeros at the end of its fraction, and
+	 * any other text as it is.
+	 */
+	public static String withoutZeros(String text) {
+		int end = text.length() - (text.endsWith("Z") ? 1 : 0);
+		int point = end - ".000000000".length();
+		if (end != TIME_LENGTH && end != TIMESTAMP_LENGTH || text.charAt(point) != '.'
+				|| text.charAt(point - ":00".length()) != ':') {
+			return text;
+		}
+		int last = end - 1;
+		while (text.charAt(last) == '0') {
+			last--;
+		}
+		return text.substring(0, (last == point) ? point : last + 1) + text.substring(end);
+	}
+
 	private Kind kind() {
 		return TypedText.kindOf(this.value);
 	}

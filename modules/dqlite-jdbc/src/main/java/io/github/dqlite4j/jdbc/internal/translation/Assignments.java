@@ -28,9 +28,16 @@ final class Assignments {
 
 	private final @Nullable Table table;
 
+	private final KeptSpellings spellings;
+
 	Assignments(Context context, @Nullable Table table) {
 		this.context = context;
 		this.table = table;
+		this.spellings = new KeptSpellings(context, table);
+	}
+
+	KeptSpellings spellings() {
+		return this.spellings;
 	}
 
 	Table.@Nullable Column column(String name) {
@@ -48,17 +55,23 @@ final class Assignments {
 		if (!(expression instanceof Expression.Parameter parameter)) {
 			return sql(column, expressions.of(expression));
 		}
-		return (column == null) ? parameter.place().text()
-				: this.context.add(new Slot(parameter.number(),
+		if (column == null) {
+			return parameter.place().text();
+		}
+		Value given = Value.of(parameter.place().text(), Kind.UNKNOWN)
+			.knownAs(new Value.Known(parameter.number(), null));
+		return this.spellings.note(column, given,
+				this.context.add(new Slot(parameter.number(),
 						new StoredValues(column.type(), column.fullName(), this.context.isStrict())::ofParameter,
-						needsValue(column) ? column.fullName() : null));
+						needsValue(column) ? column.fullName() : null)));
 	}
 
 	String sql(Table.@Nullable Column column, Value value) throws SQLException {
 		if (column == null) {
 			return DecimalSql.loose(this.context, value);
 		}
-		String sql = Coercions.stored(this.context, value, column.type(), column.fullName());
+		String sql = this.spellings.note(column, value,
+				Coercions.stored(this.context, value, column.type(), column.fullName()));
 		if (!needsValue(column) || value.known() != null && value.known().literal() != null) {
 			return sql;
 		}
@@ -122,6 +135,7 @@ final class Assignments {
 				expressions.put(text, assignment.value());
 			}
 		}
+		this.spellings.adopt(values, target);
 		new UniqueCase(this.context, this.table).guard(values, target);
 		values.forEach((name, sql) -> text.put(Objects.requireNonNull(places.get(name)), sql));
 		if (!assignments.isEmpty() && this.table != null && !this.table.timeTriggers().isEmpty()) {

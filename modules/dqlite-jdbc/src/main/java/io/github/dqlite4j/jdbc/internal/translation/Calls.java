@@ -24,6 +24,14 @@ final class Calls {
 	private static final Set<String> OF_TEXTS = Set.of("CONCAT", "CONCAT_WS", "GROUP_CONCAT", "STRING_AGG", "LTRIM",
 			"RTRIM", "TRIM", "REPLACE", "SUBSTR", "SUBSTRING");
 
+	/**
+	 * Their result depends on where the text of a time ends. Hibernate's dialect relies
+	 * on {@code trim} to see all its digits.
+	 */
+	private static final Set<String> SHOW_TIMES = Set.of("CONCAT", "CONCAT_WS", "GROUP_CONCAT", "STRING_AGG", "LENGTH",
+			"REPLACE", "QUOTE", "PRINTF", "FORMAT", "JSON_OBJECT", "JSON_ARRAY", "JSON_GROUP_ARRAY",
+			"JSON_GROUP_OBJECT", "JSON_QUOTE", "JSON_SET", "JSON_INSERT", "JSON_REPLACE");
+
 	private static final Set<String> INTEGERS = Set.of("COUNT", "LENGTH", "INSTR", "ROW_NUMBER", "RANK", "DENSE_RANK",
 			"NTILE", "SIGN", "UNICODE", "OCTET_LENGTH");
 
@@ -85,7 +93,11 @@ final class Calls {
 		boolean textual = OF_TEXTS.contains(name);
 		boolean positions = name.startsWith("SUBSTR");
 		List<String> sql = new ArrayList<>();
-		for (Value argument : this.arguments) {
+		boolean showsTimes = (SHOW_TIMES.contains(name)
+				|| positions && this.arguments.size() == 2 && first().column() != null)
+				&& !this.context.isIndexed(this.call);
+		for (Value given : this.arguments) {
+			Value argument = showsTimes ? TimeSql.withoutZeros(this.context, given) : given;
 			if (name.equals("COUNT")) {
 				sql.add(this.call.distinct() ? Comparisons.group(this.context, argument) : argument.sql());
 			}
@@ -130,7 +142,7 @@ final class Calls {
 		}
 		String arguments = this.call.distinct()
 				? "DISTINCT " + DecimalSql.digits(this.context, value).sql() + DecimalSql.COLLATION
-				: DecimalSql.argument(this.context, value) + ", " + value.type().leastScale();
+				: DecimalSql.operand(this.context, value) + ", " + value.type().leastScale();
 		Place whole = this.call.place();
 		Place start = new Place(whole.sql(), whole.start(), this.call.arguments().get(0).place().end());
 		return DecimalSql.result(this.text.put(start, (sums ? "dqlite_sum(" : "dqlite_avg(") + arguments).text(), scale,

@@ -2,7 +2,6 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,10 +38,6 @@ final class Comparisons {
 			Pattern.CASE_INSENSITIVE);
 
 	private static final Pattern POSITION = Pattern.compile("[-+(\\s]*+\\d++[)\\s]*+");
-
-	private static final int UUID_BYTES = 16;
-
-	private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
 	private Comparisons() {
 	}
@@ -160,53 +155,6 @@ final class Comparisons {
 	}
 
 	/**
-	 * Return whether a column {@code BINARY(16)} may hold a parameter or literal in two
-	 * spellings: the driver stores the text of a UUID, and a script for MySQL its bytes.
-	 */
-	static boolean isBinaryUuid(Context context, Value column, Value value) {
-		String literal = value.text();
-		return column.column() != null && column.is(Kind.BINARY) && column.type().size() == UUID_BYTES
-				&& value.is(Kind.TEXT) && value.known() != null && (literal == null || UUID.matcher(literal).matches())
-				&& !context.isStored();
-	}
-
-	/**
-	 * Return both spellings of a value, as items of IN.
-	 */
-	private static String bothSpellings(Context context, Value value) throws SQLException {
-		return value.sql() + ", " + context.derive(value, Comparisons::uuidBytes);
-	}
-
-	/**
-	 * Let the operands of a test for equality find both spellings.
-	 * @param forms their SQL so far
-	 * @param listed whether all but the first are single items of IN
-	 */
-	static List<String> uuidForms(Context context, List<Value> operands, List<String> forms, boolean listed)
-			throws SQLException {
-		List<String> result = new ArrayList<>(forms);
-		for (int i = 0; i < operands.size(); i++) {
-			Value value = operands.get(i);
-			Value column = operands.get((i == 0 && operands.size() == 2) ? 1 : 0);
-			if (isBinaryUuid(context, column, value)) {
-				result.set(i, (listed && i > 0) ? bothSpellings(context, value) : asInRow(context, column, value));
-			}
-		}
-		return result;
-	}
-
-	private static String asInRow(Context context, Value column, Value value) throws SQLException {
-		return "CASE typeof(" + column.sql() + ") WHEN 'blob' THEN " + context.derive(value, Comparisons::uuidBytes)
-				+ " ELSE " + value.sql() + " END";
-	}
-
-	private static Object uuidBytes(Object value) {
-		Object plain = TypedText.plain(value);
-		return (plain instanceof String text && UUID.matcher(text).matches())
-				? HexFormat.of().parseHex(text.replace("-", "")) : plain;
-	}
-
-	/**
 	 * Put a condition for an index before a comparison, if that can't use the index
 	 * itself.
 	 */
@@ -246,8 +194,8 @@ final class Comparisons {
 
 	private static @Nullable String narrow(Context context, Value rows, String operator, Value value)
 			throws SQLException {
-		if (operator.equals("=") && isBinaryUuid(context, rows, value)) {
-			return rows.sql() + " IN (" + bothSpellings(context, value) + ")";
+		if (operator.equals("=") && EqualSpellings.apply(context, rows, value)) {
+			return EqualSpellings.test(context, rows, value);
 		}
 		String indexed = rows.indexed();
 		if (indexed == null) {

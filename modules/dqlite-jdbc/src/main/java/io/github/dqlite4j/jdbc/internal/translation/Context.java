@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.columns.OtherSpellings;
 import io.github.dqlite4j.jdbc.internal.columns.Slot;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
@@ -43,6 +44,13 @@ final class Context {
 
 	private final List<Slot> slots = new ArrayList<>();
 
+	/**
+	 * {@code null} in a definition, whose text must not depend on what rows may hold.
+	 */
+	private final @Nullable Object @Nullable [] arguments;
+
+	private final List<OtherSpellings.Assumption> assumptions = new ArrayList<>();
+
 	private final Set<String> indexedExpressions = new HashSet<>();
 
 	private @Nullable ZoneId usedZone;
@@ -65,7 +73,15 @@ final class Context {
 
 	private int depth;
 
-	Context(Translator translator, Kind[] kinds) {
+	/**
+	 * Create the context of a definition.
+	 */
+	Context(Translator translator) {
+		this(translator, new Kind[0], null);
+	}
+
+	Context(Translator translator, Kind[] kinds, @Nullable Object @Nullable [] arguments) {
+		this.arguments = arguments;
 		this.translator = translator;
 		this.kinds = kinds;
 		this.sequences = new SequenceCalls(this, kinds.length);
@@ -81,7 +97,7 @@ final class Context {
 	 * @param clock the SQL for the current instant
 	 */
 	static Context stored(Translator.Catalog catalog, String clock) {
-		Context context = new Context(new Translator(catalog, false, false), new Kind[0]);
+		Context context = new Context(new Translator(catalog, false, false));
 		context.storedClock = clock;
 		return context;
 	}
@@ -191,6 +207,30 @@ final class Context {
 		return !this.indexedExpressions.isEmpty() && !(expression instanceof Expression.Name)
 				&& expression.place().end() - expression.place().start() < LONGEST_INDEXED
 				&& this.indexedExpressions.contains(Table.signature(expression));
+	}
+
+	boolean isDefinition() {
+		return this.arguments == null;
+	}
+
+	/**
+	 * Return whether a literal or parameter is a text in another spelling than a column
+	 * of a kind stores.
+	 */
+	boolean isOtherSpelling(Value.Known known, Kind kind) {
+		if (this.arguments == null || known.parameter() > this.arguments.length) {
+			return false;
+		}
+		if (known.parameter() == 0) {
+			return OtherSpellings.isOther(known.literal(), kind);
+		}
+		boolean other = OtherSpellings.isOther(this.arguments[known.parameter() - 1], kind);
+		this.assumptions.add(new OtherSpellings.Assumption(known.parameter(), kind, other));
+		return other;
+	}
+
+	List<OtherSpellings.Assumption> assumptions() {
+		return this.assumptions.stream().distinct().toList();
 	}
 
 	Kind kindOf(int parameter) {

@@ -82,16 +82,30 @@ final class DecimalSql {
 				? digits(context, value).sql() : value.sql();
 	}
 
+	/**
+	 * Without {@code strict}, a column of numbers can hold a text such as {@code ''}.
+	 */
+	static boolean mayBeText(Context context, Value value) {
+		return !context.isStrict() && value.known() == null && !value.is(Form.DIGITS)
+				&& (value.is(Kind.DECIMAL) || value.is(Kind.INTEGER));
+	}
+
+	/**
+	 * Like {@link #argument}, for a calculation, in which such a text counts as it does
+	 * in SQLite.
+	 */
+	static String operand(Context context, Value value) throws SQLException {
+		return mayBeText(context, value) ? "(" + value.sql() + ") + 0" : argument(context, value);
+	}
+
 	static Value calculate(Context context, Value left, String operator, Value right) throws SQLException {
 		int scale = (scale(left) < 0 || scale(right) < 0 || operator.equals("/")) ? -1
 				: operator.equals("*") ? scale(left) + scale(right) : Math.max(scale(left), scale(right));
 		boolean soft = isSoft(left) && isSoft(right);
 		if (context.hasFunctions()) {
-			String second = Arithmetic.checked(context, left, operator, right, argument(context, right));
-			return result(
-					"dqlite_" + FUNCTIONS.get(operator) + "(" + argument(context, left) + ", "
-							+ left.type().leastScale() + ", " + second + ", " + right.type().leastScale() + ")",
-					scale, soft);
+			String second = Arithmetic.checked(context, left, operator, right, operand(context, right));
+			return result("dqlite_" + FUNCTIONS.get(operator) + "(" + operand(context, left) + ", "
+					+ left.type().leastScale() + ", " + second + ", " + right.type().leastScale() + ")", scale, soft);
 		}
 		String first = "(" + number(context, left) + ")";
 		String second = "(" + number(context, right) + ")";
@@ -123,7 +137,7 @@ final class DecimalSql {
 	 */
 	static Value round(Context context, Value value, String digits, int scale, String mode) throws SQLException {
 		if (context.hasFunctions()) {
-			return result("dqlite_round(" + argument(context, value) + ", " + digits + ", '" + mode + "')", scale,
+			return result("dqlite_round(" + operand(context, value) + ", " + digits + ", '" + mode + "')", scale,
 					isSoft(value));
 		}
 		String factor = "CAST('1e' || (" + digits + ") AS REAL)";

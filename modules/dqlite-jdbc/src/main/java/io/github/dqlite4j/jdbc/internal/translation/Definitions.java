@@ -80,7 +80,7 @@ final class Definitions {
 	}
 
 	private Context context(boolean refuses) {
-		return new Context(new Translator((schema, name) -> null, false, refuses), new Kind[0]);
+		return new Context(new Translator((schema, name) -> null, false, refuses));
 	}
 
 	/**
@@ -90,7 +90,8 @@ final class Definitions {
 		if (StatementParser.expression(place.text()) instanceof Expression.Literal literal) {
 			String sql = Coercions.stored(context(this.strict), Literals.value(literal), column.type(),
 					column.fullName());
-			text.put(place, sql);
+			// 'now' is no constant, and each INSERT translates it
+			text.put(place, literal.value().strip().matches("(?i)now(\\(\\))?") ? place.text() : sql);
 		}
 		else {
 			text.put(place, StoredSql.defaultValue(place.text(), column));

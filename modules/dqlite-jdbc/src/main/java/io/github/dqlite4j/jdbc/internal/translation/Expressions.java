@@ -247,7 +247,7 @@ final class Expressions {
 	 * The engine would concatenate before it calculates.
 	 */
 	private String piece(Expression expression, Value value) throws SQLException {
-		String text = Texts.text(this.context, value);
+		String text = Texts.text(this.context, TimeSql.withoutZeros(this.context, value));
 		return (expression instanceof Expression.Binary binary && Arithmetic.isOperator(binary.operator()))
 				? "(" + text + ")" : text;
 	}
@@ -296,7 +296,9 @@ final class Expressions {
 		if (choice.subject() != null) {
 			List<Expression> operands = new ArrayList<>(List.of(choice.subject()));
 			operands.addAll(choice.conditions());
-			text.put(operands, Comparisons.forms(this.context, of(operands), false));
+			List<Value> values = of(operands);
+			text.put(operands,
+					EqualSpellings.forms(this.context, values, Comparisons.forms(this.context, values, false), false));
 		}
 		else {
 			for (Expression condition : choice.conditions()) {

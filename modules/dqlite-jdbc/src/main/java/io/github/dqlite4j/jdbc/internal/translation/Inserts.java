@@ -230,13 +230,14 @@ final class Inserts {
 		for (int i = 0; this.times.appliesToInserts() && i < values.size() && i < this.names.size(); i++) {
 			values.set(i, Objects.requireNonNull(this.times.inserted(this.names.get(i), values.get(i))));
 		}
-		if (!this.unique.applies() || values.size() != this.names.size()) {
+		if (!this.unique.applies() && !this.assignments.spellings().hasNotes() || values.size() != this.names.size()) {
 			return values;
 		}
 		Map<String, String> row = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 		for (int i = 0; i < values.size(); i++) {
 			row.put(this.names.get(i), values.get(i));
 		}
+		this.assignments.spellings().adopt(row, null);
 		this.unique.guard(row, null);
 		return this.names.stream().map((name) -> Objects.requireNonNull(row.get(name))).toList();
 	}
@@ -251,7 +252,7 @@ final class Inserts {
 		Relation relation = rows.relation();
 		if (this.names.isEmpty() || relation.complete() && (relation.columns().size() != this.names.size()
 				|| this.defaults.isEmpty() && !rows.removesDuplicates() && !this.unique.applies()
-						&& !this.times.appliesToInserts() && query.order().isEmpty()
+						&& !this.times.appliesToInserts() && !keepsSpellings(rows) && query.order().isEmpty()
 						&& query.parts().get(0) instanceof Query.Select select && select.groups().isEmpty())) {
 			String sql = rows.write((index, value) -> this.assignments.sql(column(index), value));
 			this.text.put(query.place(), sql);
@@ -275,6 +276,11 @@ final class Inserts {
 		count(inner);
 		this.text.put(query.place(), values.equals(columns) ? inner : "WITH dqlite_rows(" + String.join(", ", columns)
 				+ ") AS (" + inner + ") SELECT " + String.join(", ", values) + " FROM dqlite_rows WHERE 1");
+	}
+
+	private boolean keepsSpellings(Rows rows) {
+		return IntStream.range(0, this.names.size())
+			.anyMatch((i) -> this.assignments.spellings().concerns(column(i), rows.firstValues().get(i)));
 	}
 
 	private void count(String rows) throws SQLException {

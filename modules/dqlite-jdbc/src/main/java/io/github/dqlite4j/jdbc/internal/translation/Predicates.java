@@ -90,7 +90,7 @@ final class Predicates {
 				values.set(0, this.expressions.fraction(column.get(0), values.get(0)));
 			}
 			List<String> forms = Comparisons.forms(this.context, values, orders);
-			text.put(column, orders ? forms : Comparisons.uuidForms(this.context, values, forms, listed && width == 1));
+			text.put(column, orders ? forms : EqualSpellings.forms(this.context, values, forms, listed && width == 1));
 			firsts = (i == 0) ? values : firsts;
 		}
 		return firsts;
@@ -101,9 +101,9 @@ final class Predicates {
 		List<Expression> operands = new ArrayList<>(List.of(in.value()));
 		operands.addAll(in.items());
 		List<Value> values = operands(text, operands, false, true);
-		// a list with both spellings of each UUID uses the index as it is
+		// a list with all spellings of each value uses the index as it is
 		boolean complete = values.size() > 1 && items(in.value()).size() == 1
-				&& Comparisons.isBinaryUuid(this.context, values.get(0), values.get(1));
+				&& EqualSpellings.apply(this.context, values.get(0), values.get(1));
 		return (in.negated() || values.isEmpty() || complete) ? text.text()
 				: Comparisons.indexedIn(this.context, values.get(0), values.subList(1, values.size()), text.text());
 	}
@@ -134,7 +134,7 @@ final class Predicates {
 	}
 
 	private String like(Expression.Like like) throws SQLException {
-		Value value = this.expressions.of(like.value());
+		Value value = TimeSql.withoutZeros(this.context, this.expressions.of(like.value()));
 		this.context.falseFriends().inLike(like, value);
 		Value pattern = this.expressions.of(like.pattern());
 		Value escape = (like.escape() != null) ? this.expressions.of(like.escape()) : null;

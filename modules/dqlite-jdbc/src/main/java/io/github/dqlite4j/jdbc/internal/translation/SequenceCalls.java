@@ -239,7 +239,7 @@ final class SequenceCalls {
 		String text = Placeholders.renumbered(sql, this.context.slots(), slots);
 		return new Translation(
 				new SqlStatement(text, StatementKind.QUERY, List.of("SELECT"), null, slots.size(), Set.of()), slots,
-				List.of(), new Kind[0], null, Generation.NONE);
+				null);
 	}
 
 	/**

@@ -4,7 +4,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.github.dqlite4j.jdbc.internal.columns.SqlType;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -42,7 +41,7 @@ final class Statements {
 	 * @return the types that the result columns are read as, where the engine can't tell
 	 * them
 	 */
-	List<@Nullable SqlType> translate(Statement statement) throws SQLException {
+	List<Translation.Result> translate(Statement statement) throws SQLException {
 		if (statement instanceof Query query) {
 			return query(query);
 		}
@@ -63,7 +62,7 @@ final class Statements {
 		return new ArrayList<>();
 	}
 
-	private List<@Nullable SqlType> query(Query query) throws SQLException {
+	private List<Translation.Result> query(Query query) throws SQLException {
 		SequenceCalls sequences = this.context.sequences();
 		sequences.useMain(query, true);
 		Rows rows = Rows.of(this.context, query, this.outermost);
@@ -92,13 +91,14 @@ final class Statements {
 		return value.is(Kind.DECIMAL) && (!value.soft() || this.context.isStrict());
 	}
 
-	private List<@Nullable SqlType> types(List<Value> values, boolean complete) {
-		List<@Nullable SqlType> types = new ArrayList<>();
+	private List<Translation.Result> types(List<Value> values, boolean complete) {
+		List<Translation.Result> types = new ArrayList<>();
 		for (Value value : complete ? values : List.<Value>of()) {
 			boolean time = value.is(Kind.INSTANT) || value.kind().isTemporal() && value.column() != null;
 			boolean calculated = this.context.isForeign() && value.known() == null
 					&& (value.kind().isTemporal() || value.is(Kind.BOOLEAN));
-			types.add((isDecimal(value) || time || calculated) ? value.type() : null);
+			types.add(new Translation.Result((isDecimal(value) || time || calculated) ? value.type() : null,
+					value.kind().isTemporal()));
 		}
 		return types;
 	}
@@ -119,7 +119,7 @@ final class Statements {
 		}
 	}
 
-	private List<@Nullable SqlType> change(Statement.Change change) throws SQLException {
+	private List<Translation.Result> change(Statement.Change change) throws SQLException {
 		Sources sources = new Sources(this.context, this.text);
 		Scope outer = sources.with(change.with(), this.outermost);
 		Table table = this.context.table(change.target().schema(), change.target().name());
@@ -157,7 +157,7 @@ final class Statements {
 		this.context.sequences().count(Sources.clause(this.text, change.with()), rows);
 	}
 
-	private List<@Nullable SqlType> returning(List<Query.Item> items, Query.Source target, @Nullable Table table,
+	private List<Translation.Result> returning(List<Query.Item> items, Query.Source target, @Nullable Table table,
 			Scope outer) throws SQLException {
 		Scope scope = scope(target.name(), table, outer);
 		Results results = new Results(new Expressions(this.context, scope), scope, items, true);

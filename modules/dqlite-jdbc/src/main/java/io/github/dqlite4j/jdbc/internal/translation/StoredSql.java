@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.stored.StoredDefault;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -104,9 +103,7 @@ public final class StoredSql {
 		}
 		// what no INSERT could use is refused now
 		Intervals.requireNoneLeft(
-				new Expressions(new Context(new Translator(NO_TABLES, true, false), new Kind[0]), new Scope())
-					.of(expression)
-					.sql());
+				new Expressions(new Context(new Translator(NO_TABLES, true, false)), new Scope()).of(expression).sql());
 		String portable = portableDefault(meant, column);
 		return (meant.contains("*/") || meant.contains("/*")) ? "(" + portable + ")"
 				: StoredDefault.of(meant, portable);

@@ -36,8 +36,12 @@ final class Texts {
 			String other = (value.column() != null) ? " ELSE " + value.sql() : "";
 			return "CASE " + value.sql() + " WHEN 1 THEN 'true' WHEN 0 THEN 'false'" + other + " END";
 		}
-		return (value.is(Kind.DECIMAL) && context.hasFunctions()) ? DecimalSql.digits(context, value).sql()
-				: value.sql();
+		if (!value.is(Kind.DECIMAL) || !context.hasFunctions()) {
+			return value.sql();
+		}
+		String digits = DecimalSql.digits(context, value).sql();
+		return (value.column() != null && DecimalSql.mayBeText(context, value))
+				? "iif(typeof(%1$s) = 'text', %1$s, %2$s)".formatted(value.sql(), digits) : digits;
 	}
 
 	/**

@@ -48,7 +48,11 @@ final class TimeComparisons {
 	 */
 	static @Nullable TimeComparisons of(Context context, List<Value> operands) {
 		List<Value> times = operands.stream().filter((value) -> value.kind().isTemporal()).toList();
-		if (times.isEmpty() || !operands.stream().allMatch((value) -> mayBeTime(context, value))) {
+		// one literal that is no time must not hide the others of a list
+		boolean withTime = !times.isEmpty() && !context.isDefinition() && operands.stream()
+			.anyMatch((value) -> value.known() != null && !value.is(Kind.NULL) && mayBeTime(context, value));
+		if (times.isEmpty() || !operands.stream()
+			.allMatch((value) -> mayBeTime(context, value) || withTime && value.text() != null)) {
 			return null;
 		}
 		List<Value> stored = operands.stream().filter((value) -> !isInHand(value)).toList();
@@ -94,7 +98,48 @@ final class TimeComparisons {
 			forms.add(
 					(other != null) ? "CASE WHEN " + isOtherRow() + " THEN " + other + " ELSE " + main + " END" : main);
 		}
+		return (this.subject == null || this.context.isDefinition()) ? forms
+				: besideNumbers(this.subject, operands, besideTimes(this.subject, operands, forms));
+	}
+
+	/**
+	 * Programs for SQLite keep epochs in columns of times, and compare them with texts
+	 * such as that of {@code strftime('%s')}. The column itself would make a number of
+	 * such a text, but its translation does not.
+	 */
+	private List<String> besideNumbers(Value rows, List<Value> operands, List<String> forms) {
+		for (int i = 0; rows.column() != null && i < operands.size(); i++) {
+			Value value = operands.get(i);
+			String literal = value.text();
+			if (value.is(Kind.TEXT) && ((literal != null) ? TimeValue.parse(literal) == null : value.known() == null
+					|| !this.context.isStrict() && this.context.isOtherSpelling(value.known(), Kind.TIMESTAMP))) {
+				forms.set(i,
+						"iif(typeof(%1$s) <> 'text' AND CAST(%2$s AS NUMERIC) = (%2$s), CAST(%2$s AS NUMERIC), %3$s)"
+							.formatted(rows.sql(), value.sql(), forms.get(i)));
+			}
+		}
 		return forms;
+	}
+
+	/**
+	 * Programs for SQLite keep times in columns of dates. Such a row is compared with the
+	 * time of a text that has one.
+	 */
+	private List<String> besideTimes(Value rows, List<Value> operands, List<String> forms) throws SQLException {
+		if (!this.form.equals("date") || rows.column() == null || operands.stream().noneMatch(this::hasTimeOfDay)) {
+			return forms;
+		}
+		TimeComparisons times = new TimeComparisons(this.context, rows, "wall");
+		for (int i = 0; i < operands.size(); i++) {
+			forms.set(i, "iif(length(" + rows.sql() + ") > " + TimeValue.DATE_LENGTH + ", "
+					+ times.main(operands.get(i), UnaryOperator.identity()) + ", " + forms.get(i) + ")");
+		}
+		return forms;
+	}
+
+	private boolean hasTimeOfDay(Value value) {
+		return !this.context.isStrict() && value.is(Kind.TEXT) && value.known() != null
+				&& this.context.isOtherSpelling(value.known(), Kind.DATE);
 	}
 
 	/**
@@ -207,8 +252,9 @@ final class TimeComparisons {
 				&& this.context.isForeign()) {
 			return nearDays(rows.sql(), operator, main(value, UnaryOperator.identity()));
 		}
-		if (!rows.isIndexedColumn() || shifted || (dates ? !mayHaveTime(rows) || value.column() != null
-				: !isInHand(value) && !value.is(Kind.TEXT) && !this.context.hasFunctions())) {
+		if (!rows.isIndexedColumn() || shifted
+				|| (dates ? !mayHaveTime(rows) && !hasTimeOfDay(value) || value.column() != null
+						: !isInHand(value) && !value.is(Kind.TEXT) && !this.context.hasFunctions())) {
 			return null;
 		}
 		List<String> firsts = edges(value, true);

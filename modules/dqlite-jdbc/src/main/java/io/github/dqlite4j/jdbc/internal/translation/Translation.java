@@ -5,9 +5,11 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import io.github.dqlite4j.jdbc.internal.columns.OtherSpellings;
 import io.github.dqlite4j.jdbc.internal.columns.Slot;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.columns.TimeValue;
 import io.github.dqlite4j.jdbc.internal.columns.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -22,7 +24,7 @@ public final class Translation {
 
 	private final Slot[] slots;
 
-	private final List<@Nullable SqlType> resultTypes;
+	private final List<Result> results;
 
 	private final @Nullable Kind[] kinds;
 
@@ -30,16 +32,33 @@ public final class Translation {
 
 	private final Generation generation;
 
-	private @Nullable Doubt doubt;
+	private final @Nullable Doubt doubt;
 
-	Translation(SqlStatement statement, List<Slot> slots, List<@Nullable SqlType> resultTypes, @Nullable Kind[] kinds,
-			@Nullable ZoneId zone, Generation generation) {
-		this.generation = generation;
+	private final List<OtherSpellings.Assumption> assumptions;
+
+	Translation(SqlStatement statement, List<Slot> slots, List<Result> results, Context context) throws SQLException {
 		this.statement = statement;
 		this.slots = slots.toArray(Slot[]::new);
-		this.resultTypes = resultTypes;
-		this.kinds = kinds;
-		this.zone = zone;
+		this.results = results;
+		this.kinds = context.usedKinds();
+		this.zone = context.usedZone();
+		this.generation = context.sequences().generation();
+		this.doubt = context.firstDoubt();
+		this.assumptions = context.assumptions();
+	}
+
+	/**
+	 * Create a translation that fits all values.
+	 */
+	Translation(SqlStatement statement, List<Slot> slots, @Nullable Doubt doubt) {
+		this.statement = statement;
+		this.slots = slots.toArray(Slot[]::new);
+		this.results = List.of();
+		this.kinds = new Kind[0];
+		this.zone = null;
+		this.generation = Generation.NONE;
+		this.doubt = doubt;
+		this.assumptions = List.of();
 	}
 
 	/**
@@ -49,8 +68,11 @@ public final class Translation {
 	 * @return the translation
 	 */
 	public static Translation none(SqlStatement statement, int values) {
-		List<Slot> slots = IntStream.rangeClosed(1, values).mapToObj((number) -> new Slot(number, null, null)).toList();
-		return new Translation(statement, slots, List.of(), new Kind[0], null, Generation.NONE);
+		return new Translation(statement, slots(values), null);
+	}
+
+	static List<Slot> slots(int values) {
+		return IntStream.rangeClosed(1, values).mapToObj((number) -> new Slot(number, null, null)).toList();
 	}
 
 	/**
@@ -59,11 +81,6 @@ public final class Translation {
 	 */
 	public SqlStatement statement() {
 		return this.statement;
-	}
-
-	Translation with(@Nullable Doubt found) {
-		this.doubt = found;
-		return this;
 	}
 
 	/**
@@ -86,7 +103,15 @@ public final class Translation {
 	 * @return a decimal, a boolean, a date or a time, or {@code null}
 	 */
 	public @Nullable SqlType resultType(int column) {
-		return (column < this.resultTypes.size()) ? this.resultTypes.get(column) : null;
+		return (column < this.results.size()) ? this.results.get(column).type : null;
+	}
+
+	/**
+	 * Return the text of a result column as it is shown: that of a time has no zeros at
+	 * its end.
+	 */
+	public String shown(int column, String text) {
+		return (column < this.results.size() && this.results.get(column).time) ? TimeValue.withoutZeros(text) : text;
 	}
 
 	/**
@@ -101,7 +126,19 @@ public final class Translation {
 				return false;
 			}
 		}
-		return this.zone == null || this.zone.equals(ZoneId.systemDefault());
+		return fitsSpellings(arguments) && (this.zone == null || this.zone.equals(ZoneId.systemDefault()));
+	}
+
+	/**
+	 * Return whether this translation is right for the spellings of some values.
+	 */
+	public boolean fitsSpellings(@Nullable Object[] arguments) {
+		for (int i = 0; i < this.assumptions.size(); i++) {
+			if (!this.assumptions.get(i).holds(arguments)) {
+				return false;
+			}
+		}
+		return true;
 	}
 
 	/**
@@ -130,6 +167,12 @@ public final class Translation {
 			kinds[i] = (argument == null && before != null) ? before : TypedText.kindOf(argument);
 		}
 		return kinds;
+	}
+
+	/**
+	 * How a result column is read.
+	 */
+	record Result(@Nullable SqlType type, boolean time) {
 	}
 
 }

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.columns.Slot;
-import io.github.dqlite4j.jdbc.internal.columns.SqlType;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -72,7 +71,8 @@ public record Translator(Catalog catalog, boolean functions, boolean strict) {
 	/**
 	 * Translate a statement.
 	 * @param statement the statement
-	 * @param arguments the values of its parameters, of which only the types count
+	 * @param arguments the values of its parameters, of which only the types and
+	 * spellings count
 	 * @param earlier an earlier translation of the statement that does not fit them
 	 * @return the translation
 	 * @throws SQLException if the statement has no right answer here, or exceeds the
@@ -81,7 +81,7 @@ public record Translator(Catalog catalog, boolean functions, boolean strict) {
 	public Translation translate(SqlStatement statement, @Nullable Object[] arguments, @Nullable Translation earlier)
 			throws SQLException {
 		if (statement.has(SqlStatement.Trait.VERBATIM) || statement.parameterCount() > MAX_PARAMETERS) {
-			return unchanged(statement, statement.sql(), arguments);
+			return Translation.none(unchanged(statement), arguments.length);
 		}
 		if (statement.kind() == StatementKind.DEFINITION && !definesByQuery(statement)) {
 			return Translation.none(statement.withSql(new Definitions(this.strict, this.catalog).translate(statement)),
@@ -89,23 +89,21 @@ public record Translator(Catalog catalog, boolean functions, boolean strict) {
 		}
 		String sql = Placeholders.numbered(statement.sql(), this.strict);
 		if (hasParameterZero(sql)) {
-			return unchanged(statement, statement.sql(), arguments);
+			return Translation.none(unchanged(statement), arguments.length);
 		}
 		StatementParser.Parsed parsed = StatementParser.read(sql, new Keys(this.catalog));
 		if (parsed.tree() instanceof Statement.Unknown unknown) {
-			return unchanged(statement, statement.sql(), arguments).with(unknown.doubt());
+			return new Translation(unchanged(statement), Translation.slots(arguments.length), unknown.doubt());
 		}
-		Context context = new Context(this, Translation.kinds(statement.parameterCount(), arguments, earlier));
+		Context context = new Context(this, Translation.kinds(statement.parameterCount(), arguments, earlier),
+				arguments);
 		Splice text = new Splice(new Place(parsed.sql(), 0, parsed.sql().length()));
-		List<@Nullable SqlType> types = new Statements(context, text, new Scope()).translate(parsed.tree());
+		List<Translation.Result> types = new Statements(context, text, new Scope()).translate(parsed.tree());
 		List<Slot> slots = new ArrayList<>();
 		String translated = Placeholders.renumbered(text.text(), context.slots(), slots);
 		Intervals.requireNoneLeft(translated);
-		return new Translation(
-				new SqlStatement(translated, statement.kind(), statement.words(), null, slots.size(),
-						statement.traits(), statement.lockTimeout()),
-				slots, types, context.usedKinds(), context.usedZone(), context.sequences().generation())
-			.with(context.firstDoubt());
+		return new Translation(new SqlStatement(translated, statement.kind(), statement.words(), null, slots.size(),
+				statement.traits(), statement.lockTimeout()), slots, types, context);
 	}
 
 	/**
@@ -115,9 +113,9 @@ public record Translator(Catalog catalog, boolean functions, boolean strict) {
 		return sql.contains("?0") && SqlTokens.all(sql).stream().anyMatch((token) -> token.text().equals("?0"));
 	}
 
-	private static Translation unchanged(SqlStatement statement, String sql, @Nullable Object[] arguments) {
+	private static SqlStatement unchanged(SqlStatement statement) {
 		boolean stored = statement.kind() == StatementKind.DEFINITION && !statement.words().contains("VIEW");
-		return Translation.none(statement.withSql(stored ? sql : TextCasts.replace(sql)), arguments.length);
+		return stored ? statement : statement.withSql(TextCasts.replace(statement.sql()));
 	}
 
 	/**

@@ -38,7 +38,7 @@ class TranslatorTests {
 	@Test
 	void changedColumnKeepsItsName() throws SQLException {
 		assertThat(translate("select price/qty from item").statement().sql())
-			.isEqualTo("select dqlite_divide(price, 2, qty, 0) AS `price/qty` from item");
+			.isEqualTo("select dqlite_divide((price) + 0, 2, (qty) + 0, 0) AS `price/qty` from item");
 	}
 
 	@Test

@@ -1,0 +1,87 @@
+package io.github.dqlite4j.jdbc.internal.columns;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The texts that a column may hold for a boolean, a UUID or a time. Earlier releases
+ * stored a literal as it was written, and so do verbatim statements.
+ */
+public final class OtherSpellings {
+
+	private static final int UUID_LENGTH = 36;
+
+	private static final List<UnaryOperator<Object>> OF_BOOLEANS = Stream
+		.of("t f", "T F", "true false", "True False", "TRUE FALSE", "y n", "Y N", "yes no", "Yes No", "YES NO")
+		.map((words) -> words.split(" "))
+		.<UnaryOperator<Object>>map(
+				(words) -> (stored) -> stored.equals(1L) ? words[0] : stored.equals(0L) ? words[1] : stored)
+		.toList();
+
+	private static final List<UnaryOperator<Object>> OF_UUIDS = List.of(ofUuid((text) -> text.toUpperCase(Locale.ROOT)),
+			ofUuid((text) -> text.replace("-", "")), ofUuid((text) -> text.replace("-", "").toUpperCase(Locale.ROOT)));
+
+	private static final List<UnaryOperator<Object>> OF_TIMES = List.of(
+			(stored) -> (stored instanceof String text) ? TimeValue.withoutZeros(text) : stored,
+			(stored) -> (stored instanceof String text && TimeValue.parse(text) != null)
+					? TimeValue.withoutZeros(text).replace(' ', 'T') : stored);
+
+	private OtherSpellings() {
+	}
+
+	private static UnaryOperator<Object> ofUuid(UnaryOperator<String> spelling) {
+		// a column of this type would compare digits without letters as a double
+		return (stored) -> (stored instanceof String text && text.length() == UUID_LENGTH && text.matches("[-\\da-f]*+")
+				&& text.matches(".*[a-df].*")) ? spelling.apply(text) : stored;
+	}
+
+	/**
+	 * Return the ways from the stored form of a value to its usual other spellings; none
+	 * if a kind has only one.
+	 */
+	public static List<UnaryOperator<Object>> of(Kind kind) {
+		return (kind == Kind.BOOLEAN) ? OF_BOOLEANS
+				: (kind == Kind.UUID) ? OF_UUIDS : kind.isTemporal() ? OF_TIMES : List.of();
+	}
+
+	/**
+	 * Return whether a value is a text that is not in the stored form of a kind. Each
+	 * execution asks, so this does not parse it.
+	 */
+	public static boolean isOther(@Nullable Object value, Kind kind) {
+		return value instanceof String text && switch (kind) {
+			case BOOLEAN -> true;
+			case UUID -> text.length() != UUID_LENGTH || !text.equals(text.toLowerCase(Locale.ROOT));
+			case DATE -> text.length() != TimeValue.DATE_LENGTH;
+			case TIME -> text.length() != TimeValue.TIME_LENGTH;
+			case TIMESTAMP, INSTANT -> text.length() < TimeValue.TIMESTAMP_LENGTH;
+			default -> false;
+		};
+	}
+
+	/**
+	 * What a translation has assumed of a parameter. Values in their stored form are the
+	 * usual ones, and get the plain SQL.
+	 *
+	 * @param parameter its number, from 1
+	 * @param kind that of its column
+	 * @param other what {@link #isOther} has said
+	 */
+	public record Assumption(int parameter, Kind kind, boolean other) {
+
+		/**
+		 * Return whether it holds for the values of an execution.
+		 */
+		public boolean holds(@Nullable Object[] arguments) {
+			Object value = (this.parameter <= arguments.length) ? arguments[this.parameter - 1] : null;
+			return value == null || isOther(value, this.kind) == this.other;
+		}
+
+	}
+
+}

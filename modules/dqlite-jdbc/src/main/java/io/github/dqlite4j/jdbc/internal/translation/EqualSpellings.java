@@ -1,0 +1,105 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+
+import io.github.dqlite4j.jdbc.internal.columns.OtherSpellings;
+import io.github.dqlite4j.jdbc.internal.columns.SqlType;
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.columns.StoredValues;
+import io.github.dqlite4j.jdbc.internal.columns.TypedText;
+
+/**
+ * Lets a literal or parameter find a boolean or a UUID that a column holds in another
+ * spelling. The spellings are listed, so an index finds them too.
+ */
+final class EqualSpellings {
+
+	private static final int UUID_BYTES = 16;
+
+	private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+	private EqualSpellings() {
+	}
+
+	/**
+	 * Return whether to look for a value in several spellings. A column
+	 * {@code BINARY(16)} has the text of a UUID from the driver, and its bytes from a
+	 * script for MySQL.
+	 */
+	static boolean apply(Context context, Value column, Value value) {
+		if (column.column() == null || !value.is(Kind.TEXT) || value.known() == null || context.isStored()) {
+			return false;
+		}
+		String literal = value.text();
+		if (column.is(Kind.BINARY)) {
+			return column.type().size() == UUID_BYTES && (literal == null || UUID.matcher(literal).matches());
+		}
+		return (column.is(Kind.BOOLEAN) || column.is(Kind.UUID)) && !context.isDefinition()
+				&& (literal != null || context.isOtherSpelling(value.known(), column.kind()));
+	}
+
+	/**
+	 * Return the condition that a column has a value.
+	 */
+	static String test(Context context, Value column, Value value) throws SQLException {
+		return column.sql() + " IN (" + list(context, column.type(), value) + ")";
+	}
+
+	/**
+	 * Return the spellings of a literal or parameter as items of IN.
+	 */
+	static String list(Context context, SqlType type, Value value) throws SQLException {
+		if (type.kind() == Kind.BINARY) {
+			return value.sql() + ", " + context.derive(value, EqualSpellings::uuidBytes);
+		}
+		StoredValues stored = new StoredValues(type, "the value in the comparison", context.isStrict());
+		Set<String> items = new LinkedHashSet<>(List.of(context.derive(value, stored)));
+		if (!context.isStrict() || !type.kind().isTemporal()) {
+			// strict may cut a time off, round it or apply a zone
+			items.add(value.sql());
+		}
+		for (UnaryOperator<Object> spelling : OtherSpellings.of(type.kind())) {
+			items.add(context.derive(value, (given) -> spelling.apply(Objects.requireNonNull(stored.apply(given)))));
+		}
+		return String.join(", ", items);
+	}
+
+	/**
+	 * Let the operands of a test for equality find all spellings.
+	 * @param listed whether all but the first are items of IN
+	 */
+	static List<String> forms(Context context, List<Value> operands, List<String> forms, boolean listed)
+			throws SQLException {
+		List<String> result = new ArrayList<>(forms);
+		for (int i = 0; i < operands.size(); i++) {
+			Value value = operands.get(i);
+			Value column = operands.get((i == 0 && operands.size() == 2) ? 1 : 0);
+			if (apply(context, column, value)) {
+				result.set(i, (listed && i > 0) ? list(context, column.type(), value) : column.is(Kind.BINARY)
+						? asBytesOrText(context, column, value)
+						: "iif(" + test(context, column, value) + ", " + column.sql() + ", " + forms.get(i) + ")");
+			}
+		}
+		return result;
+	}
+
+	private static String asBytesOrText(Context context, Value column, Value value) throws SQLException {
+		return "CASE typeof(" + column.sql() + ") WHEN 'blob' THEN " + context.derive(value, EqualSpellings::uuidBytes)
+				+ " ELSE " + value.sql() + " END";
+	}
+
+	private static Object uuidBytes(Object value) {
+		Object plain = TypedText.plain(value);
+		return (plain instanceof String text && UUID.matcher(text).matches())
+				? HexFormat.of().parseHex(text.replace("-", "")) : plain;
+	}
+
+}
