@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.columns.SqlType;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
@@ -245,6 +246,11 @@ final class Coercions {
 
 	private static Value castToDecimal(Context context, Value value, SqlType type, Cast plain) throws SQLException {
 		if (type.scale() < 0 && value.is(Kind.DECIMAL)) {
+			if (value.known() != null && value.known().literal() instanceof TypedText literal && context.hasFunctions()
+					&& Decimals.of(literal.text()).precision() > Decimals.DOUBLE_DIGITS) {
+				// the engine would read it as a double
+				return DecimalSql.digits(context, value).softIf(false);
+			}
 			return (value.column() != null) ? value
 					: value.like(value.is(Form.DIGITS) ? value.sql() : plain.of(value.sql())).softIf(false);
 		}
@@ -279,6 +285,16 @@ final class Coercions {
 			return unifyNumbers(context, values.stream().map(Literals::unquoted).toList());
 		}
 		List<Value> typed = typed(values);
+		if (context.isStrict() && !context.isDefinition()
+				&& typed.stream()
+					.map(Value::kind)
+					.collect(Collectors.toSet())
+					.equals(Set.of(Kind.INTEGER, Kind.DOUBLE))) {
+			return values.stream()
+				.map((value) -> Value.of(value.is(Kind.INTEGER) ? "((" + value.sql() + ") + 0.0)" : value.sql(),
+						Kind.DOUBLE))
+				.toList();
+		}
 		List<Value> fixed = typed.stream().filter((value) -> value.known() == null && !value.is(Form.NOW)).toList();
 		List<Value> leading = fixed.isEmpty() ? typed : fixed;
 		Value widest = leading.stream()

@@ -73,7 +73,10 @@ final class Comparisons {
 			.findFirst()
 			.orElse(null);
 		// only a column makes a number of a text by itself
-		boolean withNumber = operands.stream().anyMatch(Comparisons::isCalculatedNumber)
+		boolean quoted = context.isStrict() && operands.stream()
+			.allMatch((value) -> value.known() != null && (value.text() != null || !value.is(Kind.TEXT)));
+		boolean withNumber = operands.stream()
+			.anyMatch((value) -> isNumber(value) && value.column() == null && (quoted || value.known() == null))
 				&& operands.stream().noneMatch((value) -> value.is(Kind.TEXT) && value.known() == null);
 		List<String> forms = new ArrayList<>();
 		for (Value value : operands) {
@@ -93,9 +96,8 @@ final class Comparisons {
 		return forms;
 	}
 
-	private static boolean isCalculatedNumber(Value value) {
-		return value.column() == null && value.known() == null
-				&& (value.is(Kind.DECIMAL) || value.is(Kind.INTEGER) || value.is(Kind.DOUBLE));
+	private static boolean isNumber(Value value) {
+		return value.is(Kind.DECIMAL) || value.is(Kind.INTEGER) || value.is(Kind.DOUBLE);
 	}
 
 	private static List<String> decimals(Context context, List<Value> operands, boolean orders) throws SQLException {
