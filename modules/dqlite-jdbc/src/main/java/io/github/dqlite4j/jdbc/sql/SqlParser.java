@@ -298,7 +298,8 @@ public final class SqlParser {
 				}
 				case ')' -> this.depth--;
 				case '=' -> this.pragmaHasValue = true;
-				case '*' -> addTrait(SqlStatement.Trait.STAR, this.depth == 0 && selectsColumns());
+				case '*' ->
+					addTrait(SqlStatement.Trait.STAR, (this.depth == 0 || isInParentheses()) && selectsColumns());
 				default -> {
 				}
 			}
@@ -344,8 +345,12 @@ public final class SqlParser {
 			return this.pragmaName.isEmpty() ? null : new Pragma(this.pragmaName, this.pragmaHasValue);
 		}
 
+		private boolean isInParentheses() {
+			return SqlParser.this.sql.charAt(this.start) == '(';
+		}
+
 		private StatementKind kind() {
-			if (SqlParser.this.sql.charAt(this.start) == '(') {
+			if (isInParentheses()) {
 				return StatementKind.QUERY;
 			}
 			String first = this.words.isEmpty() ? "" : this.words.get(0);

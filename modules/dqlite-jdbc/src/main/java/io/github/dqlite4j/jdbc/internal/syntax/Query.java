@@ -133,6 +133,13 @@ public record Query(Place place, List<CommonTable> with, List<Part> parts, List<
 
 		public static final Join NONE = new Join(Set.of(), List.of());
 
+		/**
+		 * Return whether rows of this source stay that have no partner.
+		 */
+		public boolean keepsRight() {
+			return this.words.contains("RIGHT") || this.words.contains("FULL");
+		}
+
 	}
 
 }

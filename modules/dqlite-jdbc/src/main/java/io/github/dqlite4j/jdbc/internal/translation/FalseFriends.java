@@ -67,9 +67,8 @@ final class FalseFriends {
 	 * For the engine a comma is a join like any other. In PostgreSQL it binds less.
 	 */
 	void inJoin(Query.Source source, Scope left, Scope right) {
-		Set<String> words = source.join().words();
 		List<String> apart = left.namesBeforeComma();
-		if (left.hasComma() && (words.contains("RIGHT") || words.contains("FULL")) || left.shared(right, source.join())
+		if (left.hasComma() && source.join().keepsRight() || left.shared(right, source.join())
 			.stream()
 			.anyMatch((name) -> apart.stream().anyMatch(name::equalsIgnoreCase))) {
 			differs("This join behind a comma", source.place(), "put the joined tables in parentheses");

@@ -39,6 +39,9 @@ final class Scope {
 	 */
 	private final List<Column> columns = new ArrayList<>();
 
+	/**
+	 * The shared columns that may have the value of either table.
+	 */
 	private final Set<String> merged = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
 	private final Map<String, Value> aliases = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -56,6 +59,8 @@ final class Scope {
 	private int firstJoined;
 
 	private boolean comma;
+
+	private boolean shares;
 
 	private boolean reordered;
 
@@ -160,7 +165,10 @@ final class Scope {
 			left.sort(Comparator.comparingInt((column) -> column.positionIn(shared)));
 			this.reordered |= !left.equals(before);
 		}
-		this.merged.addAll(shared);
+		this.shares |= !shared.isEmpty();
+		if (join.keepsRight()) {
+			this.merged.addAll(shared);
+		}
 		addAll(right, right.columns.stream().filter((column) -> column.positionIn(shared) == shared.size()).toList());
 	}
 
@@ -170,7 +178,8 @@ final class Scope {
 		this.joins.putAll(other.joins);
 		this.merged.addAll(other.merged);
 		// the engine has an order of its own for USING in parentheses
-		this.reordered |= !other.merged.isEmpty();
+		this.reordered |= other.shares;
+		this.shares |= other.shares;
 	}
 
 	void alias(String name, Value value) {
