@@ -168,6 +168,10 @@ final class Expressions {
 	}
 
 	private Value name(Expression.Name name) throws SQLException {
+		Value returned = this.scope.isReturned(name.qualifier()) ? this.scope.star(null).find(name.name()) : null;
+		if (returned != null) {
+			return returned;
+		}
 		Value value = TimeSql.word(this.context, name);
 		value = (value != null) ? value : this.scope.find(name);
 		if (value == null && name.qualifier() != null && name.name().equalsIgnoreCase("nextval")) {

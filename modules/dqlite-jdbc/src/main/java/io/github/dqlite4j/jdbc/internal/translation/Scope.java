@@ -64,6 +64,12 @@ final class Scope {
 
 	private boolean reordered;
 
+	/**
+	 * In RETURNING, the name that the statement gives its table. The engine does not know
+	 * an alias there.
+	 */
+	private @Nullable String returned;
+
 	Scope() {
 		this(null, null, "");
 	}
@@ -182,6 +188,14 @@ final class Scope {
 		this.shares |= other.shares;
 	}
 
+	void returnAs(String name) {
+		this.returned = name;
+	}
+
+	boolean isReturned(@Nullable String qualifier) {
+		return qualifier != null && qualifier.equalsIgnoreCase(this.returned);
+	}
+
 	void alias(String name, Value value) {
 		this.aliases.putIfAbsent(name, value);
 	}
@@ -263,7 +277,7 @@ final class Scope {
 	 * @param table the name before it, if any
 	 */
 	Relation star(@Nullable String table) {
-		Scope whole = (table != null) ? this.joins.get(table) : this;
+		Scope whole = (table != null && !isReturned(table)) ? this.joins.get(table) : this;
 		List<Source> meant = (whole != null) ? whole.sources
 				: this.sources.stream().filter((source) -> source.name.equalsIgnoreCase(table)).toList();
 		Stream<Column> all = (whole != null) ? whole.columns.stream() : meant.stream()
@@ -278,7 +292,7 @@ final class Scope {
 	 * Return whether the engine would not give the columns of {@link #star}.
 	 */
 	boolean mustList(@Nullable String table) {
-		return (table != null) ? this.joins.containsKey(table) : this.reordered;
+		return (table != null) ? this.joins.containsKey(table) || isReturned(table) : this.reordered;
 	}
 
 	private boolean isMerged(Column column) {

@@ -160,6 +160,7 @@ final class Statements {
 	private List<Translation.Result> returning(List<Query.Item> items, Query.Source target, @Nullable Table table,
 			Scope outer) throws SQLException {
 		Scope scope = scope(target.name(), table, outer);
+		scope.returnAs(Sources.name(target));
 		Results results = new Results(new Expressions(this.context, scope), scope, items, true);
 		results.write(this.text, this::deliver);
 		return types(results.values(), results.isComplete());
