@@ -293,6 +293,9 @@ public final class SqlParser {
 								CONNECTION_FUNCTIONS.contains(this.previous.name().toUpperCase(Locale.ROOT)));
 						addTrait(SqlStatement.Trait.OPTIMIZES, this.previous.is("OPTIMIZE"));
 					}
+					if (this.depth == 0 && this.mainVerb == null && isBehind(')') && this.words.indexOf("WITH") == 0) {
+						this.mainVerb = "SELECT";
+					}
 					this.pragmaHasValue = true;
 					this.depth++;
 				}

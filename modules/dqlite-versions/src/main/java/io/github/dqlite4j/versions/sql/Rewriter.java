@@ -269,6 +269,8 @@ record Rewriter(VersionedConnection connection, Execution execution) {
 			String query = this.connection.past().get(token.name());
 			if (query != null && edit.putTable(token.name(), query)) {
 				putEarlierTables(edit, SqlText.parse(query));
+				// the driver types a view by the tables before it
+				edit.moveToEnd(token.name());
 			}
 		}
 	}

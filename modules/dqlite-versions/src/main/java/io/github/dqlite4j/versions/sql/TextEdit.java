@@ -64,6 +64,11 @@ final class TextEdit {
 		return this.tables.put(Quoting.name(Literals.lowerCase(name)), query) == null;
 	}
 
+	void moveToEnd(String name) {
+		String key = Quoting.name(Literals.lowerCase(name));
+		this.tables.put(key, this.tables.remove(key));
+	}
+
 	/**
 	 * Replace a table and what follows it, such as {@code AS OF ref}, with the rows of a
 	 * query.
