@@ -33,9 +33,8 @@ final class Preview {
 		Translation translation = connection.translations().ofCurrentSchema(statement).translation();
 		SqlStatement sent = translation.statement();
 		Doubt doubt = translation.doubt();
-		return ((doubt != null) ? "-- strict=true would refuse this: " + doubt.message().replaceAll("\\s", " ") + "\n"
-				: "") + ((sent.kind() == StatementKind.DEFINITION) ? connection.executor().text(sent) : sent.sql())
-				+ ";";
+		return ((doubt != null) ? "-- This is left to SQLite: " + doubt.message().replaceAll("\\s", " ") + "\n" : "")
+				+ ((sent.kind() == StatementKind.DEFINITION) ? connection.executor().text(sent) : sent.sql()) + ";";
 	}
 
 }

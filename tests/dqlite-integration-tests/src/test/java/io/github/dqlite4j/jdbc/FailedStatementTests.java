@@ -67,7 +67,7 @@ class FailedStatementTests extends AbstractMetadataTests {
 	@Test
 	void strictTextReturnsAllItsResults() throws SQLException {
 		try (Connection other = connect(true); Statement statement = other.createStatement()) {
-			statement.execute("create table l (a integer); insert into l values (1), (2); select sum(a) from l");
+			statement.execute("create table l (a); insert into l values (1), (2); select sum(a) from l");
 			assertThat(statement.getMoreResults()).isFalse();
 			assertThat(statement.getUpdateCount()).isEqualTo(2);
 			assertThat(statement.getMoreResults()).isTrue();

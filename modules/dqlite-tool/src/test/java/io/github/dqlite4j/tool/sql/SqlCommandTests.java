@@ -120,8 +120,8 @@ class SqlCommandTests {
 		assertThat(lines("-c", ".translate delete from fee where amount / 4 > ?; drop table fee")).satisfiesExactly(
 				(delete) -> assertThat(delete).startsWith("delete from fee where dqlite_divide((amount) + 0, 2, 4, 0)"),
 				(drop) -> assertThat(drop).startsWith("-- The driver runs this in steps"));
-		assertThat(lines("-c", ".translate delete from fee where 2 ^ 3 = 8").get(0))
-			.contains("strict=true would refuse", "power(a, b)");
+		assertThat(lines("-c", ".translate delete from fee where 2 ^ 3 = 8").get(0)).contains("left to SQLite",
+				"power(a, b)");
 		assertThat(lines("-c", ".translate delete from fee")).containsExactly("delete from fee;");
 		assertThat(lines("-m", "csv", "--no-headers", "-c", "select count(*) from fee; drop table fee"))
 			.containsExactly("1");

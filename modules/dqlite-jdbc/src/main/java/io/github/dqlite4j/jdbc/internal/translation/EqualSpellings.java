@@ -62,8 +62,8 @@ final class EqualSpellings {
 		}
 		StoredValues stored = new StoredValues(type, "the value in the comparison", context.isStrict());
 		Set<String> items = new LinkedHashSet<>(List.of(context.derive(value, stored)));
-		if (!context.isStrict() || !type.kind().isTemporal()) {
-			// strict may cut a time off, round it or apply a zone
+		if (!context.isStrict() || type.kind() != Kind.INSTANT || context.isInUtc()) {
+			// as it is written, an instant is one of UTC
 			items.add(value.sql());
 		}
 		for (UnaryOperator<Object> spelling : OtherSpellings.of(type.kind())) {

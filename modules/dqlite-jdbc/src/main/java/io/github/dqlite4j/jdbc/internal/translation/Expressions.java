@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.columns.SqlType;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Walks the expressions of one scope, and asks the rules for their values.
  */
 final class Expressions {
+
+	private static final Set<String> CALCULATIONS = Set.of("SUM", "AVG", "ROUND", "ABS", "MOD");
 
 	private final Context context;
 
@@ -228,12 +231,15 @@ final class Expressions {
 		this.context.falseFriends().inOperation(binary, left, right);
 		Arithmetic.Operation plain = (first,
 				second) -> new Splice(binary.place()).put(binary.left(), first).put(binary.right(), second).text();
-		if (operator.equals("*")) {
-			return Arithmetic.of(this.context, fraction(binary.left(), left), operator, fraction(binary.right(), right),
-					plain);
-		}
 		if (Arithmetic.isOperator(operator)) {
-			return Arithmetic.of(this.context, left, operator, right, plain);
+			Value first = operand(binary.left(), left, operator);
+			Value second = operand(binary.right(), right, operator);
+			return UntypedOperands.result(Arithmetic.of(this.context, first, operator, second, plain),
+					List.of(first, second));
+		}
+		if (operator.equals("||") && Texts.areBytes(this.context, left, right)) {
+			return Value.of("CAST(" + plain.with(Coercions.exactCast(this.context, left, "bytea").sql(),
+					Coercions.exactCast(this.context, right, "bytea").sql()) + " AS BLOB)", Kind.BYTEA);
 		}
 		if (operator.equals("||")) {
 			Texts.requireNoMerge(left, right);
@@ -245,6 +251,11 @@ final class Expressions {
 			case "->" -> Value.of(sql, Kind.UNKNOWN);
 			default -> Value.of(sql, (operator.equals("AND") || operator.equals("OR")) ? Kind.BOOLEAN : Kind.INTEGER);
 		};
+	}
+
+	private Value operand(Expression expression, Value value, String operator) {
+		return UntypedOperands.checked(this.context, expression,
+				operator.equals("*") ? fraction(expression, value) : value, operator.equals("/"));
 	}
 
 	/**
@@ -278,6 +289,10 @@ final class Expressions {
 		Value foreign = new ForeignCalls(this.context, call, arguments, text).translate();
 		if (foreign != null) {
 			return this.context.foreign(foreign);
+		}
+		if (!arguments.isEmpty() && CALCULATIONS.contains(call.name())) {
+			arguments.set(0, UntypedOperands.checked(this.context, call.arguments().get(0), arguments.get(0), false));
+			return UntypedOperands.result(new Calls(this.context, call, arguments, text).translate(), arguments);
 		}
 		Value value = new Calls(this.context, call, arguments, text).translate();
 		return this.context.isStrict() ? fraction(call, value) : value;

@@ -29,6 +29,13 @@ final class FalseFriends {
 	 */
 	private static final Pattern UNORDERED_TYPES = Pattern.compile("(?i)(INTERVAL|INET|CIDR)\\b");
 
+	private static final Pattern UNCONVERTED_TYPES = Pattern.compile("(?i)(NUM|INTERVAL)\\b");
+
+	/**
+	 * Numbers, dates and UUIDs in small letters.
+	 */
+	private static final Pattern STORED_AS_WRITTEN = Pattern.compile("[-.\\d]*+|[-\\da-f]{36}");
+
 	private static final Set<String> BIT_OPERATORS = Set.of("&", "|", "<<", ">>");
 
 	private final Context context;
@@ -114,26 +121,11 @@ final class FalseFriends {
 	}
 
 	void inOperation(Expression.Binary binary, Value left, Value right) {
-		if (Arithmetic.isOperator(binary.operator())) {
-			calculated(binary.left(), left);
-			calculated(binary.right(), right);
-		}
-		else if (BIT_OPERATORS.contains(binary.operator()) && Stream.of(left, right)
-			.anyMatch((value) -> value.is(Form.UNTYPED) || value.is(Kind.TEXT) && value.column() != null)) {
+		if (BIT_OPERATORS.contains(binary.operator()) && Stream.of(left, right)
+			.anyMatch((value) -> value.column() != null
+					&& (value.is(Kind.TEXT) || value.is(Form.UNTYPED) && !value.column().declaredType().isEmpty()))) {
 			differs("The operator " + binary.operator() + " on anything but integers", binary.place(),
 					"cast both operands to bigint, or calculate in the application");
-		}
-	}
-
-	private void calculated(Expression operand, Value value) {
-		if (value.is(Form.UNTYPED)) {
-			Table.Column column = value.column();
-			this.context.doubt(
-					"The driver can't calculate with " + ((column == null) ? "a value whose type it does not know"
-							: column.fullName() + ", which has "
-									+ (column.declaredType().isEmpty() ? "no type"
-											: "the type " + column.declaredType())),
-					operand.place(), "declare or cast it as a number or a time, such as numeric(12, 2)");
 		}
 	}
 
@@ -148,6 +140,24 @@ final class FalseFriends {
 		}
 		if (term.bare() instanceof Expression.Binary part && part.operator().equals("->")) {
 			differs("The order of JSON", term.place(), "write (document ->> 'key')::numeric, or ->> alone for a text");
+		}
+	}
+
+	/**
+	 * Check the operands of a comparison. {@code CREATE TABLE … AS} gives times and
+	 * booleans the type NUM, for which no literal is converted.
+	 */
+	void compared(List<Expression> terms, List<Value> values, boolean orders) {
+		for (int i = 0; i < values.size(); i++) {
+			Table.Column column = values.get(i).column();
+			if (orders) {
+				ordered(terms.get(i), values.get(i));
+			}
+			if (column != null && UNCONVERTED_TYPES.matcher(column.declaredType()).lookingAt() && values.stream()
+				.anyMatch((value) -> value.text() != null && !STORED_AS_WRITTEN.matcher(value.text()).matches())) {
+				differs("A literal beside the type " + column.declaredType(), terms.get(i).place(),
+						"cast the column to a time, a boolean or a text");
+			}
 		}
 	}
 
@@ -174,9 +184,6 @@ final class FalseFriends {
 		};
 		if (remedy != null) {
 			differs(call.name().toLowerCase(Locale.ROOT) + " with these arguments", call.place(), remedy);
-		}
-		if (Set.of("SUM", "AVG", "ROUND", "ABS", "MOD").contains(call.name())) {
-			calculated(call.arguments().get(0), first);
 		}
 		for (int i = 0; i < arguments.size() && Set.of("MIN", "MAX", "LEAST", "GREATEST").contains(call.name()); i++) {
 			ordered(call.arguments().get(i), arguments.get(i));

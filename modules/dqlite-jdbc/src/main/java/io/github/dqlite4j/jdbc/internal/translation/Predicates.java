@@ -83,9 +83,7 @@ final class Predicates {
 				column.add(items(operand).get(i));
 			}
 			List<Value> values = this.expressions.of(column);
-			for (int j = 0; orders && j < values.size(); j++) {
-				this.context.falseFriends().ordered(column.get(j), values.get(j));
-			}
+			this.context.falseFriends().compared(column, values, orders);
 			if (orders && values.size() == 2 && values.get(1).is(Kind.DECIMAL) && values.get(1).known() != null) {
 				values.set(0, this.expressions.fraction(column.get(0), values.get(0)));
 			}

@@ -104,7 +104,8 @@ final class Results {
 			Query.Item item = this.items.get(i);
 			Relation original = this.written.get(i);
 			List<String> columns = new ArrayList<>();
-			boolean changed = item.expression() == null && this.scope.mustList(item.name());
+			boolean listed = item.expression() == null && this.scope.mustList(item.name(), this.context.isStrict());
+			boolean changed = listed;
 			for (Relation.Output column : original.columns()) {
 				String sql = delivery.sql(complete ? index : -1, this.values.get(index++));
 				Expression expression = item.expression();
@@ -112,7 +113,7 @@ final class Results {
 				boolean needsName = this.named && (expression == null || item.name() == null);
 				columns.add(needsName ? sql + " AS " + Quoting.identifier(column.name()) : sql);
 			}
-			if (changed && item.expression() == null && this.scope.mustList(item.name()) && (!original.complete()
+			if (listed && (!original.complete()
 					|| original.columns().stream().map((column) -> column.value().sql()).distinct().count() < columns
 						.size())) {
 				this.context.doubt("The order of the columns of this * is not known", item.place(), "list the columns");

@@ -289,10 +289,12 @@ final class Scope {
 	}
 
 	/**
-	 * Return whether the engine would not give the columns of {@link #star}.
+	 * Return whether the engine would not give the columns of {@link #star}. For
+	 * {@code a.*} it takes a shared column from either table.
 	 */
-	boolean mustList(@Nullable String table) {
-		return (table != null) ? this.joins.containsKey(table) || isReturned(table) : this.reordered;
+	boolean mustList(@Nullable String table, boolean strict) {
+		return (table != null) ? this.joins.containsKey(table) || isReturned(table) || strict && !this.merged.isEmpty()
+				: this.reordered;
 	}
 
 	private boolean isMerged(Column column) {

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.columns.SqlType;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
@@ -51,6 +52,16 @@ final class Texts {
 		if (left.is(Kind.JSON) && isDocument(right) || right.is(Kind.JSON) && isDocument(left)) {
 			throw Unsupported.of("The operator || on JSON", "Use json_set(document, '$.key', value) or json_patch");
 		}
+	}
+
+	/**
+	 * Return whether {@code ||} joins bytes. A literal beside bytes is bytes too.
+	 */
+	static boolean areBytes(Context context, Value left, Value right) {
+		return !context.isDefinition() && (left.is(Kind.BYTEA) || right.is(Kind.BYTEA))
+				&& Stream.of(left, right)
+					.allMatch((value) -> value.is(Kind.BYTEA) || value.is(Kind.BINARY) || value.is(Kind.NULL)
+							|| value.text() != null);
 	}
 
 	private static boolean isDocument(Value value) {
