@@ -110,6 +110,7 @@ public final class RestoreCommand implements Callable<Integer> {
 			.toBuilder()
 			.set(OptionKey.MAX_MESSAGE_SIZE, MAX_MESSAGE_SIZE)
 			.set(OptionKey.READ_TIMEOUT, READ_TIMEOUT)
+			.verbatim(false)
 			.build();
 		boolean url = this.source.startsWith("jdbc:");
 		String name = url ? ForeignDatabase.withoutParameters(this.source)
