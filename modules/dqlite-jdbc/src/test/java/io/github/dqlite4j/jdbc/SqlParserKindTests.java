@@ -72,7 +72,7 @@ class SqlParserKindTests {
 			ATTACH 'a' AS b                                                 | OTHER
 			DETACH b                                                        | OTHER
 			nonsense                                                        | OTHER
-			(SELECT 1)                                                      | OTHER
+			(SELECT 1)                                                      | QUERY
 			"SELECT" 1                                                      | OTHER
 			""")
 	void statementIsClassified(String sql, StatementKind kind) {

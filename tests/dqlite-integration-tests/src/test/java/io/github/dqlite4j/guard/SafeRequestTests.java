@@ -344,7 +344,8 @@ class SafeRequestTests {
 	void extensionsCannotBeLoaded() throws SQLException {
 		node.attempt((connection) -> assertThatExceptionOfType(SQLSyntaxErrorException.class)
 			.isThrownBy(() -> number(connection, "SELECT load_extension('x')"))
-			.withMessage("no such function: load_extension (1)"));
+			.withMessage(
+					"no such function: load_extension (1). In dqlite (SQLite) use one of docs/functions.md, or calculate in the application"));
 	}
 
 	@Test
