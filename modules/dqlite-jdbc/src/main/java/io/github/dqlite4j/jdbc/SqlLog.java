@@ -30,7 +30,7 @@ final class SqlLog {
 	static String warning(Doubt doubt, SqlStatement statement) {
 		String sql = SqlTokens.withoutValues(statement.sql());
 		return doubt.problem() + ". " + ForeignSql.PREFIX + doubt.remedy()
-				+ ". The statement ran by the rules of SQLite, which strict=true prevents:  "
+				+ ". The statement ran by the rules of SQLite, which strict=true prevents: "
 				+ ((sql.length() > LONGEST) ? sql.substring(0, LONGEST) + "…" : sql);
 	}
 

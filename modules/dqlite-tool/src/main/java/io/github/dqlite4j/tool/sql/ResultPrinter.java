@@ -38,11 +38,10 @@ interface ResultPrinter {
 	}
 
 	/**
-	 * Return a value as it is stored.
+	 * Return a value as it is stored, but a time without the zeros at its end.
 	 */
 	static @Nullable Object value(ResultSet rows, int column) throws SQLException {
 		Object stored = rows.unwrap(DqliteResultSet.class).getStoredValue(column);
-		// a time has no zeros at its end
 		return (stored instanceof String) ? rows.getString(column) : stored;
 	}
 
