@@ -74,10 +74,14 @@ class ArchitectureTests {
 					"jdbc.internal.session protocol client.net client client.internal jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.nesting"),
 			Map.entry("jdbc.internal.identity",
 					"protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.execution jdbc.internal.nesting"),
+			Map.entry("jdbc.internal.running",
+					"protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution jdbc.internal.nesting "
+							+ "jdbc.internal.identity jdbc.internal.hook jdbc.internal.stored jdbc.internal.syntax jdbc.internal.columns "
+							+ "jdbc.internal.schema jdbc.internal.translation jdbc.internal.definitions jdbc.internal.alter"),
 			Map.entry("jdbc",
-					"jdbc.internal.session jdbc.internal.stored jdbc.internal.identity protocol client.tls client.net client client.internal jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution jdbc.internal.alter "
-							+ "jdbc.internal.hook jdbc.internal.columns jdbc.internal.translation jdbc.internal.schema "
-							+ "jdbc.internal.definitions jdbc.internal.nesting jdbc.internal.syntax"));
+					"protocol client.tls client.net client client.internal jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution "
+							+ "jdbc.internal.session jdbc.internal.hook jdbc.internal.columns jdbc.internal.translation "
+							+ "jdbc.internal.nesting jdbc.internal.running"));
 
 	@ArchTest
 	void packagesOnlyUseAllowedPackages(JavaClasses classes) {

@@ -44,7 +44,7 @@ final class ColumnOrigins {
 	 * @throws SQLException if asking for them ends nodes
 	 */
 	List<@Nullable CatalogColumn> find(String sql, List<String> columnNames, boolean received) throws SQLException {
-		Result result = new Result(sql, columnNames);
+		Result result = new Result(sql, columnNames, this.connection.runner().sessions().schemaChanges());
 		List<@Nullable CatalogColumn> columns = this.cache.get(result);
 		if (columns != null) {
 			return columns;
@@ -88,13 +88,9 @@ final class ColumnOrigins {
 	}
 
 	/**
-	 * Clear the cache, because the connection has changed the schema.
+	 * A result is described anew after the connection has changed the schema.
 	 */
-	void clear() {
-		this.cache.clear();
-	}
-
-	private record Result(String sql, List<String> columnNames) {
+	private record Result(String sql, List<String> columnNames, long schemaChanges) {
 
 	}
 

@@ -1,7 +1,6 @@
 package io.github.dqlite4j.jdbc;
 
 import java.sql.Array;
-import java.sql.BatchUpdateException;
 import java.sql.Blob;
 import java.sql.CallableStatement;
 import java.sql.Clob;
@@ -19,7 +18,6 @@ import java.sql.Statement;
 import java.sql.Struct;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +43,12 @@ import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
 import io.github.dqlite4j.jdbc.internal.hook.StatementHook;
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
+import io.github.dqlite4j.jdbc.internal.running.Action;
+import io.github.dqlite4j.jdbc.internal.running.GeneratedKeys;
+import io.github.dqlite4j.jdbc.internal.running.HookedStatements;
+import io.github.dqlite4j.jdbc.internal.running.Runner;
 import io.github.dqlite4j.jdbc.internal.session.SessionCheck;
+import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.JdbcEscapes;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -86,9 +89,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 
 	private final StatementExecutor executor;
 
-	private final Translations translations;
-
-	private final SequenceStatements sequences;
+	private final Runner runner;
 
 	private final ReentrantLock lock;
 
@@ -102,12 +103,6 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 
 	private final PoolLoan loan;
 
-	/**
-	 * Whether the driver has rolled back a transaction that the application may still
-	 * want to roll back.
-	 */
-	private boolean textRolledBack;
-
 	private final AtomicBoolean closed;
 
 	private final @Nullable HookedStatements hooked;
@@ -118,19 +113,18 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	 */
 	private final boolean verbatim;
 
-	private DqliteConnection(SessionHolder sessions, boolean verbatim) {
+	private DqliteConnection(Cluster cluster, boolean verbatim) {
 		this.verbatim = verbatim;
-		this.sessions = sessions;
 		this.lock = new ReentrantLock();
+		this.runner = new Runner(cluster, this.lock);
+		this.sessions = this.runner.sessions();
+		this.executor = this.runner.executor();
 		this.statements = ConcurrentHashMap.newKeySet();
 		this.origins = new ColumnOrigins(this);
 		this.clientInfo = new Properties();
 		this.closed = new AtomicBoolean();
 		this.hooked = null;
-		this.executor = new StatementExecutor(sessions, this.lock);
-		this.translations = new Translations(this.executor, sessions);
-		this.sequences = new SequenceStatements(this);
-		this.loan = new PoolLoan(this, sessions, this.statements);
+		this.loan = new PoolLoan(this, this.sessions, this.statements);
 	}
 
 	/**
@@ -146,8 +140,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 		this.closed = plain.closed;
 		this.hooked = new HookedStatements(hook);
 		this.executor = plain.executor;
-		this.translations = plain.translations;
-		this.sequences = plain.sequences;
+		this.runner = plain.runner;
 		this.loan = plain.loan;
 	}
 
@@ -180,9 +173,9 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	}
 
 	private static DqliteConnection open(ConnectionOptions options, boolean verbatim) throws SQLException {
-		SessionHolder sessions = new SessionHolder(Cluster.shared(options));
-		sessions.session(Deadline.after(options.leaderTimeout()));
-		return new DqliteConnection(sessions, verbatim);
+		DqliteConnection connection = new DqliteConnection(Cluster.shared(options), verbatim);
+		connection.sessions.session(Deadline.after(options.leaderTimeout()));
+		return connection;
 	}
 
 	@Override
@@ -200,7 +193,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 
 	@Override
 	public void moveTo(Connection other) throws SQLException {
-		SessionHolder target = other.unwrap(DqliteConnection.class).sessions;
+		Runner target = other.unwrap(DqliteConnection.class).runner;
 		locked(() -> {
 			if (this.executor.transaction().isActive()) {
 				throw SqlExceptions.state("The database can't change in a transaction: commit or roll back", "25001");
@@ -208,9 +201,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 			for (DqliteStatement statement : this.statements) {
 				statement.closeCursors();
 			}
-			this.sequences.close();
-			this.origins.clear();
-			this.sessions.moveTo(target);
+			this.runner.moveTo(target);
 			return true;
 		});
 	}
@@ -220,15 +211,12 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 		this.sessions.checkNewSessions(check);
 	}
 
-	/**
-	 * Return what has to run a statement, or {@code null} for the usual path.
-	 */
-	@Nullable HookedStatements hookFor(SqlStatement statement) {
-		return (this.hooked != null && this.hooked.concerns(statement)) ? this.hooked : null;
+	@Nullable HookedStatements hooked() {
+		return this.hooked;
 	}
 
 	boolean returnsRows(SqlStatement statement) {
-		return statement.kind().returnsRows() || this.hooked != null && this.hooked.hook().returnsRows(statement);
+		return (this.hooked != null) ? this.hooked.returnsRows(statement) : statement.kind().returnsRows();
 	}
 
 	CatalogAdditions catalogAdditions(@Nullable String tablePattern) throws SQLException {
@@ -254,12 +242,8 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 		return this.executor;
 	}
 
-	Translations translations() {
-		return this.translations;
-	}
-
-	SequenceStatements sequences() {
-		return this.sequences;
+	Runner runner() {
+		return this.runner;
 	}
 
 	ColumnOrigins origins() {
@@ -329,94 +313,6 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	}
 
 	/**
-	 * Run an action in the current transaction, or in a new one in auto-commit mode.
-	 */
-	<T> T atomically(Action<T> action) throws SQLException {
-		return atomically(Deadline.NEVER, action);
-	}
-
-	<T> T atomically(Deadline deadline, Action<T> action) throws SQLException {
-		Transaction transaction = this.executor.transaction();
-		if (transaction.isActive() || !this.executor.isAutoCommit()) {
-			return action.run();
-		}
-		this.executor.lock(deadline);
-		boolean done = false;
-		try {
-			T result = action.run();
-			done = true;
-			this.executor.commit(deadline);
-			return result;
-		}
-		finally {
-			if (!done) {
-				this.executor.rollback(Deadline.NEVER);
-			}
-		}
-	}
-
-	/**
-	 * Return whether the statements of a text are one transaction in auto-commit mode, as
-	 * in PostgreSQL. A procedure of a hook may need a transaction of its own.
-	 */
-	boolean commitsTogether(List<SqlStatement> text) {
-		return text.size() > 1 && options().strict() && text.stream().anyMatch(SqlStatement::needsWriteLock)
-				&& text.stream()
-					.allMatch((statement) -> statement.fitsInTransaction()
-							&& !(hookFor(statement) != null && returnsRows(statement)));
-	}
-
-	/**
-	 * Run a batch. In auto-commit mode, either all executions are committed or none. If
-	 * one fails, all are rolled back and reported as failed.
-	 * @param size the number of executions
-	 * @param deadline when to give up
-	 * @param action runs them and returns their update counts
-	 * @return the update counts
-	 */
-	long[] runBatch(int size, Deadline deadline, Action<long[]> action) throws SQLException {
-		Transaction transaction = this.executor.transaction();
-		return locked(() -> {
-			boolean ownTransaction = this.executor.isAutoCommit() && !transaction.isActive();
-			return atomically(deadline, () -> {
-				try {
-					return action.run();
-				}
-				catch (BatchUpdateException ex) {
-					// after a COMMIT in the batch there is no transaction to roll back
-					if (!ownTransaction || !transaction.isActive()) {
-						throw ex;
-					}
-					long[] counts = new long[size];
-					Arrays.fill(counts, Statement.EXECUTE_FAILED);
-					throw new BatchUpdateException(ex.getMessage(), ex.getSQLState(), ex.getErrorCode(), counts,
-							ex.getCause());
-				}
-			});
-		});
-	}
-
-	/**
-	 * Roll back the transaction of a text that has failed, if the text has begun it: its
-	 * COMMIT will never run.
-	 * @param executed the statements of the text before the one that failed
-	 */
-	void textFailed(List<SqlStatement> executed) {
-		boolean begun = false;
-		for (SqlStatement statement : executed) {
-			begun = switch (statement.kind()) {
-				case BEGIN -> true;
-				case COMMIT, ROLLBACK -> false;
-				default -> begun;
-			};
-		}
-		if (begun) {
-			this.executor.rollback(Deadline.NEVER);
-			this.textRolledBack = true;
-		}
-	}
-
-	/**
 	 * Called by a pool before it lends the connection. The settings at the first call are
 	 * those that {@link #endRequest()} returns to.
 	 */
@@ -437,7 +333,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 		this.lock.lock();
 		try {
 			if (!this.closed.get() && this.loan.end()) {
-				this.textRolledBack = false;
+				this.runner.takeRolledBackText();
 			}
 		}
 		finally {
@@ -529,7 +425,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	}
 
 	List<SqlStatement> parse(String sql) {
-		return this.translations.parse(this.verbatim ? SqlParser.verbatim(sql) : sql);
+		return this.runner.parse(this.verbatim ? SqlParser.verbatim(sql) : sql);
 	}
 
 	private SqlStatement parseOne(String sql) throws SQLException {
@@ -552,7 +448,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 		return locked(() -> {
 			List<String> texts = new ArrayList<>();
 			for (SqlStatement statement : parse(nativeSQL(sql))) {
-				texts.add(Preview.of(this, statement));
+				texts.add(this.runner.preview(statement, this.hooked));
 			}
 			return texts;
 		});
@@ -594,10 +490,9 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	@Override
 	public void rollback() throws SQLException {
 		locked(() -> {
-			if (!this.textRolledBack) {
+			if (!this.runner.takeRolledBackText()) {
 				requireManualCommit("rollback");
 			}
-			this.textRolledBack = false;
 			this.loan.endTransaction(() -> this.executor.transaction().rollBackAsAsked(Deadline.NEVER));
 			return true;
 		});
@@ -703,7 +598,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 			this.sessions.end();
 			transaction.ended();
 			this.loan.over();
-			this.sequences.close();
+			this.runner.closed();
 			this.statements.forEach(DqliteStatement::abandon);
 		}
 	}
@@ -735,7 +630,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 			try {
 				this.executor.transaction().ended();
 				this.loan.over();
-				this.sequences.close();
+				this.runner.closed();
 			}
 			finally {
 				this.lock.unlock();
@@ -771,10 +666,14 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 
 	@Override
 	public ResultSet resultOf(RowBatch rows) throws SQLException {
+		return resultOf(null, RowStream.of(rows));
+	}
+
+	ResultSet resultOf(@Nullable Translation query, RowStream rows) throws SQLException {
 		requireOpen();
 		DqliteStatement statement = opened(new DqliteStatement(this, false));
 		statement.closeOnCompletion();
-		return statement.open(null, RowStream.of(rows), 0);
+		return statement.open(query, rows, 0);
 	}
 
 	/**
@@ -886,7 +785,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 
 	@Override
 	public void setSchema(@Nullable String schema) throws SQLException {
-		this.translations.useSchema(schema);
+		this.runner.useSchema(schema);
 	}
 
 	@Override
@@ -960,7 +859,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 		if (this.hooked == null) {
 			throw SqlExceptions.unsupported("prepareCall");
 		}
-		return opened(new HookedStatements.Call(this, parseOne(sql), isScrollable(type, concurrency)));
+		return opened(new DqlitePreparedStatement.Procedure(this, parseOne(sql), isScrollable(type, concurrency)));
 	}
 
 	@Override
@@ -981,18 +880,6 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	@Override
 	public SQLXML createSQLXML() throws SQLException {
 		throw SqlExceptions.unsupported("createSQLXML");
-	}
-
-	/**
-	 * An action that can throw an {@link SQLException}.
-	 *
-	 * @param <T> the type of the result
-	 */
-	@FunctionalInterface
-	interface Action<T> {
-
-		T run() throws SQLException;
-
 	}
 
 }

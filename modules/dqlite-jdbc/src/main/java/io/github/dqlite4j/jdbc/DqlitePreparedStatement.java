@@ -27,8 +27,11 @@ import java.util.Arrays;
 import java.util.Calendar;
 import java.util.List;
 
-import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.internal.columns.TypedText;
+import io.github.dqlite4j.jdbc.internal.hook.NoNamedParameters;
+import io.github.dqlite4j.jdbc.internal.hook.NoOutParameters;
+import io.github.dqlite4j.jdbc.internal.running.Call;
+import io.github.dqlite4j.jdbc.internal.running.GeneratedKeys;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.type.ParameterConverter;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -114,8 +117,7 @@ public class DqlitePreparedStatement extends DqliteStatement implements Prepared
 
 	@Override
 	public int executeUpdate() throws SQLException {
-		run(this.statement, arguments(), forUpdate(this.statement, this.keys.renewed()));
-		return toInt(updateCount());
+		return toInt(executeLargeUpdate());
 	}
 
 	@Override
@@ -140,13 +142,8 @@ public class DqlitePreparedStatement extends DqliteStatement implements Prepared
 		if (executions.isEmpty()) {
 			return new long[0];
 		}
-		Deadline deadline = deadline();
-		if (connection().locked(() -> connection().hookFor(this.statement.get(0)) != null)) {
-			return runBatch(executions.size(), deadline,
-					() -> HookedStatements.runEach(this, this.statement, executions, batchKeys));
-		}
-		PreparedBatch prepared = new PreparedBatch(connection(), this.statement.get(0), batchKeys);
-		return runBatch(executions.size(), deadline, () -> prepared.translateAndRun(executions, deadline));
+		return runBatch(() -> connection().runner()
+			.runBatch(this.statement.get(0), executions, call(Call.Origin.BATCH, Call.NO_ARGUMENTS)));
 	}
 
 	@Override
@@ -429,6 +426,17 @@ public class DqlitePreparedStatement extends DqliteStatement implements Prepared
 	@Deprecated
 	public void setUnicodeStream(int parameter, @Nullable InputStream value, int length) throws SQLException {
 		throw SqlExceptions.unsupported("setUnicodeStream");
+	}
+
+	/**
+	 * A call of a procedure of a hook.
+	 */
+	public static final class Procedure extends DqlitePreparedStatement implements NoOutParameters, NoNamedParameters {
+
+		Procedure(DqliteConnection connection, SqlStatement statement, boolean scrollable) {
+			super(connection, statement, scrollable, GeneratedKeys.none());
+		}
+
 	}
 
 }

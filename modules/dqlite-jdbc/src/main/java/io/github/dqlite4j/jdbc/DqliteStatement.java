@@ -3,7 +3,6 @@ package io.github.dqlite4j.jdbc;
 import java.sql.BatchUpdateException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLSyntaxErrorException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.time.Duration;
@@ -16,17 +15,15 @@ import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.jdbc.execution.StatementExecutor;
-import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
-import io.github.dqlite4j.jdbc.internal.translation.Generation;
+import io.github.dqlite4j.jdbc.internal.running.Action;
+import io.github.dqlite4j.jdbc.internal.running.Call;
+import io.github.dqlite4j.jdbc.internal.running.Cursors;
+import io.github.dqlite4j.jdbc.internal.running.GeneratedKeys;
+import io.github.dqlite4j.jdbc.internal.running.Result;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
-import io.github.dqlite4j.jdbc.internal.translation.Translator;
-import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import io.github.dqlite4j.protocol.Parameters;
-import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,22 +32,22 @@ import org.jspecify.annotations.Nullable;
  */
 public class DqliteStatement implements Statement, DqliteWrapper {
 
-	private static final Object[] NO_ARGUMENTS = {};
-
 	private final DqliteConnection connection;
 
 	private final boolean scrollable;
 
-	private final List<StatementResult> results = new ArrayList<>();
+	private final List<Result> results = new ArrayList<>();
 
 	private final List<ResultCursor> openCursors = new CopyOnWriteArrayList<>();
+
+	private final Cursors cursors = new Opener();
 
 	private final List<String> batch = new ArrayList<>();
 
 	private Duration queryTimeout = Duration.ZERO;
 
 	/**
-	 * The end of the query timeout of a batch or text, while its parts run.
+	 * The end of the query timeout of a batch, while its parts run.
 	 */
 	private @Nullable Deadline wholeDeadline;
 
@@ -65,11 +62,6 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	private boolean escapeProcessing = true;
 
 	private int currentResult;
-
-	/**
-	 * Whether a hook runs a statement as a part of the current execution.
-	 */
-	private boolean continued;
 
 	private GeneratedKeys generatedKeys = GeneratedKeys.none();
 
@@ -111,105 +103,32 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	/**
 	 * Run statements and store their results.
 	 * @param statements the statements
-	 * @param parameters the parameter values for each statement
+	 * @param arguments the parameter values for each statement
 	 * @param keys receives the generated keys
 	 */
 	final void run(List<SqlStatement> statements, @Nullable Object[] arguments, GeneratedKeys keys)
 			throws SQLException {
 		requireOpen();
-		if (!this.continued) {
-			closeResults();
-		}
-		this.generatedKeys = keys;
-		Deadline deadline = deadline();
+		useKeys(keys);
 		boolean outermost = enter();
 		try {
-			if (statements.size() > 1 && defineTogether(statements, deadline)) {
-				this.connection.origins().clear();
-				statements.forEach((statement) -> this.results.add(StatementResult.of(0)));
-				return;
-			}
-			for (SqlStatement statement : statements) {
-				HookedStatements hooked = this.connection.hookFor(statement);
-				if (hooked != null) {
-					this.results.add(hooked.run(this, statement, arguments, !outermost));
-					continue;
-				}
-				SchemaChange change = SchemaStatements.plan(statement);
-				if (change != null) {
-					new SchemaStatements(this.connection, deadline).run(statement, change);
-					this.results.add(StatementResult.of(0));
-				}
-				else {
-					this.results.add(this.connection.translations()
-						.run(statement, arguments, false, deadline,
-								(translated) -> runTranslated(translated, arguments, deadline)));
-				}
-			}
-		}
-		catch (SQLSyntaxErrorException ex) {
-			if (this.continued) {
-				throw ex;
-			}
-			throw this.connection.options().strict() ? SqlExceptions.precise(ex) : ex;
+			Call call = call(outermost ? Call.Origin.APPLICATION : Call.Origin.BATCH, arguments);
+			this.connection.runner().run(statements, call, this.results);
 		}
 		finally {
-			try {
-				if (this.results.size() < statements.size()) {
-					this.connection.textFailed(statements.subList(0, this.results.size()));
-				}
-			}
-			finally {
-				leave(outermost);
-			}
+			leave(outermost);
 		}
 	}
 
-	/**
-	 * Run a statement for a hook, and keep the results of those before it in the text.
-	 */
-	final StatementResult continueWith(SqlStatement statement, @Nullable Object[] arguments) throws SQLException {
-		List<StatementResult> earlier = List.copyOf(this.results);
-		this.results.clear();
-		this.continued = true;
-		try {
-			run(List.of(statement), arguments, this.generatedKeys);
-			return this.results.get(0);
-		}
-		finally {
-			this.continued = false;
-			this.results.clear();
-			this.results.addAll(earlier);
-		}
+	final Call call(Call.Origin origin, @Nullable Object[] arguments) {
+		return new Call(origin, arguments, this.generatedKeys, deadline(), this.connection.hooked(), this.cursors);
 	}
 
 	/**
-	 * A table that is defined by a query needs the tables before it to be translated.
+	 * Run a batch, which has one query timeout and can be cancelled as a whole.
 	 */
-	private boolean defineTogether(List<SqlStatement> statements, Deadline deadline) throws SQLException {
-		List<SqlStatement> translated = new ArrayList<>();
-		for (SqlStatement statement : statements) {
-			if (statement.kind() != StatementKind.DEFINITION || Translator.needsTables(statement)
-					|| !this.connection.executor().transaction().isBegun() || SchemaStatements.concerns(statement)
-					|| this.connection.hookFor(statement) != null) {
-				return false;
-			}
-			translated.add(this.connection.translations().of(statement, NO_ARGUMENTS, deadline).statement());
-		}
-		return this.connection.executor().defineTogether(translated, deadline);
-	}
-
-	/**
-	 * Run a batch, which can be cancelled as a whole.
-	 */
-	final long[] runBatch(int size, Deadline deadline, DqliteConnection.Action<long[]> action) throws SQLException {
-		return runAsOne(deadline, () -> this.connection.runBatch(size, deadline, action));
-	}
-
-	/**
-	 * Run several statements as one execution, with one query timeout.
-	 */
-	private <T> T runAsOne(Deadline deadline, DqliteConnection.Action<T> action) throws SQLException {
+	final long[] runBatch(Action<long[]> action) throws SQLException {
+		Deadline deadline = deadline();
 		boolean outermost = enter();
 		Deadline outer = this.wholeDeadline;
 		this.wholeDeadline = deadline;
@@ -268,64 +187,6 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 		}
 	}
 
-	private StatementResult runTranslated(Translations.Translated translated, @Nullable Object[] arguments,
-			Deadline deadline) throws SQLException {
-		if (translated.translation().generation().steps().isEmpty()) {
-			return runOne(translated, translated.bind(arguments), deadline);
-		}
-		return this.connection.sequences()
-			.values()
-			.run(translated, arguments, deadline, (parameters) -> runOne(translated, parameters, deadline));
-	}
-
-	private StatementResult runOne(Translations.Translated translated, Parameters parameters, Deadline deadline)
-			throws SQLException {
-		SqlStatement statement = translated.statement();
-		StatementExecutor executor = this.connection.executor();
-		switch (statement.kind()) {
-			case BEGIN, COMMIT, ROLLBACK -> {
-				executor.control(statement, deadline);
-				return StatementResult.of(0);
-			}
-			case SEQUENCE_DEFINITION -> {
-				this.connection.sequences().define(statement, parameters, deadline);
-				return StatementResult.of(0);
-			}
-			case SEQUENCE_QUERY -> {
-				return StatementResult
-					.of(open(null, this.connection.sequences().values().query(statement, parameters, deadline),
-							getLargeMaxRows()));
-			}
-			default -> {
-				Generation generation = translated.translation().generation();
-				this.connection.sequences().values().inserted(generation, null);
-				this.generatedKeys.useByDefault(generation.keys());
-				if (statement.kind().returnsRows()
-						&& !(this.generatedKeys.areReturned() && statement.kind().writes())) {
-					Translation query = statement.kind().readsTables() ? translated.translation() : null;
-					return StatementResult
-						.of(open(query, executor.query(statement, parameters, deadline), getLargeMaxRows()));
-				}
-				if (GeneratedIds.startsLater(statement)) {
-					this.connection.sequences().createTable(statement, parameters, deadline);
-					return StatementResult.of(0);
-				}
-				SqlStatement adapted = this.generatedKeys.adapt(statement, this.connection);
-				if (adapted.kind() == StatementKind.RETURNING) {
-					return StatementResult.of(this.generatedKeys.addReturned(executor, adapted, parameters, deadline));
-				}
-				Response.Result result = executor.execute(statement, parameters, deadline);
-				if (statement.kind() == StatementKind.DEFINITION) {
-					this.connection.origins().clear();
-				}
-				this.connection.sequences().values().inserted(generation, result);
-				this.generatedKeys.add(result);
-				executor.keysRead(this.generatedKeys.areRequested() ? 1 : 0);
-				return StatementResult.of(statement.kind().countsRows() ? result.rowsAffected() : 0);
-			}
-		}
-	}
-
 	final DqliteResultSet open(@Nullable Translation query, RowStream rows, long limit) throws SQLException {
 		if (rows.isArriving()) {
 			this.streamed = rows;
@@ -357,26 +218,12 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	 * @return whether the first result has rows
 	 */
 	private boolean runText(String sql, GeneratedKeys keys) throws SQLException {
-		runText(parse(sql), keys);
+		run(parse(sql), Call.NO_ARGUMENTS, keys);
 		return current().rows() != null;
 	}
 
-	private void runText(List<SqlStatement> statements, GeneratedKeys keys) throws SQLException {
-		if (!this.connection.commitsTogether(statements)) {
-			run(statements, NO_ARGUMENTS, keys);
-			return;
-		}
-		requireOpen();
-		Deadline deadline = deadline();
-		runAsOne(deadline, () -> this.connection.atomically(deadline, () -> {
-			run(statements, NO_ARGUMENTS, keys);
-			return true;
-		}));
-	}
-
-	private StatementResult current() {
-		return (this.currentResult < this.results.size()) ? this.results.get(this.currentResult)
-				: StatementResult.of(-1);
+	private Result current() {
+		return (this.currentResult < this.results.size()) ? this.results.get(this.currentResult) : Result.END;
 	}
 
 	@Override
@@ -403,7 +250,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	public ResultSet executeQuery(String sql) throws SQLException {
 		List<SqlStatement> statements = parse(sql);
 		requireRows(statements);
-		run(statements, NO_ARGUMENTS, GeneratedKeys.none());
+		run(statements, Call.NO_ARGUMENTS, GeneratedKeys.none());
 		return rows();
 	}
 
@@ -426,7 +273,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 
 	private long update(String sql, GeneratedKeys keys) throws SQLException {
 		List<SqlStatement> statements = parse(sql);
-		runText(statements, forUpdate(statements, keys));
+		run(statements, Call.NO_ARGUMENTS, forUpdate(statements, keys));
 		return updateCount();
 	}
 
@@ -503,19 +350,21 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 		requireOpen();
 		List<String> texts = List.copyOf(this.batch);
 		this.batch.clear();
-		return runBatch(texts.size(), deadline(), () -> {
-			long[] counts = new long[texts.size()];
-			for (int i = 0; i < counts.length; i++) {
-				try {
-					counts[i] = update(texts.get(i), GeneratedKeys.none());
-				}
-				catch (SQLException ex) {
-					throw new BatchUpdateException("Statement " + (i + 1) + " of the batch failed: " + ex.getMessage(),
-							ex.getSQLState(), ex.getErrorCode(), Arrays.copyOf(counts, i), ex);
-				}
+		return runBatch(() -> this.connection.runner().runBatch(texts.size(), deadline(), () -> updateEach(texts)));
+	}
+
+	private long[] updateEach(List<String> texts) throws SQLException {
+		long[] counts = new long[texts.size()];
+		for (int i = 0; i < counts.length; i++) {
+			try {
+				counts[i] = update(texts.get(i), GeneratedKeys.none());
 			}
-			return counts;
-		});
+			catch (SQLException ex) {
+				throw new BatchUpdateException("Statement " + (i + 1) + " of the batch failed: " + ex.getMessage(),
+						ex.getSQLState(), ex.getErrorCode(), Arrays.copyOf(counts, i), ex);
+			}
+		}
+		return counts;
 	}
 
 	@Override
@@ -636,7 +485,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	/**
 	 * Return the deadline of an execution that starts now.
 	 */
-	final Deadline deadline() {
+	private Deadline deadline() {
 		return (this.wholeDeadline != null) ? this.wholeDeadline : Deadline.after(this.queryTimeout);
 	}
 
@@ -774,19 +623,18 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	}
 
 	/**
-	 * One result of an execution: rows or an update count.
-	 *
-	 * @param rows the rows, or {@code null} for an update count
-	 * @param updateCount the number of changed rows; -1 for rows
+	 * Opens the rows of an execution.
 	 */
-	record StatementResult(@Nullable DqliteResultSet rows, long updateCount) {
+	private final class Opener implements Cursors {
 
-		static StatementResult of(DqliteResultSet rows) {
-			return new StatementResult(rows, -1);
+		@Override
+		public ResultSet open(@Nullable Translation query, RowStream rows) throws SQLException {
+			return DqliteStatement.this.open(query, rows, getLargeMaxRows());
 		}
 
-		static StatementResult of(long updateCount) {
-			return new StatementResult(null, updateCount);
+		@Override
+		public ResultSet openAside(@Nullable Translation query, RowStream rows) throws SQLException {
+			return connection().resultOf(query, rows);
 		}
 
 	}

@@ -61,6 +61,34 @@ class GeneratedKeysTests {
 	}
 
 	@Test
+	void batchWithKeysInSeveralSpellingsReturnsEachKey() throws SQLException {
+		Sql.execute(this.connection, "create table v (id uuid primary key, name text)");
+		try (PreparedStatement insert = this.connection.prepareStatement("insert into v values (?, ?)",
+				new String[] { "name" })) {
+			for (String name : List.of("a", "B", "c")) {
+				insert.setString(1, "00000000-0000-0000-0000-00000000000" + name);
+				insert.setString(2, name);
+				insert.addBatch();
+			}
+			assertThat(insert.executeBatch()).containsExactly(1, 1, 1);
+			assertThat(keys(insert)).containsExactly("name=a", "name=B", "name=c");
+		}
+	}
+
+	@Test
+	void batchThatRestartsASequenceSetsTheNextKey() throws SQLException {
+		Sql.execute(this.connection, "create table v (id serial primary key)");
+		try (PreparedStatement restart = this.connection.prepareStatement("alter sequence v_id_seq restart with ?");
+				Statement statement = this.connection.createStatement()) {
+			restart.setLong(1, 50);
+			restart.addBatch();
+			assertThat(restart.executeBatch()).containsExactly(0);
+			statement.executeUpdate("insert into v default values", new String[] { "id" });
+			assertThat(keys(statement)).containsExactly("id=50");
+		}
+	}
+
+	@Test
 	void returnsTheKeysOfAllRows() throws SQLException {
 		try (Statement statement = this.connection.createStatement()) {
 			assertThat(statement.executeUpdate("insert into t (name) values ('a'), ('b')",

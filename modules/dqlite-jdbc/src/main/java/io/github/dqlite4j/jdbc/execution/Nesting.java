@@ -3,13 +3,9 @@ package io.github.dqlite4j.jdbc.execution;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
-import java.util.stream.Stream;
 
-import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
@@ -32,16 +28,6 @@ final class Nesting {
 
 	private static final Logger logger = LoggerFactory.getLogger(Nesting.class);
 
-	/**
-	 * The transactions that have the write permit.
-	 */
-	private static final Map<Writer, Nesting> writers = new ConcurrentHashMap<>();
-
-	/**
-	 * The transactions that are aside, outermost first.
-	 */
-	private static final Map<Writer, List<Nesting>> suspended = new ConcurrentHashMap<>();
-
 	private final SessionHolder sessions;
 
 	private final Transaction transaction;
@@ -52,9 +38,15 @@ final class Nesting {
 
 	private final Reservation reservation;
 
-	private volatile @Nullable Writer writer;
+	/**
+	 * Tells the {@link Writers} that it no longer has the write permit.
+	 */
+	private volatile @Nullable Runnable permit;
 
-	private volatile @Nullable Writer suspendedBy;
+	/**
+	 * Tells the {@link Writers} that it is no longer aside.
+	 */
+	private volatile @Nullable Runnable suspension;
 
 	private volatile @Nullable Aside aside;
 
@@ -79,24 +71,18 @@ final class Nesting {
 		this.reservation = new Reservation(sessions);
 	}
 
-	private Writer currentWriter() {
-		return new Writer(this.sessions.cluster(), Thread.currentThread());
-	}
-
 	/**
 	 * Return the transactions of the current thread that are aside.
 	 */
 	private List<Nesting> outerOnes() {
-		return suspended.isEmpty() ? List.of() : suspended.getOrDefault(currentWriter(), List.of());
+		return this.sessions.writers().suspended();
 	}
 
 	/**
 	 * Note that the current thread has got the write permit for the transaction.
 	 */
 	void permitted() {
-		Writer current = currentWriter();
-		this.writer = current;
-		writers.put(current, this);
+		this.permit = this.sessions.writers().permit(this);
 	}
 
 	void forbid() {
@@ -104,10 +90,10 @@ final class Nesting {
 	}
 
 	void released() {
-		Writer former = this.writer;
-		this.writer = null;
+		Runnable former = this.permit;
+		this.permit = null;
 		if (former != null) {
-			writers.remove(former, this);
+			former.run();
 		}
 	}
 
@@ -117,7 +103,7 @@ final class Nesting {
 	void ended() {
 		this.loss = null;
 		this.aside = null;
-		if (this.suspendedBy != null) {
+		if (this.suspension != null) {
 			forget();
 		}
 		this.reservation.release();
@@ -128,7 +114,7 @@ final class Nesting {
 	 * does not know.
 	 */
 	void lostInSilence(Exception cause) {
-		if (this.suspendedBy == null) {
+		if (this.suspension == null) {
 			register();
 		}
 		this.exposure = cause;
@@ -140,23 +126,18 @@ final class Nesting {
 	}
 
 	private void register() {
-		Writer current = currentWriter();
-		this.suspendedBy = current;
-		suspended.merge(current, List.of(this), (ones, one) -> Stream.concat(ones.stream(), one.stream()).toList());
+		this.suspension = this.sessions.writers().suspend(this);
 	}
 
 	/**
 	 * Let the writes of the thread no longer depend on this transaction.
 	 */
 	void forget() {
-		Writer former = this.suspendedBy;
-		this.suspendedBy = null;
+		Runnable former = this.suspension;
+		this.suspension = null;
 		this.exposure = null;
 		if (former != null) {
-			suspended.computeIfPresent(former, (key, ones) -> {
-				List<Nesting> others = ones.stream().filter((one) -> one != this).toList();
-				return others.isEmpty() ? null : others;
-			});
+			former.run();
 		}
 	}
 
@@ -194,7 +175,7 @@ final class Nesting {
 	 * outer transaction has lost its lock
 	 */
 	void makeRoom(Deadline deadline) throws SQLException {
-		Nesting holder = writers.get(currentWriter());
+		Nesting holder = this.sessions.writers().permitted();
 		Nesting leaving = (holder == this || this.forbidden) ? null : holder;
 		String refusal = (leaving != null) ? leaving.stepAside(deadline) : null;
 		if (refusal != null) {
@@ -438,10 +419,6 @@ final class Nesting {
 		return SqlExceptions.restart(
 				"it has stepped aside for another transaction of its thread (REQUIRES_NEW), and can't go on" + why,
 				cause);
-	}
-
-	private record Writer(Cluster cluster, Thread thread) {
-
 	}
 
 }

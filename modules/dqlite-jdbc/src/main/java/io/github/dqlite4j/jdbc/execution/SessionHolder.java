@@ -29,6 +29,8 @@ public final class SessionHolder {
 
 	private volatile Cluster cluster;
 
+	private volatile Writers writers;
+
 	private volatile @Nullable Session session;
 
 	/**
@@ -62,8 +64,9 @@ public final class SessionHolder {
 
 	private volatile boolean closedByCancel;
 
-	public SessionHolder(Cluster cluster) {
+	public SessionHolder(Cluster cluster, Writers writers) {
 		this.cluster = cluster;
+		this.writers = writers;
 		this.readTimeout = cluster.options().readTimeout();
 		this.busyTimeout = cluster.options().busyTimeout();
 		this.initialBusyTimeout = this.busyTimeout;
@@ -72,6 +75,10 @@ public final class SessionHolder {
 
 	public Cluster cluster() {
 		return this.cluster;
+	}
+
+	Writers writers() {
+		return this.writers;
 	}
 
 	/**
@@ -83,6 +90,7 @@ public final class SessionHolder {
 		this.state.forgetTemporaryTables();
 		this.state.defined(false);
 		this.cluster = other.cluster;
+		this.writers = other.writers;
 		this.check = other.check;
 	}
 
@@ -364,13 +372,6 @@ public final class SessionHolder {
 	 */
 	public long schemaChanges() {
 		return this.state.schemaChanges();
-	}
-
-	/**
-	 * Like {@link #schemaChanges()}, for all connections of this JVM.
-	 */
-	public static long schemaChangesInJvm() {
-		return SessionState.schemaChangesInJvm();
 	}
 
 	SessionState state() {

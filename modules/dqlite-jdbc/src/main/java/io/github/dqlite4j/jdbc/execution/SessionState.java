@@ -3,7 +3,6 @@ package io.github.dqlite4j.jdbc.execution;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.net.Deadline;
@@ -19,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * in a new session, but temporary tables are lost.
  */
 final class SessionState {
-
-	private static final AtomicLong schemaChangesInJvm = new AtomicLong();
 
 	/**
 	 * The last PRAGMA for each setting.
@@ -85,7 +82,7 @@ final class SessionState {
 	void defined(boolean inTransaction) {
 		this.definedInTransaction = inTransaction;
 		this.schemaChanges++;
-		schemaChangesInJvm.incrementAndGet();
+		SchemaChanges.add();
 	}
 
 	void transactionEnded() {
@@ -107,10 +104,6 @@ final class SessionState {
 
 	long schemaChanges() {
 		return this.schemaChanges;
-	}
-
-	static long schemaChangesInJvm() {
-		return schemaChangesInJvm.get();
 	}
 
 	/**

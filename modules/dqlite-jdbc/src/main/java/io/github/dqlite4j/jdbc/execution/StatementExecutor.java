@@ -17,8 +17,6 @@ import io.github.dqlite4j.client.TransactionMode;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.internal.nesting.Recording;
-import io.github.dqlite4j.jdbc.sql.DeclaredTypeGuard;
-import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementGuard;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -170,7 +168,7 @@ public final class StatementExecutor {
 	 * @throws SQLException if it fails
 	 */
 	public <T> @Nullable T first(SqlStatement query, Parameters parameters, Deadline deadline,
-			Function<RowBatch, @Nullable T> reader) throws SQLException {
+			Function<RowBatch, T> reader) throws SQLException {
 		RowStream rows = query(query, parameters, deadline);
 		return reading(() -> {
 			T value = rows.next() ? reader.apply(rows.row()) : null;
@@ -303,10 +301,8 @@ public final class StatementExecutor {
 	 * @throws SQLException if one of them fails
 	 */
 	public boolean defineTogether(List<SqlStatement> statements, Deadline deadline) throws SQLException {
-		if (statements.size() < 2 || !this.transaction.isBegun()
-				|| !statements.stream()
-					.allMatch((statement) -> statement.kind() == StatementKind.DEFINITION && !statement.changesSession()
-							&& (statement.has(SqlStatement.Trait.STORED) || !GeneratedIds.startsLater(statement)))) {
+		if (statements.size() < 2 || !this.transaction.isBegun() || !statements.stream()
+			.allMatch((statement) -> statement.kind() == StatementKind.DEFINITION && !statement.changesSession())) {
 			return false;
 		}
 		List<String> texts = new ArrayList<>();
@@ -380,11 +376,9 @@ public final class StatementExecutor {
 	/**
 	 * Return the SQL text to send.
 	 */
-	public String text(SqlStatement statement) throws SQLException {
-		if (statement.kind() == StatementKind.DEFINITION && !statement.has(SqlStatement.Trait.STORED)) {
-			String sql = this.sessions.cluster().options().declaredTypeGuard() ? DeclaredTypeGuard.rewrite(statement)
-					: statement.sql();
-			return GeneratedIds.rewrite(statement, sql);
+	private String text(SqlStatement statement) {
+		if (statement.kind() == StatementKind.DEFINITION) {
+			return statement.sql();
 		}
 		String sql = statement.has(SqlStatement.Trait.ASKS_CONNECTION) ? answers(statement).statement().sql()
 				: statement.sql();

@@ -134,47 +134,6 @@ public final class CatalogColumns {
 	}
 
 	/**
-	 * Return the columns of a table in order.
-	 * @param connection the connection to use
-	 * @param table the unqualified name of a table or view
-	 */
-	public static List<CatalogColumn> described(Connection connection, String table) throws SQLException {
-		return new CatalogQuery(DECLARED).named("o.name", table)
-			.append(TYPED)
-			.append(DESCRIPTION)
-			.append(" from typed order by cid")
-			.list(connection, CatalogColumn::read);
-	}
-
-	/**
-	 * Return the names of the columns of a table in order.
-	 * @param connection the connection to use
-	 * @param schema {@code main}, {@code temp}, or {@code null} for an unqualified name
-	 * @param table the name of a table or view
-	 * @return the names; empty if there is no such table
-	 */
-	public static List<String> names(Connection connection, @Nullable String schema, String table) throws SQLException {
-		CatalogQuery query = new CatalogQuery("select name from pragma_table_xinfo(?").parameter(table);
-		if (schema != null) {
-			query.append(", ?").parameter(schema);
-		}
-		return query.append(") where hidden <> 1 order by cid").list(connection, (row) -> row.getString(1));
-	}
-
-	/**
-	 * Return whether the rows of a table have a rowid.
-	 * @param connection the connection to use
-	 * @param table the unqualified name of a table
-	 */
-	public static boolean hasRowid(Connection connection, String table) throws SQLException {
-		return !new CatalogQuery(
-				CatalogQuery.OBJECTS + "select 1 from objects o where kind = 'table' and not without_rowid")
-			.named("o.name", table)
-			.list(connection, (row) -> true)
-			.isEmpty();
-	}
-
-	/**
 	 * Find the table columns of a result's columns.
 	 * @param connection the connection to use
 	 * @param sql the query of the result

@@ -99,12 +99,7 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 		/**
 		 * Is part of a text that begins with {@link SqlParser#VERBATIM}.
 		 */
-		VERBATIM,
-
-		/**
-		 * Is a definition as the database stores it, in which nothing is rewritten.
-		 */
-		STORED
+		VERBATIM
 
 	}
 

@@ -4,7 +4,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
@@ -17,7 +16,6 @@ import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
-import io.github.dqlite4j.protocol.RowBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -133,8 +131,8 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	}
 
 	private @Nullable Long number(String query) throws SQLException {
-		Function<RowBatch, @Nullable Long> first = (row) -> row.getLong(0);
-		return this.executor.<Long>first(SqlStatement.ofCatalog(query, 0), Parameters.NONE, this.deadline, first);
+		return this.executor.first(SqlStatement.ofCatalog(query, 0), Parameters.NONE, this.deadline,
+				(row) -> row.getLong(0));
 	}
 
 	/**

@@ -15,14 +15,17 @@ import org.jspecify.annotations.Nullable;
  */
 public record Generation(List<Step> steps, List<String> keys, @Nullable String countedTable, boolean onlyInserts) {
 
-	static final Generation NONE = new Generation(List.of(), List.of(), null, false);
+	/**
+	 * That of a statement that generates nothing.
+	 */
+	public static final Generation NONE = new Generation(List.of(), List.of(), null, false);
 
 	/**
 	 * Return whether a step asks the database, so that it must see all earlier
 	 * executions.
 	 */
 	public boolean asksDatabase() {
-		return this.steps.stream().anyMatch((step) -> step.query() != null);
+		return !this.steps.isEmpty() && this.steps.stream().anyMatch((step) -> step.query() != null);
 	}
 
 	/**

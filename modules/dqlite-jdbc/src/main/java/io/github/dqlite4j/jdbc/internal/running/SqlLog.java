@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc;
+package io.github.dqlite4j.jdbc.internal.running;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,17 +1,18 @@
-package io.github.dqlite4j.jdbc;
+package io.github.dqlite4j.jdbc.internal.running;
 
 import java.math.BigInteger;
 import java.sql.SQLException;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.SequenceDefinition;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * The counters of a database's sequences. They are in a separate database of the same
  * cluster, which has its own write lock. A value can therefore be taken during a write
  * transaction, and a rollback does not return it. The connections of a data source share
- * one connection to it.
+ * one session with it.
  * <p>
  * A counter is a table with one row, whose rowid is the last value. It is empty until the
  * first value is taken. A single statement replaces the row, and the engine returns the
@@ -54,9 +55,11 @@ final class SequenceCounters {
 
 	private static final String DESCEND = ADVANCE.formatted(">=", "min");
 
-	private static final Map<ConnectionOptions, SequenceCounters> shared = new ConcurrentHashMap<>();
+	private final SharedState shared;
 
-	private final ConnectionOptions options;
+	private final SessionHolder sessions;
+
+	private final StatementExecutor executor;
 
 	private final ReentrantLock lock = new ReentrantLock();
 
@@ -65,12 +68,10 @@ final class SequenceCounters {
 	 */
 	private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
-	private @Nullable DqliteConnection connection;
-
-	private int users;
-
-	private SequenceCounters(ConnectionOptions options) {
-		this.options = options;
+	SequenceCounters(Cluster companion, SharedState shared) {
+		this.shared = shared;
+		this.sessions = new SessionHolder(companion, shared.writers());
+		this.executor = new StatementExecutor(this.sessions, this.lock);
 	}
 
 	/**
@@ -79,29 +80,18 @@ final class SequenceCounters {
 	 * @return the counters; the caller must {@link #release() release} them
 	 */
 	static SequenceCounters of(ConnectionOptions database) {
-		ConnectionOptions companion = database.toBuilder().database(database.database().ofSequences().value()).build();
-		return shared.compute(companion, (options, existing) -> {
-			SequenceCounters counters = (existing != null) ? existing : new SequenceCounters(options);
-			counters.users++;
-			return counters;
-		});
+		Cluster companion = Cluster
+			.shared(database.toBuilder().database(database.database().ofSequences().value()).build());
+		return SharedState.of(companion).useCounters(companion);
 	}
 
 	void release() {
-		if (shared.computeIfPresent(this.options, (options, counters) -> (--this.users > 0) ? this : null) == null) {
-			close();
+		if (!this.shared.releaseCounters()) {
+			return;
 		}
-	}
-
-	private void close() {
 		this.lock.lock();
 		try {
-			if (this.connection != null) {
-				this.connection.close();
-			}
-		}
-		catch (SQLException ex) {
-			logger.debug("The counters were closed in a transaction, which nobody relies on", ex);
+			this.sessions.end();
 		}
 		finally {
 			this.lock.unlock();
@@ -190,7 +180,7 @@ final class SequenceCounters {
 	@Nullable Long last(String name, Deadline deadline) throws SQLException {
 		awaitTurn(deadline);
 		try {
-			return executor().first(SqlStatement.ofCatalog("SELECT value FROM counter_" + name, 0), Parameters.NONE,
+			return this.executor.first(SqlStatement.ofCatalog("SELECT value FROM counter_" + name, 0), Parameters.NONE,
 					deadline, (row) -> row.getLong(0));
 		}
 		finally {
@@ -204,24 +194,15 @@ final class SequenceCounters {
 	private Response.Result execute(String sql, Parameters parameters, Deadline deadline) throws SQLException {
 		awaitTurn(deadline);
 		try {
-			return executor().execute(SqlStatement.ofCatalog(sql, parameters.count()), parameters, deadline);
+			return this.executor.execute(SqlStatement.ofCatalog(sql, parameters.count()), parameters, deadline);
 		}
 		finally {
 			this.lock.unlock();
 		}
 	}
 
-	private StatementExecutor executor() throws SQLException {
-		DqliteConnection current = this.connection;
-		if (current == null) {
-			current = DqliteConnection.open(this.options);
-			this.connection = current;
-		}
-		return current.executor();
-	}
-
 	private void awaitTurn(Deadline deadline) throws SQLException {
-		Deadline end = deadline.earlier(Deadline.after(this.options.leaderTimeout()));
+		Deadline end = deadline.earlier(Deadline.after(this.sessions.cluster().options().leaderTimeout()));
 		try {
 			if (!this.lock.tryLock(end.remainingMillis(), TimeUnit.MILLISECONDS)) {
 				throw SqlExceptions.timedOut("Timed out while taking the next value of a sequence",

@@ -1,6 +1,5 @@
-package io.github.dqlite4j.jdbc;
+package io.github.dqlite4j.jdbc.internal.running;
 
-import java.sql.BatchUpdateException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -12,11 +11,8 @@ import java.util.Objects;
 import java.util.Set;
 
 import io.github.dqlite4j.client.RowStream;
-import io.github.dqlite4j.jdbc.DqliteStatement.StatementResult;
 import io.github.dqlite4j.jdbc.internal.columns.TypedText;
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
-import io.github.dqlite4j.jdbc.internal.hook.NoNamedParameters;
-import io.github.dqlite4j.jdbc.internal.hook.NoOutParameters;
 import io.github.dqlite4j.jdbc.internal.hook.StatementHook;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -30,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Passes the statements of a connection to its {@link StatementHook}. The caller holds
  * the lock of the connection while they run.
  */
-final class HookedStatements {
+public final class HookedStatements {
 
 	private final StatementHook hook;
 
@@ -39,11 +35,17 @@ final class HookedStatements {
 	 */
 	private boolean running;
 
-	HookedStatements(StatementHook hook) {
+	/**
+	 * Create the statements of a connection with a hook.
+	 */
+	public HookedStatements(StatementHook hook) {
 		this.hook = hook;
 	}
 
-	StatementHook hook() {
+	/**
+	 * Return the hook.
+	 */
+	public StatementHook hook() {
 		return this.hook;
 	}
 
@@ -52,9 +54,16 @@ final class HookedStatements {
 	}
 
 	/**
+	 * Return whether a statement has rows, by its kind or because the hook gives it some.
+	 */
+	public boolean returnsRows(SqlStatement statement) {
+		return statement.kind().returnsRows() || this.hook.returnsRows(statement);
+	}
+
+	/**
 	 * Remove the braces of the JDBC escape for a call of a procedure.
 	 */
-	static String withoutCallEscape(String sql) {
+	public static String withoutCallEscape(String sql) {
 		List<SqlToken> tokens = (sql.indexOf('{') >= 0) ? SqlTokens.all(sql) : List.of();
 		int last = tokens.size() - 1;
 		last -= (last > 0 && tokens.get(last).is(';')) ? 1 : 0;
@@ -65,11 +74,10 @@ final class HookedStatements {
 	/**
 	 * Let the hook run a statement.
 	 */
-	StatementResult run(DqliteStatement owner, SqlStatement statement, @Nullable Object[] arguments, boolean batch)
-			throws SQLException {
+	Result run(Runner runner, SqlStatement statement, Call call) throws SQLException {
 		this.running = true;
 		try {
-			Run run = new Run(owner, statement, arguments, batch);
+			Run run = new Run(runner, statement, call);
 			this.hook.execute(run);
 			return Objects.requireNonNull(run.result, "The hook has given no result");
 		}
@@ -79,44 +87,22 @@ final class HookedStatements {
 	}
 
 	/**
-	 * Run the executions of a prepared batch one by one.
-	 */
-	static long[] runEach(DqliteStatement owner, List<SqlStatement> statement, List<@Nullable Object[]> executions,
-			GeneratedKeys keys) throws SQLException {
-		long[] counts = new long[executions.size()];
-		for (int i = 0; i < counts.length; i++) {
-			try {
-				owner.run(statement, executions.get(i), keys);
-				counts[i] = owner.updateCount();
-			}
-			catch (SQLException ex) {
-				throw new BatchUpdateException("Execution " + (i + 1) + " of the batch failed: " + ex.getMessage(),
-						ex.getSQLState(), ex.getErrorCode(), Arrays.copyOf(counts, i), ex);
-			}
-		}
-		return counts;
-	}
-
-	/**
 	 * An execution as the hook sees it.
 	 */
 	private static final class Run implements Execution {
 
-		private final DqliteStatement owner;
+		private final Runner runner;
 
 		private final SqlStatement statement;
 
-		private final @Nullable Object[] arguments;
+		private final Call call;
 
-		private final boolean batch;
+		private @Nullable Result result;
 
-		private @Nullable StatementResult result;
-
-		Run(DqliteStatement owner, SqlStatement statement, @Nullable Object[] arguments, boolean batch) {
-			this.owner = owner;
+		Run(Runner runner, SqlStatement statement, Call call) {
+			this.runner = runner;
 			this.statement = statement;
-			this.arguments = arguments;
-			this.batch = batch;
+			this.call = call;
 		}
 
 		@Override
@@ -126,7 +112,7 @@ final class HookedStatements {
 
 		@Override
 		public boolean isBatch() {
-			return this.batch;
+			return this.call.origin() == Call.Origin.BATCH;
 		}
 
 		@Override
@@ -139,25 +125,17 @@ final class HookedStatements {
 		}
 
 		private @Nullable Object[] arguments(int count) throws SQLException {
-			if (count > this.arguments.length) {
+			if (count > this.call.arguments().length) {
 				throw SqlExceptions.state("The parameter " + count + " has no value: use a PreparedStatement", "07001");
 			}
-			return Arrays.copyOf(this.arguments, count);
+			return Arrays.copyOf(this.call.arguments(), count);
 		}
 
 		@Override
 		public ResultSet query(String sql) throws SQLException {
-			DqliteStatement query = this.owner.connection().createStatement().unwrap(DqliteStatement.class);
-			try {
-				SqlStatement parsed = parse(sql);
-				query.closeOnCompletion();
-				query.run(List.of(parsed), arguments(parsed.parameterCount()), GeneratedKeys.none());
-				return query.rows();
-			}
-			catch (SQLException ex) {
-				query.close();
-				throw ex;
-			}
+			SqlStatement parsed = parse(sql);
+			Result rows = this.runner.dispatch(parsed, this.call.aside(arguments(parsed.parameterCount())));
+			return Objects.requireNonNull(rows.rows());
 		}
 
 		private SqlStatement parse(String sql) {
@@ -167,7 +145,7 @@ final class HookedStatements {
 
 		@Override
 		public void proceed() throws SQLException {
-			this.result = this.owner.continueWith(this.statement, this.arguments);
+			this.result = this.runner.dispatch(this.statement, this.call);
 		}
 
 		@Override
@@ -180,31 +158,19 @@ final class HookedStatements {
 				parsed = new SqlStatement(parsed.sql(), parsed.kind(), parsed.words(), parsed.pragma(),
 						parsed.parameterCount(), traits, this.statement.lockTimeout());
 			}
-			this.result = this.owner.continueWith(parsed, arguments(parsed.parameterCount()));
+			this.result = this.runner.dispatch(parsed, this.call.with(arguments(parsed.parameterCount())));
 		}
 
 		@Override
 		public void returnRows(List<String> columns, List<? extends Collection<?>> rows) throws SQLException {
 			List<@Nullable Object[]> values = new ArrayList<>();
 			rows.forEach((row) -> values.add(row.toArray()));
-			this.result = StatementResult.of(this.owner.open(null, RowStream.of(RowsEncoder.encode(columns, values)),
-					this.owner.getLargeMaxRows()));
+			this.result = this.call.open(null, RowStream.of(RowsEncoder.encode(columns, values)));
 		}
 
 		@Override
 		public void returnCount(long count) {
-			this.result = StatementResult.of(count);
-		}
-
-	}
-
-	/**
-	 * A call of a procedure of the hook.
-	 */
-	public static final class Call extends DqlitePreparedStatement implements NoOutParameters, NoNamedParameters {
-
-		Call(DqliteConnection connection, SqlStatement statement, boolean scrollable) {
-			super(connection, statement, scrollable, GeneratedKeys.none());
+			this.result = Result.of(count);
 		}
 
 	}

@@ -1,19 +1,18 @@
-package io.github.dqlite4j.jdbc;
+package io.github.dqlite4j.jdbc.internal.running;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
-import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.execution.SchemaChanges;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
@@ -30,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * engine refuses a statement that was translated for another version. Other engines are
  * asked for theirs every second, and after each definition in this JVM.
  * <p>
- * The connections to a cluster pass on what they have read, unless they see tables of
- * their own.
+ * The connections to a URL pass on what they have read, unless they see tables of their
+ * own.
  */
 final class KnownTables {
 
@@ -50,11 +49,11 @@ final class KnownTables {
 
 	private static final int NONE = -1;
 
-	private static final Map<Cluster, Shared> shared = Collections.synchronizedMap(new WeakHashMap<>());
-
 	private final StatementExecutor executor;
 
 	private final SessionHolder sessions;
+
+	private final Supplier<SharedState> shared;
 
 	/**
 	 * The tables by name, and then by schema.
@@ -73,9 +72,10 @@ final class KnownTables {
 
 	private long checkedAt;
 
-	KnownTables(StatementExecutor executor, SessionHolder sessions) {
+	KnownTables(StatementExecutor executor, SessionHolder sessions, Supplier<SharedState> shared) {
 		this.executor = executor;
 		this.sessions = sessions;
+		this.shared = shared;
 	}
 
 	/**
@@ -106,8 +106,7 @@ final class KnownTables {
 			forget();
 		}
 		if (this.version != NONE && !this.sessions.hasFunctions()
-				&& (this.changesInJvm != SessionHolder.schemaChangesInJvm()
-						|| System.nanoTime() - this.checkedAt > TRUSTED_NANOS)) {
+				&& (this.changesInJvm != SchemaChanges.inJvm() || System.nanoTime() - this.checkedAt > TRUSTED_NANOS)) {
 			read("", deadline);
 		}
 	}
@@ -179,8 +178,8 @@ final class KnownTables {
 	}
 
 	private @Nullable Map<String, Table> adopt(String key) {
-		Shared others = shared.get(this.sessions.cluster());
-		boolean usable = others != null && mayShare() && others.changesInJvm == SessionHolder.schemaChangesInJvm()
+		Shared others = this.shared.get().tables();
+		boolean usable = others != null && mayShare() && others.changesInJvm == SchemaChanges.inJvm()
 				&& (this.version == NONE || this.version == others.version);
 		Map<String, Table> found = (others != null && usable) ? others.tables.get(key) : null;
 		if (others != null && found != null) {
@@ -191,11 +190,11 @@ final class KnownTables {
 
 	private void share(String key, Map<String, Table> found) {
 		if (mayShare()) {
-			Shared others = shared.get(this.sessions.cluster());
+			Shared others = this.shared.get().tables();
 			if (others == null || others.version != this.version || others.changesInJvm != this.changesInJvm
 					|| others.tables.size() > MAX_TABLES) {
 				others = new Shared(this.version, this.changesInJvm, new ConcurrentHashMap<>());
-				shared.put(this.sessions.cluster(), others);
+				this.shared.get().setTables(others);
 			}
 			others.tables.put(key, found);
 		}
@@ -209,12 +208,12 @@ final class KnownTables {
 	 * Forget tables that the node has called outdated.
 	 */
 	void outdated() {
-		shared.remove(this.sessions.cluster());
+		this.shared.get().setTables(null);
 		forget();
 	}
 
 	private Map<String, Table> read(String name, Deadline deadline) throws SQLException {
-		long changes = SessionHolder.schemaChangesInJvm();
+		long changes = SchemaChanges.inJvm();
 		Map<String, String> definitions = new HashMap<>();
 		Map<String, List<String>> indexes = new HashMap<>();
 		RowStream rows = this.executor.query(DEFINITIONS, Parameters.of(name), deadline);
@@ -247,7 +246,7 @@ final class KnownTables {
 		return found;
 	}
 
-	private record Shared(long version, long changesInJvm, Map<String, Map<String, Table>> tables) {
+	record Shared(long version, long changesInJvm, Map<String, Map<String, Table>> tables) {
 	}
 
 }

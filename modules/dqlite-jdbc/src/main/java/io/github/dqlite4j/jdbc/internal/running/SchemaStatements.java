@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc;
+package io.github.dqlite4j.jdbc.internal.running;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -13,7 +13,6 @@ import io.github.dqlite4j.jdbc.internal.definitions.ForeignDefinitions;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaRule;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
-import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -32,11 +31,9 @@ final class SchemaStatements implements SchemaSession {
 	 */
 	private static final List<SchemaRule> RULES = List.of(TableRules::plan, ForeignDefinitions::plan);
 
-	private static final Object[] NO_ARGUMENTS = {};
-
 	private static final String SAVEPOINT = "dqlite4j_change";
 
-	private final DqliteConnection connection;
+	private final Runner runner;
 
 	private final StatementExecutor executor;
 
@@ -44,11 +41,11 @@ final class SchemaStatements implements SchemaSession {
 
 	private final boolean alone;
 
-	SchemaStatements(DqliteConnection connection, Deadline deadline) {
-		this.connection = connection;
-		this.executor = connection.executor();
+	private SchemaStatements(Runner runner, Deadline deadline) {
+		this.runner = runner;
+		this.executor = runner.executor();
 		this.deadline = deadline;
-		this.alone = this.executor.isAutoCommit() && !this.executor.transaction().isActive();
+		this.alone = Atomically.isAlone(this.executor);
 	}
 
 	/**
@@ -86,27 +83,22 @@ final class SchemaStatements implements SchemaSession {
 	 * @throws SQLException if one fails; nothing has changed then, unless the exception
 	 * says that the commit is in doubt
 	 */
-	void run(SqlStatement statement, SchemaChange change) throws SQLException {
-		if (change == SchemaChange.NOTHING) {
-			return;
+	static void run(Runner runner, SqlStatement statement, SchemaChange change, Deadline deadline) throws SQLException {
+		if (change != SchemaChange.NOTHING) {
+			new SchemaStatements(runner, deadline).run(statement, change);
 		}
-		this.executor.requireWritable(statement);
-		try {
-			this.connection.atomically(this.deadline, () -> {
-				// take the write lock first, so that the schema can't change meanwhile
-				this.executor.prepareContext(statement, this.deadline);
-				if (this.alone) {
-					change.run(this);
-				}
-				else {
-					runInSavepoint(change);
-				}
-				return true;
-			});
-		}
-		finally {
-			this.connection.origins().clear();
-		}
+	}
+
+	private void run(SqlStatement statement, SchemaChange change) throws SQLException {
+		Atomically.writing(this.executor, statement, this.deadline, () -> {
+			if (this.alone) {
+				change.run(this);
+			}
+			else {
+				runInSavepoint(change);
+			}
+			return true;
+		});
 	}
 
 	private void runInSavepoint(SchemaChange change) throws SQLException {
@@ -127,7 +119,7 @@ final class SchemaStatements implements SchemaSession {
 	private void undo(Exception failure) {
 		try {
 			if (this.executor.transaction().isUsable()) {
-				new SchemaStatements(this.connection, Deadline.NEVER)
+				new SchemaStatements(this.runner, Deadline.NEVER)
 					.executeStored(List.of("ROLLBACK TO " + SAVEPOINT, "RELEASE " + SAVEPOINT));
 			}
 		}
@@ -140,51 +132,23 @@ final class SchemaStatements implements SchemaSession {
 	@Override
 	public void execute(String sql) throws SQLException {
 		for (SqlStatement statement : SqlParser.parse(sql)) {
-			SchemaChange change = plan(statement);
-			if (change != null) {
-				change.run(this);
-			}
-			else {
-				send(statement);
-			}
+			this.runner.dispatch(statement, Call.ofStep(Call.Origin.STEP, this.deadline), this);
 		}
 	}
 
 	@Override
 	public void executeWithoutRules(String sql) throws SQLException {
-		for (SqlStatement statement : SqlParser.parse(sql)) {
-			send(statement);
-		}
+		send(sql, Call.Origin.STEP);
 	}
 
 	@Override
 	public void executeStrictly(String sql) throws SQLException {
+		send(sql, Call.Origin.STRICT_STEP);
+	}
+
+	private void send(String sql, Call.Origin origin) throws SQLException {
 		for (SqlStatement statement : SqlParser.parse(sql)) {
-			send(statement, true);
-		}
-	}
-
-	private void send(SqlStatement statement) throws SQLException {
-		send(statement, false);
-	}
-
-	private void send(SqlStatement statement, boolean strict) throws SQLException {
-		this.connection.translations().run(statement, NO_ARGUMENTS, strict, this.deadline, (translated) -> {
-			send(translated.statement(),
-					this.connection.sequences().values().bind(translated, NO_ARGUMENTS, this.deadline));
-			return true;
-		});
-	}
-
-	private void send(SqlStatement translated, Parameters parameters) throws SQLException {
-		if (translated.kind() == StatementKind.SEQUENCE_DEFINITION) {
-			this.connection.sequences().define(translated, parameters, this.deadline);
-		}
-		else if (GeneratedIds.startsLater(translated)) {
-			this.connection.sequences().createTable(translated, parameters, this.deadline);
-		}
-		else {
-			this.executor.execute(translated, parameters, this.deadline);
+			this.runner.translateAndSend(statement, Call.ofStep(origin, this.deadline));
 		}
 	}
 
@@ -211,7 +175,7 @@ final class SchemaStatements implements SchemaSession {
 		// an index can be stored with a comment at its end, which would hide a semicolon
 		String text = (sql.lastIndexOf("--") > sql.lastIndexOf('\n')) ? sql + "\n" : sql;
 		return new SqlStatement(text, parsed.kind(), parsed.words(), parsed.pragma(), 0,
-				Set.of(SqlStatement.Trait.VERBATIM, SqlStatement.Trait.STORED));
+				Set.of(SqlStatement.Trait.VERBATIM));
 	}
 
 	private void define(List<SqlStatement> definitions) throws SQLException {
@@ -225,15 +189,22 @@ final class SchemaStatements implements SchemaSession {
 	@Override
 	public String translate(String definition) throws SQLException {
 		SqlStatement statement = SqlParser.parse(definition).get(0);
-		return this.executor
-			.text(this.connection.translations().of(statement, NO_ARGUMENTS, this.deadline).statement());
+		return this.runner.translations().of(statement, Call.NO_ARGUMENTS, this.deadline).statement().sql();
 	}
 
 	@Override
 	public List<List<String>> rows(String query, Object... parameters) throws SQLException {
-		RowStream stream = this.executor.query(SqlStatement.ofCatalog(query, parameters.length),
-				Parameters.of(parameters), this.deadline);
-		return this.executor.reading(() -> {
+		return rows(this.executor, this.deadline, query, parameters);
+	}
+
+	/**
+	 * Run a query of the schema, and return its rows as texts.
+	 */
+	static List<List<String>> rows(StatementExecutor executor, Deadline deadline, String query, Object... parameters)
+			throws SQLException {
+		RowStream stream = executor.query(SqlStatement.ofCatalog(query, parameters.length), Parameters.of(parameters),
+				deadline);
+		return executor.reading(() -> {
 			List<List<String>> rows = new ArrayList<>();
 			while (stream.next()) {
 				rows.add(texts(stream.row()));
@@ -258,7 +229,7 @@ final class SchemaStatements implements SchemaSession {
 
 	@Override
 	public boolean isStrict() {
-		return this.connection.options().strict();
+		return this.runner.options().strict();
 	}
 
 	@Override

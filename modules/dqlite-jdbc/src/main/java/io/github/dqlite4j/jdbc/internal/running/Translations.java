@@ -1,18 +1,16 @@
-package io.github.dqlite4j.jdbc;
+package io.github.dqlite4j.jdbc.internal.running;
 
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.WeakHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
@@ -22,6 +20,8 @@ import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.translation.EngineErrors;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
+import io.github.dqlite4j.jdbc.sql.DeclaredTypeGuard;
+import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -48,15 +48,9 @@ final class Translations {
 
 	private static final long PAUSE_MILLIS = 5;
 
-	/**
-	 * The schema that was set first for a database. Flyway sets it on one connection, and
-	 * the queries of the application use it on all.
-	 */
-	private static final Map<Cluster, String> firstSchemas = Collections.synchronizedMap(new WeakHashMap<>());
-
-	private static volatile boolean anySchema;
-
 	private final SessionHolder sessions;
+
+	private final Supplier<SharedState> shared;
 
 	private final KnownTables tables;
 
@@ -72,10 +66,12 @@ final class Translations {
 	 * Create the translations of a connection.
 	 * @param executor reads the schema
 	 * @param sessions tells what the node offers
+	 * @param shared returns the state of the present database
 	 */
-	Translations(StatementExecutor executor, SessionHolder sessions) {
+	Translations(StatementExecutor executor, SessionHolder sessions, Supplier<SharedState> shared) {
+		this.shared = shared;
 		this.sessions = sessions;
-		this.tables = new KnownTables(executor, sessions);
+		this.tables = new KnownTables(executor, sessions, shared);
 	}
 
 	/**
@@ -87,8 +83,7 @@ final class Translations {
 				|| Stream.of("public", "main", "temp").anyMatch(name::equalsIgnoreCase);
 		this.schema = standard ? null : name;
 		if (this.schema != null) {
-			firstSchemas.putIfAbsent(this.sessions.cluster(), this.schema);
-			anySchema = true;
+			this.shared.get().schemaSet(this.schema);
 		}
 	}
 
@@ -96,7 +91,7 @@ final class Translations {
 	 * Parse a text without the schemas that mean this database.
 	 */
 	List<SqlStatement> parse(String sql) {
-		String name = (this.schema != null || !anySchema) ? this.schema : firstSchemas.get(this.sessions.cluster());
+		String name = (this.schema != null) ? this.schema : this.shared.get().firstSchema();
 		return (name != null) ? SqlParser.parse(sql, name) : SqlParser.parse(sql);
 	}
 
@@ -133,7 +128,7 @@ final class Translations {
 	 */
 	Translated of(SqlStatement statement, @Nullable Object[] arguments, Deadline deadline) throws SQLException {
 		if (!Translator.concerns(statement)) {
-			return new Translated(Translation.none(statement, arguments.length), statement, -1, null);
+			return new Translated(Translation.none(statement, arguments.length), statement, statement, false, -1, null);
 		}
 		this.tables.check(deadline);
 		if (this.generation != this.tables.generation() || this.functions != this.sessions.hasFunctions()) {
@@ -201,9 +196,21 @@ final class Translations {
 		if (doubt != null && this.sessions.cluster().options().strict()) {
 			throw doubt.refusal();
 		}
-		SqlLog.translated(original.sql(), translation.statement().sql());
-		return new Translated(translation, original, schemaVersion,
+		SqlStatement translated = translation.statement();
+		SqlStatement sent = (translated.kind() == StatementKind.DEFINITION) ? withEngineTypes(translated) : translated;
+		SqlLog.translated(original.sql(), sent.sql());
+		return new Translated(translation, original, sent, GeneratedIds.startsLater(translated), schemaVersion,
 				(doubt != null) ? SqlLog.warning(doubt, original) : null);
+	}
+
+	/**
+	 * Replace the types and generated ids that the engine would get wrong. A verbatim
+	 * definition needs that too.
+	 */
+	private SqlStatement withEngineTypes(SqlStatement definition) throws SQLException {
+		String sql = this.sessions.cluster().options().declaredTypeGuard() ? DeclaredTypeGuard.rewrite(definition)
+				: definition.sql();
+		return definition.withSql(GeneratedIds.rewrite(definition, sql));
 	}
 
 	/**
@@ -300,20 +307,15 @@ final class Translations {
 	/**
 	 * A statement to run.
 	 *
-	 * @param translation its text, parameters and result types
+	 * @param translation its parameters and result types
 	 * @param original the statement of the application
+	 * @param statement the statement to send
+	 * @param startsLater whether it creates a table whose ids start above 1
 	 * @param schemaVersion the version of the schema for the node to check, or -1
 	 * @param warning what to log once it has run
 	 */
-	record Translated(Translation translation, SqlStatement original, int schemaVersion, @Nullable String warning) {
-
-		/**
-		 * Return the statement to send.
-		 * @return the statement
-		 */
-		SqlStatement statement() {
-			return this.translation.statement();
-		}
+	record Translated(Translation translation, SqlStatement original, SqlStatement statement, boolean startsLater,
+			int schemaVersion, @Nullable String warning) {
 
 		/**
 		 * Return the parameters of one execution.

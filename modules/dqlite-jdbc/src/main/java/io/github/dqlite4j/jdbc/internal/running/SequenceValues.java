@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc;
+package io.github.dqlite4j.jdbc.internal.running;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.SequenceDefinition;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.execution.Transaction;
 import io.github.dqlite4j.jdbc.internal.identity.IdentityCounters;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -41,7 +42,7 @@ final class SequenceValues {
 		.parse(SqlParser.verbatim("UPDATE sqlite_sequence SET seq = seq"))
 		.get(0);
 
-	private final DqliteConnection connection;
+	private final StatementExecutor executor;
 
 	private final SequenceStatements definitions;
 
@@ -65,8 +66,8 @@ final class SequenceValues {
 
 	private @Nullable Long firstId;
 
-	SequenceValues(DqliteConnection connection, SequenceStatements definitions) {
-		this.connection = connection;
+	SequenceValues(StatementExecutor executor, SequenceStatements definitions) {
+		this.executor = executor;
 		this.definitions = definitions;
 	}
 
@@ -94,23 +95,6 @@ final class SequenceValues {
 					+ "has other characters than letters, digits and underscores", "42602");
 		}
 		return name;
-	}
-
-	/**
-	 * Run a statement that uses sequences. The rows of a write can't change between their
-	 * count and the write. Values that a failed execution has taken are skipped.
-	 */
-	<T> T run(Translations.Translated translated, @Nullable Object[] arguments, Deadline deadline,
-			Execution<T> execution) throws SQLException {
-		SqlStatement statement = translated.statement();
-		if (!statement.kind().writes() || !translated.translation().generation().asksDatabase()) {
-			return execution.run(bind(translated, arguments, deadline));
-		}
-		this.connection.executor().requireWritable(statement);
-		return this.connection.atomically(deadline, () -> {
-			this.connection.executor().prepareContext(statement, deadline);
-			return execution.run(bind(translated, arguments, deadline));
-		});
 	}
 
 	/**
@@ -185,9 +169,9 @@ final class SequenceValues {
 
 	private List<@Nullable Object[]> rows(Translation query, Translations.Translated main, @Nullable Object[] arguments,
 			Deadline deadline) throws SQLException {
-		RowStream stream = this.connection.executor()
-			.query(query.statement(), Parameters.forSchema(main.schemaVersion(), query.bind(arguments)), deadline);
-		return this.connection.executor().reading(() -> {
+		RowStream stream = this.executor.query(query.statement(),
+				Parameters.forSchema(main.schemaVersion(), query.bind(arguments)), deadline);
+		return this.executor.reading(() -> {
 			List<@Nullable Object[]> rows = new ArrayList<>();
 			while (stream.next()) {
 				@Nullable Object[] row = new Object[stream.columnNames().size()];
@@ -221,11 +205,9 @@ final class SequenceValues {
 	}
 
 	private Block nextIds(String name, long count, Deadline deadline) throws SQLException {
-		IdentityCounters identities = new IdentityCounters(this.connection.executor(), deadline);
+		IdentityCounters identities = new IdentityCounters(this.executor, deadline);
 		IdentityCounters.Counter counter = counter(identities, name);
-		this.connection.executor().requireWritable(WRITE);
-		long first = this.connection.atomically(deadline, () -> {
-			this.connection.executor().prepareContext(WRITE, deadline);
+		long first = Atomically.writing(this.executor, WRITE, deadline, () -> {
 			long next = identities.last(counter.schema(), counter.table()) + 1;
 			identities.restart(counter, next + count);
 			return next;
@@ -254,7 +236,7 @@ final class SequenceValues {
 			String name = name(text);
 			String table = statement.countedTable();
 			IdentityCounters.Counter counter = (table != null && this.definitions.find(name, deadline) == null)
-					? new IdentityCounters(this.connection.executor(), deadline).find(name) : null;
+					? new IdentityCounters(this.executor, deadline).find(name) : null;
 			if (forEachRow.contains(name) || counter != null && key(counter).equals(table)) {
 				throw SqlExceptions.state("currval of \"" + name
 						+ "\" can't repeat a value that the same statement takes for each row. Use a second statement",
@@ -275,8 +257,7 @@ final class SequenceValues {
 	private long current(String name, Deadline deadline) throws SQLException {
 		SequenceDefinition sequence = this.definitions.find(name, deadline);
 		if (sequence == null) {
-			IdentityCounters.Counter counter = counter(new IdentityCounters(this.connection.executor(), deadline),
-					name);
+			IdentityCounters.Counter counter = counter(new IdentityCounters(this.executor, deadline), name);
 			if (this.ids.containsKey(key(counter))) {
 				return id(counter.schema(), key(counter), deadline);
 			}
@@ -295,7 +276,7 @@ final class SequenceValues {
 	 */
 	private long id(String schema, String table, Deadline deadline) throws SQLException {
 		Long id = this.ids.get(table);
-		Transaction transaction = this.connection.executor().transaction();
+		Transaction transaction = this.executor.transaction();
 		OptionalLong beforeAside = (id != null) ? OptionalLong.empty()
 				: transaction.betweenStatements().lastKeyBeforeAside(table);
 		if (beforeAside.isPresent()) {
@@ -306,7 +287,7 @@ final class SequenceValues {
 					+ " is only known in the transaction of its INSERT: use one transaction, or the generated keys",
 					"55000");
 		}
-		return (id != null) ? id : new IdentityCounters(this.connection.executor(), deadline).last(schema, table);
+		return (id != null) ? id : new IdentityCounters(this.executor, deadline).last(schema, table);
 	}
 
 	private void set(List<@Nullable Object[]> calls, Deadline deadline) throws SQLException {
@@ -323,8 +304,7 @@ final class SequenceValues {
 					this.taken.put(sequence.generation(), number.longValue());
 				}
 				else if (called) {
-					this.ids.put(key(counter(new IdentityCounters(this.connection.executor(), deadline), name)),
-							number.longValue());
+					this.ids.put(key(counter(new IdentityCounters(this.executor, deadline), name)), number.longValue());
 				}
 			}
 		}
@@ -347,16 +327,6 @@ final class SequenceValues {
 	private void given(String table, @Nullable Long id) {
 		this.ids.put(table, id);
 		this.lastTable = table;
-	}
-
-	/**
-	 * Runs a statement with its parameters.
-	 */
-	@FunctionalInterface
-	interface Execution<T> {
-
-		T run(Parameters parameters) throws SQLException;
-
 	}
 
 	/**

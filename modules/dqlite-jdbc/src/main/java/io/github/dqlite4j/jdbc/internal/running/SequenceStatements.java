@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc;
+package io.github.dqlite4j.jdbc.internal.running;
 
 import java.math.BigDecimal;
 import java.sql.SQLException;
@@ -11,10 +11,11 @@ import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.SequenceDefinition;
 import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.jdbc.SequenceCommand.Clause;
-import io.github.dqlite4j.jdbc.SequenceCommand.Verb;
+import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.definitions.OwnedSequences;
 import io.github.dqlite4j.jdbc.internal.identity.IdentityCounters;
+import io.github.dqlite4j.jdbc.internal.running.SequenceCommand.Clause;
+import io.github.dqlite4j.jdbc.internal.running.SequenceCommand.Verb;
 import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -35,15 +36,18 @@ final class SequenceStatements {
 
 	private static final SqlStatement FIND = SqlStatement.ofCatalog(SequenceDefinition.SELECT + " WHERE name = ?", 1);
 
-	private final DqliteConnection connection;
+	private final Runner runner;
+
+	private final StatementExecutor executor;
 
 	private final SequenceValues values;
 
 	private @Nullable SequenceCounters counters;
 
-	SequenceStatements(DqliteConnection connection) {
-		this.connection = connection;
-		this.values = new SequenceValues(connection, this);
+	SequenceStatements(Runner runner) {
+		this.runner = runner;
+		this.executor = runner.executor();
+		this.values = new SequenceValues(this.executor, this);
 	}
 
 	SequenceValues values() {
@@ -70,7 +74,7 @@ final class SequenceStatements {
 	private SequenceCounters counters() {
 		SequenceCounters current = this.counters;
 		if (current == null) {
-			current = SequenceCounters.of(this.connection.options());
+			current = SequenceCounters.of(this.runner.options());
 			this.counters = current;
 		}
 		return current;
@@ -84,11 +88,8 @@ final class SequenceStatements {
 	 * @throws SQLException if it fails; nothing has changed then
 	 */
 	void define(SqlStatement statement, Parameters parameters, Deadline deadline) throws SQLException {
-		this.connection.executor().requireWritable(statement);
 		SequenceCommand command = SequenceCommand.parse(statement.sql());
-		this.connection.atomically(() -> {
-			// take the write lock first, so that the definition can't change meanwhile
-			this.connection.executor().prepareContext(statement, deadline);
+		Atomically.writing(this.executor, statement, deadline, () -> {
 			SequenceDefinition existing = find(command.name(), deadline);
 			if (existing == null && command.verb() == Verb.ALTER
 					&& alterIdentity(statement, command, parameters, deadline)) {
@@ -104,19 +105,16 @@ final class SequenceStatements {
 
 	/**
 	 * Create a table whose ids start above 1, together with its counter.
-	 * @param statement a statement for which {@link GeneratedIds#startsLater} holds
+	 * @param statement its translated definition
 	 * @param parameters the parameter values
 	 * @param deadline when to give up
 	 * @throws SQLException if it fails; nothing has changed then
 	 */
 	void createTable(SqlStatement statement, Parameters parameters, Deadline deadline) throws SQLException {
-		this.connection.executor().requireWritable(statement);
-		this.connection.atomically(() -> {
-			this.connection.executor().prepareContext(statement, deadline);
-			new IdentityCounters(this.connection.executor(), deadline).createTable(statement, parameters);
+		Atomically.writing(this.executor, statement, deadline, () -> {
+			new IdentityCounters(this.executor, deadline).createTable(statement, parameters);
 			return true;
 		});
-		this.connection.origins().clear();
 	}
 
 	/**
@@ -125,7 +123,7 @@ final class SequenceStatements {
 	 */
 	private boolean alterIdentity(SqlStatement statement, SequenceCommand command, Parameters parameters,
 			Deadline deadline) throws SQLException {
-		IdentityCounters identities = new IdentityCounters(this.connection.executor(), deadline);
+		IdentityCounters identities = new IdentityCounters(this.executor, deadline);
 		IdentityCounters.Counter counter = identities.find(command.name());
 		String newName = command.newName();
 		if (counter == null) {
@@ -139,11 +137,11 @@ final class SequenceStatements {
 				throw new SQLFeatureNotSupportedException(GeneratedIds.ignoredOptions(counter.table(), counter.column(),
 						(newName != null) ? "RENAME" : String.join(", ", ignored)), "0A000");
 			}
-			new SchemaStatements(this.connection, deadline).run(statement, (session) -> {
+			SchemaStatements.run(this.runner, statement, (session) -> {
 				OwnedSequences.replaceCounter(session, counter.table(), counter.column(), command.name(),
 						counter.firstId());
 				session.execute(statement.sql());
-			});
+			}, deadline);
 			return true;
 		}
 		Long next = change.nextId(counter.firstId());
@@ -245,13 +243,12 @@ final class SequenceStatements {
 			.map((clause) -> "CAST(" + Objects.requireNonNullElse(clause.value(), "NULL") + " AS TEXT)")
 			.collect(Collectors.joining(", ", "SELECT ", ""));
 		List<@Nullable BigDecimal> numbers = new ArrayList<>();
-		this.connection.executor()
-			.first(SqlStatement.ofCatalog(sql, parameters.count()), parameters, deadline, (row) -> {
-				for (int i = 0; i < clauses.size(); i++) {
-					numbers.add((row.type(i) == ValueType.TEXT) ? number(row.getText(i)) : null);
-				}
-				return numbers;
-			});
+		this.executor.first(SqlStatement.ofCatalog(sql, parameters.count()), parameters, deadline, (row) -> {
+			for (int i = 0; i < clauses.size(); i++) {
+				numbers.add((row.type(i) == ValueType.TEXT) ? number(row.getText(i)) : null);
+			}
+			return numbers;
+		});
 		for (int i = 0; i < clauses.size(); i++) {
 			change.add(clauses.get(i), numbers.get(i));
 		}
@@ -268,12 +265,12 @@ final class SequenceStatements {
 	}
 
 	private void execute(String sql, Parameters parameters, Deadline deadline) throws SQLException {
-		this.connection.executor().execute(SqlParser.parse(SqlParser.verbatim(sql)).get(0), parameters, deadline);
+		this.executor.execute(SqlParser.parse(SqlParser.verbatim(sql)).get(0), parameters, deadline);
 	}
 
 	@Nullable SequenceDefinition find(String name, Deadline deadline) throws SQLException {
 		try {
-			return this.connection.executor().first(FIND, Parameters.of(name), deadline, SequenceDefinition::read);
+			return this.executor.first(FIND, Parameters.of(name), deadline, SequenceDefinition::read);
 		}
 		catch (SQLSyntaxErrorException ex) {
 			// the table is created with the first sequence

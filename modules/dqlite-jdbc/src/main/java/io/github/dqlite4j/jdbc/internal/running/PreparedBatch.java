@@ -1,5 +1,6 @@
-package io.github.dqlite4j.jdbc;
+package io.github.dqlite4j.jdbc.internal.running;
 
+import java.sql.BatchUpdateException;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
@@ -12,9 +13,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.RewrittenBatch;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.columns.TypedText;
-import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.translation.Generation;
-import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.MultiRowInsert;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -37,7 +36,11 @@ final class PreparedBatch {
 			"SELECT EXISTS (SELECT 1 FROM (SELECT sql FROM sqlite_schema UNION ALL SELECT sql FROM sqlite_temp_schema) "
 					+ "WHERE sql LIKE '%ROLLBACK%')");
 
-	private final DqliteConnection connection;
+	private final Runner runner;
+
+	private final SequenceValues sequences;
+
+	private final Call call;
 
 	private final StatementExecutor executor;
 
@@ -45,37 +48,39 @@ final class PreparedBatch {
 
 	private SqlStatement statement;
 
-	PreparedBatch(DqliteConnection connection, SqlStatement statement, GeneratedKeys keys) {
-		this.connection = connection;
-		this.executor = connection.executor();
+	PreparedBatch(Runner runner, SequenceValues sequences, SqlStatement statement, Call call) {
+		this.runner = runner;
+		this.sequences = sequences;
+		this.call = call;
+		this.executor = runner.executor();
 		this.statement = statement;
-		this.keys = keys;
+		this.keys = call.keys();
 	}
 
 	/**
-	 * Run the batch for the values of the application.
+	 * Run the batch for the values of the application. Only writes of rows are sent
+	 * together.
 	 */
-	long[] translateAndRun(List<@Nullable Object[]> executions, Deadline deadline) throws SQLException {
+	long[] run(List<@Nullable Object[]> executions) throws SQLException {
 		SqlStatement original = this.statement;
-		SchemaChange change = SchemaStatements.plan(original);
-		if (change != null) {
-			for (int i = 0; i < executions.size(); i++) {
-				new SchemaStatements(this.connection, deadline).run(original, change);
-			}
-			return new long[executions.size()];
+		if (this.call.hookFor(original) != null) {
+			return runHooked(original, executions);
 		}
-		return this.connection.translations()
-			.run(original, TypedText.typical(executions), false, deadline,
-					(translated) -> bindAndRun(translated, executions, deadline));
+		if (!original.kind().countsRows() && original.kind() != StatementKind.RETURNING) {
+			return runInTurn(original, executions);
+		}
+		return this.runner.translations()
+			.run(original, TypedText.typical(executions), false, this.call.deadline(),
+					(translated) -> bindAndRun(translated, executions, this.call.deadline()));
 	}
 
 	private long[] bindAndRun(Translations.Translated translated, List<@Nullable Object[]> executions,
 			Deadline deadline) throws SQLException {
-		SequenceValues sequences = this.connection.sequences().values();
 		Generation generation = translated.translation().generation();
 		if (executions.size() > 1 && (generation.asksDatabase()
 				|| !executions.stream().allMatch(translated.translation()::fitsSpellings))) {
-			return runInTurn(translated.original(), executions, deadline);
+			// they count their rows for a sequence, or need different translations
+			return runInTurn(translated.original(), executions);
 		}
 		if (generation.asksDatabase()) {
 			this.executor.prepareContext(translated.statement(), deadline);
@@ -83,26 +88,42 @@ final class PreparedBatch {
 		List<Parameters> values = new ArrayList<>(executions.size());
 		for (@Nullable
 		Object[] arguments : executions) {
-			values.add(sequences.bind(translated, arguments, deadline));
+			values.add(this.sequences.bind(translated, arguments, deadline));
 		}
-		sequences.inserted(generation, null);
+		this.sequences.inserted(generation, null);
 		this.keys.useByDefault(generation.keys());
 		this.statement = translated.statement();
 		return run(values, deadline);
 	}
 
 	/**
-	 * Run executions that count their rows for a sequence, or need different
-	 * translations, each after the one before it.
+	 * Like {@link #runInTurn}, but a failure only has the counts before it.
 	 */
-	private long[] runInTurn(SqlStatement original, List<@Nullable Object[]> executions, Deadline deadline)
-			throws SQLException {
+	private long[] runHooked(SqlStatement original, List<@Nullable Object[]> executions) throws SQLException {
+		long[] counts = new long[executions.size()];
+		for (int i = 0; i < counts.length; i++) {
+			try {
+				List<Result> results = new ArrayList<>();
+				this.runner.run(List.of(original), this.call.with(executions.get(i)), results);
+				counts[i] = Math.max(results.get(0).updateCount(), 0);
+			}
+			catch (SQLException ex) {
+				throw new BatchUpdateException("Execution " + (i + 1) + " of the batch failed: " + ex.getMessage(),
+						ex.getSQLState(), ex.getErrorCode(), Arrays.copyOf(counts, i), ex);
+			}
+		}
+		return counts;
+	}
+
+	/**
+	 * Run each execution after the one before it, as a statement of its own.
+	 */
+	private long[] runInTurn(SqlStatement original, List<@Nullable Object[]> executions) throws SQLException {
 		long[] counts = new long[executions.size()];
 		Arrays.fill(counts, Statement.EXECUTE_FAILED);
 		for (int i = 0; i < counts.length; i++) {
 			try {
-				counts[i] = new PreparedBatch(this.connection, original, this.keys)
-					.translateAndRun(executions.subList(i, i + 1), deadline)[0];
+				counts[i] = this.runner.dispatch(original, this.call.with(executions.get(i))).updateCount();
 			}
 			catch (SQLException ex) {
 				throw RewrittenBatch.failed(counts, ex);
@@ -122,13 +143,7 @@ final class PreparedBatch {
 	private long[] run(List<Parameters> values, Deadline deadline) throws SQLException {
 		// the write permit keeps the schema unchanged until the end
 		this.executor.prepareContext(this.statement, deadline);
-		if (GeneratedIds.startsLater(this.statement)) {
-			for (Parameters each : values) {
-				this.connection.sequences().createTable(this.statement, each, deadline);
-			}
-			return new long[values.size()];
-		}
-		this.statement = this.keys.adaptBatch(this.statement, this.connection);
+		this.statement = this.keys.adaptBatch(this.statement, this.executor, deadline);
 		int window = (values.size() <= SMALL || mustRunOneByOne(deadline)) ? 1 : values.size();
 		long[] counts = new long[values.size()];
 		if (window > 1 && runRewritten(values, deadline)) {
@@ -164,7 +179,7 @@ final class PreparedBatch {
 				return ex;
 			}
 		}
-		if (values.size() == 1 && this.statement.kind().countsRows() && !this.executor.transaction().isBegun()) {
+		if (values.size() == 1 && !this.executor.transaction().isBegun()) {
 			return runFirst(values.get(0), counts, from, deadline);
 		}
 		Response.Failure failure = null;
@@ -173,7 +188,7 @@ final class PreparedBatch {
 		this.executor.keysRead(this.keys.areRequested() ? values.size() : 0);
 		for (Response outcome : outcomes) {
 			if (outcome instanceof Response.Result result) {
-				counts[index] = this.statement.kind().countsRows() ? result.rowsAffected() : 0;
+				counts[index] = result.rowsAffected();
 				this.keys.add(result);
 			}
 			else if (failure == null) {
@@ -207,7 +222,7 @@ final class PreparedBatch {
 	 * @return whether they were inserted; if not, nothing has changed
 	 */
 	private boolean runRewritten(List<Parameters> values, Deadline deadline) throws SQLException {
-		if (!this.connection.options().rewriteBatchedInserts() || values.size() < RewrittenBatch.MIN_BATCH
+		if (!this.runner.options().rewriteBatchedInserts() || values.size() < RewrittenBatch.MIN_BATCH
 				|| this.keys.areRequested()) {
 			return false;
 		}

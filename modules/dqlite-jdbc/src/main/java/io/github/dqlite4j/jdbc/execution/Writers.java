@@ -1,0 +1,57 @@
+package io.github.dqlite4j.jdbc.execution;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The write transactions of the connections to one URL, by their threads.
+ */
+public final class Writers {
+
+	private final Map<Thread, Nesting> permitted = new ConcurrentHashMap<>();
+
+	private final Map<Thread, List<Nesting>> suspended = new ConcurrentHashMap<>();
+
+	/**
+	 * Return the transaction of the current thread that has the write permit.
+	 */
+	@Nullable Nesting permitted() {
+		return this.permitted.get(Thread.currentThread());
+	}
+
+	/**
+	 * Return the transactions of the current thread that are aside, outermost first.
+	 */
+	List<Nesting> suspended() {
+		return this.suspended.isEmpty() ? List.of() : this.suspended.getOrDefault(Thread.currentThread(), List.of());
+	}
+
+	/**
+	 * Note that a transaction of the current thread has the write permit.
+	 * @return what ends that, on any thread
+	 */
+	Runnable permit(Nesting transaction) {
+		Thread thread = Thread.currentThread();
+		this.permitted.put(thread, transaction);
+		return () -> this.permitted.remove(thread, transaction);
+	}
+
+	/**
+	 * Note that a transaction of the current thread is aside.
+	 * @return what ends that, on any thread
+	 */
+	Runnable suspend(Nesting transaction) {
+		Thread thread = Thread.currentThread();
+		this.suspended.merge(thread, List.of(transaction),
+				(ones, one) -> Stream.concat(ones.stream(), one.stream()).toList());
+		return () -> this.suspended.computeIfPresent(thread, (key, ones) -> {
+			List<Nesting> others = ones.stream().filter((one) -> one != transaction).toList();
+			return others.isEmpty() ? null : others;
+		});
+	}
+
+}

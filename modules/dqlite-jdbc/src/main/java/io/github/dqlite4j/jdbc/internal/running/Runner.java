@@ -1,0 +1,343 @@
+package io.github.dqlite4j.jdbc.internal.running;
+
+import java.sql.BatchUpdateException;
+import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.locks.Lock;
+
+import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.jdbc.execution.SessionHolder;
+import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.translation.Generation;
+import io.github.dqlite4j.jdbc.internal.translation.Translator;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.StatementKind;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import io.github.dqlite4j.protocol.Parameters;
+import io.github.dqlite4j.protocol.Response;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the statements of one connection. Texts, batches, the statements of a hook and the
+ * steps of a change of the schema all pass {@link #dispatch}. The caller holds the lock
+ * of the connection.
+ */
+public final class Runner {
+
+	private final SessionHolder sessions;
+
+	private final StatementExecutor executor;
+
+	private final Translations translations;
+
+	private final SequenceStatements sequences;
+
+	private volatile SharedState shared;
+
+	private boolean textRolledBack;
+
+	/**
+	 * Create a runner, which has no session yet.
+	 * @param connectionLock the lock of the connection
+	 */
+	public Runner(Cluster cluster, Lock connectionLock) {
+		this.shared = SharedState.of(cluster);
+		this.sessions = new SessionHolder(cluster, this.shared.writers());
+		this.executor = new StatementExecutor(this.sessions, connectionLock);
+		this.translations = new Translations(this.executor, this.sessions, () -> this.shared);
+		this.sequences = new SequenceStatements(this);
+	}
+
+	/**
+	 * Return the holder of the session.
+	 */
+	public SessionHolder sessions() {
+		return this.sessions;
+	}
+
+	/**
+	 * Return what sends the statements, and has the transaction.
+	 */
+	public StatementExecutor executor() {
+		return this.executor;
+	}
+
+	Translations translations() {
+		return this.translations;
+	}
+
+	ConnectionOptions options() {
+		return this.sessions.cluster().options();
+	}
+
+	/**
+	 * Let the name of a schema mean this database.
+	 * @param name the name, or {@code null} for none but {@code public}
+	 */
+	public void useSchema(@Nullable String name) {
+		this.translations.useSchema(name);
+	}
+
+	/**
+	 * Parse a text without the schemas that mean this database. This needs no lock.
+	 */
+	public List<SqlStatement> parse(String sql) {
+		return this.translations.parse(sql);
+	}
+
+	/**
+	 * Run the statements of a text in order.
+	 * @param results receives the result of each one that has run, and must be empty
+	 */
+	public void run(List<SqlStatement> text, Call call, List<Result> results) throws SQLException {
+		if (!commitsTogether(text, call)) {
+			runEach(text, call, results);
+			return;
+		}
+		Atomically.run(this.executor, call.deadline(), () -> {
+			runEach(text, call.inBatch(), results);
+			return true;
+		});
+	}
+
+	/**
+	 * Return whether the statements of a text are one transaction in auto-commit mode, as
+	 * in PostgreSQL. A procedure of a hook may need a transaction of its own.
+	 */
+	private boolean commitsTogether(List<SqlStatement> text, Call call) {
+		return text.size() > 1 && options().strict() && text.stream().anyMatch(SqlStatement::needsWriteLock)
+				&& text.stream().allMatch((statement) -> {
+					HookedStatements hook = call.hookFor(statement);
+					return statement.fitsInTransaction() && !(hook != null && hook.returnsRows(statement));
+				});
+	}
+
+	private void runEach(List<SqlStatement> text, Call call, List<Result> results) throws SQLException {
+		try {
+			if (text.size() > 1 && defineTogether(text, call)) {
+				text.forEach((statement) -> results.add(Result.NO_CHANGES));
+				return;
+			}
+			for (SqlStatement statement : text) {
+				results.add(dispatch(statement, call));
+			}
+		}
+		catch (SQLSyntaxErrorException ex) {
+			throw options().strict() ? SqlExceptions.precise(ex) : ex;
+		}
+		finally {
+			if (results.size() < text.size()) {
+				textFailed(text.subList(0, results.size()));
+			}
+		}
+	}
+
+	/**
+	 * A table that is defined by a query needs the tables before it to be translated.
+	 */
+	private boolean defineTogether(List<SqlStatement> text, Call call) throws SQLException {
+		List<SqlStatement> definitions = new ArrayList<>();
+		for (SqlStatement statement : text) {
+			if (statement.kind() != StatementKind.DEFINITION || Translator.needsTables(statement)
+					|| !this.executor.transaction().isBegun() || SchemaStatements.concerns(statement)
+					|| call.hookFor(statement) != null) {
+				return false;
+			}
+			Translations.Translated translated = this.translations.of(statement, call.arguments(), call.deadline());
+			if (translated.startsLater()) {
+				return false;
+			}
+			definitions.add(translated.statement());
+		}
+		return this.executor.defineTogether(definitions, call.deadline());
+	}
+
+	/**
+	 * Roll back the transaction of a text that has failed, if the text has begun it: its
+	 * COMMIT will never run.
+	 * @param executed the statements of the text before the one that failed
+	 */
+	private void textFailed(List<SqlStatement> executed) {
+		boolean begun = false;
+		for (SqlStatement statement : executed) {
+			begun = switch (statement.kind()) {
+				case BEGIN -> true;
+				case COMMIT, ROLLBACK -> false;
+				default -> begun;
+			};
+		}
+		if (begun) {
+			this.executor.rollback(Deadline.NEVER);
+			this.textRolledBack = true;
+		}
+	}
+
+	/**
+	 * Return whether a text has failed since the last call and was rolled back, which the
+	 * application may still want to do.
+	 */
+	public boolean takeRolledBackText() {
+		boolean rolledBack = this.textRolledBack;
+		this.textRolledBack = false;
+		return rolledBack;
+	}
+
+	/**
+	 * Run a statement by its hook, in the steps of a rule, or as one translated
+	 * statement.
+	 */
+	Result dispatch(SqlStatement statement, Call call) throws SQLException {
+		return dispatch(statement, call, null);
+	}
+
+	/**
+	 * Run a statement, possibly as a step.
+	 * @param outer the change whose step it is. That is undone as a whole, so the
+	 * statement needs no savepoint
+	 */
+	Result dispatch(SqlStatement statement, Call call, @Nullable SchemaStatements outer) throws SQLException {
+		HookedStatements hook = call.hookFor(statement);
+		if (hook != null) {
+			return hook.run(this, statement, call);
+		}
+		SchemaChange change = SchemaStatements.plan(statement);
+		if (change == null) {
+			return translateAndSend(statement, call);
+		}
+		if (outer != null) {
+			change.run(outer);
+		}
+		else {
+			SchemaStatements.run(this, statement, change, call.deadline());
+		}
+		return Result.NO_CHANGES;
+	}
+
+	Result translateAndSend(SqlStatement statement, Call call) throws SQLException {
+		return this.translations.run(statement, call.arguments(), call.origin() == Call.Origin.STRICT_STEP,
+				call.deadline(), (translated) -> bindAndSend(translated, call));
+	}
+
+	/**
+	 * The rows of a write can't change between their count for a sequence and the write.
+	 * Values that a failed execution has taken are skipped.
+	 */
+	private Result bindAndSend(Translations.Translated translated, Call call) throws SQLException {
+		SequenceValues values = this.sequences.values();
+		if (translated.statement().kind().writes() && translated.translation().generation().asksDatabase()) {
+			return Atomically.writing(this.executor, translated.statement(), call.deadline(),
+					() -> send(translated, values.bind(translated, call.arguments(), call.deadline()), call));
+		}
+		return send(translated, values.bind(translated, call.arguments(), call.deadline()), call);
+	}
+
+	private Result send(Translations.Translated translated, Parameters parameters, Call call) throws SQLException {
+		SqlStatement statement = translated.statement();
+		switch (statement.kind()) {
+			case BEGIN, COMMIT, ROLLBACK -> this.executor.control(statement, call.deadline());
+			case SEQUENCE_DEFINITION -> this.sequences.define(statement, parameters, call.deadline());
+			case SEQUENCE_QUERY -> {
+				return call.open(null, this.sequences.values().query(statement, parameters, call.deadline()));
+			}
+			default -> {
+				if (!translated.startsLater()) {
+					return sendToEngine(translated, parameters, call);
+				}
+				this.sequences.createTable(statement, parameters, call.deadline());
+			}
+		}
+		return Result.NO_CHANGES;
+	}
+
+	private Result sendToEngine(Translations.Translated translated, Parameters parameters, Call call)
+			throws SQLException {
+		SqlStatement statement = translated.statement();
+		GeneratedKeys keys = call.keys();
+		// the rows that a step copies are not the last ones that the application inserted
+		Generation generation = call.isStep() ? Generation.NONE : translated.translation().generation();
+		this.sequences.values().inserted(generation, null);
+		keys.useByDefault(generation.keys());
+		if (statement.kind().returnsRows() && !(keys.areReturned() && statement.kind().writes())) {
+			return call.open(statement.kind().readsTables() ? translated.translation() : null,
+					this.executor.query(statement, parameters, call.deadline()));
+		}
+		SqlStatement adapted = keys.adapt(statement, this.executor, call.deadline());
+		if (adapted.kind() == StatementKind.RETURNING) {
+			return Result.of(keys.addReturned(this.executor, adapted, parameters, call.deadline()));
+		}
+		Response.Result result = this.executor.execute(statement, parameters, call.deadline());
+		this.sequences.values().inserted(generation, result);
+		keys.add(result);
+		this.executor.keysRead(keys.areRequested() ? 1 : 0);
+		return statement.kind().countsRows() ? Result.of(result.rowsAffected()) : Result.NO_CHANGES;
+	}
+
+	/**
+	 * Run a prepared statement as a batch.
+	 * @param executions the arguments of each execution
+	 * @return the update counts
+	 */
+	public long[] runBatch(SqlStatement statement, List<@Nullable Object[]> executions, Call call) throws SQLException {
+		return runBatch(executions.size(), call.deadline(),
+				() -> new PreparedBatch(this, this.sequences.values(), statement, call).run(executions));
+	}
+
+	/**
+	 * Run a batch. In auto-commit mode, either all executions are committed or none. If
+	 * one fails, all are rolled back and reported as failed.
+	 * @param size the number of executions
+	 * @param deadline when to give up
+	 * @param action runs them and returns their update counts
+	 * @return the update counts
+	 */
+	public long[] runBatch(int size, Deadline deadline, Action<long[]> action) throws SQLException {
+		boolean ownTransaction = Atomically.isAlone(this.executor);
+		return Atomically.run(this.executor, deadline, () -> {
+			try {
+				return action.run();
+			}
+			catch (BatchUpdateException ex) {
+				// after a COMMIT in the batch there is no transaction to roll back
+				if (!ownTransaction || !this.executor.transaction().isActive()) {
+					throw ex;
+				}
+				long[] counts = new long[size];
+				Arrays.fill(counts, Statement.EXECUTE_FAILED);
+				throw new BatchUpdateException(ex.getMessage(), ex.getSQLState(), ex.getErrorCode(), counts,
+						ex.getCause());
+			}
+		});
+	}
+
+	/**
+	 * Return what the engine would get for a statement, without running it.
+	 * @param hook the hook of the connection, if it has one
+	 */
+	public String preview(SqlStatement statement, @Nullable HookedStatements hook) throws SQLException {
+		return Preview.of(this.translations, statement, hook != null && hook.concerns(statement));
+	}
+
+	/**
+	 * Continue on the database of another runner. There must be no transaction.
+	 */
+	public void moveTo(Runner other) {
+		this.sequences.close();
+		this.sessions.moveTo(other.sessions);
+		this.shared = other.shared;
+	}
+
+	/**
+	 * Release what the connection shares with others, once it is closed.
+	 */
+	public void closed() {
+		this.sequences.close();
+	}
+
+}
