@@ -5,10 +5,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.columns.SqlType;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
@@ -184,18 +186,31 @@ final class Expressions {
 			if (name.isWord("TRUE") || name.isWord("FALSE")) {
 				return Value.of(name.place().text(), Kind.BOOLEAN);
 			}
-			if (value == null && (name.isWord("CURRENT_USER") || name.isWord("SESSION_USER"))) {
-				// there are no users
-				return Value.of("'dqlite'", Kind.TEXT);
-			}
-			Value time = TimeSql.localWord(this.context, name);
-			value = (time != null) ? time : value;
+			Value given = systemValue(name, value == null);
+			value = (given != null) ? given : value;
 		}
 		if (value == null && name.qualifier() == null && this.scope.hasTable(name.name())) {
 			this.context.doubt("A row as a value is not supported", name.place(),
 					"name its columns, or build it with json_object");
 		}
 		return (value != null) ? value : Value.of(name.place().text(), Kind.UNKNOWN);
+	}
+
+	/**
+	 * Return the value of a word that SQLite lacks, and that columns may have as a name.
+	 * @param free whether it is certain that no column has
+	 */
+	private @Nullable Value systemValue(Expression.Name name, boolean free) {
+		String word = name.name().toUpperCase(Locale.ROOT);
+		SystemValue value = name.isWord(word) ? SystemValue.named(word, false) : null;
+		if (value == SystemValue.LOCAL || value == SystemValue.TIME) {
+			return TimeCalls.read(this.context, value);
+		}
+		if (value == null || !free) {
+			return null;
+		}
+		return value.isClock() ? this.context.foreign(TimeCalls.read(this.context, value))
+				: Value.of(SystemValue.USER_NAME, Kind.TEXT);
 	}
 
 	private Value group(Expression.Group group) throws SQLException {

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.TypedText;
 import io.github.dqlite4j.jdbc.internal.functions.RegexSql;
+import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -47,9 +48,9 @@ final class ForeignCalls {
 	static {
 		addTimes();
 		addTexts();
-		add("GEN_RANDOM_UUID UUID_GENERATE_V4 UUIDV4 RANDOM_UUID UUID NEWID UUID_GENERATE_V1 UUID_GENERATE_V1MC", 0, 0,
-				(call) -> call.context.random(Value.of(TextSql.RANDOM_UUID, Kind.UUID)));
-		add("UUIDV7 UUID_GENERATE_V7", 0, 0, (call) -> call.context.random(Value.of(TextSql.ORDERED_UUID, Kind.UUID)));
+		add(SystemValue.RANDOM_UUID, 0, (call) -> call.context.random(Value.of(TextSql.RANDOM_UUID, Kind.UUID)));
+		add(SystemValue.ORDERED_UUID, 0, (call) -> call.context.random(Value.of(TextSql.ORDERED_UUID, Kind.UUID)));
+		add(SystemValue.USER, 0, (call) -> text(SystemValue.USER_NAME));
 		add("GREATEST", 1, MANY, (call) -> call.extreme("max"));
 		add("LEAST", 1, MANY, (call) -> call.extreme("min"));
 		add("BOOL_AND EVERY", 1, 1, (call) -> call.renamed("min", Kind.BOOLEAN));
@@ -106,8 +107,11 @@ final class ForeignCalls {
 	}
 
 	private static void addTimes() {
-		add("NOW CURRENT_TIMESTAMP TRANSACTION_TIMESTAMP STATEMENT_TIMESTAMP CLOCK_TIMESTAMP SYSDATE GETDATE LOCALTIMESTAMP UTC_TIMESTAMP "
-				+ "CURRENT_DATE CURDATE CURRENT_TIME CURTIME LOCALTIME", 0, 1, (call) -> call.times().clock());
+		for (SystemValue value : SystemValue.values()) {
+			if (value.isClock()) {
+				add(value, 1, (call) -> call.times().clock(value));
+			}
+		}
 		add("EXTRACT DATE_PART", 2, 2, (call) -> call.times().extract());
 		add("YEAR QUARTER MONTH DAY HOUR MINUTE", 1, 1, (call) -> call.times().field());
 		add("DATE_TRUNC", 2, 2, (call) -> call.times().truncate());
@@ -156,6 +160,10 @@ final class ForeignCalls {
 		add("REGEXP_REPLACE", 3, 4, ForeignCalls::replace);
 	}
 
+	private static void add(SystemValue value, int most, Body body) {
+		add(String.join(" ", value.names()), 0, most, body);
+	}
+
 	private static void add(String names, int least, int most, Body body) {
 		for (String name : names.split(" ")) {
 			RULES.put(name, new Rule(least, most, body));
@@ -187,7 +195,8 @@ final class ForeignCalls {
 		List<SqlToken> tokens = SqlTokens.all(sql);
 		for (int i = 0; i < tokens.size(); i++) {
 			SqlToken token = tokens.get(i);
-			boolean called = i + 1 < tokens.size() && tokens.get(i + 1).is('(') && token.type() == SqlToken.Type.WORD;
+			boolean called = i + 1 < tokens.size() && tokens.get(i + 1).is('(') && token.type() == SqlToken.Type.WORD
+					&& !(i > 0 && (tokens.get(i - 1).is("INTO") || tokens.get(i - 1).is("VIEW")));
 			if (called && (token.is("PG_CAST") || has(token.text().toUpperCase(Locale.ROOT))) || token.is("ILIKE")
 					|| token.is("LOCALTIMESTAMP")) {
 				return true;

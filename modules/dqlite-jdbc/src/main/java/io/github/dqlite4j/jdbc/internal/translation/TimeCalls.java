@@ -14,6 +14,7 @@ import io.github.dqlite4j.jdbc.internal.columns.TimeValue;
 import io.github.dqlite4j.jdbc.internal.columns.TypedText;
 import io.github.dqlite4j.jdbc.internal.functions.CalendarSql;
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
+import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.functions.TimeFormat;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -88,19 +89,23 @@ final class TimeCalls {
 	}
 
 	/**
+	 * Return a reading of the clock.
+	 */
+	static Value read(Context context, SystemValue clock) {
+		return switch (clock) {
+			case LOCAL -> Value.of(TimeSql.localNow(context), Kind.TIMESTAMP);
+			case UTC -> Value.of(utc(context, TimeSql.instantNow(context)), Kind.TIMESTAMP);
+			case DATE -> Value.of("substr(" + TimeSql.localNow(context) + ", 1, 10)", Kind.DATE);
+			case TIME -> Value.of("substr(" + TimeSql.localNow(context) + ", 12)", Kind.TIME);
+			default -> TimeSql.instantNow(context);
+		};
+	}
+
+	/**
 	 * Translate a function without arguments, or with the digits after the seconds.
 	 */
-	@Nullable Value clock() throws SQLException {
-		Value now = TimeSql.instantNow(this.context);
-		Value time = switch (this.name) {
-			case "localtimestamp" -> Value.of(TimeSql.localNow(this.context), Kind.TIMESTAMP);
-			case "utc_timestamp" -> Value.of(utc(this.context, now), Kind.TIMESTAMP);
-			case "current_date", "curdate" ->
-				Value.of("substr(" + TimeSql.localNow(this.context) + ", 1, 10)", Kind.DATE);
-			case "current_time", "curtime", "localtime" ->
-				Value.of("substr(" + TimeSql.localNow(this.context) + ", 12)", Kind.TIME);
-			default -> now;
-		};
+	@Nullable Value clock(SystemValue clock) throws SQLException {
+		Value time = read(this.context, clock);
 		if (this.arguments.isEmpty()) {
 			return time;
 		}
@@ -225,7 +230,7 @@ final class TimeCalls {
 	}
 
 	Value age() {
-		Value today = Value.of("substr(" + TimeSql.localNow(this.context) + ", 1, 10)", Kind.DATE);
+		Value today = read(this.context, SystemValue.DATE);
 		return Intervals.age(this.context, this.arguments.get(this.arguments.size() - 1),
 				(this.arguments.size() == 2) ? this.arguments.get(0) : today);
 	}

@@ -37,17 +37,6 @@ final class TimeSql {
 	}
 
 	/**
-	 * Like {@link #word}, for the words that SQLite lacks, and that columns may have as
-	 * names.
-	 */
-	static @Nullable Value localWord(Context context, Expression.Name name) {
-		if (name.isWord("LOCALTIMESTAMP")) {
-			return Value.of(localNow(context), Kind.TIMESTAMP);
-		}
-		return name.isWord("LOCALTIME") ? Value.of("substr(" + localNow(context) + ", 12)", Kind.TIME) : null;
-	}
-
-	/**
 	 * Return the value of {@code now()}, which is an instant like any other.
 	 */
 	static Value instantNow(Context context) {
