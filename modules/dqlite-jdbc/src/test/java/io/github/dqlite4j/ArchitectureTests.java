@@ -58,7 +58,8 @@ class ArchitectureTests {
 			Map.entry("jdbc.internal.syntax", "jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.columns",
 					"jdbc.internal.stored jdbc.type jdbc.sql jdbc.metadata jdbc.internal.values jdbc.internal.syntax"),
-			Map.entry("jdbc.internal.functions", "jdbc.type jdbc.internal.text jdbc.internal.syntax"),
+			Map.entry("jdbc.internal.functions",
+					"protocol jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.syntax jdbc.internal.columns"),
 			Map.entry("jdbc.internal.translation",
 					"jdbc.internal.stored jdbc.internal.functions jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.values jdbc.internal.syntax "
 							+ "jdbc.internal.columns"),
@@ -79,7 +80,7 @@ class ArchitectureTests {
 							+ "jdbc.internal.identity jdbc.internal.hook jdbc.internal.stored jdbc.internal.syntax jdbc.internal.columns "
 							+ "jdbc.internal.schema jdbc.internal.translation jdbc.internal.definitions jdbc.internal.alter"),
 			Map.entry("jdbc",
-					"protocol client.tls client.net client client.internal jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution "
+					"jdbc.internal.functions protocol client.tls client.net client client.internal jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution "
 							+ "jdbc.internal.session jdbc.internal.hook jdbc.internal.columns jdbc.internal.translation "
 							+ "jdbc.internal.nesting jdbc.internal.running"));
 

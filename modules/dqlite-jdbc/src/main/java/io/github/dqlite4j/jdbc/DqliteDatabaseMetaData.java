@@ -8,13 +8,13 @@ import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.functions.JdbcEscapes;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumns;
 import io.github.dqlite4j.jdbc.metadata.CatalogIndexes;
 import io.github.dqlite4j.jdbc.metadata.CatalogKeys;
 import io.github.dqlite4j.jdbc.metadata.CatalogQuery;
 import io.github.dqlite4j.jdbc.metadata.CatalogRows;
 import io.github.dqlite4j.jdbc.metadata.CatalogType;
-import io.github.dqlite4j.jdbc.sql.JdbcEscapes;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,18 +1,20 @@
 package io.github.dqlite4j.hibernate.function;
 
+import java.util.Locale;
+
+import io.github.dqlite4j.jdbc.internal.functions.FunctionTable;
 import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.dialect.Dialect;
 import org.hibernate.dialect.function.CommonFunctionFactory;
 import org.hibernate.query.sqm.function.SqmFunctionRegistry;
 import org.hibernate.query.sqm.produce.function.FunctionParameterType;
 import org.hibernate.query.sqm.produce.function.StandardFunctionArgumentTypeResolvers;
-import org.hibernate.type.BasicType;
+import org.hibernate.type.BasicTypeReference;
 import org.hibernate.type.StandardBasicTypes;
 import org.hibernate.type.spi.TypeConfiguration;
 
 /**
- * Registers the HQL functions that have another name in SQLite or are composed of other
- * functions.
+ * Registers the HQL functions. Those that the driver translates keep PostgreSQL's names.
  */
 public final class DqliteFunctions {
 
@@ -22,8 +24,6 @@ public final class DqliteFunctions {
 
 	private final TypeConfiguration types;
 
-	private final BasicType<String> string;
-
 	private final Dialect dialect;
 
 	private DqliteFunctions(FunctionContributions contributions) {
@@ -31,7 +31,6 @@ public final class DqliteFunctions {
 		this.registry = contributions.getFunctionRegistry();
 		this.factory = new CommonFunctionFactory(contributions);
 		this.types = contributions.getTypeConfiguration();
-		this.string = this.types.getBasicTypeRegistry().resolve(StandardBasicTypes.STRING);
 	}
 
 	/**
@@ -44,6 +43,7 @@ public final class DqliteFunctions {
 		functions.registerText();
 		functions.registerTemporal();
 		functions.registerAggregates();
+		functions.registerTable();
 	}
 
 	private void registerNumeric() {
@@ -87,34 +87,50 @@ public final class DqliteFunctions {
 		this.factory.substring_substr();
 		this.factory.characterLength_length("length(?1)");
 		this.factory.octetLength_pattern("length(cast(?1 as blob))");
-		this.factory.bitLength_pattern("(length(cast(?1 as blob))*8)");
+		this.factory.bitLength();
 		this.factory.instr();
 		this.factory.substr();
 		this.factory.trim2();
 		this.factory.soundex();
 		this.factory.hex("hex(?1)");
-		this.factory.chr_char();
+		this.registry.namedDescriptorBuilder("chr")
+			.setInvariantType(this.types.getBasicTypeRegistry().resolve(StandardBasicTypes.CHARACTER))
+			.setExactArgumentCount(1)
+			.setParameterTypes(FunctionParameterType.INTEGER)
+			.register();
+		this.registry.registerAlternateKey("char", "chr");
 		this.factory.ascii();
 		this.factory.repeat();
 		this.factory.pad();
-		pattern("space", "repeat(' ',?1)", 1, "(INTEGER count)");
-		registerLocate();
-	}
-
-	private void pattern(String name, String sql, int arguments, String signature) {
-		this.registry.patternDescriptorBuilder(name, sql)
-			.setInvariantType(this.string)
-			.setExactArgumentCount(arguments)
-			.setArgumentListSignature(signature)
+		this.registry.namedDescriptorBuilder("locate")
+			.setInvariantType(this.types.getBasicTypeRegistry().resolve(StandardBasicTypes.INTEGER))
+			.setArgumentCountBetween(2, 3)
+			.setParameterTypes(FunctionParameterType.STRING, FunctionParameterType.STRING,
+					FunctionParameterType.INTEGER)
 			.register();
 	}
 
-	private void registerLocate() {
-		String from = "(instr(substr(?2,?3),?1)+case instr(substr(?2,?3),?1) when 0 then 0 else ?3-1 end)";
-		this.registry.registerBinaryTernaryPattern("locate",
-				this.types.getBasicTypeRegistry().resolve(StandardBasicTypes.INTEGER), "instr(?2,?1)", from,
-				FunctionParameterType.STRING, FunctionParameterType.STRING, FunctionParameterType.INTEGER, this.types)
-			.setArgumentListSignature("(STRING pattern, STRING string[, INTEGER start])");
+	/**
+	 * Give HQL the types of the driver's functions that it does not know.
+	 */
+	private void registerTable() {
+		FunctionTable.functions().forEach((name, function) -> {
+			String key = name.toLowerCase(Locale.ROOT);
+			BasicTypeReference<?> result = switch (function.result()) {
+				case TEXT -> StandardBasicTypes.STRING;
+				case INTEGER -> StandardBasicTypes.INTEGER;
+				case DOUBLE -> StandardBasicTypes.DOUBLE;
+				case BOOLEAN -> StandardBasicTypes.BOOLEAN;
+				default -> null;
+			};
+			if (result != null && this.registry.findFunctionDescriptor(key) == null) {
+				this.registry.namedDescriptorBuilder(key)
+					.setInvariantType(this.types.getBasicTypeRegistry().resolve(result))
+					.setArgumentCountBetween(function.required(), function.arguments().size())
+					.setUseParenthesesWhenNoArgs(true)
+					.register();
+			}
+		});
 	}
 
 	private void registerTemporal() {

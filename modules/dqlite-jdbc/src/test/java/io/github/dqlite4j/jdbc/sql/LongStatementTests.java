@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.github.dqlite4j.jdbc.internal.functions.JdbcEscapes;
 import io.github.dqlite4j.protocol.DatabaseName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

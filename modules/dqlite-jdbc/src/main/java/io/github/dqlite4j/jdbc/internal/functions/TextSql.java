@@ -45,7 +45,7 @@ public final class TextSql {
 	/**
 	 * Return the first characters, or all but the last ones for a negative number.
 	 */
-	public static String left(String text, String count) {
+	static String left(String text, String count) {
 		return isCount(count) ? "substr(%s, 1, %s)".formatted(text, count)
 				: "substr(%1$s, 1, CASE WHEN (%2$s) < 0 THEN max(length(%1$s) + (%2$s), 0) ELSE %2$s END)"
 					.formatted(text, count);
@@ -54,7 +54,7 @@ public final class TextSql {
 	/**
 	 * Return the last characters, or all but the first ones for a negative number.
 	 */
-	public static String right(String text, String count) {
+	static String right(String text, String count) {
 		return isCount(count) ? "substr(%1$s, -%2$s, %2$s)".formatted(text, count)
 				: "substr(%1$s, CASE WHEN (%2$s) < 0 THEN 1 - (%2$s) ELSE max(length(%1$s) - (%2$s), 0) + 1 END)"
 					.formatted(text, count);
@@ -69,9 +69,19 @@ public final class TextSql {
 	}
 
 	/**
+	 * Return the position of a part in a text, or 0.
+	 * @param start where the search begins, if not at the first character
+	 */
+	static String locate(String part, String text, @Nullable String start) {
+		return (start == null) ? "instr(" + text + ", " + part + ")"
+				: "(CASE %1$s WHEN 0 THEN 0 ELSE %1$s + max(%2$s, 1) - 1 END)"
+					.formatted("instr(" + substring(text, start, null) + ", " + part + ")", start);
+	}
+
+	/**
 	 * Return a field of a text, counted from 1, or from the end if that is negative.
 	 */
-	public static String splitPart(String text, String separator, String number) {
+	static String splitPart(String text, String separator, String number) {
 		String fields = "'[' || replace(json_quote(replace(%s, %s, %3$s) || ''), %3$s, '\",\"') || ']'".formatted(text,
 				separator, MARK);
 		String path = "'$[' || CASE WHEN (%1$s) < 0 THEN '#' || (%1$s) ELSE (%1$s) - 1 END || ']'".formatted(number);
@@ -82,14 +92,14 @@ public final class TextSql {
 	/**
 	 * Repeat a text.
 	 */
-	public static String repeat(String text, String count) {
+	static String repeat(String text, String count) {
 		return "(replace(hex(zeroblob(%2$s)), '00', %1$s) || substr('', %2$s))".formatted(text, count);
 	}
 
 	/**
 	 * Fill or cut a text to a length.
 	 */
-	public static String pad(boolean left, String text, String length, String filler) {
+	static String pad(boolean left, String text, String length, String filler) {
 		String padding = "substr(%s, 1, max((%s) - length(%s), 0))".formatted(repeat(filler, length), length, text);
 		String kept = "substr(%s, 1, max(%s, 0))".formatted(text, length);
 		return "(" + (left ? padding + " || " + kept : kept + " || " + padding) + ")";
@@ -132,7 +142,7 @@ public final class TextSql {
 	/**
 	 * Reverse a text.
 	 */
-	public static String reverse(String text) {
+	static String reverse(String text) {
 		return byCharacter(text, "substr(dqlite_rest, 1, 1) || dqlite_done", "substr(dqlite_rest, 2)");
 	}
 

@@ -8,11 +8,15 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.functions.FunctionTable;
+import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableKeys;
 import io.github.dqlite4j.jdbc.sql.ForeignSql;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
  * Says what to write instead when the engine has refused a statement. The advice follows
@@ -107,11 +111,27 @@ public final class EngineErrors {
 			return start + (statement.has(SqlStatement.Trait.VERBATIM) ? "only a statement that is not verbatim has it"
 					: "it is only known with " + arity + " argument(s): see docs/functions.md");
 		}
+		if (message.startsWith("subqueries prohibited")) {
+			return start + subqueryIn(statement) + " can't be stored there: calculate it in a trigger or in the application";
+		}
 		return ADVICE.stream()
 			.filter((advice) -> advice.getKey().matcher(message).lookingAt())
 			.map((advice) -> start + advice.getValue())
 			.findFirst()
 			.orElse(message);
+	}
+
+	/**
+	 * Name the function that the driver has written as a subquery, if there is one.
+	 */
+	private static String subqueryIn(SqlStatement statement) {
+		for (SqlToken token : SqlTokens.all(statement.sql())) {
+			SqlFunction function = FunctionTable.functions().get(token.text().toUpperCase(Locale.ROOT));
+			if (function != null && function.nature() == SqlFunction.Nature.SUBQUERY) {
+				return token.text();
+			}
+		}
+		return "a subquery, initcap or regexp_replace of a class";
 	}
 
 }

@@ -15,7 +15,9 @@ import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.TypedText;
+import io.github.dqlite4j.jdbc.internal.functions.FunctionTable;
 import io.github.dqlite4j.jdbc.internal.functions.RegexSql;
+import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -31,8 +33,9 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates one call of a function that SQLite lacks. With a wrong number of arguments,
- * it goes to the engine, which names it.
+ * Translates one call of a function that SQLite lacks: an entry of the
+ * {@link FunctionTable}, or a rule that needs the types or values of the arguments. With
+ * a wrong number of arguments, it goes to the engine, which names it.
  */
 final class ForeignCalls {
 
@@ -46,11 +49,11 @@ final class ForeignCalls {
 	private static final Map<String, Rule> RULES = new HashMap<>();
 
 	static {
+		FunctionTable.functions()
+			.forEach((name, function) -> add(name, function.required(), function.arguments().size(),
+					(call) -> call.ofTable(function)));
 		addTimes();
 		addTexts();
-		add(SystemValue.RANDOM_UUID, 0, (call) -> call.context.random(Value.of(TextSql.RANDOM_UUID, Kind.UUID)));
-		add(SystemValue.ORDERED_UUID, 0, (call) -> call.context.random(Value.of(TextSql.ORDERED_UUID, Kind.UUID)));
-		add(SystemValue.USER, 0, (call) -> text(SystemValue.USER_NAME));
 		add("GREATEST", 1, MANY, (call) -> call.extreme("max"));
 		add("LEAST", 1, MANY, (call) -> call.extreme("min"));
 		add("BOOL_AND EVERY", 1, 1, (call) -> call.renamed("min", Kind.BOOLEAN));
@@ -60,18 +63,12 @@ final class ForeignCalls {
 		add("JSON_BUILD_OBJECT JSONB_BUILD_OBJECT", 0, MANY, (call) -> call.json("json_object"));
 		add("JSON_BUILD_ARRAY JSONB_BUILD_ARRAY", 0, MANY, (call) -> call.json("json_array"));
 		add("JSONB_ARRAY_LENGTH", 1, 1, (call) -> call.renamed("json_array_length", Kind.INTEGER));
-		add("JSON_TYPEOF JSONB_TYPEOF", 1, 1, (call) -> Value
-			.of(("CASE json_type(%1$s) WHEN 'text' THEN 'string' WHEN 'integer' THEN 'number' WHEN 'real' THEN 'number' "
-					+ "WHEN 'true' THEN 'boolean' WHEN 'false' THEN 'boolean' ELSE json_type(%1$s) END")
-				.formatted(call.sql(0)), Kind.TEXT));
 		add("TO_JSON TO_JSONB", 1, 1, (call) -> Value.of(
 				"iif((" + call.sql(0) + ") IS NULL, NULL, json_quote(" + call.jsonValue(call.arguments.get(0)) + "))",
 				Kind.JSON));
 		add("JSONB_SET", 3, 3, ForeignCalls::jsonSet);
 		add("UUID_TO_BIN BIN_TO_UUID", 1, 1,
 				(call) -> Coercions.exactCast(call.context, call.arguments.get(0), "uuid"));
-		add("GEN_RANDOM_BYTES", 1, 1,
-				(call) -> call.context.random(Value.of("randomblob(" + call.sql(0) + ")", Kind.BYTEA)));
 		add("ENCODE", 2, 2,
 				(call) -> call.hasFlag(1, "hex")
 						? text("iif((%1$s) IS NULL, NULL, lower(hex(%1$s)))"
@@ -109,11 +106,10 @@ final class ForeignCalls {
 	private static void addTimes() {
 		for (SystemValue value : SystemValue.values()) {
 			if (value.isClock()) {
-				add(value, 1, (call) -> call.times().clock(value));
+				add(String.join(" ", value.names()), 0, 1, (call) -> call.times().clock(value));
 			}
 		}
 		add("EXTRACT DATE_PART", 2, 2, (call) -> call.times().extract());
-		add("YEAR QUARTER MONTH DAY HOUR MINUTE", 1, 1, (call) -> call.times().field());
 		add("DATE_TRUNC", 2, 2, (call) -> call.times().truncate());
 		add("AGE", 1, 2, (call) -> call.times().age());
 		add("MAKE_DATE", 3, 3, ForeignCalls::date);
@@ -127,41 +123,22 @@ final class ForeignCalls {
 	}
 
 	private static void addTexts() {
-		add("BTRIM", 1, 2, (call) -> text("trim(" + call.text(0) + (call.has(1) ? ", " + call.text(1) : "") + ")"));
-		add("CHAR_LENGTH CHARACTER_LENGTH", 1, 1, (call) -> Value.of("length(" + call.text(0) + ")", Kind.INTEGER));
 		add("STRPOS", 2, 2,
 				(call) -> Value.of("instr(" + (call.arguments.get(0).is(Kind.BYTEA)
 						? call.sql(0) + ", " + Coercions.exactCast(call.context, call.arguments.get(1), "bytea").sql()
 						: call.text(0) + ", " + call.text(1)) + ")", Kind.INTEGER));
-		add("LOCATE", 2, 2, (call) -> Value.of("instr(" + call.text(1) + ", " + call.text(0) + ")", Kind.INTEGER));
-		add("STARTS_WITH", 2, 2,
-				(call) -> Value.of("(instr(" + call.text(0) + ", " + call.text(1) + ") = 1)", Kind.BOOLEAN));
 		add("PG_SUBSTRING", 2, 3, ForeignCalls::substring);
-		add("LEFT", 2, 2, (call) -> text(TextSql.left(call.text(0), call.sql(1))));
-		add("RIGHT", 2, 2, (call) -> text(TextSql.right(call.text(0), call.sql(1))));
-		add("SPLIT_PART", 3, 3, (call) -> text(TextSql.splitPart(call.text(0), call.text(1), call.sql(2))));
-		add("REPEAT", 2, 2, (call) -> text(TextSql.repeat(call.text(0), call.sql(1))));
-		add("LPAD RPAD", 2, 3, (call) -> text(TextSql.pad(call.call.name().equals("LPAD"), call.text(0), call.sql(1),
-				call.has(2) ? call.text(2) : "' '")));
 		add("TRANSLATE", 3, 3, (call) -> text(TextSql.translate(call.text(0), call.literal(1), call.literal(2))));
-		add("REVERSE", 1, 1, (call) -> text(TextSql.reverse(call.text(0))));
 		add("INITCAP", 1, 1,
 				(call) -> text(
 						call.context.hasFunctions() ? TextSql.initcap(call.text(0), "dqlite_lower", "dqlite_upper")
 								: TextSql.initcap(call.text(0), "lower", "upper")));
-		add("ASCII", 1, 1,
-				(call) -> Value.of("ifnull(unicode(%1$s), length(%1$s))".formatted(call.text(0)), Kind.INTEGER));
-		add("CHR", 1, 1, (call) -> text("(char(" + call.sql(0) + ") || substr('', " + call.sql(0) + "))"));
 		add("MD5", 1, 1, ForeignCalls::md5);
 		add("REGEXP_LIKE", 2, 3, (call) -> Value
 			.of(RegexSql.matches(call.text(0), call.literal(1), call.hasFlag(2, "i")), Kind.BOOLEAN));
 		add("PG_SIMILAR", 2, 2, (call) -> Value
 			.of(RegexSql.matches(call.text(0), RegexSql.ofSimilar(call.literal(1)), false), Kind.BOOLEAN));
 		add("REGEXP_REPLACE", 3, 4, ForeignCalls::replace);
-	}
-
-	private static void add(SystemValue value, int most, Body body) {
-		add(String.join(" ", value.names()), 0, most, body);
 	}
 
 	private static void add(String names, int least, int most, Body body) {
@@ -216,6 +193,19 @@ final class ForeignCalls {
 
 	private static Value text(String sql) {
 		return Value.of(sql, Kind.TEXT);
+	}
+
+	private Value ofTable(SqlFunction function) throws SQLException {
+		List<String> values = new ArrayList<>();
+		for (int i = 0; i < this.arguments.size(); i++) {
+			values.add(switch (function.arguments().get(i)) {
+				case TEXT -> text(i);
+				case VALUE -> sql(i);
+				case DATE, TIME -> TimeCalls.wall(this.context, this.arguments.get(i));
+			});
+		}
+		Value value = Value.of(function.sql(values), function.result());
+		return (function.nature() == SqlFunction.Nature.RANDOM) ? this.context.random(value) : value;
 	}
 
 	private TimeCalls times() {

@@ -164,14 +164,6 @@ final class TimeCalls {
 			.softIf(false) : Value.of(sql, SqlType.decimal(MICROSECONDS), Form.STORED);
 	}
 
-	/**
-	 * Translate a function of MySQL and H2 that has the name of a field.
-	 */
-	Value field() throws SQLException {
-		return Value.of(required(CalendarSql.field(wall(this.context, this.arguments.get(0)), this.name), this.name),
-				Kind.INTEGER);
-	}
-
 	Value truncate() throws SQLException {
 		String unit = unit();
 		Value time = precise(this.context, this.arguments.get(1));

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.sql;
+package io.github.dqlite4j.jdbc.internal.functions;
 
 import java.sql.SQLException;
 import java.time.DateTimeException;
@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.jdbc.type.TemporalText;
 import io.github.dqlite4j.protocol.DatabaseName;
@@ -202,7 +204,8 @@ public final class JdbcEscapes {
 	}
 
 	/**
-	 * Read the call of a JDBC function, or only the name of another function.
+	 * Read the call of a JDBC function, or only the name of another function, which is
+	 * then translated like any call.
 	 */
 	private String function(int brace) throws SQLException {
 		String written = this.tokens.takeName();

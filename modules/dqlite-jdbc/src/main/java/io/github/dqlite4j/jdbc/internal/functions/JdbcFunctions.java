@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.sql;
+package io.github.dqlite4j.jdbc.internal.functions;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -17,24 +18,23 @@ import java.util.stream.IntStream;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 
 /**
- * A group of JDBC's functions, with the SQL that gives their results. An argument that
- * occurs twice in this SQL is evaluated twice: a subquery would evaluate it once, but
- * could not contain aggregates or window functions.
+ * A group of JDBC's functions. Most are names for a function of SQLite or of the
+ * {@link FunctionTable}. Only those to which JDBC gives another meaning have SQL here.
+ * The result is always plain SQL, because a verbatim statement is not translated further.
  */
 final class JdbcFunctions {
 
 	/**
-	 * The date of the first argument. With its time, the engine would round the last half
-	 * millisecond of a day to the next day.
+	 * JDBC does not count trailing blanks.
 	 */
-	private static final String DATE = "substr(#1, 1, 10)";
+	private static final String TRIMMED = "iif(typeof(#1) = 'blob', #1, rtrim(#1))";
 
 	static final JdbcFunctions NUMERIC = new JdbcFunctions()
 		.same("ABS", "ACOS", "ASIN", "ATAN", "COS", "DEGREES", "EXP", "FLOOR", "LOG10", "RADIANS", "SIGN", "SIN",
 				"SQRT", "TAN")
 		.form("ATAN2", "atan2(#1, #2)")
 		.form("CEILING", "ceiling(#1)")
-		.form("COT", "(1.0 / tan(#1))")
+		.entries("COT")
 		.form("LOG", "ln(#1)")
 		// % drops fractions, and mod() rounds large integers
 		.form("MOD", "iif(typeof((#1) * 0 + (#2) * 0) = 'integer', (#1) % (#2), mod(#1, #2))")
@@ -46,59 +46,44 @@ final class JdbcFunctions {
 				"(CASE WHEN (#2) < 0 THEN round((#1) / pow(10, -(#2)), 0) * pow(10, -(#2)) ELSE round(#1, #2) END)");
 
 	static final JdbcFunctions STRING = new JdbcFunctions().same("CHAR", "LTRIM", "OCTET_LENGTH", "RTRIM", "SOUNDEX")
-		.form("ASCII", "unicode(#1)")
-		.lengthIn("CHAR_LENGTH", "#1")
-		.lengthIn("CHARACTER_LENGTH", "#1")
-		// trailing blanks are not counted
-		.lengthIn("LENGTH", "iif(typeof(#1) = 'blob', #1, rtrim(#1))")
-		.form("CONCAT", "((#1) || (#2))")
-		.form("INSERT", "(substr(#1, 1, max(#2, 1) - 1) || (#4) || substr(#1, max(#2, 1) + max(#3, 0)))")
-		.form("LCASE", "lower(#1)")
-		.form("LEFT", "substr(#1, 1, #2)")
-		.form("LOCATE", "instr(#2, #1)")
-		.form("LOCATE",
-				"(CASE instr(substr(#2, max(#3, 1)), #1) WHEN 0 THEN 0 "
-						+ "ELSE instr(substr(#2, max(#3, 1)), #1) + max(#3, 1) - 1 END)")
-		.form("POSITION", "instr(#2, #1)")
-		.form("POSITION CHARACTERS", "instr(#2, #1)")
+		.entries("ASCII", "CHAR_LENGTH", "CHARACTER_LENGTH", "LOCATE", "REPEAT", "SPACE")
+		.entry("CHAR_LENGTH CHARACTERS", "CHAR_LENGTH")
+		.entry("CHARACTER_LENGTH CHARACTERS", "CHAR_LENGTH")
+		.entry("POSITION", "LOCATE")
+		.entry("POSITION CHARACTERS", "LOCATE")
+		.form("CHAR_LENGTH OCTETS", "length(CAST(#1 AS BLOB))")
+		.form("CHARACTER_LENGTH OCTETS", "length(CAST(#1 AS BLOB))")
 		.form("POSITION OCTETS", "instr(CAST(#2 AS BLOB), CAST(#1 AS BLOB))")
-		// zeroblob() treats NULL as 0
-		.form("REPEAT", "iif((#2) IS NULL, NULL, replace(hex(zeroblob(#2)), '00', #1))")
+		.form("LCASE", "lower(#1)")
+		.form("UCASE", "upper(#1)")
 		.form("REPLACE", "replace(#1, #2, #3)")
-		// the characters before an added one, because a start of -0 means the whole text
-		.form("RIGHT", "substr((#1) || ' ', -1, -max(#2, 0))")
-		.form("SPACE", "iif((#1) IS NULL, NULL, replace(hex(zeroblob(#1)), '00', ' '))")
 		.form("SUBSTRING", "substr(#1, #2)")
 		.form("SUBSTRING", "substr(#1, #2, #3)")
 		.form("SUBSTRING CHARACTERS", "substr(#1, #2, #3)")
-		.form("UCASE", "upper(#1)");
+		.form("LENGTH", "length(" + TRIMMED + ")")
+		.form("LENGTH CHARACTERS", "length(" + TRIMMED + ")")
+		.form("LENGTH OCTETS", "length(CAST(" + TRIMMED + " AS BLOB))")
+		.form("CONCAT", "((#1) || (#2))")
+		.form("INSERT", "(substr(#1, 1, max(#2, 1) - 1) || (#4) || substr(#1, max(#2, 1) + max(#3, 0)))")
+		// a negative count gives an empty text, unlike in PostgreSQL
+		.form("LEFT", "substr(#1, 1, #2)")
+		// the characters before an added one, because a start of -0 means the whole text
+		.form("RIGHT", "substr((#1) || ' ', -1, -max(#2, 0))");
 
-	static final JdbcFunctions TIME = new JdbcFunctions().form("CURDATE", "date('now')")
+	static final JdbcFunctions TIME = new JdbcFunctions().form("CURDATE", "CURRENT_DATE")
 		.form("CURRENT_DATE", "CURRENT_DATE")
-		.form("CURTIME", "time('now')")
+		.form("CURTIME", "CURRENT_TIME")
 		.form("CURRENT_TIME", "CURRENT_TIME")
-		.form("NOW", "datetime('now')")
+		.form("NOW", "CURRENT_TIMESTAMP")
 		.form("CURRENT_TIMESTAMP", "CURRENT_TIMESTAMP")
-		.form("DAYNAME",
-				named("%w", DATE, 0, "Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"))
-		.form("DAYOFWEEK", "(strftime('%w', " + DATE + ") + 1)")
-		.field("DAYOFYEAR", "%j", DATE)
-		.field("DAYOFMONTH", "%d", DATE)
-		.field("HOUR", "%H", "#1")
-		.field("MINUTE", "%M", "#1")
-		.field("MONTH", "%m", DATE)
-		.form("MONTHNAME",
-				named("%m", DATE, 1, "January", "February", "March", "April", "May", "June", "July", "August",
-						"September", "October", "November", "December"))
-		.form("QUARTER", "((strftime('%m', " + DATE + ") + 2) / 3)")
-		.field("SECOND", "%S", "#1")
-		.field("YEAR", "%Y", DATE)
-		.field("EXTRACT YEAR", "%Y", DATE)
-		.field("EXTRACT MONTH", "%m", DATE)
-		.field("EXTRACT DAY", "%d", DATE)
-		.field("EXTRACT HOUR", "%H", "#1")
-		.field("EXTRACT MINUTE", "%M", "#1")
-		.field("EXTRACT SECOND", "%S", "#1");
+		.entries("YEAR", "QUARTER", "MONTH", "MONTHNAME", "DAYOFYEAR", "DAYOFMONTH", "DAYOFWEEK", "DAYNAME", "HOUR",
+				"MINUTE", "SECOND")
+		.entry("EXTRACT YEAR", "YEAR")
+		.entry("EXTRACT MONTH", "MONTH")
+		.entry("EXTRACT DAY", "DAY")
+		.entry("EXTRACT HOUR", "HOUR")
+		.entry("EXTRACT MINUTE", "MINUTE")
+		.entry("EXTRACT SECOND", "SECOND");
 
 	static final JdbcFunctions SYSTEM = new JdbcFunctions().form("DATABASE", "'#0'")
 		.form("IFNULL", "ifnull(#1, #2)")
@@ -143,21 +128,29 @@ final class JdbcFunctions {
 		return this;
 	}
 
-	private JdbcFunctions lengthIn(String name, String text) {
-		return form(name, "length(" + text + ")").form(name + " CHARACTERS", "length(" + text + ")")
-			.form(name + " OCTETS", "length(CAST(" + text + " AS BLOB))");
-	}
-
-	private JdbcFunctions field(String name, String format, String time) {
-		return form(name, "CAST(strftime('" + format + "', " + time + ") AS INTEGER)");
-	}
-
-	private static String named(String format, String time, int first, String... names) {
-		StringBuilder form = new StringBuilder("(CASE CAST(strftime('" + format + "', " + time + ") AS INTEGER)");
-		for (int i = 0; i < names.length; i++) {
-			form.append(" WHEN ").append(first + i).append(" THEN '").append(names[i]).append('\'');
+	private JdbcFunctions entries(String... names) {
+		for (String name : names) {
+			entry(name, name);
 		}
-		return form.append(" END)").toString();
+		return this;
+	}
+
+	private JdbcFunctions entry(String name, String inTable) {
+		SqlFunction function = Objects.requireNonNull(FunctionTable.functions().get(inTable));
+		List<String> places = new ArrayList<>();
+		for (SqlFunction.Argument argument : function.arguments()) {
+			String place = "#" + (places.size() + 1);
+			places.add(switch (argument) {
+				// the engine would round the last half millisecond to the next day
+				case DATE -> "date(substr(" + place + ", 1, 10))";
+				case TIME -> "datetime(" + place + ")";
+				case TEXT, VALUE -> place;
+			});
+			if (places.size() >= function.required()) {
+				form(name, function.sql(places));
+			}
+		}
+		return this;
 	}
 
 	/**
