@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.NoSuchElementException;
 
-import io.github.dqlite4j.jdbc.sql.ForeignSql;
 import io.r2dbc.spi.Result;
 import io.r2dbc.spi.Statement;
 import org.jspecify.annotations.Nullable;
@@ -87,8 +86,7 @@ final class DqliteStatement implements Statement {
 		for (Argument argument : this.current) {
 			if (argument == null) {
 				throw new IllegalStateException("The parameter " + arguments.size()
-						+ " has no value: bind each parameter, and call add() only between two sets of values"
-						+ ForeignSql.hint(this.text.sql()));
+						+ " has no value: bind each parameter, and call add() only between two sets of values");
 			}
 			arguments.add(argument);
 		}

@@ -17,7 +17,8 @@ class ForeignSqlTests {
 			"create table t (a text collate missing, index int, at timestamp default now())",
 			"alter table t add constraint u unique (a)", "select a::text, now() from nowhere" })
 	void otherSqlGetsNoAdvice(String sql) {
-		assertThat(ForeignSql.advice(sql)).isNull();
+		SQLSyntaxErrorException ex = new SQLSyntaxErrorException("near \"x\": syntax error (1)", "42000", 1);
+		assertThat((Object) EngineErrors.explain(ex, SqlParser.parse(SqlParser.verbatim(sql)).get(0))).isSameAs(ex);
 	}
 
 	@Test

@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc.sql;
 
 import java.math.BigDecimal;
 import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
 import java.sql.Timestamp;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.ForeignDefinitions;
 import io.github.dqlite4j.jdbc.internal.functions.JdbcEscapes;
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.EngineErrors;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.protocol.DatabaseName;
 
@@ -144,7 +146,7 @@ final class SqlProperties {
 			SqlStatement statement = statements.get(i);
 			String sql = rewrite(written.get(i), statement::sql);
 			rewrite(sql, () -> {
-				ForeignSql.hint(sql);
+				EngineErrors.explain(new SQLSyntaxErrorException("incomplete input", "42000", 1), statement);
 				ForeignDefinitions.plan(statement);
 				GeneratedIds.startsLater(statement);
 				GeneratedIds.requireSupported(statement);

@@ -14,6 +14,11 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
  */
 public record Doubt(String problem, Place place, String remedy) {
 
+	/**
+	 * What to write for a row that is used as a value.
+	 */
+	public static final String ROW_REMEDY = "name its columns, or build it with json_object";
+
 	private static final int SHOWN = 40;
 
 	/**

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.text.Remedies;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
@@ -20,55 +21,54 @@ final class MissingSyntax {
 	 * subscript is {@code []}, and blanks separate all but symbols of one operator. The
 	 * first match wins.
 	 */
-	private static final List<Construct> CONSTRUCTS = """
-			§ LATERAL => LATERAL => use a subquery for each value, or a join with row_number() OVER (PARTITION BY …)
-			§ ONLY|ONLY (\\S+ )?§ => ONLY => remove it: no table inherits from another
-			TABLESAMPLE §|§ TABLESAMPLE => TABLESAMPLE => use ORDER BY random() with LIMIT
-			WITH § ORDINALITY|§ WITH ORDINALITY => WITH ORDINALITY => use row_number() OVER (), or the column key of json_each
-			ROWS § FROM => ROWS FROM => join the functions by row_number() OVER ()
-			WITHIN § GROUP|§ WITHIN GROUP => WITHIN GROUP => number the rows with row_number() OVER (ORDER BY …), and select from those
-			GROUPING § SETS|BY \\( § \\)|BY § (DISTINCT|ALL) => GROUPING SETS => write a query for each grouping, and connect them with UNION ALL
-			(EXCEPT|INTERSECT) § ALL => ALL behind EXCEPT or INTERSECT => add row_number() OVER (PARTITION BY all columns) to both queries
-			\\) § (SEARCH|CYCLE) => SEARCH or CYCLE => keep the depth and the path in columns of the recursive query
-			(§ FETCH|FETCH §) .*WITH TIES => WITH TIES => select rank() OVER (ORDER BY …) in a subquery, and compare that
-			§ FETCH|FETCH §|§ OFFSET|OFFSET § => This form of FETCH or OFFSET => write LIMIT count OFFSET start
-			§ USING [<>] => ORDER BY with USING => write ASC or DESC
-			§ INTO => SELECT INTO => write CREATE TABLE, and INSERT … SELECT
-			§ TABLE => TABLE as a query => write SELECT * FROM
-			SELECT § (FROM|UNION|INTERSECT|EXCEPT|\\)) => A SELECT without columns => select a column or 1
-			EXPLAIN § => EXPLAIN with options => write EXPLAIN QUERY PLAN
-			CURRENT § OF => WHERE CURRENT OF => find the row by its key
-			§ OVERRIDING => OVERRIDING USER VALUE => leave the column out
-			§ A?SYMMETRIC => BETWEEN SYMMETRIC => write BETWEEN least(a, b) AND greatest(a, b)
-			OVERLAPS §|§ OVERLAPS => OVERLAPS => write start1 < end2 AND start2 < end1
-			§ PLACING => overlay => join the parts with left, substr and ||
-			§ (SIMILAR|ESCAPE) => SIMILAR with ESCAPE => use LIKE, or ~ with a regular expression
-			VARIADIC (\\S+ )?§ => VARIADIC => list the arguments
-			= § >|§ := => A named argument => give the arguments in their order
-			INTERVAL (\\S+ ){0,3}§ (TO|YEAR|MONTH|DAY|HOUR|MINUTE|SECOND)|INTERVAL '' SECOND § => An interval with fields => write it like interval '1 day 02:03:04'
-			ARRAY \\( §|§ ARRAY\\[ => An array => keep a list as JSON: write json_array or json_group_array, and read it with json_each
-			§ \\[]|\\[] § => A subscript => keep a list as JSON, and write value ->> 0 or value ->> 'key'
-			\\. § \\*\\S*|\\* § ::\\S*|\\) § \\.\\S* => A row as a value => name its columns, or build it with json_object
-			§ \\^ => The operator ^ => write power(a, b)
-			§ #>>? => The operator #> => write document -> 'a' ->> 'b'
-			§ @>|< § @ => The operator @> or <@ => compare document ->> 'key', or search json_each(document) with EXISTS
-			§ @@ => The operator @@ => search words with MATCH in a table of FTS5
-			§ \\?\\d* (\\?\\d*|''|[|&]) => The operator ? => write document -> 'key' IS NOT NULL
-			§ [#@^|&]\\S*|[-<>|&*~]+ § [-<>=]\\S* => This operator => use a function, or calculate in the application
-			(INT[248]?|INTEGER|(BIG|SMALL)INT|FLOAT[48]?|REAL|PRECISION|DECIMAL|BOOL|TEXT|(VAR)?CHAR|BYTEA|INET|TIMETZ) (§ ''|'' §) \
-			=> A literal behind the name of this type => write 'value'::type
-			'' § ''|'' '' § => A literal in several parts => join the parts with ||
-			USING \\( .*\\) § AS => An alias behind USING => remove it
-			(AS|\\)|(FROM|JOIN|\\() \\w+) \\w+ § \\( => A list of columns behind this alias => name the columns in a subquery: (SELECT a AS x FROM t) AS alias
-			§ B'' => A string of bits => use an integer, or bytes such as '\\x0f'::bytea
-			U & '' (\\w+ )?§ => U&'…' => write the characters themselves, or use E'…'
-			§ ON(?! CONFLICT| DUPLICATE) => An ON that does not follow its table => put the inner join in parentheses
-			] § , ARRAY\\[ => unnest of several arrays => list the rows with VALUES
-			AS § [A-Z]+ => A keyword as a name => put it in double quotes
+	private static final Remedies CONSTRUCTS = new Remedies((regex) -> Pattern.compile(" (" + regex + ") "),
 			"""
-		.lines()
-		.map(Construct::of)
-		.toList();
+					§ LATERAL => LATERAL => use a subquery for each value, or a join with row_number() OVER (PARTITION BY …)
+					§ ONLY|ONLY (\\S+ )?§ => ONLY => remove it: no table inherits from another
+					TABLESAMPLE §|§ TABLESAMPLE => TABLESAMPLE => use ORDER BY random() with LIMIT
+					WITH § ORDINALITY|§ WITH ORDINALITY => WITH ORDINALITY => use row_number() OVER (), or the column key of json_each
+					ROWS § FROM => ROWS FROM => join the functions by row_number() OVER ()
+					WITHIN § GROUP|§ WITHIN GROUP => WITHIN GROUP => number the rows with row_number() OVER (ORDER BY …), and select from those
+					GROUPING § SETS|BY \\( § \\)|BY § (DISTINCT|ALL) => GROUPING SETS => write a query for each grouping, and connect them with UNION ALL
+					(EXCEPT|INTERSECT) § ALL => ALL behind EXCEPT or INTERSECT => add row_number() OVER (PARTITION BY all columns) to both queries
+					\\) § (SEARCH|CYCLE) => SEARCH or CYCLE => keep the depth and the path in columns of the recursive query
+					(§ FETCH|FETCH §) .*WITH TIES => WITH TIES => select rank() OVER (ORDER BY …) in a subquery, and compare that
+					§ FETCH|FETCH §|§ OFFSET|OFFSET § => This form of FETCH or OFFSET => write LIMIT count OFFSET start
+					§ USING [<>] => ORDER BY with USING => write ASC or DESC
+					§ INTO => SELECT INTO => write CREATE TABLE, and INSERT … SELECT
+					§ TABLE => TABLE as a query => write SELECT * FROM
+					SELECT § (FROM|UNION|INTERSECT|EXCEPT|\\)) => A SELECT without columns => select a column or 1
+					EXPLAIN § => EXPLAIN with options => write EXPLAIN QUERY PLAN
+					CURRENT § OF => WHERE CURRENT OF => find the row by its key
+					§ OVERRIDING => OVERRIDING USER VALUE => leave the column out
+					§ A?SYMMETRIC => BETWEEN SYMMETRIC => write BETWEEN least(a, b) AND greatest(a, b)
+					OVERLAPS §|§ OVERLAPS => OVERLAPS => write start1 < end2 AND start2 < end1
+					§ PLACING => overlay => join the parts with left, substr and ||
+					§ (SIMILAR|ESCAPE) => SIMILAR with ESCAPE => use LIKE, or ~ with a regular expression
+					VARIADIC (\\S+ )?§ => VARIADIC => list the arguments
+					= § >|§ := => A named argument => give the arguments in their order
+					INTERVAL (\\S+ ){0,3}§ (TO|YEAR|MONTH|DAY|HOUR|MINUTE|SECOND)|INTERVAL '' SECOND § => An interval with fields => write it like interval '1 day 02:03:04'
+					ARRAY \\( §|§ ARRAY\\[ => An array => keep a list as JSON: write json_array or json_group_array, and read it with json_each
+					§ \\[]|\\[] § => A subscript => keep a list as JSON, and write value ->> 0 or value ->> 'key'
+					\\. § \\*\\S*|\\* § ::\\S*|\\) § \\.\\S* => ROW_AS_VALUE
+					§ \\^ => The operator ^ => write power(a, b)
+					§ #>>? => The operator #> => write document -> 'a' ->> 'b'
+					§ @>|< § @ => The operator @> or <@ => compare document ->> 'key', or search json_each(document) with EXISTS
+					§ @@ => The operator @@ => search words with MATCH in a table of FTS5
+					§ \\?\\d* (\\?\\d*|''|[|&]) => The operator ? => write document -> 'key' IS NOT NULL
+					§ [#@^|&]\\S*|[-<>|&*~]+ § [-<>=]\\S* => This operator => use a function, or calculate in the application
+					(INT[248]?|INTEGER|(BIG|SMALL)INT|FLOAT[48]?|REAL|PRECISION|DECIMAL|BOOL|TEXT|(VAR)?CHAR|BYTEA|INET|TIMETZ) (§ ''|'' §) \
+					=> A literal behind the name of this type => write 'value'::type
+					'' § ''|'' '' § => A literal in several parts => join the parts with ||
+					USING \\( .*\\) § AS => An alias behind USING => remove it
+					(AS|\\)|(FROM|JOIN|\\() \\w+) \\w+ § \\( => A list of columns behind this alias => name the columns in a subquery: (SELECT a AS x FROM t) AS alias
+					§ B'' => A string of bits => use an integer, or bytes such as '\\x0f'::bytea
+					U & '' (\\w+ )?§ => U&'…' => write the characters themselves, or use E'…'
+					§ ON(?! CONFLICT| DUPLICATE) => An ON that does not follow its table => put the inner join in parentheses
+					] § , ARRAY\\[ => unnest of several arrays => list the rows with VALUES
+					AS § [A-Z]+ => A keyword as a name => put it in double quotes
+					"""
+				.replace("ROW_AS_VALUE", "A row as a value" + Remedies.ARROW + Doubt.ROW_REMEDY));
 
 	private MissingSyntax() {
 	}
@@ -81,10 +81,10 @@ final class MissingSyntax {
 		Place place = new Place(sql, (token != null) ? token.start() : sql.length(), sql.length());
 		String around = outline(tokens.subList(Math.max(0, index - TOKENS_AROUND), index)) + " §"
 				+ outline(tokens.subList(index, Math.min(tokens.size(), index + TOKENS_AROUND))) + " ";
-		for (Construct construct : CONSTRUCTS) {
-			if (construct.pattern.matcher(around).find()) {
-				return new Doubt(construct.name + " is not supported", place, construct.remedy);
-			}
+		String construct = CONSTRUCTS.find(around);
+		if (construct != null) {
+			String[] cells = construct.split(Remedies.ARROW);
+			return new Doubt(cells[0] + " is not supported", place, cells[1]);
 		}
 		return new Doubt(
 				(token != null) ? "near \"" + SqlTokens.withoutValues(token.text()) + "\": syntax error"
@@ -106,15 +106,6 @@ final class MissingSyntax {
 			endOfOperator = operator ? token.end() : -1;
 		}
 		return text.toString();
-	}
-
-	private record Construct(Pattern pattern, String name, String remedy) {
-
-		static Construct of(String line) {
-			String[] parts = line.split(" => ");
-			return new Construct(Pattern.compile(" (" + parts[0].strip() + ") "), parts[1], parts[2]);
-		}
-
 	}
 
 }

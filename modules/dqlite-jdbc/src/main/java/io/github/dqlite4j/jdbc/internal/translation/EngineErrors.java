@@ -2,9 +2,7 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
-import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,6 +11,7 @@ import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableKeys;
+import io.github.dqlite4j.jdbc.internal.text.Remedies;
 import io.github.dqlite4j.jdbc.sql.ForeignSql;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -30,44 +29,55 @@ public final class EngineErrors {
 
 	/**
 	 * The beginning of a message, and the advice. {@code CALL} stands for a missing
-	 * function, which the engine takes for a table in FROM. The first match wins.
+	 * function, which the engine takes for a table in FROM.
 	 */
-	private static final List<Map.Entry<Pattern, String>> ADVICE = """
-			unknown database => there is one schema: give it this name with spring.flyway.default-schema or Connection.setSchema, or remove the name
-			CALL (array|jsonb?)_agg\\b => use json_group_array(value)
-			CALL jsonb?_object_agg\\b => use json_group_object(key, value)
-			CALL jsonb?_(array_elements|each|object_keys)(_text)?\\b => select key and value FROM json_each(document)
-			CALL jsonb?_extract_path => write document -> 'a' ->> 'b'
-			CALL (generate_series|unnest)\\b => put it into FROM
-			no such function: (\\w*to_ts|ts_) => search words in a table of FTS5: CREATE VIRTUAL TABLE name USING fts5(column)
-			no such function: (array_|\\w+_to_array|cardinality) => keep a list as JSON: write json_array(1, 2), and read it with json_each
-			no such function: (rollup|cube|grouping)\\b => write a query for each grouping, and connect them with UNION ALL
-			no such function: row(_to_json)?\\b => write (a, b) in a comparison, and json_object('a', a) for a value
-			no such function: (stddev|var_|variance|covar_|corr\\b|regr_) => calculate it from count, sum(x) and sum(x * x)
-			no such function: pg_(try_)?advisory => SELECT … FOR UPDATE locks the database against other writers until the transaction ends
-			no such function: (int[248]|float[48]|text|bool|numeric|timestamptz|interval|to_number)\\b => write a cast: value::type
-			no such (function|table: regexp_) => use one of docs/functions.md, or calculate in the application
-			wrong number of arguments => the function has other forms than in PostgreSQL: see docs/functions.md
-			no such table: (pg_|information_schema\\.) => ask DatabaseMetaData, sqlite_schema or pragma_table_info('name') about the schema
-			no such table: only\\b => no table inherits from another: remove ONLY
-			no such column: unknown\\b => write IS NULL for IS UNKNOWN
-			no such collation sequence => texts are sorted by code point: remove COLLATE, or use COLLATE NOCASE
-			cannot modify \\S+ because it is a view => change its table, or create a trigger with INSTEAD OF
-			circular reference => a query of WITH hides a table of its name, and reads itself only behind UNION: give it another name
-			RETURNING may not use => write RETURNING * or list the columns
-			HAVING clause on a non-aggregate => add GROUP BY, or select an aggregate
-			ON CONFLICT clause does not match => list the columns and the condition exactly as the key or unique index has them
-			misuse of (aggregate|window) => calculate it in a subquery of FROM, and use that column
-			row value misused => a row can only be compared with a row of the same size: name its columns
+	private static final Remedies ADVICE = new Remedies(EngineErrors::start,
 			"""
-		.lines()
-		.map((line) -> line.split(" => "))
-		.map((parts) -> Map.entry(
-				Pattern.compile(parts[0].replace("CALL", "no such (function|table):"), Pattern.CASE_INSENSITIVE),
-				parts[1]))
-		.toList();
+					unknown database => there is one schema: give it this name with spring.flyway.default-schema or Connection.setSchema, or remove the name
+					CALL (array|jsonb?)_agg\\b => use json_group_array(value)
+					CALL jsonb?_object_agg\\b => use json_group_object(key, value)
+					CALL jsonb?_(array_elements|each|object_keys)(_text)?\\b => select key and value FROM json_each(document)
+					CALL jsonb?_extract_path => write document -> 'a' ->> 'b'
+					CALL (generate_series|unnest)\\b => put it into FROM
+					no such function: (\\w*to_ts|ts_) => search words in a table of FTS5: CREATE VIRTUAL TABLE name USING fts5(column)
+					no such function: (array_|\\w+_to_array|cardinality) => keep a list as JSON: write json_array(1, 2), and read it with json_each
+					no such function: (rollup|cube|grouping)\\b => write a query for each grouping, and connect them with UNION ALL
+					no such function: row(_to_json)?\\b => write (a, b) in a comparison, and json_object('a', a) for a value
+					no such function: (stddev|var_|variance|covar_|corr\\b|regr_) => calculate it from count, sum(x) and sum(x * x)
+					no such function: pg_(try_)?advisory => SELECT … FOR UPDATE locks the database against other writers until the transaction ends
+					no such function: (int[248]|float[48]|text|bool|numeric|timestamptz|interval|to_number)\\b => write a cast: value::type
+					no such (function|table: regexp_) => use one of docs/functions.md, or calculate in the application
+					wrong number of arguments => the function has other forms than in PostgreSQL: see docs/functions.md
+					no such table: (pg_|information_schema\\.) => ask DatabaseMetaData, sqlite_schema or pragma_table_info('name') about the schema
+					no such table: only\\b => no table inherits from another: remove ONLY
+					no such column: unknown\\b => write IS NULL for IS UNKNOWN
+					no such collation sequence => texts are sorted by code point: remove COLLATE, or use COLLATE NOCASE
+					cannot modify \\S+ because it is a view => change its table, or create a trigger with INSTEAD OF
+					circular reference => a query of WITH hides a table of its name, and reads itself only behind UNION: give it another name
+					RETURNING may not use => write RETURNING * or list the columns
+					HAVING clause on a non-aggregate => add GROUP BY, or select an aggregate
+					ON CONFLICT clause does not match => list the columns and the condition exactly as the key or unique index has them
+					misuse of (aggregate|window) => calculate it in a subquery of FROM, and use that column
+					row value misused => a row can only be compared with a row of the same size: name its columns
+					""");
+
+	/**
+	 * Advice for the definitions at which the engine reports a syntax error. The patterns
+	 * are searched in their {@link #outline}.
+	 */
+	private static final Remedies DEFINITIONS = new Remedies(Pattern::compile, """
+			^REFRESH MATERIALIZED => there are no materialized views: fill a table with DELETE and INSERT … SELECT
+			^ALTER VIEW => use CREATE OR REPLACE VIEW, or DROP VIEW and CREATE VIEW
+			^CREATE (?>.*?TRIGGER ).* SET NEW\\. => a trigger can't assign to NEW: declare the column with ON UPDATE \
+			CURRENT_TIMESTAMP or a DEFAULT, or write AFTER UPDATE … BEGIN UPDATE … ; END
+			""");
 
 	private EngineErrors() {
+	}
+
+	private static Pattern start(String regex) {
+		return Pattern.compile("^(?:" + regex.replace("CALL", "no such (function|table):") + ")",
+				Pattern.CASE_INSENSITIVE);
 	}
 
 	/**
@@ -90,9 +100,12 @@ public final class EngineErrors {
 	 * what the driver could have translated.
 	 */
 	private static String ofSyntax(String message, SqlStatement statement) {
-		String hint = ForeignSql.hint(statement.sql());
-		if (!hint.isEmpty() || statement.has(SqlStatement.Trait.VERBATIM)) {
-			return message + hint;
+		String advice = DEFINITIONS.find(outline(statement.sql()));
+		if (advice != null) {
+			return message + ". " + ForeignSql.PREFIX + advice;
+		}
+		if (statement.has(SqlStatement.Trait.VERBATIM)) {
+			return message;
 		}
 		try {
 			return (StatementParser.read(statement.sql(), TableKeys.ANY).tree() instanceof Statement.Unknown unknown)
@@ -101,6 +114,21 @@ public final class EngineErrors {
 		catch (SQLException ex) {
 			return String.valueOf(ex.getMessage());
 		}
+	}
+
+	/**
+	 * Return a text in upper case, with {@code ''} for each literal and a space for each
+	 * comment.
+	 */
+	private static String outline(String sql) {
+		StringBuilder outline = new StringBuilder(sql.length());
+		SqlTokens tokens = new SqlTokens(sql);
+		while (!tokens.isAtEnd()) {
+			outline.append((tokens.previousEnd() < tokens.start() && !outline.isEmpty()) ? " " : "")
+				.append((tokens.type() == SqlToken.Type.LITERAL) ? "''" : tokens.text().toUpperCase(Locale.ROOT));
+			tokens.next();
+		}
+		return outline.toString();
 	}
 
 	private static String withAdvice(String message, SqlStatement statement) {
@@ -112,13 +140,11 @@ public final class EngineErrors {
 					: "it is only known with " + arity + " argument(s): see docs/functions.md");
 		}
 		if (message.startsWith("subqueries prohibited")) {
-			return start + subqueryIn(statement) + " can't be stored there: calculate it in a trigger or in the application";
+			return start + subqueryIn(statement)
+					+ " can't be stored there: calculate it in a trigger or in the application";
 		}
-		return ADVICE.stream()
-			.filter((advice) -> advice.getKey().matcher(message).lookingAt())
-			.map((advice) -> start + advice.getValue())
-			.findFirst()
-			.orElse(message);
+		String advice = ADVICE.find(message);
+		return (advice != null) ? start + advice : message;
 	}
 
 	/**

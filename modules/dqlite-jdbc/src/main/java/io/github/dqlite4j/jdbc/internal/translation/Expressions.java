@@ -11,6 +11,7 @@ import java.util.Set;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
+import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
@@ -191,7 +192,7 @@ final class Expressions {
 		}
 		if (value == null && name.qualifier() == null && this.scope.hasTable(name.name())) {
 			this.context.doubt("A row as a value is not supported", name.place(),
-					"name its columns, or build it with json_object");
+					Doubt.ROW_REMEDY);
 		}
 		return (value != null) ? value : Value.of(name.place().text(), Kind.UNKNOWN);
 	}
