@@ -156,8 +156,7 @@ final class Arithmetic {
 		if (value.is(Form.DIGITS)) {
 			return DecimalSql.calculate(context, Literals.number("0", "0"), "-", value);
 		}
-		return (value.is(Kind.INTEGER) || value.is(Kind.DECIMAL) || value.is(Kind.DOUBLE) || value.is(Form.UNTYPED))
-				? value.like(plain) : Value.of(plain, Kind.UNKNOWN);
+		return (value.isNumber() || value.is(Form.UNTYPED)) ? value.like(plain) : Value.of(plain, Kind.UNKNOWN);
 	}
 
 	@FunctionalInterface

@@ -24,14 +24,6 @@ final class Calls {
 	private static final Set<String> OF_TEXTS = Set.of("CONCAT", "CONCAT_WS", "GROUP_CONCAT", "STRING_AGG", "LTRIM",
 			"RTRIM", "TRIM", "REPLACE", "SUBSTR", "SUBSTRING");
 
-	/**
-	 * Their result depends on where the text of a time ends. Hibernate's dialect relies
-	 * on {@code trim} to see all its digits.
-	 */
-	private static final Set<String> SHOW_TIMES = Set.of("CONCAT", "CONCAT_WS", "GROUP_CONCAT", "STRING_AGG", "LENGTH",
-			"REPLACE", "QUOTE", "PRINTF", "FORMAT", "JSON_OBJECT", "JSON_ARRAY", "JSON_GROUP_ARRAY",
-			"JSON_GROUP_OBJECT", "JSON_QUOTE", "JSON_SET", "JSON_INSERT", "JSON_REPLACE");
-
 	private static final Set<String> INTEGERS = Set.of("COUNT", "LENGTH", "INSTR", "ROW_NUMBER", "RANK", "DENSE_RANK",
 			"NTILE", "SIGN", "UNICODE", "OCTET_LENGTH");
 
@@ -93,11 +85,7 @@ final class Calls {
 		boolean textual = OF_TEXTS.contains(name);
 		boolean positions = name.startsWith("SUBSTR");
 		List<String> sql = new ArrayList<>();
-		boolean showsTimes = (SHOW_TIMES.contains(name)
-				|| positions && this.arguments.size() == 2 && first().column() != null)
-				&& !this.context.isIndexed(this.call);
-		for (Value given : this.arguments) {
-			Value argument = showsTimes ? TimeSql.withoutZeros(this.context, given) : given;
+		for (Value argument : this.arguments) {
 			if (name.equals("COUNT")) {
 				sql.add(this.call.distinct() ? Comparisons.group(this.context, argument) : argument.sql());
 			}
@@ -105,6 +93,10 @@ final class Calls {
 				sql.add(argument.sql());
 			}
 			else if ((textual || name.equals("LENGTH")) && !(positions && !sql.isEmpty())) {
+				sql.add(cutsStoredText(name) ? Texts.stored(this.context, argument)
+						: Texts.text(this.context, argument));
+			}
+			else if (argument.kind().isTemporal() && writesValues(name) && !this.context.isIndexed(this.call)) {
 				sql.add(Texts.text(this.context, argument));
 			}
 			else {
@@ -125,10 +117,23 @@ final class Calls {
 				: INTEGERS.contains(name) ? Kind.INTEGER : DOUBLES.contains(name) ? Kind.DOUBLE : Kind.UNKNOWN);
 	}
 
+	/**
+	 * Return whether a time keeps its zeros. PostgreSQL neither trims nor cuts times, and
+	 * Hibernate's dialect takes their parts in this way.
+	 */
+	private boolean cutsStoredText(String name) {
+		boolean restOfColumn = this.arguments.size() == 2 && first().column() != null;
+		return name.endsWith("TRIM") || name.startsWith("SUBSTR") && !restOfColumn || this.context.isIndexed(this.call);
+	}
+
+	private static boolean writesValues(String name) {
+		return name.startsWith("JSON_") || name.equals("QUOTE") || name.equals("PRINTF") || name.equals("FORMAT");
+	}
+
 	private @Nullable Value total(String name) throws SQLException {
 		Value value = first();
 		boolean sums = name.equals("SUM");
-		if (this.arguments.size() > 1 || !value.is(Kind.DECIMAL) && !value.is(Kind.INTEGER) && !value.is(Kind.DOUBLE)) {
+		if (this.arguments.size() > 1 || !value.isNumber()) {
 			return null;
 		}
 		if (value.is(Kind.DOUBLE) || value.is(Kind.INTEGER) && (sums || !this.context.hasFunctions())) {
@@ -205,7 +210,7 @@ final class Calls {
 
 	private @Nullable Value absolute() throws SQLException {
 		Value value = first();
-		if (this.arguments.size() > 1 || !value.is(Kind.DECIMAL) && !value.is(Kind.INTEGER) && !value.is(Kind.DOUBLE)) {
+		if (this.arguments.size() > 1 || !value.isNumber()) {
 			return null;
 		}
 		return value.like(value.is(Form.DIGITS) ? "ltrim(" + value.sql() + ", '-')" : write(List.of(value.sql())));

@@ -77,8 +77,8 @@ final class Coercions {
 					context, value.is(Kind.DECIMAL)
 							? DecimalSql.fit(context, value, SqlType.decimal(0), "exact", name).sql() : value.sql(),
 					"integer", type.size(), name);
-			case TEXT -> (type.size() > 0) ? checked(context, Texts.text(context, value), "text", type.size(), name)
-					: Texts.text(context, value);
+			case TEXT -> (type.size() > 0) ? checked(context, Texts.stored(context, value), "text", type.size(), name)
+					: Texts.stored(context, value);
 			case DATE, TIME, TIMESTAMP, INSTANT -> time(context, value, type, name, false);
 			case BOOLEAN, UUID -> (value.kind() == type.kind()) ? value.sql()
 					: converted(context, DecimalSql.number(context, value), type, -1, name);

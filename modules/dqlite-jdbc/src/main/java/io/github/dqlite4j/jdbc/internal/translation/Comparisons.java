@@ -76,7 +76,7 @@ final class Comparisons {
 		boolean quoted = context.isStrict() && operands.stream()
 			.allMatch((value) -> value.known() != null && (value.text() != null || !value.is(Kind.TEXT)));
 		boolean withNumber = operands.stream()
-			.anyMatch((value) -> isNumber(value) && value.column() == null && (quoted || value.known() == null))
+			.anyMatch((value) -> value.isNumber() && value.column() == null && (quoted || value.known() == null))
 				&& operands.stream().noneMatch((value) -> value.is(Kind.TEXT) && value.known() == null);
 		List<String> forms = new ArrayList<>();
 		for (Value value : operands) {
@@ -94,10 +94,6 @@ final class Comparisons {
 			}
 		}
 		return forms;
-	}
-
-	private static boolean isNumber(Value value) {
-		return value.is(Kind.DECIMAL) || value.is(Kind.INTEGER) || value.is(Kind.DOUBLE);
 	}
 
 	private static List<String> decimals(Context context, List<Value> operands, boolean orders) throws SQLException {

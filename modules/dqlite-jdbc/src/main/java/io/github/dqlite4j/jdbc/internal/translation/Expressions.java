@@ -191,8 +191,7 @@ final class Expressions {
 			value = (given != null) ? given : value;
 		}
 		if (value == null && name.qualifier() == null && this.scope.hasTable(name.name())) {
-			this.context.doubt("A row as a value is not supported", name.place(),
-					Doubt.ROW_REMEDY);
+			this.context.doubt("A row as a value is not supported", name.place(), Doubt.ROW_REMEDY);
 		}
 		return (value != null) ? value : Value.of(name.place().text(), Kind.UNKNOWN);
 	}
@@ -278,7 +277,7 @@ final class Expressions {
 	 * The engine would concatenate before it calculates.
 	 */
 	private String piece(Expression expression, Value value) throws SQLException {
-		String text = Texts.text(this.context, TimeSql.withoutZeros(this.context, value));
+		String text = Texts.text(this.context, value);
 		return (expression instanceof Expression.Binary binary && Arithmetic.isOperator(binary.operator()))
 				? "(" + text + ")" : text;
 	}

@@ -132,7 +132,7 @@ final class Predicates {
 	}
 
 	private String like(Expression.Like like) throws SQLException {
-		Value value = TimeSql.withoutZeros(this.context, this.expressions.of(like.value()));
+		Value value = this.expressions.of(like.value());
 		this.context.falseFriends().inLike(like, value);
 		Value pattern = this.expressions.of(like.pattern());
 		Value escape = (like.escape() != null) ? this.expressions.of(like.escape()) : null;

@@ -24,9 +24,21 @@ final class Texts {
 	}
 
 	/**
-	 * Return a value as PostgreSQL writes it.
+	 * Return a value as PostgreSQL writes it. A time loses the zeros at its end.
 	 */
 	static String text(Context context, Value value) throws SQLException {
+		if (!value.kind().isTemporal() || value.is(Kind.DATE) || !value.is(Form.STORED) || context.isDefinition()) {
+			return stored(context, value);
+		}
+		return ("CASE WHEN %1$s GLOB '*:??.???[0-9]????[0-9]' THEN rtrim(rtrim(%1$s, '0'), '.') WHEN %1$s GLOB '*:??.?????????Z' "
+				+ "THEN rtrim(rtrim(%1$s, '0Z'), '.') || 'Z' ELSE %1$s END")
+			.formatted(value.sql());
+	}
+
+	/**
+	 * Like {@link #text}, but a time stays as a parameter would be stored.
+	 */
+	static String stored(Context context, Value value) throws SQLException {
 		if (value.is(Form.JSON_PART) && !context.isStrict() && value.inner() != null) {
 			return value.inner().sql();
 		}

@@ -144,20 +144,6 @@ final class TimeSql {
 	}
 
 	/**
-	 * Return a time without the zeros that its stored form ends with, and any other value
-	 * as it is.
-	 */
-	static Value withoutZeros(Context context, Value value) {
-		if (!value.kind().isTemporal() || value.is(Kind.DATE) || !value.is(Form.STORED) || context.isDefinition()) {
-			return value;
-		}
-		return Value
-			.of(("CASE WHEN %1$s GLOB '*:??.???[0-9]????[0-9]' THEN rtrim(rtrim(%1$s, '0'), '.') WHEN %1$s GLOB '*:??.?????????Z' "
-					+ "THEN rtrim(rtrim(%1$s, '0Z'), '.') || 'Z' ELSE %1$s END")
-				.formatted(value.sql()), Kind.TEXT);
-	}
-
-	/**
 	 * Return the test for a value in a column of instants that an earlier release has
 	 * stored as a local time.
 	 */

@@ -60,6 +60,10 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 		return this.form == other;
 	}
 
+	boolean isNumber() {
+		return is(Kind.DECIMAL) || is(Kind.INTEGER) || is(Kind.DOUBLE);
+	}
+
 	boolean isIndexedColumn() {
 		return this.column != null && this.column.use() != Table.Use.NONE;
 	}
