@@ -73,7 +73,7 @@ final class FalseFriends {
 	/**
 	 * For the engine a comma is a join like any other. In PostgreSQL it binds less.
 	 */
-	void inJoin(Query.Source source, Scope left, Scope right) {
+	void inJoin(Query.Source source, JoinedTables left, JoinedTables right) {
 		List<String> apart = left.namesBeforeComma();
 		if (left.hasComma() && source.join().keepsRight() || left.shared(right, source.join())
 			.stream()

@@ -128,7 +128,7 @@ final class RepeatedOperands {
 			String name = token.name().toUpperCase(Locale.ROOT);
 			boolean extreme = name.equals("MIN") || name.equals("MAX");
 			boolean fits = next.is('(') ? !BOUND_TO_ROWS.contains(name) && (!extreme || hasComma(tokens, i + 1))
-					: this.scope.alias(name) == null || this.scope.hasColumn(name);
+					: this.scope.alias(name) == null || this.scope.tables().hasColumn(name);
 			boolean collates = token.is("COLLATE") && !next.is("BINARY") && !next.is("dqlite_decimal");
 			if (!fits || collates || token.is("OVER")) {
 				return false;

@@ -151,7 +151,7 @@ final class Rows {
 			}
 		}
 		uses.forEach((name, count) -> {
-			int each = scope.copies(name);
+			int each = scope.tables().copies(name);
 			int all = (int) Math.min((long) count * each, MOST_COPIES + 1);
 			this.copies.merge(index, all, Math::max);
 			this.multiplies |= count > 1 && each > 1 && all > MOST_COPIES;
@@ -182,7 +182,7 @@ final class Rows {
 	 */
 	private static @Nullable Value item(Expression term, Results results, Scope scope, boolean aliasFirst) {
 		if (term instanceof Expression.Name name && name.qualifier() == null
-				&& (aliasFirst || !scope.hasColumn(name.name()))) {
+				&& (aliasFirst || !scope.tables().hasColumn(name.name()))) {
 			return scope.alias(name.name());
 		}
 		int index = position(term);

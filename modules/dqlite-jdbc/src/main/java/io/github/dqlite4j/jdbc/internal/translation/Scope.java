@@ -1,20 +1,9 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
-import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.syntax.Query;
-import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import org.jspecify.annotations.Nullable;
 
@@ -27,22 +16,7 @@ final class Scope {
 
 	private final Map<String, Relation> commonTables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
-	private final List<Source> sources = new ArrayList<>();
-
-	/**
-	 * The joins in parentheses that have an alias.
-	 */
-	private final Map<String, Scope> joins = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-
-	/**
-	 * The columns of a star, which has those of USING and NATURAL only once.
-	 */
-	private final List<Column> columns = new ArrayList<>();
-
-	/**
-	 * The shared columns that may have the value of either table.
-	 */
-	private final Set<String> merged = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+	private final JoinedTables tables = new JoinedTables();
 
 	private final Map<String, Value> aliases = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
@@ -52,17 +26,6 @@ final class Scope {
 	private final @Nullable Scope user;
 
 	private final String view;
-
-	/**
-	 * Where the columns behind the last comma begin.
-	 */
-	private int firstJoined;
-
-	private boolean comma;
-
-	private boolean shares;
-
-	private boolean reordered;
 
 	/**
 	 * In RETURNING, the name that the statement gives its table. The engine does not know
@@ -115,77 +78,14 @@ final class Scope {
 	 * Add a table.
 	 */
 	void add(String name, Relation relation) {
-		this.sources.add(new Source(name, relation));
-		relation.columns().forEach((column) -> this.columns.add(new Column(name, column)));
+		this.tables.add(name, relation);
 	}
 
 	/**
-	 * Give all tables so far one name.
+	 * Return the tables of this scope, without those of outer ones.
 	 */
-	Scope as(String alias) {
-		Scope named = new Scope();
-		if (this.sources.size() == 1) {
-			named.add(alias, this.sources.get(0).relation);
-		}
-		else {
-			named.addAll(this, this.columns);
-			named.joins.put(alias, this);
-		}
-		return named;
-	}
-
-	boolean hasComma() {
-		return this.comma;
-	}
-
-	List<String> namesBeforeComma() {
-		return this.columns.stream().limit(this.firstJoined).map(Column::name).toList();
-	}
-
-	/**
-	 * Return the names of the columns by which USING or NATURAL joins other tables.
-	 */
-	List<String> shared(Scope right, Query.Join join) {
-		return join.words().contains("NATURAL")
-				? this.columns.stream().map(Column::name).filter(right::hasColumn).toList() : join.using();
-	}
-
-	/**
-	 * Add the tables on the right side of a comma or a join.
-	 * @param sharedFirst whether a star begins with the shared columns, as in PostgreSQL
-	 */
-	void join(Scope right, Query.Join join, boolean sharedFirst) throws SQLException {
-		List<String> shared = shared(right, join);
-		for (Column column : right.columns) {
-			for (Source earlier : (column.positionIn(shared) < shared.size()) ? this.sources : List.<Source>of()) {
-				Comparisons.requireOneForm(column.name(), column.output.value(), earlier.relation.find(column.name()));
-			}
-		}
-		if (join.words().isEmpty()) {
-			this.firstJoined = this.columns.size();
-			this.comma = !this.sources.isEmpty();
-		}
-		if (sharedFirst && !shared.isEmpty()) {
-			List<Column> left = this.columns.subList(this.firstJoined, this.columns.size());
-			List<Column> before = List.copyOf(left);
-			left.sort(Comparator.comparingInt((column) -> column.positionIn(shared)));
-			this.reordered |= !left.equals(before);
-		}
-		this.shares |= !shared.isEmpty();
-		if (join.keepsRight()) {
-			this.merged.addAll(shared);
-		}
-		addAll(right, right.columns.stream().filter((column) -> column.positionIn(shared) == shared.size()).toList());
-	}
-
-	private void addAll(Scope other, List<Column> added) {
-		this.sources.addAll(other.sources);
-		this.columns.addAll(added);
-		this.joins.putAll(other.joins);
-		this.merged.addAll(other.merged);
-		// the engine has an order of its own for USING in parentheses
-		this.reordered |= other.shares;
-		this.shares |= other.shares;
+	JoinedTables tables() {
+		return this.tables;
 	}
 
 	void returnAs(String name) {
@@ -208,29 +108,11 @@ final class Scope {
 	 * Return whether an expression may be evaluated for each row of a table.
 	 */
 	boolean hasRows() {
-		return !this.sources.isEmpty() || this.outer != null && this.outer.hasRows() || this.user != null;
+		return !this.tables.isEmpty() || this.outer != null && this.outer.hasRows() || this.user != null;
 	}
 
 	boolean hasTable(String name) {
-		return this.sources.stream().anyMatch((source) -> source.name.equalsIgnoreCase(name))
-				|| this.outer != null && this.outer.hasTable(name);
-	}
-
-	boolean hasColumn(String name) {
-		return this.sources.stream().anyMatch((source) -> source.relation.find(name) != null);
-	}
-
-	/**
-	 * Return the {@link Relation.Output#copies()} of the columns with a name, or 0 if
-	 * there is none.
-	 */
-	int copies(String name) {
-		return this.sources.stream()
-			.flatMap((source) -> source.relation.columns().stream())
-			.filter((column) -> column.name().equalsIgnoreCase(name))
-			.mapToInt(Relation.Output::copies)
-			.max()
-			.orElse(0);
+		return this.tables.hasTable(name) || this.outer != null && this.outer.hasTable(name);
 	}
 
 	/**
@@ -239,32 +121,11 @@ final class Scope {
 	 * there certainly is none
 	 */
 	@Nullable Value find(Expression.Name name) {
-		String qualifier = name.qualifier();
-		Scope join = (qualifier != null) ? this.joins.get(qualifier) : null;
-		if (join != null) {
-			return Objects.requireNonNullElse(join.star(null).find(name.name()), Value.of("", Kind.UNKNOWN))
-				.at(name.place().text());
+		Value column = this.tables.find(name);
+		if (column != null) {
+			return column;
 		}
-		boolean uncertain = false;
-		for (Source source : this.sources) {
-			if (qualifier == null || qualifier.equalsIgnoreCase(source.name)) {
-				Value value = source.relation.find(name.name());
-				if (value == null && name.name().equalsIgnoreCase("ctid") && source.relation.isTable()
-						&& (qualifier != null || !hasColumn(name.name()))) {
-					// how PostgreSQL tells equal rows apart
-					return Value.of(((qualifier != null) ? Quoting.identifier(qualifier) + "." : "") + "_rowid_",
-							Kind.INTEGER);
-				}
-				if (value != null) {
-					return value.at(name.place().text());
-				}
-				uncertain |= qualifier != null || !source.relation.complete();
-			}
-		}
-		Value aliased = (qualifier == null) ? alias(name.name()) : null;
-		if (uncertain) {
-			return Value.of(name.place().text(), Kind.UNKNOWN);
-		}
+		Value aliased = (name.qualifier() == null) ? alias(name.name()) : null;
 		if (aliased != null) {
 			// the result column may be delivered in another form
 			return aliased.is(Form.DIGITS) ? aliased : aliased.like(name.place().text());
@@ -277,52 +138,14 @@ final class Scope {
 	 * @param table the name before it, if any
 	 */
 	Relation star(@Nullable String table) {
-		Scope whole = (table != null && !isReturned(table)) ? this.joins.get(table) : this;
-		List<Source> meant = (whole != null) ? whole.sources
-				: this.sources.stream().filter((source) -> source.name.equalsIgnoreCase(table)).toList();
-		Stream<Column> all = (whole != null) ? whole.columns.stream() : meant.stream()
-			.flatMap((source) -> source.relation.columns().stream().map((column) -> new Column(source.name, column)));
-		List<Relation.Output> outputs = all.map((column) -> reference(column, whole != null && whole.isMerged(column)))
-			.toList();
-		return new Relation(outputs,
-				!outputs.isEmpty() && meant.stream().allMatch((source) -> source.relation.complete()));
+		return this.tables.star(isReturned(table) ? null : table);
 	}
 
 	/**
-	 * Return whether the engine would not give the columns of {@link #star}. For
-	 * {@code a.*} it takes a shared column from either table.
+	 * Return whether the engine would not give the columns of {@link #star}.
 	 */
 	boolean mustList(@Nullable String table, boolean strict) {
-		return (table != null) ? this.joins.containsKey(table) || isReturned(table) || strict && !this.merged.isEmpty()
-				: this.reordered;
-	}
-
-	private boolean isMerged(Column column) {
-		return this.merged.contains(column.name());
-	}
-
-	private Relation.Output reference(Column column, boolean isMerged) {
-		boolean bare = column.table.isEmpty() || this.sources.size() == 1 || isMerged;
-		return new Relation.Output(column.name(), column.output.value()
-			.at((bare ? "" : Quoting.identifier(column.table) + ".") + Quoting.identifier(column.name())));
-	}
-
-	private record Source(String name, Relation relation) {
-	}
-
-	private record Column(String table, Relation.Output output) {
-
-		String name() {
-			return this.output.name();
-		}
-
-		/**
-		 * Return the size of the list if it lacks this name.
-		 */
-		int positionIn(List<String> names) {
-			return (int) names.stream().takeWhile((name) -> !name.equalsIgnoreCase(name())).count();
-		}
-
+		return isReturned(table) || this.tables.mustList(table, strict);
 	}
 
 }

@@ -131,7 +131,7 @@ final class Sources {
 	void besides(Query.From from, Scope target, Scope outer) throws SQLException {
 		Scope tables = target.inner();
 		from(from, tables, outer);
-		target.join(tables, Query.Join.NONE, false);
+		target.tables().join(tables.tables(), Query.Join.NONE, false);
 	}
 
 	private void from(Query.From from, Scope scope, Scope outer, boolean sharedFirst) throws SQLException {
@@ -141,9 +141,9 @@ final class Sources {
 				from(source.nested(), scope, outer, sharedFirst);
 			}
 			else {
-				Scope right = tables(source, scope, outer);
-				this.context.falseFriends().inJoin(source, scope, right);
-				scope.join(right, source.join(), sharedFirst);
+				JoinedTables right = tables(source, scope, outer);
+				this.context.falseFriends().inJoin(source, scope.tables(), right);
+				scope.tables().join(right, source.join(), sharedFirst);
 			}
 		}
 		for (Expression condition : from.conditions()) {
@@ -152,16 +152,16 @@ final class Sources {
 	}
 
 	/**
-	 * Return a scope with only the tables of one source.
+	 * Return the tables of one source.
 	 */
-	private Scope tables(Query.Source source, Scope scope, Scope outer) throws SQLException {
+	private JoinedTables tables(Query.Source source, Scope scope, Scope outer) throws SQLException {
 		Scope tables = outer.inner();
 		if (source.nested() != null) {
 			from(source.nested(), tables, outer, true);
-			return (source.alias() != null) ? tables.as(source.alias()) : tables;
+			return (source.alias() != null) ? tables.tables().as(source.alias()) : tables.tables();
 		}
 		tables.add(name(source), relation(source, scope, outer));
-		return tables;
+		return tables.tables();
 	}
 
 	private Relation relation(Query.Source source, Scope scope, Scope outer) throws SQLException {
