@@ -48,7 +48,9 @@ final class ForeignWrites {
 		int tables = this.cursor.start();
 		this.queries.tables();
 		this.queries.condition("WHERE");
-		this.cursor.respell(start, "WHERE EXISTS (SELECT 1 FROM " + this.cursor.text(this.cursor.since(tables)) + ")");
+		String mark = this.cursor.is(0, "RETURNING") ? " AS " + Statement.Change.USING : "";
+		this.cursor.respell(start,
+				"WHERE EXISTS (SELECT 1" + mark + " FROM " + this.cursor.text(this.cursor.since(tables)) + ")");
 	}
 
 	/**

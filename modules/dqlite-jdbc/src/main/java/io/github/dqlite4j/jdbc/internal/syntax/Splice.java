@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * A text in which some places are replaced.
@@ -45,6 +46,16 @@ public final class Splice {
 			put(expressions.get(i), texts.get(i));
 		}
 		return this;
+	}
+
+	/**
+	 * Replace a place by a function of its text, with the replacements in it.
+	 */
+	public Splice wrap(Place place, UnaryOperator<String> around) throws SQLException {
+		String inner = text(place);
+		this.replacements
+			.removeIf((each) -> each.getKey().start() >= place.start() && each.getKey().end() <= place.end());
+		return put(place, around.apply(inner));
 	}
 
 	/**

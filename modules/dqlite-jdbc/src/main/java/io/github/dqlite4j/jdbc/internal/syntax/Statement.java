@@ -32,9 +32,11 @@ public sealed interface Statement permits Query, Statement.Insert, Statement.Cha
 	}
 
 	/**
-	 * ON CONFLICT. DO NOTHING has no assignments.
+	 * ON CONFLICT. DO NOTHING has no assignments. The key and its condition are those of
+	 * the index, if the clause names one.
 	 */
-	record Upsert(List<Assignment> assignments, @Nullable Expression where) {
+	record Upsert(List<Expression> key, @Nullable Expression condition, List<Assignment> assignments,
+			@Nullable Expression where) {
 	}
 
 	/**
@@ -42,6 +44,21 @@ public sealed interface Statement permits Query, Statement.Insert, Statement.Cha
 	 */
 	record Change(List<Query.CommonTable> with, Query.Source target, List<Assignment> assignments, Query.From from,
 			@Nullable Expression where, List<Query.Item> returning, List<Expression> order) implements Statement {
+
+		/**
+		 * The name of the column that marks the condition of a DELETE with USING.
+		 */
+		static final String USING = "dqlite_using";
+
+		/**
+		 * Return whether FROM or USING adds tables whose columns RETURNING could name.
+		 */
+		public boolean joins() {
+			return !this.from.sources().isEmpty() || this.where instanceof Expression.Subquery using
+					&& using.query().parts().get(0) instanceof Query.Select select
+					&& USING.equals(select.items().get(0).name());
+		}
+
 	}
 
 	/**

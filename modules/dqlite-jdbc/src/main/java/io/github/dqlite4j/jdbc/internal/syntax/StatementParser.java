@@ -265,16 +265,18 @@ public final class StatementParser {
 	 * The target of a conflict must stay as it is written, to match its index.
 	 */
 	private Statement.Upsert upsert() throws SQLException {
+		List<Expression> key = List.of();
+		Expression condition = null;
 		if (this.cursor.skip('(')) {
-			this.expressions.terms();
+			key = this.expressions.terms();
 			this.cursor.expect(')');
-			this.queries.condition("WHERE");
+			condition = this.queries.condition("WHERE");
 		}
 		if (this.cursor.skip("DO", "NOTHING")) {
-			return new Statement.Upsert(List.of(), null);
+			return new Statement.Upsert(key, condition, List.of(), null);
 		}
 		this.cursor.expect("DO", "UPDATE", "SET");
-		return new Statement.Upsert(assignments(), this.queries.condition("WHERE"));
+		return new Statement.Upsert(key, condition, assignments(), this.queries.condition("WHERE"));
 	}
 
 	/**

@@ -53,6 +53,8 @@ final class Context {
 
 	private final Set<String> indexedExpressions = new HashSet<>();
 
+	private final List<String> sources = new ArrayList<>();
+
 	private @Nullable ZoneId usedZone;
 
 	private @Nullable String zoneSlot;
@@ -197,6 +199,13 @@ final class Context {
 			this.indexedExpressions.addAll(table.indexedExpressions());
 		}
 		return table;
+	}
+
+	/**
+	 * Return the names of the tables, views and queries of WITH that were read so far.
+	 */
+	List<String> sources() {
+		return this.sources;
 	}
 
 	List<String> labels(String type) throws SQLException {

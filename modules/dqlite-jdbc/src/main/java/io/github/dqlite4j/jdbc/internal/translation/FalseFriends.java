@@ -11,6 +11,7 @@ import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
@@ -80,8 +81,38 @@ final class FalseFriends {
 			.anyMatch((name) -> apart.stream().anyMatch(name::equalsIgnoreCase))) {
 			differs("This join behind a comma", source.place(), "put the joined tables in parentheses");
 		}
+		for (String name : left.shared(right, source.join())) {
+			if (!keepsType(left.column(name), right.column(name), source.join())) {
+				differs("Sharing the column " + name + ", whose numbers have two types,", source.place(),
+						"join with ON, and name the table of that column");
+			}
+		}
 		if (source.arguments() != null && source.name().equalsIgnoreCase("jsonb_each")) {
 			differs("jsonb_each", source.place(), "use json_each, whose column value has texts without quotes");
+		}
+	}
+
+	/**
+	 * A shared column has the type of the left table here, and the wider one in
+	 * PostgreSQL.
+	 */
+	private static boolean keepsType(@Nullable Value left, @Nullable Value right, Query.Join join) {
+		if (left == null || right == null || !left.isNumber() || !right.isNumber()) {
+			return true;
+		}
+		return join.keepsRight() ? left.kind() == right.kind() && left.type().scale() == right.type().scale()
+				: left.kind() == right.kind() || left.is(Kind.DOUBLE) || right.is(Kind.INTEGER);
+	}
+
+	/**
+	 * The engine returns only the columns of the changed table.
+	 */
+	void inReturning(Statement.Change change) {
+		for (Query.Item item : change.joins() ? change.returning() : List.<Query.Item>of()) {
+			if (item.expression() == null && item.name() == null) {
+				differs("RETURNING * with other tables", item.place(),
+						"write " + Sources.name(change.target()) + ".*, and select the other columns afterwards");
+			}
 		}
 	}
 

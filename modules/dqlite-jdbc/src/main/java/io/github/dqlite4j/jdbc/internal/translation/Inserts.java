@@ -102,6 +102,15 @@ final class Inserts {
 	}
 
 	/**
+	 * Return the columns that the translated rows have values for.
+	 */
+	List<String> columns() {
+		List<String> columns = new ArrayList<>(this.names);
+		this.defaults.keySet().forEach((column) -> columns.add(column.name()));
+		return columns;
+	}
+
+	/**
 	 * Return where all rows have DEFAULT for a generated column, which the engine must
 	 * not be given.
 	 */

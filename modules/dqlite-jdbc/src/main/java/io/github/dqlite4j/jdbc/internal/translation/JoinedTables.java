@@ -90,6 +90,17 @@ final class JoinedTables {
 	}
 
 	/**
+	 * Return the value of a column that USING or NATURAL names, or {@code null}.
+	 */
+	@Nullable Value column(String name) {
+		return this.columns.stream()
+			.filter((column) -> column.name().equalsIgnoreCase(name))
+			.map((column) -> column.output.value())
+			.findFirst()
+			.orElse(null);
+	}
+
+	/**
 	 * Add the tables on the right side of a comma or a join.
 	 * @param sharedFirst whether a star begins with the shared columns, as in PostgreSQL
 	 */
@@ -204,8 +215,7 @@ final class JoinedTables {
 	 * {@code a.*} it takes a shared column from either table.
 	 */
 	boolean mustList(@Nullable String table, boolean strict) {
-		return (table != null) ? this.joins.containsKey(table) || strict && !this.merged.isEmpty()
-				: this.reordered;
+		return (table != null) ? this.joins.containsKey(table) || strict && !this.merged.isEmpty() : this.reordered;
 	}
 
 	private boolean isMerged(Column column) {

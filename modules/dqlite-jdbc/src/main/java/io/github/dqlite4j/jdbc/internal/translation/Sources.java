@@ -195,6 +195,7 @@ final class Sources {
 	}
 
 	private Relation named(Query.Source source, Scope scope) throws SQLException {
+		this.context.sources().add(source.name());
 		Relation common = (source.schema() == null) ? scope.commonTable(source.name()) : null;
 		if (common == LATER) {
 			this.context.doubt("The query " + source.name() + " of WITH is used before it is defined", source.place(),

@@ -50,11 +50,7 @@ final class Statements {
 				.write((index, value) -> DecimalSql.loose(this.context, value)));
 		}
 		if (statement instanceof Statement.Insert insert) {
-			Scope outer = new Sources(this.context, this.text).with(insert.with(), this.outermost);
-			Table table = this.context.table(insert.target().schema(), insert.target().name());
-			new Inserts(this.context, this.text, insert, table, outer).translate();
-			upserts(insert, table, outer);
-			return returning(insert.returning(), insert.target(), table, outer);
+			return insert(insert);
 		}
 		if (statement instanceof Statement.Change change) {
 			return change(change);
@@ -109,19 +105,34 @@ final class Statements {
 		return scope;
 	}
 
-	private void upserts(Statement.Insert insert, @Nullable Table table, Scope outer) throws SQLException {
+	private List<Translation.Result> insert(Statement.Insert insert) throws SQLException {
+		Scope outer = new Sources(this.context, this.text).with(insert.with(), this.outermost);
+		OwnChanges changes = new OwnChanges(this.context, this.text, insert.target());
+		Table table = this.context.table(insert.target().schema(), insert.target().name());
+		Statement.Upsert checked = changes.checkedKey(insert);
+		Query query = insert.query();
+		Inserts inserts = new Inserts(this.context, this.text, insert, table, outer);
+		inserts.translate();
+		if (checked != null && query != null && table != null && !inserts.columns().isEmpty()) {
+			this.text.wrap(query.place(),
+					(rows) -> changes.withoutRepeatedKey(rows, inserts.columns(), checked, table));
+		}
 		String name = Sources.name(insert.target());
 		Scope scope = scope(name, table, outer);
 		scope.add("excluded", Relation.of(table));
 		for (Statement.Upsert upsert : insert.upserts()) {
+			int mark = changes.mark();
 			new Assignments(this.context, table).put(this.text, upsert.assignments(), name, scope);
 			new Expressions(this.context, scope).put(this.text, upsert.where());
+			changes.inUpsert(insert, upsert, mark);
 		}
+		return returning(insert.returning(), insert.target(), table, outer, changes);
 	}
 
 	private List<Translation.Result> change(Statement.Change change) throws SQLException {
 		Sources sources = new Sources(this.context, this.text);
 		Scope outer = sources.with(change.with(), this.outermost);
+		OwnChanges changes = new OwnChanges(this.context, this.text, change.target());
 		Table table = this.context.table(change.target().schema(), change.target().name());
 		String name = Sources.name(change.target());
 		Scope scope = scope(name, table, outer);
@@ -129,7 +140,9 @@ final class Statements {
 		boolean plain = change.from().sources().isEmpty() && change.order().isEmpty() && table != null
 				&& table.hasRowid() && table.view() == null;
 		this.context.sequences().number(plain ? () -> "dqlite_numbers.dqlite_number" : null);
+		int mark = changes.mark();
 		new Assignments(this.context, table).put(this.text, change.assignments(), name, scope);
+		changes.inSet(change, mark);
 		this.context.sequences().number(null);
 		Expressions expressions = new Expressions(this.context, scope);
 		if (this.context.sequences().needsQuery()) {
@@ -139,7 +152,8 @@ final class Statements {
 			expressions.put(this.text, change.where());
 		}
 		expressions.putOrder(this.text, change.order());
-		return returning(change.returning(), change.target(), table, outer);
+		this.context.falseFriends().inReturning(change);
+		return returning(change.returning(), change.target(), table, outer, changes);
 	}
 
 	/**
@@ -158,10 +172,12 @@ final class Statements {
 	}
 
 	private List<Translation.Result> returning(List<Query.Item> items, Query.Source target, @Nullable Table table,
-			Scope outer) throws SQLException {
+			Scope outer, OwnChanges changes) throws SQLException {
+		int mark = changes.mark();
 		Scope scope = scope(target.name(), table, outer);
 		scope.returnAs(Sources.name(target));
 		Results results = new Results(new Expressions(this.context, scope), scope, items, true);
+		changes.inReturning(items, mark);
 		results.write(this.text, this::deliver);
 		return types(results.values(), results.isComplete());
 	}
