@@ -65,14 +65,14 @@ public final class GeneratedIds {
 	/**
 	 * Reject a definition for which {@link #rewrite} would log a warning.
 	 * @param statement any statement
-	 * @throws SQLException if its ids would differ from what it declares (0A000)
+	 * @throws SQLException if its ids would differ from what it declares (0A500)
 	 */
 	public static void requireSupported(SqlStatement statement) throws SQLException {
 		if (mayDeclareIds(statement)) {
 			TableDefinition table = TableDefinition.parse(statement.sql());
 			List<String> shortcomings = shortcomings(statement.sql(), table, identities(table, statement.sql()));
 			if (!shortcomings.isEmpty()) {
-				throw new SQLFeatureNotSupportedException(String.join(". ", shortcomings), "0A000");
+				throw new SQLFeatureNotSupportedException(String.join(". ", shortcomings), SqlExceptions.NOT_SUPPORTED);
 			}
 		}
 	}

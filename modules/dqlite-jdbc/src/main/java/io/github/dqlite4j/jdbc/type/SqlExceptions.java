@@ -38,6 +38,13 @@ public final class SqlExceptions {
 	 */
 	public static final String ENDS_NODES = "58000";
 
+	/**
+	 * The SQLState of SQL that is not supported. It has the class of the standard's
+	 * 0A000, by which frameworks translate it, but a subclass of its own: after 0A000,
+	 * HikariCP closes the connection with its transaction.
+	 */
+	public static final String NOT_SUPPORTED = "0A500";
+
 	private static final Logger logger = LoggerFactory.getLogger(SqlExceptions.class);
 
 	private static final String OUTCOME_UNKNOWN = "08007";

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.versions.Branch;
 import io.github.dqlite4j.versions.history.BranchVersions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates and deletes branches by {@code INSERT} and {@code DELETE} on
@@ -44,7 +44,8 @@ record BranchRows(VersionedConnection connection, Rewriter rewriter) {
 		SqlText rest = text.from(table(text) + 1);
 		if (rest.find(UNSUPPORTED) < rest.size()) {
 			throw new SQLFeatureNotSupportedException(
-					"dolt_branches supports neither RETURNING nor ON CONFLICT: query it instead", "0A000");
+					"dolt_branches supports neither RETURNING nor ON CONFLICT: query it instead",
+					SqlExceptions.NOT_SUPPORTED);
 		}
 		if (text.has(0, "insert")) {
 			return insert(rest);

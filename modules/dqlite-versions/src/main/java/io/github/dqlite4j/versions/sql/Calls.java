@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A statement that only calls procedures: {@code CALL name(…)}, or {@code SELECT name(…),
@@ -87,7 +87,8 @@ record Calls(List<Call> calls, @Nullable SqlText condition, Rewriter rewriter) {
 
 	void run(Procedures procedures, Execution execution) throws SQLException {
 		if (execution.isBatch()) {
-			throw new SQLFeatureNotSupportedException("Procedures can't be batched: call them one by one", "0A000");
+			throw new SQLFeatureNotSupportedException("Procedures can't be batched: call them one by one",
+					SqlExceptions.NOT_SUPPORTED);
 		}
 		List<String> labels = new ArrayList<>();
 		this.calls.forEach((call) -> labels.add(String.valueOf(call.label())));

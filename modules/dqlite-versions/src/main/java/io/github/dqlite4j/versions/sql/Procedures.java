@@ -9,9 +9,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.Tag;
@@ -23,6 +22,7 @@ import io.github.dqlite4j.versions.internal.merging.PendingMerge.Operation;
 import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Staging;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Implements Dolt's procedures and functions, with the same arguments and results. Each
@@ -267,7 +267,8 @@ final class Procedures {
 		else if (!fromHead && !arguments.has("--")
 				&& versions().branchList().branches().names().contains(names.get(0))) {
 			throw new SQLException("Nothing was changed: dolt_checkout can't take tables from the branch '"
-					+ names.get(0) + "'. Use dolt_cherry_pick, or INSERT … SELECT with AS OF", "0A000");
+					+ names.get(0) + "'. Use dolt_cherry_pick, or INSERT … SELECT with AS OF",
+					SqlExceptions.NOT_SUPPORTED);
 		}
 		versions().restoreTables(tables);
 		return true;

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.versions.internal.storage.Literals;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Rewrites a statement to SQL that the engine supports: functions become their values,
@@ -200,7 +200,7 @@ record Rewriter(VersionedConnection connection, Execution execution) {
 			throw new SQLFeatureNotSupportedException(
 					"The system table " + text.name(index)
 							+ " can't be changed by this statement: call a procedure such as dolt_branch or dolt_tag",
-					"0A000");
+					SqlExceptions.NOT_SUPPORTED);
 		}
 	}
 

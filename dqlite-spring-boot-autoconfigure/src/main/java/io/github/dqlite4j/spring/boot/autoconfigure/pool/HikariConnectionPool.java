@@ -76,12 +76,12 @@ record HikariConnectionPool(HikariDataSource pool) implements ConnectionPool {
 	}
 
 	/**
-	 * Keeps a connection after refusals, and after failures from which it recovers. An
-	 * evicted one can't roll back, and Spring would report that in place of the failure.
+	 * Keeps a connection after failures from which it recovers. An evicted one can't roll
+	 * back, and Spring would report that in place of the failure.
 	 */
 	private static final class KeepUsableConnections implements SQLExceptionOverride {
 
-		private static final Set<String> STATES = Set.of("08001", "08007", "0A000", "57P01");
+		private static final Set<String> STATES = Set.of("08001", "08007", "57P01");
 
 		@java.lang.Override
 		public Override adjudicate(SQLException ex) {

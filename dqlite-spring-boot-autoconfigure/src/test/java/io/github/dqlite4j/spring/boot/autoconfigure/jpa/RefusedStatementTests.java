@@ -43,7 +43,7 @@ class RefusedStatementTests {
 		}))
 			.withMessageContaining("An array as a value is not supported")
 			.havingRootCause()
-			.isInstanceOfSatisfying(SQLException.class, (ex) -> assertThat(ex.getSQLState()).isEqualTo("0A000"));
+			.isInstanceOfSatisfying(SQLException.class, (ex) -> assertThat(ex.getSQLState()).isEqualTo("0A500"));
 		assertThat(used.get().isClosed()).isFalse();
 	}
 
@@ -53,7 +53,7 @@ class RefusedStatementTests {
 		try (Connection connection = dataSource.getConnection()) {
 			config.setJdbcUrl(connection.getMetaData().getURL());
 		}
-		Set<String> kept = Set.of("08001", "08007", "0A000", "57P01");
+		Set<String> kept = Set.of("08001", "08007", "57P01");
 		config.setExceptionOverride(new SQLExceptionOverride() {
 			public Override adjudicate(SQLException ex) {
 				return kept.contains(String.valueOf(ex.getSQLState())) ? Override.DO_NOT_EVICT

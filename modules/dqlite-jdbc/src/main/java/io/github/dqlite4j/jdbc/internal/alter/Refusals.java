@@ -20,7 +20,7 @@ final class Refusals {
 		String remedy = remedy(new SqlTokens(action));
 		if (remedy != null) {
 			return new SQLFeatureNotSupportedException("ALTER TABLE … " + action + " is not supported: " + remedy,
-					"0A000");
+					SqlExceptions.NOT_SUPPORTED);
 		}
 		return SqlExceptions.syntax("syntax error in the action '" + action
 				+ "' of ALTER TABLE. It can ADD, DROP, ALTER, " + "MODIFY, CHANGE and RENAME columns and constraints",

@@ -8,6 +8,7 @@ import java.util.List;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,7 +75,7 @@ record Truncate(List<Name> names, boolean restarts, boolean cascade) implements 
 			if (!this.cascade && KeyChecks.of(catalog.session()).enforced()) {
 				throw new SQLFeatureNotSupportedException("The table " + key.parent() + " can't be truncated, because "
 						+ "the foreign key " + key + " refers to it. Name " + key.child().name()
-						+ " in the same statement, add CASCADE, or use DELETE", "0A000");
+						+ " in the same statement, add CASCADE, or use DELETE", SqlExceptions.NOT_SUPPORTED);
 			}
 			if (!this.cascade) {
 				break;

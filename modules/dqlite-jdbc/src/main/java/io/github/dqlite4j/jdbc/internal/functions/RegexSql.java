@@ -37,7 +37,7 @@ public final class RegexSql {
 
 	/**
 	 * Return the condition that a text has a match.
-	 * @throws SQLException if the expression can't be translated (0A000)
+	 * @throws SQLException if the expression can't be translated (0A500)
 	 */
 	public static String matches(String text, String pattern, boolean ignoresCase) throws SQLException {
 		RegexSql writer = new RegexSql(pattern);

@@ -134,8 +134,10 @@ final class SequenceStatements {
 		List<String> ignored = change.ignoredByIdentity(counter.firstId());
 		if (newName != null || !ignored.isEmpty()) {
 			if (parameters.count() > 0 || counter.schema().equals("temp")) {
-				throw new SQLFeatureNotSupportedException(GeneratedIds.ignoredOptions(counter.table(), counter.column(),
-						(newName != null) ? "RENAME" : String.join(", ", ignored)), "0A000");
+				throw new SQLFeatureNotSupportedException(
+						GeneratedIds.ignoredOptions(counter.table(), counter.column(),
+								(newName != null) ? "RENAME" : String.join(", ", ignored)),
+						SqlExceptions.NOT_SUPPORTED);
 			}
 			SchemaStatements.run(this.runner, statement, (session) -> {
 				OwnedSequences.replaceCounter(session, counter.table(), counter.column(), command.name(),

@@ -240,7 +240,7 @@ final class SequenceValues {
 			if (forEachRow.contains(name) || counter != null && key(counter).equals(table)) {
 				throw SqlExceptions.state("currval of \"" + name
 						+ "\" can't repeat a value that the same statement takes for each row. Use a second statement",
-						"0A000");
+						SqlExceptions.NOT_SUPPORTED);
 			}
 			return current(name, deadline);
 		}

@@ -80,7 +80,7 @@ public final class Copy {
 	public long run(Connection connection, Rows rows, Runnable progress) throws SQLException, IOException {
 		if (!this.options.isBlank() || !SqlTokens.all(rows.restOfStatement).isEmpty()) {
 			throw SqlExceptions.syntax("COPY only reads the text format of pg_dump, with nothing after 'FROM stdin;'."
-					+ " Write these rows as INSERT statements", "0A000");
+					+ " Write these rows as INSERT statements", SqlExceptions.NOT_SUPPORTED);
 		}
 		try (Statement statement = connection.createStatement()) {
 			statement.setEscapeProcessing(false);

@@ -3,6 +3,8 @@ package io.github.dqlite4j.jdbc.internal.syntax;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+
 /**
  * The refusal of a construct that would not give the answer of its own database.
  */
@@ -12,12 +14,13 @@ public final class Unsupported {
 	}
 
 	/**
-	 * Return the exception (0A000).
+	 * Return the exception (0A500).
 	 * @param construct what the statement has, as the subject of a sentence
 	 * @param remedy what to do instead, as a sentence without its full stop
 	 */
 	public static SQLException of(String construct, String remedy) {
-		return new SQLFeatureNotSupportedException(construct + " is not supported. " + remedy, "0A000");
+		return new SQLFeatureNotSupportedException(construct + " is not supported. " + remedy,
+				SqlExceptions.NOT_SUPPORTED);
 	}
 
 	/**

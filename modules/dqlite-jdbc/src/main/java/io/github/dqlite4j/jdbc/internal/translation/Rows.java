@@ -251,9 +251,10 @@ final class Rows {
 			Value value = (term instanceof Expression.Name name) ? this.relation.find(name.name())
 					: (position(term) >= 0) ? this.relation.at(position(term)) : null;
 			if (value != null && value.labels() != null) {
-				throw SqlExceptions
-					.state("ORDER BY " + term.place().text() + " can't sort the enum of a UNION, INTERSECT "
-							+ "or EXCEPT: write SELECT * FROM (…) AS u ORDER BY " + term.place().text(), "0A000");
+				throw SqlExceptions.state(
+						"ORDER BY " + term.place().text() + " can't sort the enum of a UNION, INTERSECT "
+								+ "or EXCEPT: write SELECT * FROM (…) AS u ORDER BY " + term.place().text(),
+						SqlExceptions.NOT_SUPPORTED);
 			}
 		}
 	}

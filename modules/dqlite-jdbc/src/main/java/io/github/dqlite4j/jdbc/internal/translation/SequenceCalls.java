@@ -103,7 +103,7 @@ final class SequenceCalls {
 		String sql = "(" + result(call, 0) + " + (" + number + " - 1) * " + result(call, 1) + ")";
 		return Value.of(!this.context.hasFunctions() ? sql
 				: "iif(" + number + " > " + result(call, 2)
-						+ ", dqlite_fail('0A000', 'The statement has more rows than "
+						+ ", dqlite_fail('0A500', 'The statement has more rows than "
 						+ "were counted for nextval. Remove OFFSET, and conditions with random values or the clock'), "
 						+ sql + ")",
 				Kind.INTEGER);

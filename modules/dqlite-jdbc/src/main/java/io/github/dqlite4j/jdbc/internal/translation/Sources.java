@@ -78,7 +78,7 @@ final class Sources {
 				throw SqlExceptions.state(
 						"The recursive query " + table.name()
 								+ " has decimals, and a * whose columns are not known: name the columns instead",
-						"0A000");
+						SqlExceptions.NOT_SUPPORTED);
 			}
 			return exact.contains(index)
 					? Comparisons.distinct(this.context, DecimalSql.digits(this.context, value)).sql()

@@ -10,9 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.FailureOutcome;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.ConflictResolver;
@@ -35,6 +34,7 @@ import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Staging;
 import io.github.dqlite4j.versions.internal.storage.VirtualTables;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Merges into a branch, resets it and applies commits to it. Each change runs in its own
@@ -280,7 +280,8 @@ public record BranchChanges(Branches branches, String branch) {
 			throw new SQLException("Nothing was changed: the branch '" + other + "' has changed the virtual tables "
 					+ changed
 					+ ", which have no versions. Make the same changes here, or leave them behind by adding the tables to "
-					+ "dolt_ignore. A search index with content='table' follows its table", "0A000");
+					+ "dolt_ignore. A search index with content='table' follows its table",
+					SqlExceptions.NOT_SUPPORTED);
 		}
 	}
 
