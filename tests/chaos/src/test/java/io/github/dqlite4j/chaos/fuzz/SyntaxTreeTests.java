@@ -9,7 +9,6 @@ import java.util.List;
 import io.github.dqlite4j.chaos.fuzz.Sample.Purpose;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
-import io.github.dqlite4j.jdbc.internal.syntax.TableKeys;
 import io.github.dqlite4j.jdbc.internal.syntax.TextCasts;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -85,8 +84,8 @@ class SyntaxTreeTests {
 		try {
 			// this is what the engine gets of a verbatim text
 			String sent = TextCasts.replace(SqlParser.parse(sql).get(0).sql());
-			return (StatementParser.read(sent, TableKeys.ANY).tree() instanceof Statement.Unknown unknown)
-					? unknown.doubt().message() : "";
+			return (StatementParser.read(sent).tree() instanceof Statement.Unknown unknown) ? unknown.doubt().message()
+					: "";
 		}
 		catch (SQLException ex) {
 			return ex.getMessage();

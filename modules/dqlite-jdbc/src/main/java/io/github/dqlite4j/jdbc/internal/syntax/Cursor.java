@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 
 import io.github.dqlite4j.jdbc.sql.ParameterNumbers;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -48,7 +50,21 @@ final class Cursor {
 
 	private final ParameterNumbers numbers = new ParameterNumbers();
 
-	private final @Nullable Respelling respelling;
+	private final boolean readsForeign;
+
+	/**
+	 * The spellings that were read. One comes after those inside it.
+	 */
+	private final List<Spelling> spellings = new ArrayList<>();
+
+	private final NavigableSet<Integer> startsOfSpellings = new TreeSet<>();
+
+	private @Nullable Doubt doubt;
+
+	/**
+	 * The index of the token before which reading ends.
+	 */
+	private int end;
 
 	private int position;
 
@@ -56,14 +72,16 @@ final class Cursor {
 
 	/**
 	 * Start at the beginning of a text.
-	 * @param respelling receives what other databases spell differently; without one,
-	 * that is not understood
+	 * @param sql the text
+	 * @param readsForeign whether it may have spellings of other databases. A stored
+	 * definition has none
 	 */
-	Cursor(String sql, @Nullable Respelling respelling) {
+	Cursor(String sql, boolean readsForeign) {
 		this.sql = sql;
-		this.respelling = respelling;
+		this.readsForeign = readsForeign;
 		this.tokens = SqlTokens.all(sql);
 		this.closings = closings(this.tokens);
+		this.end = this.tokens.size();
 	}
 
 	private static int[] closings(List<SqlToken> tokens) {
@@ -82,7 +100,7 @@ final class Cursor {
 	}
 
 	@Nullable SqlToken peek(int ahead) {
-		return (this.position + ahead < this.tokens.size()) ? this.tokens.get(this.position + ahead) : null;
+		return (this.position + ahead < this.end) ? this.tokens.get(this.position + ahead) : null;
 	}
 
 	SqlToken token() {
@@ -107,15 +125,36 @@ final class Cursor {
 		return peek(0) == null;
 	}
 
+	/**
+	 * Return the start of the next token, or at the end of the text its length.
+	 */
 	int start() {
-		return token().start();
+		return (this.position < this.tokens.size()) ? this.tokens.get(this.position).start() : this.sql.length();
+	}
+
+	int previousEnd() {
+		return (this.position > 0) ? this.tokens.get(this.position - 1).end() : 0;
+	}
+
+	/**
+	 * Return the text between two indexes.
+	 */
+	Place place(int start, int end) {
+		return new Place(this.sql, start, end);
+	}
+
+	/**
+	 * Return the place of the previous token.
+	 */
+	Place previous() {
+		return since(this.tokens.get(this.position - 1).start());
 	}
 
 	/**
 	 * Return the text from an index to the end of the previous token.
 	 */
 	Place since(int start) {
-		return new Place(this.sql, start, this.tokens.get(this.position - 1).end());
+		return place(start, Math.max(start, previousEnd()));
 	}
 
 	boolean is(int ahead, String word) {
@@ -134,14 +173,77 @@ final class Cursor {
 		return found;
 	}
 
-	boolean skip(String... words) {
+	boolean isAt(String... words) {
+		return isAt(0, words);
+	}
+
+	boolean isAt(int ahead, String... words) {
 		for (int i = 0; i < words.length; i++) {
-			if (!is(i, words[i])) {
+			if (!is(ahead + i, words[i])) {
 				return false;
 			}
 		}
-		this.position += words.length;
 		return true;
+	}
+
+	boolean skip(String... words) {
+		boolean found = isAt(words);
+		this.position += found ? words.length : 0;
+		return found;
+	}
+
+	/**
+	 * Return whether the next token is one of several keywords in upper case.
+	 */
+	boolean isAny(Set<String> words) {
+		return is(0, SqlToken.Type.WORD) && words.contains(operator());
+	}
+
+	boolean skipAny(Set<String> words) {
+		boolean found = isAny(words);
+		this.position += found ? 1 : 0;
+		return found;
+	}
+
+	/**
+	 * Return how many tokens a token has together with what it encloses.
+	 */
+	int length(int ahead) {
+		int index = this.position + ahead;
+		return is(ahead, '(') ? Math.min(this.closings[index] + 1, this.end) - index : 1;
+	}
+
+	/**
+	 * Skip one token, or everything in parentheses.
+	 */
+	void skipOne() {
+		this.position += isAtEnd() ? 0 : length(0);
+	}
+
+	/**
+	 * Return whether a comma, a closing parenthesis or the end follows.
+	 */
+	boolean isAtEndOfItem() {
+		return isAtEnd() || is(0, ',') || is(0, ')');
+	}
+
+	/**
+	 * Skip what stands in parentheses, if any follow, and return its items unread.
+	 */
+	List<Place> takeItems() {
+		List<Place> items = new ArrayList<>();
+		if (skip('(') && !skip(')')) {
+			do {
+				int start = start();
+				while (!isAtEndOfItem()) {
+					skipOne();
+				}
+				items.add(since(start));
+			}
+			while (skip(','));
+			skip(')');
+		}
+		return items;
 	}
 
 	void expect(char symbol) {
@@ -153,10 +255,12 @@ final class Cursor {
 	}
 
 	/**
-	 * Describe the place at which reading has stopped.
+	 * Describe the place at which reading has stopped, and note it if it is the first.
 	 */
 	Doubt stop() {
-		return MissingSyntax.at(this.sql, this.tokens, Math.min(this.position, this.tokens.size()));
+		Doubt stop = MissingSyntax.at(this.sql, this.tokens, Math.min(this.position, this.tokens.size()));
+		this.doubt = (this.doubt != null) ? this.doubt : stop;
+		return stop;
 	}
 
 	static void require(boolean condition) {
@@ -201,6 +305,13 @@ final class Cursor {
 	String name() {
 		require(isAtName());
 		return take().name();
+	}
+
+	/**
+	 * Return whether a name follows, where even a keyword is one.
+	 */
+	boolean isAtAnyName() {
+		return is(0, SqlToken.Type.WORD) || is(0, SqlToken.Type.QUOTED_NAME) || is(0, SqlToken.Type.LITERAL);
 	}
 
 	/**
@@ -271,51 +382,38 @@ final class Cursor {
 	}
 
 	/**
-	 * Return what receives the spelling of another database, which has been met.
+	 * Return whether the text may have spellings of other databases.
 	 */
-	Respelling respelling() {
-		if (this.respelling == null) {
-			throw new NotUnderstoodException();
-		}
-		return this.respelling;
-	}
-
-	boolean hasRespelled(Place place) {
-		return this.respelling != null && this.respelling.changes(place);
+	boolean readsForeign() {
+		return this.readsForeign;
 	}
 
 	/**
-	 * Return the text of a place, with its respelled parts.
+	 * Note the spelling of another database, which has been read.
 	 */
-	String text(Place place) throws SQLException {
-		return respelling().text(place);
+	<T extends Spelling> T foreign(T spelling) {
+		require(this.readsForeign);
+		this.spellings.add(spelling);
+		this.startsOfSpellings.add(spelling.place().start());
+		return spelling;
 	}
 
-	String text(Expression expression) throws SQLException {
-		return text(expression.place());
-	}
-
-	/**
-	 * Replace the text from an index to the end of the previous token.
-	 */
-	Place respell(int start, String text) {
-		Place place = since(start);
-		respelling().put(place, text);
-		return place;
+	boolean hasForeign(Place place) {
+		return !this.startsOfSpellings.subSet(place.start(), place.end()).isEmpty();
 	}
 
 	/**
-	 * Add a text behind the previous token.
+	 * Return a tree with all that was noted on the way.
 	 */
-	void append(String text) {
-		respelling().append(since(this.tokens.get(this.position - 1).start()), text);
+	<T> Parsed<T> parsed(T tree) {
+		return new Parsed<>(this.sql, tree, this.spellings, this.doubt);
 	}
 
 	/**
 	 * Return the refusal of a construct of another database.
 	 */
 	SQLException unsupported(String construct, String remedy) {
-		respelling();
+		require(this.readsForeign);
 		return Unsupported.of(construct, remedy);
 	}
 

@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * An expression. Operators and the names of functions are in upper case.
  */
-public sealed interface Expression {
+public sealed interface Expression permits Expression.Literal, Expression.Parameter, Expression.Name, Expression.Unary,
+		Expression.Binary, Expression.Like, Expression.Between, Expression.In, Expression.Call, Expression.Cast,
+		Expression.Case, Expression.Group, Expression.Subquery, ForeignExpression {
 
 	/**
 	 * Return where the expression stands.

@@ -112,8 +112,8 @@ final class ExpressionParser {
 			int precedence = precedence(next);
 			this.cursor.skipOperator(next);
 			left = (precedence == EQUALITY) ? test(left, next) : operation(left, next, precedence);
-			if (left instanceof Expression.Name) {
-				// a respelled operation has become a call around its operand
+			if (left instanceof ForeignExpression) {
+				// it becomes a call around its operand
 				this.cursor.descend();
 				calls++;
 			}
@@ -140,7 +140,7 @@ final class ExpressionParser {
 			return this.foreign.inZone(left, above(precedence));
 		}
 		if (operator.contains("~")) {
-			return this.foreign.match(left, operator, above(precedence));
+			return this.foreign.match(left, operator.startsWith("!"), operator.replace("!", ""), above(precedence));
 		}
 		if (this.foreign.isAtQuantifier()) {
 			return this.foreign.quantified(left, operator);
@@ -187,7 +187,7 @@ final class ExpressionParser {
 			}
 			case "SIMILAR" -> {
 				this.cursor.expect("TO");
-				yield this.foreign.similar(left, negated, above(EQUALITY));
+				yield this.foreign.match(left, negated, operator, above(EQUALITY));
 			}
 			case "LIKE", "ILIKE", "GLOB", "MATCH", "REGEXP" -> {
 				if (this.foreign.isAtQuantifier()) {
@@ -266,9 +266,9 @@ final class ExpressionParser {
 				return new Expression.Name(this.cursor.since(this.cursor.take().start()), null, word);
 			}
 			default -> {
-				Expression respelled = this.foreign.operand(word);
-				if (respelled != null) {
-					return respelled;
+				Expression spelling = this.foreign.operand(word);
+				if (spelling != null) {
+					return spelling;
 				}
 				return (word.equals("CAST") && this.cursor.is(1, '(')) ? cast() : simple(token);
 			}
@@ -284,7 +284,7 @@ final class ExpressionParser {
 		if (token.type() == SqlToken.Type.NUMBER || token.is("NULL")
 				|| token.type() == SqlToken.Type.LITERAL && !this.cursor.is(1, '.')) {
 			Cursor.require(!token.text().regionMatches(true, 0, "B'", 0, 2));
-			return literal(this.cursor.take());
+			return literal();
 		}
 		String name = this.cursor.name();
 		if (this.cursor.skip('(')) {
@@ -298,7 +298,8 @@ final class ExpressionParser {
 		return new Expression.Name(this.cursor.since(start), qualifier, name);
 	}
 
-	private Expression literal(SqlToken token) {
+	Expression literal() {
+		SqlToken token = this.cursor.take();
 		Place place = this.cursor.since(token.start());
 		String text = token.text();
 		if (token.type() != SqlToken.Type.LITERAL) {
@@ -364,9 +365,9 @@ final class ExpressionParser {
 	}
 
 	private Expression call(int start, String name) throws SQLException {
-		Expression respelled = this.foreign.call(start, name);
-		if (respelled != null) {
-			return respelled;
+		Expression spelling = this.foreign.call(start, name);
+		if (spelling != null) {
+			return spelling;
 		}
 		boolean distinct = !this.cursor.skip("ALL") && this.cursor.skip("DISTINCT");
 		List<Expression> arguments = (this.cursor.skip('*') || this.cursor.is(0, ')') || this.cursor.is(0, "ORDER"))
@@ -410,7 +411,7 @@ final class ExpressionParser {
 				this.cursor.take();
 			}
 			else {
-				if (this.cursor.hasRespelled(above(NOT).place())) {
+				if (this.cursor.hasForeign(above(NOT).place())) {
 					throw this.cursor.unsupported("An interval or a cast with :: in the frame of a window",
 							"Order by extract(epoch FROM time), and give the distance as a number");
 				}

@@ -3,19 +3,16 @@ package io.github.dqlite4j.jdbc.internal.syntax;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the expressions that only other databases parse, and respells them as calls and
- * lists. The rules of the translation then give those their meaning.
+ * Parses the expressions that only other databases have.
  */
 final class ForeignExpressions {
 
@@ -37,89 +34,39 @@ final class ForeignExpressions {
 
 	private final QueryParser queries;
 
+	private final TypeParser types;
+
 	ForeignExpressions(Cursor cursor, ExpressionParser expressions, QueryParser queries) {
 		this.cursor = cursor;
 		this.expressions = expressions;
 		this.queries = queries;
-	}
-
-	/**
-	 * Replace what was read since an index.
-	 * @param label the name that PostgreSQL gives such a result column, or an empty text
-	 * @return a stand-in, because only the new text gets a tree
-	 */
-	private Expression respelled(int start, String label, String text) {
-		return new Expression.Name(this.cursor.respell(start, text), null, label);
-	}
-
-	/**
-	 * Return the name of a result column whose expression is respelled, or an empty text.
-	 */
-	static String label(Expression expression) {
-		if (expression instanceof Expression.Group group && group.items().size() == 1) {
-			return label(group.items().get(0));
-		}
-		if (expression instanceof Expression.Call call) {
-			return call.name().toLowerCase(Locale.ROOT);
-		}
-		return (expression instanceof Expression.Name name) ? name.name() : "";
-	}
-
-	private static String cast(String operand, String type) {
-		return "pg_cast(" + operand + ", " + Quoting.literal(type) + ")";
+		this.types = new TypeParser(cursor);
 	}
 
 	/**
 	 * Read the type behind {@code ::}.
 	 */
-	Expression cast(Expression operand) throws SQLException {
-		String type = type();
-		Expression bare = (operand instanceof Expression.Group group && group.items().size() == 1)
-				? group.items().get(0) : operand;
-		return respelled(operand.place().start(), label(operand), cast(this.cursor.text(bare), type));
+	Expression cast(Expression operand) {
+		TypeName type = this.types.ofCast();
+		return this.cursor.foreign(new ForeignExpression.Typed(from(operand), operand, type));
 	}
 
-	private String type() throws SQLException {
-		int start = this.cursor.start();
-		this.cursor.name();
-		if (!this.cursor.skip("VARYING")) {
-			this.cursor.skip("PRECISION");
-		}
-		if (this.cursor.is(0, '(')) {
-			this.expressions.group();
-		}
-		if (!this.cursor.skip("WITH", "TIME", "ZONE")) {
-			this.cursor.skip("WITHOUT", "TIME", "ZONE");
-		}
-		if (this.cursor.is(0, SqlToken.Type.QUOTED_NAME) && this.cursor.token().text().startsWith("[")) {
-			this.cursor.take();
-		}
-		return this.cursor.since(start).text();
+	private Place from(Expression first) {
+		return this.cursor.since(first.place().start());
 	}
 
 	/**
-	 * Replace {@code AT TIME ZONE}.
+	 * Complete {@code AT TIME ZONE}.
 	 */
-	Expression inZone(Expression time, Expression zone) throws SQLException {
-		return respelled(time.place().start(), "timezone",
-				"timezone(" + this.cursor.text(zone) + ", " + this.cursor.text(time) + ")");
+	Expression inZone(Expression time, Expression zone) {
+		return this.cursor.foreign(new ForeignExpression.InZone(from(time), time, zone));
 	}
 
 	/**
-	 * Replace {@code ~}, {@code ~~} and their forms with {@code !} and {@code *}.
+	 * Complete SIMILAR TO, {@code ~} or {@code ~~}.
 	 */
-	Expression match(Expression value, String operator, Expression pattern) throws SQLException {
-		String left = this.cursor.text(value);
-		String right = this.cursor.text(pattern);
-		boolean folds = operator.endsWith("*");
-		String test = operator.contains("~~") ? "(" + left + ")" + (folds ? " ILIKE (" : " LIKE (") + right + ")"
-				: "regexp_like(" + left + ", " + right + (folds ? ", 'i')" : ")");
-		return respelled(value.place().start(), "", (operator.startsWith("!") ? "(NOT " : "(") + test + ")");
-	}
-
-	Expression similar(Expression value, boolean negated, Expression pattern) throws SQLException {
-		return respelled(value.place().start(), "", (negated ? "(NOT " : "(") + "pg_similar(" + this.cursor.text(value)
-				+ ", " + this.cursor.text(pattern) + "))");
+	Expression match(Expression value, boolean negated, String operator, Expression pattern) {
+		return this.cursor.foreign(new ForeignExpression.Match(from(value), value, negated, operator, pattern));
 	}
 
 	boolean isAtQuantifier() {
@@ -131,62 +78,48 @@ final class ForeignExpressions {
 	 */
 	Expression quantified(Expression value, String operator) throws SQLException {
 		boolean all = this.cursor.take().is("ALL");
-		String left = this.cursor.text(value);
-		String in = operator.equals(all ? "<>" : "=") ? (all ? " NOT IN (" : " IN (") : null;
+		boolean membership = operator.equals(all ? "<>" : "=");
 		this.cursor.expect('(');
-		String text;
-		if (this.cursor.isAtQuery(0)) {
-			if (in == null) {
-				throw this.cursor.unsupported(operator + (all ? " ALL" : " ANY") + " with a query",
-						"Use EXISTS, or compare with min or max");
-			}
-			text = left + in + this.cursor.text(this.queries.query().place()) + ")";
+		if (this.cursor.isAtQuery(0) && !membership) {
+			throw this.cursor.unsupported(operator + (all ? " ALL" : " ANY") + " with a query",
+					"Use EXISTS, or compare with min or max");
 		}
-		else {
-			List<String> items = array();
-			Cursor.require(in != null || !items.isEmpty());
-			text = (in != null) ? left + in + String.join(", ", items) + ")"
-					: items.stream()
-						.map((item) -> left + " " + operator + " (" + item + ")")
-						.collect(Collectors.joining(all ? " AND " : " OR ", "(", ")"));
-		}
+		Query query = this.cursor.isAtQuery(0) ? this.queries.query() : null;
+		ForeignExpression.Array array = (query == null) ? array() : null;
+		Cursor.require(membership || array == null || !array.isEmpty());
 		this.cursor.expect(')');
-		return respelled(value.place().start(), "", text);
+		return this.cursor.foreign(new ForeignExpression.Quantified(from(value), value, operator, all, query, array));
 	}
 
 	/**
 	 * Read an array whose items are written out.
 	 */
-	List<String> array() throws SQLException {
+	ForeignExpression.Array array() throws SQLException {
 		this.cursor.descend();
-		List<String> items = new ArrayList<>();
+		ForeignExpression.Array array = new ForeignExpression.Array(new ArrayList<>(), new ArrayList<>(),
+				new ArrayList<>());
 		if (this.cursor.skip('(')) {
-			items = array();
+			array = array();
 			this.cursor.expect(')');
 		}
 		else if (isAtArray()) {
 			this.cursor.take();
-			for (Expression item : this.cursor.is(0, ']') ? List.<Expression>of() : this.expressions.expressions()) {
-				items.add(this.cursor.text(item));
-			}
+			array.items().addAll(this.cursor.is(0, ']') ? List.of() : this.expressions.expressions());
 			this.cursor.expect(']');
 		}
 		else if (PLAIN_ARRAY.matcher(this.cursor.token().text()).matches()) {
 			String list = this.cursor.take().name().replaceAll("[{}]", "");
-			for (String item : list.isBlank() ? new String[0] : list.split(",")) {
-				items.add(item.strip().equalsIgnoreCase("NULL") ? "NULL" : Quoting.literal(item.strip()));
-			}
+			array.texts().addAll(list.isBlank() ? List.of() : Stream.of(list.split(",")).map(String::strip).toList());
 		}
 		else {
 			throw this.cursor.unsupported("An array that is not written as ARRAY[…]", "List the values: IN (?, ?, ?)");
 		}
 		if (this.cursor.operator().equals("::")) {
 			this.cursor.skipOperator("::");
-			String type = type().replaceFirst("\\[.*", "");
-			items.replaceAll((item) -> cast(item, type));
+			array.casts().add(this.types.ofCast());
 		}
 		this.cursor.ascend();
-		return items;
+		return array;
 	}
 
 	private boolean isAtArray() {
@@ -204,50 +137,51 @@ final class ForeignExpressions {
 		}
 		boolean zoned = this.cursor.is(2, "TIME") && this.cursor.is(3, "ZONE") && this.cursor.isText(4);
 		if (TYPES_OF_LITERALS.contains(word) && (this.cursor.isText(1) || zoned)) {
-			String type = type();
-			return respelled(start, "", cast(this.cursor.take().text(), type));
+			TypeName type = this.types.ofCast();
+			Expression text = this.expressions.literal();
+			return this.cursor.foreign(new ForeignExpression.Typed(this.cursor.since(start), text, type));
 		}
 		if (word.equals("INTERVAL")) {
 			return interval(start);
 		}
 		if (this.cursor.skip("NEXT", "VALUE", "FOR") || this.cursor.skip("CURRENT", "VALUE", "FOR")) {
-			String function = word.equals("NEXT") ? "nextval" : "currval";
-			return respelled(start, function, function + "(" + Quoting.literal(this.cursor.take().text()) + ")");
+			while (this.cursor.is(1, '.')) {
+				this.cursor.name();
+				this.cursor.take();
+			}
+			SqlToken sequence = this.cursor.take();
+			return this.cursor.foreign(new ForeignExpression.SequenceValue(this.cursor.since(start),
+					word.equals("NEXT") ? "nextval" : "currval", sequence));
 		}
 		if (word.equals("VALUES") && this.cursor.is(1, '(') && this.cursor.is(3, ')')) {
-			// MySQL's name for a value of the new row
 			this.cursor.take();
 			String column = this.cursor.names().get(0);
-			return respelled(start, "", "excluded." + Quoting.identifier(column));
+			return this.cursor.foreign(new ForeignExpression.NewValue(this.cursor.since(start), column));
 		}
 		if (word.startsWith("_UTF8") && this.cursor.isText(1)) {
 			this.cursor.take();
-			return respelled(start, "", this.cursor.take().text());
+			Expression text = this.expressions.literal();
+			return this.cursor.foreign(new ForeignExpression.Introduced(this.cursor.since(start), text));
 		}
 		return null;
 	}
 
 	/**
-	 * Read an array that is only written to pick one of its items. The scanner takes the
-	 * subscript for a name.
+	 * Read an array, which must be followed by a subscript.
 	 */
 	private Expression element(int start) throws SQLException {
-		this.cursor.respelling();
-		List<String> items = array();
+		Cursor.require(this.cursor.readsForeign());
+		ForeignExpression.Array array = array();
 		SqlToken subscript = this.cursor.peek(0);
 		if (subscript == null || !subscript.text().startsWith("[") || subscript.text().contains("?")
-				|| items.isEmpty()) {
+				|| array.isEmpty()) {
 			throw Unsupported.array();
 		}
-		StringBuilder choice = new StringBuilder(
-				"CASE " + cast(StatementParser.respellExpression(this.cursor.take().name()), "integer"));
-		for (int i = 0; i < items.size(); i++) {
-			choice.append(" WHEN ").append(i + 1).append(" THEN ").append(items.get(i));
-		}
-		return respelled(start, "array", choice + " END");
+		this.cursor.take();
+		return this.cursor.foreign(new ForeignExpression.Element(this.cursor.since(start), array, subscript.name()));
 	}
 
-	private @Nullable Expression interval(int start) throws SQLException {
+	private @Nullable Expression interval(int start) {
 		int sign = this.cursor.is(1, '-') ? 1 : 0;
 		SqlToken unit = this.cursor.peek(2 + sign);
 		boolean hasUnit = unit != null && UNIT.matcher(unit.text()).matches() && (this.cursor.isName(1 + sign)
@@ -256,17 +190,13 @@ final class ForeignExpressions {
 			return null;
 		}
 		this.cursor.take();
-		String minus = this.cursor.skip('-') ? "-" : "";
+		boolean negative = this.cursor.skip('-');
 		SqlToken amount = this.cursor.take();
-		if (!hasUnit) {
-			return respelled(start, "", cast(amount.text(), "interval"));
-		}
-		String name = " " + this.cursor.take().text();
+		String name = hasUnit ? this.cursor.take().text() : null;
 		boolean literal = amount.type() == SqlToken.Type.LITERAL || amount.type() == SqlToken.Type.NUMBER;
 		// the unit would cut a fraction off
-		Cursor.require(!literal || !amount.text().contains("."));
-		return respelled(start, "", cast(literal ? Quoting.literal(minus + amount.name() + name)
-				: "(" + minus + amount.text() + ") || " + Quoting.literal(name), "interval"));
+		Cursor.require(!hasUnit || !literal || !amount.text().contains("."));
+		return this.cursor.foreign(new ForeignExpression.Interval(this.cursor.since(start), negative, amount, name));
 	}
 
 	/**
@@ -275,71 +205,75 @@ final class ForeignExpressions {
 	 */
 	@Nullable Expression call(int start, String name) throws SQLException {
 		if (name.equals("EXTRACT") && this.cursor.is(1, "FROM")) {
-			String field = Quoting.literal(this.cursor.take().name());
+			String field = this.cursor.take().name();
 			this.cursor.take();
-			return finish(start, name, "extract(" + field + ", " + next());
+			Expression source = this.expressions.expression();
+			return this.cursor.foreign(new ForeignExpression.Extract(close(start), field, source));
 		}
 		if (WITH_UNIT_FIRST.contains(name) && UNIT.matcher(this.cursor.operator()).matches()) {
-			this.cursor.respell(this.cursor.start(), Quoting.literal(this.cursor.take().text()));
+			Place unit = this.cursor.since(this.cursor.take().start());
 			this.cursor.expect(',');
 			this.expressions.expressions();
-			this.cursor.expect(')');
-			return new Expression.Name(this.cursor.since(start), null, "");
+			return this.cursor.foreign(new ForeignExpression.CallWithUnit(close(start), unit));
 		}
 		if (name.equals("MAKE_INTERVAL")) {
 			return intervalOfParts(start);
 		}
 		if (name.equals("POSITION")) {
-			String part = this.cursor.text(this.expressions.operandOfTest());
+			Expression part = this.expressions.operandOfTest();
 			Cursor.require(this.cursor.skip("IN") || this.cursor.skip(','));
-			return finish(start, name, "strpos(" + next() + ", " + part);
+			Expression text = this.expressions.expression();
+			return this.cursor.foreign(new ForeignExpression.Position(close(start), part, text));
 		}
-		if (name.equals("TRIM") && Set.of("LEADING", "TRAILING", "BOTH", "FROM").contains(this.cursor.operator())
-				&& !this.cursor.is(1, ')') && !this.cursor.is(1, ',')) {
-			String function = this.cursor.skip("LEADING") ? "ltrim" : this.cursor.skip("TRAILING") ? "rtrim" : "btrim";
-			this.cursor.skip("BOTH");
-			boolean blanks = this.cursor.skip("FROM");
-			String first = next();
-			return finish(start, function,
-					function + "(" + ((!blanks && this.cursor.skip("FROM")) ? next() + ", " : "") + first);
-		}
-		return null;
+		boolean hasWords = name.equals("TRIM") && this.cursor.isAny(Set.of("LEADING", "TRAILING", "BOTH", "FROM"))
+				&& !this.cursor.is(1, ')') && !this.cursor.is(1, ',');
+		return hasWords ? trim(start) : null;
+	}
+
+	private Expression trim(int start) throws SQLException {
+		String label = this.cursor.skip("LEADING") ? "ltrim" : this.cursor.skip("TRAILING") ? "rtrim" : "btrim";
+		this.cursor.skip("BOTH");
+		boolean blanks = this.cursor.skip("FROM");
+		Expression first = this.expressions.expression();
+		Expression second = blanks ? null : this.queries.condition("FROM");
+		return this.cursor.foreign((second != null) ? new ForeignExpression.Trim(close(start), label, first, second)
+				: new ForeignExpression.Trim(close(start), label, null, first));
 	}
 
 	private Expression intervalOfParts(int start) throws SQLException {
-		List<String> parts = new ArrayList<>();
+		List<String> units = new ArrayList<>();
+		List<Expression> amounts = new ArrayList<>();
 		do {
-			String unit = this.cursor.name();
+			units.add(this.cursor.name());
 			this.cursor.expect('=');
 			this.cursor.expect('>');
-			parts.add(cast("(" + next() + ") || " + Quoting.literal(" " + unit), "interval"));
+			amounts.add(this.expressions.expression());
 		}
 		while (this.cursor.skip(','));
-		return finish(start, "make_interval", "(" + String.join(" + ", parts));
+		return this.cursor.foreign(new ForeignExpression.IntervalOfParts(close(start), units, amounts));
 	}
 
 	/**
 	 * Read the rest of a call whose first argument is followed by FROM or FOR.
 	 */
 	Expression callWithWords(int start, String name, Expression first) throws SQLException {
-		String text = this.cursor.text(first);
 		if (name.equals("TRIM")) {
 			this.cursor.expect("FROM");
-			return finish(start, "btrim", "btrim(" + next() + ", " + text);
+			Expression text = this.expressions.expression();
+			return this.cursor.foreign(new ForeignExpression.Trim(close(start), "btrim", first, text));
 		}
 		Cursor.require(name.equals("SUBSTRING"));
-		String from = this.cursor.skip("FROM") ? next() : "1";
-		return finish(start, name,
-				"pg_substring(" + text + ", " + from + (this.cursor.skip("FOR") ? ", " + next() : ""));
+		Expression from = this.queries.condition("FROM");
+		Expression length = this.queries.condition("FOR");
+		return this.cursor.foreign(new ForeignExpression.Substring(close(start), first, from, length));
 	}
 
-	private String next() throws SQLException {
-		return this.cursor.text(this.expressions.expression());
-	}
-
-	private Expression finish(int start, String label, String call) {
+	/**
+	 * Read the parenthesis that ends a call, and return the place of the call.
+	 */
+	private Place close(int start) {
 		this.cursor.expect(')');
-		return respelled(start, label.toLowerCase(Locale.ROOT), call + ")");
+		return this.cursor.since(start);
 	}
 
 }

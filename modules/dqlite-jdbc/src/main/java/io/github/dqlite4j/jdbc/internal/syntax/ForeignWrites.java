@@ -4,17 +4,9 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
-
-import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.SqlToken;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Respells the clauses of INSERT, UPDATE and DELETE that only other databases parse.
+ * Parses the clauses of INSERT, UPDATE and DELETE that only other databases have.
  */
 final class ForeignWrites {
 
@@ -24,20 +16,10 @@ final class ForeignWrites {
 
 	private final ExpressionParser expressions;
 
-	private final @Nullable TableKeys keys;
-
-	ForeignWrites(Cursor cursor, QueryParser queries, @Nullable TableKeys keys) {
+	ForeignWrites(Cursor cursor, QueryParser queries) {
 		this.cursor = cursor;
 		this.queries = queries;
 		this.expressions = queries.expressions();
-		this.keys = keys;
-	}
-
-	private TableKeys keys() {
-		if (this.keys == null) {
-			throw new NotUnderstoodException();
-		}
-		return this.keys;
 	}
 
 	/**
@@ -48,9 +30,8 @@ final class ForeignWrites {
 		int tables = this.cursor.start();
 		this.queries.tables();
 		this.queries.condition("WHERE");
-		String mark = this.cursor.is(0, "RETURNING") ? " AS " + Statement.Change.USING : "";
-		this.cursor.respell(start,
-				"WHERE EXISTS (SELECT 1" + mark + " FROM " + this.cursor.text(this.cursor.since(tables)) + ")");
+		this.cursor.foreign(new ForeignClause.DeleteUsing(this.cursor.since(start), this.cursor.since(tables),
+				this.cursor.is(0, "RETURNING")));
 	}
 
 	/**
@@ -67,8 +48,8 @@ final class ForeignWrites {
 			.findFirst()
 			.orElseThrow(NotUnderstoodException::new);
 		this.queries.condition("WHERE");
-		this.cursor.respell(start, "FROM " + target.place().text() + " WHERE _rowid_ IN (SELECT "
-				+ Quoting.identifier(name) + "._rowid_ FROM " + this.cursor.text(this.cursor.since(tables)) + ")");
+		this.cursor
+			.foreign(new ForeignClause.DeleteJoined(this.cursor.since(start), target, name, this.cursor.since(tables)));
 	}
 
 	/**
@@ -87,38 +68,36 @@ final class ForeignWrites {
 		int start = this.cursor.start();
 		String alias = this.cursor.alias();
 		String name = Objects.requireNonNullElse(alias, Objects.requireNonNullElse(target.alias(), target.name()));
-		List<String> tables = new ArrayList<>();
-		List<String> conditions = new ArrayList<>();
+		List<Place> tables = new ArrayList<>();
+		List<Expression> conditions = new ArrayList<>();
 		while (this.cursor.skip("JOIN") || this.cursor.skip("INNER", "JOIN") || this.cursor.skip(',')) {
 			int table = this.cursor.start();
 			this.queries.source();
-			tables.add(this.cursor.text(this.cursor.since(table)));
+			tables.add(this.cursor.since(table));
 			addCondition("ON", conditions);
 		}
 		this.cursor.expect("SET");
-		List<String> assignments = new ArrayList<>();
+		List<Statement.Assignment> assignments = new ArrayList<>();
 		do {
 			if (this.cursor.is(1, '.') && !this.cursor.name().equalsIgnoreCase(name)) {
 				throw this.cursor.unsupported("An UPDATE that changes a joined table",
 						"Name the changed table first, and change one table in each statement");
 			}
 			this.cursor.skip('.');
-			String column = Quoting.identifier(this.cursor.name());
+			String column = this.cursor.name();
 			this.cursor.expect('=');
-			assignments.add(column + " = " + this.cursor.text(this.expressions.expression()));
+			assignments.add(new Statement.Assignment(List.of(column), this.expressions.expression()));
 		}
 		while (this.cursor.skip(','));
 		addCondition("WHERE", conditions);
-		this.cursor.respell(start,
-				((alias != null) ? "AS " + Quoting.identifier(alias) : "") + " SET " + String.join(", ", assignments)
-						+ " FROM " + String.join(", ", tables)
-						+ (conditions.isEmpty() ? "" : " WHERE " + String.join(" AND ", conditions)));
+		this.cursor
+			.foreign(new ForeignClause.UpdateJoined(this.cursor.since(start), alias, tables, conditions, assignments));
 	}
 
-	private void addCondition(String word, List<String> conditions) throws SQLException {
+	private void addCondition(String word, List<Expression> conditions) throws SQLException {
 		Expression condition = this.queries.condition(word);
 		if (condition != null) {
-			conditions.add("(" + this.cursor.text(condition) + ")");
+			conditions.add(condition);
 		}
 	}
 
@@ -129,25 +108,12 @@ final class ForeignWrites {
 		int start = this.cursor.start();
 		// a given value always takes the place of a generated one
 		if (this.cursor.skip("OVERRIDING", "SYSTEM", "VALUE")) {
-			this.cursor.respell(start, "");
+			this.cursor.foreign(new ForeignClause.Redundant(this.cursor.since(start)));
 		}
 	}
 
 	/**
-	 * Read MySQL's {@code SET a = 1} as the row of an INSERT.
-	 */
-	void rowOfAssignments(int start, List<Statement.Assignment> assignments) throws SQLException {
-		List<String> columns = new ArrayList<>();
-		List<String> values = new ArrayList<>();
-		for (Statement.Assignment assignment : assignments) {
-			columns.addAll(assignment.columns());
-			values.add(this.cursor.text(assignment.value()));
-		}
-		this.cursor.respell(start, "(" + ForeignQueries.list(columns) + ") VALUES (" + String.join(", ", values) + ")");
-	}
-
-	/**
-	 * The engine would take the ON of a conflict for that of a join.
+	 * Note the rows of an upsert, which were read last, if they end with their FROM.
 	 * @param rows the query that was read last
 	 */
 	void endJoins(Query rows) {
@@ -155,68 +121,26 @@ final class ForeignWrites {
 				&& rows.parts().get(rows.parts().size() - 1) instanceof Query.Select select
 				&& !select.from().sources().isEmpty() && select.where() == null && select.groups().isEmpty()
 				&& select.having() == null && select.windows().isEmpty()) {
-			this.cursor.append(" WHERE true");
+			this.cursor.foreign(new ForeignClause.OpenJoin(this.cursor.previous()));
 		}
 	}
 
 	/**
 	 * Read {@code ON CONSTRAINT} as the target of a conflict, if it follows.
 	 */
-	void constraint(Query.Source table) throws SQLException {
+	void constraint(Query.Source table) {
 		int start = this.cursor.start();
 		if (this.cursor.skip("ON", "CONSTRAINT")) {
-			List<String> key = keys().key(table, this.cursor.name());
-			this.cursor.respell(start, "(" + ForeignQueries.list(key) + ")");
+			String name = this.cursor.name();
+			this.cursor.foreign(new ForeignClause.OnConstraint(this.cursor.since(start), table, name));
 		}
-	}
-
-	/**
-	 * Replace MySQL's ON DUPLICATE KEY UPDATE, whose assignments were read last.
-	 * @param alias the name of the new row, if it has one
-	 */
-	void duplicateKey(int start, @Nullable String alias, List<Statement.Assignment> assignments) throws SQLException {
-		List<String> items = new ArrayList<>();
-		Set<String> changed = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-		for (Statement.Assignment assignment : assignments) {
-			String value = this.cursor.text(assignment.value());
-			String column = assignment.columns().get(0);
-			items.add(Quoting.identifier(column) + " = " + withExcluded(value, alias, changed));
-			if (!(assignment.value() instanceof Expression.Name same && same.qualifier() == null
-					&& same.name().equalsIgnoreCase(column))) {
-				changed.add(column);
-			}
-		}
-		this.cursor.respell(start, "ON CONFLICT DO UPDATE SET " + String.join(", ", items));
-	}
-
-	private String withExcluded(String value, @Nullable String alias, Set<String> changed) throws SQLException {
-		Splice text = new Splice(new Place(value, 0, value.length()));
-		SqlTokens tokens = new SqlTokens(value);
-		while (!tokens.isAtEnd()) {
-			int start = tokens.start();
-			boolean literal = tokens.type() == SqlToken.Type.LITERAL;
-			String name = literal ? "" : tokens.takeName();
-			if ((name.equals("excluded") || name.equalsIgnoreCase(alias)) && tokens.skip('.')) {
-				String column = Quoting.identifier(tokens.takeName());
-
-				text.put(new Place(value, start, tokens.previousEnd()), "excluded." + column);
-			}
-			else if (changed.contains(name) && !tokens.is('(')) {
-				throw this.cursor.unsupported("ON DUPLICATE KEY UPDATE that reads " + name + " after changing it",
-						"Repeat the new value of the column");
-			}
-			else if (name.isEmpty()) {
-				tokens.next();
-			}
-		}
-		return text.text();
 	}
 
 	/**
 	 * Read the rest of H2's {@code MERGE INTO t KEY (id) VALUES …}.
 	 */
 	void merge(int start) throws SQLException {
-		this.cursor.respell(start, "INSERT INTO");
+		Place verb = this.cursor.since(start);
 		Query.Source table = this.queries.table(false);
 		if (this.cursor.is(0, "USING") || this.cursor.is(1, "USING")) {
 			mergeUsing(start, table);
@@ -227,11 +151,10 @@ final class ForeignWrites {
 		List<String> key = List.of();
 		if (this.cursor.skip("KEY")) {
 			key = this.cursor.names();
-			this.cursor.respell(keyStart, "");
+			this.cursor.foreign(new ForeignClause.Redundant(this.cursor.since(keyStart)));
 		}
 		endJoins(this.queries.query());
-		this.cursor.append(" ON CONFLICT (" + ForeignQueries.list(key.isEmpty() ? keys().key(table, null) : key)
-				+ ") DO UPDATE SET " + assignedFromNewRow(columns.isEmpty() ? keys().columns(table) : columns));
+		this.cursor.foreign(new ForeignClause.MergeByKey(verb, table, columns, key, this.cursor.previous()));
 	}
 
 	/**
@@ -243,32 +166,23 @@ final class ForeignWrites {
 		this.cursor.expect("USING");
 		int sourceStart = this.cursor.start();
 		this.queries.source();
-		String source = this.cursor.text(this.cursor.since(sourceStart));
+		Place source = this.cursor.since(sourceStart);
 		if (!this.cursor.skip("ON")) {
 			throw this.cursor.unsupported("MERGE with a join behind USING", "Put the join into a subquery");
 		}
-		String matches = this.cursor.text(this.expressions.expression());
+		Expression matches = this.expressions.expression();
 		if (this.cursor.skip("WHEN", "NOT", "MATCHED", "THEN", "INSERT")) {
 			List<String> columns = this.cursor.names();
 			this.cursor.expect("VALUES");
-			String row = this.cursor.text(this.expressions.group()).strip();
+			Expression.Group row = this.expressions.group();
 			if (this.cursor.isAtEnd()) {
-				this.cursor.respell(start, "INSERT INTO " + table.place().text()
-						+ (columns.isEmpty() ? "" : " (" + ForeignQueries.list(columns) + ")") + " SELECT "
-						+ row.substring(1, row.length() - 1) + " FROM " + source + " WHERE NOT EXISTS (SELECT 1 FROM "
-						+ table.place().text() + " AS " + Quoting.identifier(alias) + " WHERE " + matches + ")");
+				this.cursor.foreign(new ForeignClause.MergeMissing(this.cursor.since(start), table, alias, source,
+						matches, columns, row));
 				return;
 			}
 		}
 		throw this.cursor.unsupported("MERGE with more than WHEN NOT MATCHED THEN INSERT",
 				"Use INSERT … ON CONFLICT (key) DO UPDATE SET column = excluded.column");
-	}
-
-	private static String assignedFromNewRow(List<String> columns) {
-		return columns.stream()
-			.map(Quoting::identifier)
-			.map((column) -> column + " = excluded." + column)
-			.collect(Collectors.joining(", "));
 	}
 
 }

@@ -27,7 +27,7 @@ final class QueryParser {
 	/**
 	 * The part that was read last, if it has DISTINCT ON.
 	 */
-	private @Nullable DistinctOn distinctOn;
+	private ForeignClause.@Nullable DistinctOn distinctOn;
 
 	QueryParser(Cursor cursor) {
 		this.cursor = cursor;
@@ -50,13 +50,13 @@ final class QueryParser {
 	Query query(int start, List<Query.CommonTable> with) throws SQLException {
 		this.cursor.descend();
 		List<Query.Part> parts = new ArrayList<>(List.of(part(with.isEmpty())));
-		DistinctOn first = takeDistinctOn();
+		ForeignClause.DistinctOn first = takeDistinctOn();
 		List<String> operators = new ArrayList<>();
 		while (Set.of("UNION", "INTERSECT", "EXCEPT").contains(this.cursor.operator())) {
 			operators.add(this.cursor.skip("UNION", "ALL") ? "UNION ALL"
 					: this.cursor.take().text().toUpperCase(Locale.ROOT));
 			if (this.cursor.is(0, "DISTINCT")) {
-				this.cursor.respell(this.cursor.take().start(), "");
+				this.cursor.foreign(new ForeignClause.Redundant(this.cursor.since(this.cursor.take().start())));
 			}
 			parts.add(part(false));
 			if (first != null || takeDistinctOn() != null) {
@@ -65,7 +65,8 @@ final class QueryParser {
 		}
 		List<Expression> order = this.expressions.order();
 		if (first != null) {
-			first.respell(this.cursor, order);
+			this.cursor.foreign(new ForeignClause.DistinctOn(this.cursor.since(first.place().start()), first.select(),
+					first.keys(), first.rest(), order));
 			parts.set(0, new Query.Values(List.of()));
 		}
 		List<Expression> limit = limit();
@@ -73,8 +74,8 @@ final class QueryParser {
 		return new Query(this.cursor.since(start), with, parts, operators, order, limit);
 	}
 
-	private @Nullable DistinctOn takeDistinctOn() {
-		DistinctOn last = this.distinctOn;
+	private ForeignClause.@Nullable DistinctOn takeDistinctOn() {
+		ForeignClause.DistinctOn last = this.distinctOn;
 		this.distinctOn = null;
 		return last;
 	}
@@ -83,13 +84,15 @@ final class QueryParser {
 		if (this.cursor.is(0, "LIMIT") && this.cursor.is(1, "ALL")) {
 			int start = this.cursor.take().start();
 			this.cursor.take();
-			this.cursor.respell(start, this.cursor.isAtOffset() ? "" : "LIMIT -1");
+			Place place = this.cursor.since(start);
+			this.cursor.foreign(this.cursor.isAtOffset() ? new ForeignClause.Redundant(place)
+					: new ForeignClause.Limit(place, null, null));
 		}
 		if (this.cursor.isAtOffset()) {
 			int start = this.cursor.take().start();
 			Expression offset = this.expressions.expression();
-			String count = this.cursor.skip("LIMIT") ? this.cursor.text(this.expressions.expression()) : "-1";
-			this.cursor.respell(start, "LIMIT " + count + " OFFSET " + this.cursor.text(offset));
+			Expression count = condition("LIMIT");
+			this.cursor.foreign(new ForeignClause.Limit(this.cursor.since(start), count, offset));
 			return List.of(offset);
 		}
 		List<Expression> limit = this.cursor.skip("LIMIT") ? this.expressions.expressions() : List.of();
@@ -128,10 +131,10 @@ final class QueryParser {
 			Query query = query();
 			this.cursor.expect(')');
 			boolean last = !this.cursor.continuesQuery(0);
-			return this.foreign.unwrap(start, query, first && last);
+			return this.foreign.parentheses(start, query, first && last);
 		}
 		if (this.cursor.is(0, "VALUE") && this.cursor.is(1, '(')) {
-			this.cursor.respell(this.cursor.take().start(), "VALUES");
+			this.cursor.foreign(new ForeignClause.Value(this.cursor.since(this.cursor.take().start())));
 			this.expressions.expressions();
 			return new Query.Values(List.of());
 		}
@@ -161,7 +164,8 @@ final class QueryParser {
 		Expression having = condition("HAVING");
 		Query.Select select = new Query.Select(distinct, items, from, where, groups, having, windows());
 		Cursor.require(keys.isEmpty() || !from.sources().isEmpty());
-		this.distinctOn = keys.isEmpty() ? null : new DistinctOn(select, keys, start, this.cursor.since(rest));
+		this.distinctOn = keys.isEmpty() ? null : new ForeignClause.DistinctOn(this.cursor.since(start), select, keys,
+				this.cursor.since(rest), List.of());
 		return select;
 	}
 

@@ -48,7 +48,7 @@ public sealed interface Statement permits Query, Statement.Insert, Statement.Cha
 		/**
 		 * The name of the column that marks the condition of a DELETE with USING.
 		 */
-		static final String USING = "dqlite_using";
+		public static final String USING = "dqlite_using";
 
 		/**
 		 * Return whether FROM or USING adds tables whose columns RETURNING could name.

@@ -25,15 +25,11 @@ public final class StatementParser {
 
 	private final ForeignWrites foreign;
 
-	private StatementParser(String sql) {
-		this(sql, null, null);
-	}
-
-	private StatementParser(String sql, @Nullable Respelling respelling, @Nullable TableKeys keys) {
-		this.cursor = new Cursor(sql, respelling);
+	private StatementParser(String sql, boolean readsForeign) {
+		this.cursor = new Cursor(sql, readsForeign);
 		this.queries = new QueryParser(this.cursor);
 		this.expressions = this.queries.expressions();
-		this.foreign = new ForeignWrites(this.cursor, this.queries, keys);
+		this.foreign = new ForeignWrites(this.cursor, this.queries);
 	}
 
 	/**
@@ -42,23 +38,18 @@ public final class StatementParser {
 	 * @throws SQLException if it exceeds the {@link Limits}
 	 */
 	public static Statement parse(String sql) throws SQLException {
-		return new StatementParser(sql).whole();
+		return new StatementParser(sql, false).whole();
 	}
 
 	/**
-	 * Parse a statement that may have spellings of other databases.
-	 * @param keys tells what the statement leaves to its table
-	 * @throws SQLException if it has a construct that is known and not supported
+	 * Parse a statement that may have spellings of other databases. Where it has, the
+	 * tree may lack parts.
+	 * @throws SQLException if it is beyond the {@link Limits}, or has a construct that
+	 * can't give the answer of its own database
 	 */
-	public static Parsed read(String sql, @Nullable TableKeys keys) throws SQLException {
-		Respelling respelling = new Respelling();
-		Statement tree = new StatementParser(sql, respelling, keys).whole();
-		Place all = new Place(sql, 0, sql.length());
-		if (tree instanceof Statement.Unknown || !respelling.changes(all)) {
-			return new Parsed(sql, tree);
-		}
-		String respelled = respelling.text(all);
-		return new Parsed(respelled, parse(respelled));
+	public static Parsed<Statement> read(String sql) throws SQLException {
+		StatementParser parser = new StatementParser(sql, true);
+		return parser.cursor.parsed(parser.whole());
 	}
 
 	/**
@@ -68,30 +59,26 @@ public final class StatementParser {
 	 * @throws SQLException if it exceeds the {@link Limits}
 	 */
 	public static @Nullable Expression expression(String sql) throws SQLException {
-		try {
-			StatementParser parser = new StatementParser(sql);
-			Expression expression = parser.expressions.expression();
-			return parser.cursor.isAtEnd() ? expression : null;
-		}
-		catch (NotUnderstoodException ex) {
-			return null;
-		}
+		return new StatementParser(sql, false).wholeExpression();
 	}
 
 	/**
-	 * Return an expression of another database in a spelling that {@link #expression}
-	 * reads.
-	 * @return the new text, or the same one if it has no such spelling or a mistake
+	 * Parse an expression that may have spellings of other databases.
+	 * @return {@code null} if it is not understood
 	 */
-	public static String respellExpression(String sql) throws SQLException {
+	public static @Nullable Parsed<Expression> readExpression(String sql) throws SQLException {
+		StatementParser parser = new StatementParser(sql, true);
+		Expression expression = parser.wholeExpression();
+		return (expression != null) ? parser.cursor.parsed(expression) : null;
+	}
+
+	private @Nullable Expression wholeExpression() throws SQLException {
 		try {
-			Respelling respelling = new Respelling();
-			StatementParser parser = new StatementParser(sql, respelling, null);
-			parser.expressions.expression();
-			return parser.cursor.isAtEnd() ? respelling.text(new Place(sql, 0, sql.length())) : sql;
+			Expression expression = this.expressions.expression();
+			return this.cursor.isAtEnd() ? expression : null;
 		}
 		catch (NotUnderstoodException ex) {
-			return sql;
+			return null;
 		}
 	}
 
@@ -107,7 +94,7 @@ public final class StatementParser {
 	}
 
 	/**
-	 * Read a statement. What is respelled has no tree.
+	 * Read a statement. A foreign write may only be its spelling.
 	 */
 	private @Nullable Statement statement() throws SQLException {
 		if (this.cursor.skip("EXPLAIN")) {
@@ -217,7 +204,7 @@ public final class StatementParser {
 	private Statement insert(List<Query.CommonTable> with) throws SQLException {
 		boolean ignores = this.cursor.is(0, "IGNORE");
 		if (ignores) {
-			this.cursor.respell(this.cursor.take().start(), "");
+			this.cursor.foreign(new ForeignClause.Redundant(this.cursor.since(this.cursor.take().start())));
 		}
 		this.cursor.expect("INTO");
 		Query.Source target = this.queries.table(false);
@@ -232,7 +219,8 @@ public final class StatementParser {
 		this.foreign.beforeRows();
 		Query query = null;
 		if (this.cursor.skip("SET")) {
-			this.foreign.rowOfAssignments(start, assignments());
+			List<Statement.Assignment> row = assignments();
+			this.cursor.foreign(new ForeignClause.AssignedRow(this.cursor.since(start), row));
 		}
 		else {
 			query = this.queries.query();
@@ -241,7 +229,7 @@ public final class StatementParser {
 			}
 		}
 		if (ignores && !this.cursor.is(0, "ON")) {
-			this.cursor.append(" ON CONFLICT DO NOTHING");
+			this.cursor.foreign(new ForeignClause.IgnoredDuplicates(this.cursor.previous()));
 		}
 		return new Statement.Insert(with, target, columns, names, query, upserts(target), returning());
 	}
@@ -256,7 +244,8 @@ public final class StatementParser {
 			int start = this.cursor.start();
 			String alias = this.cursor.alias();
 			this.cursor.expect("ON", "DUPLICATE", "KEY", "UPDATE");
-			this.foreign.duplicateKey(start, alias, assignments());
+			List<Statement.Assignment> assignments = assignments();
+			this.cursor.foreign(new ForeignClause.DuplicateKey(this.cursor.since(start), alias, assignments));
 		}
 		return upserts;
 	}
@@ -277,12 +266,6 @@ public final class StatementParser {
 		}
 		this.cursor.expect("DO", "UPDATE", "SET");
 		return new Statement.Upsert(key, condition, assignments(), this.queries.condition("WHERE"));
-	}
-
-	/**
-	 * A tree with the text that its places are in.
-	 */
-	public record Parsed(String sql, Statement tree) {
 	}
 
 }

@@ -92,7 +92,7 @@ final class Assignments {
 	 */
 	@Nullable Value defaultValue(Table.Column column) throws SQLException {
 		String sql = Objects.requireNonNullElse(column.defaultValue(), "NULL");
-		Expression expression = StatementParser.expression(StatementParser.respellExpression(sql));
+		Expression expression = StatementParser.expression(Respelling.expression(sql));
 		return (expression != null) ? new Expressions(this.context, new Scope()).of(expression) : null;
 	}
 

@@ -10,7 +10,6 @@ import io.github.dqlite4j.jdbc.internal.functions.FunctionTable;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
-import io.github.dqlite4j.jdbc.internal.syntax.TableKeys;
 import io.github.dqlite4j.jdbc.internal.text.Remedies;
 import io.github.dqlite4j.jdbc.sql.ForeignSql;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -108,7 +107,7 @@ public final class EngineErrors {
 			return message;
 		}
 		try {
-			return (StatementParser.read(statement.sql(), TableKeys.ANY).tree() instanceof Statement.Unknown unknown)
+			return (StatementParser.read(statement.sql()).tree() instanceof Statement.Unknown unknown)
 					? unknown.doubt().message() : message;
 		}
 		catch (SQLException ex) {

@@ -18,7 +18,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
-import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import org.jspecify.annotations.Nullable;
@@ -166,7 +165,7 @@ final class Inserts {
 		if (value == null) {
 			return;
 		}
-		boolean foreign = ForeignCalls.occurIn(StatementParser.respellExpression(written));
+		boolean foreign = ForeignCalls.occurIn(Respelling.expression(written));
 		generates(column, foreign && value.known() == null);
 		boolean clock = value.kind().isTemporal() && !value.is(Form.SPELLED) && column.type().kind().isTemporal();
 		if (value.known() != null || clock || foreign) {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.stored.StoredDefault;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
@@ -42,7 +43,7 @@ public final class StoredSql {
 	 * Return whether a definition other than a table may have something to translate.
 	 */
 	static boolean isForeign(String definition) throws SQLException {
-		return ForeignCalls.occurIn(definition) || !StatementParser.read(definition, null).sql().equals(definition)
+		return ForeignCalls.occurIn(definition) || !StatementParser.read(definition).spellings().isEmpty()
 				|| !triggerParts(definition).isEmpty();
 	}
 
@@ -68,7 +69,7 @@ public final class StoredSql {
 
 	private static String expression(Context context, String sql, Scope scope, Table.@Nullable Column column)
 			throws SQLException {
-		String respelled = StatementParser.respellExpression(sql);
+		String respelled = Respelling.expression(sql);
 		Expression expression = (!respelled.equals(sql) || ForeignCalls.occurIn(sql))
 				? StatementParser.expression(respelled) : null;
 		if (expression == null) {
@@ -93,7 +94,7 @@ public final class StoredSql {
 	 * can't calculate it, other programs fail unless they give a value.
 	 */
 	static String defaultValue(String sql, Table.Column column) throws SQLException {
-		String meant = StatementParser.respellExpression(sql);
+		String meant = Respelling.expression(sql);
 		if (StoredDefault.original(sql) != null || !ForeignCalls.occurIn(meant) && meant.equals(sql)) {
 			return sql;
 		}
@@ -126,7 +127,7 @@ public final class StoredSql {
 		if (!isForeign(sql)) {
 			return sql;
 		}
-		StatementParser.Parsed parsed = StatementParser.read(sql, null);
+		Parsed<Statement> parsed = Respelling.statement(sql, catalog);
 		String respelled = parsed.sql();
 		Statement tree = parsed.tree();
 		Splice text = new Splice(new Place(respelled, 0, respelled.length()));
@@ -159,7 +160,7 @@ public final class StoredSql {
 			Scope scope = new Scope();
 			scope.add("new", row);
 			scope.add("old", row);
-			StatementParser.Parsed parsed = StatementParser.read(part.text(), null);
+			Parsed<Statement> parsed = Respelling.statement(part.text(), catalog);
 			if (!(parsed.tree() instanceof Statement.Unknown) && !part.text().startsWith("(")) {
 				Splice translated = new Splice(new Place(parsed.sql(), 0, parsed.sql().length()));
 				new Statements(context, translated, scope).translate(parsed.tree());
@@ -190,8 +191,8 @@ public final class StoredSql {
 				tokens.next();
 			}
 			String part = sql.substring(start, Math.max(start, tokens.previousEnd()));
-			if (ForeignCalls.occurIn(part) || !part
-				.equals(condition ? StatementParser.respellExpression(part) : StatementParser.read(part, null).sql())) {
+			if (ForeignCalls.occurIn(part) || (condition ? !part.equals(Respelling.expression(part))
+					: !StatementParser.read(part).spellings().isEmpty())) {
 				parts.add(new Place(sql, start, start + part.length()));
 			}
 		}

@@ -39,7 +39,7 @@ final class TimeColumns {
 
 	private String time(TimeTrigger trigger) throws SQLException {
 		Expression expression = Objects
-			.requireNonNull(StatementParser.expression(StatementParser.respellExpression(trigger.time())));
+			.requireNonNull(StatementParser.expression(Respelling.expression(trigger.time())));
 		Assignments assignments = new Assignments(this.context, this.table);
 		return assignments.sql(assignments.column(trigger.column()),
 				new Expressions(this.context, new Scope()).of(expression));

@@ -7,18 +7,16 @@ import java.util.List;
 import io.github.dqlite4j.jdbc.internal.columns.Slot;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
+import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Placeholders;
-import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
-import io.github.dqlite4j.jdbc.internal.syntax.TableKeys;
 import io.github.dqlite4j.jdbc.internal.syntax.TextCasts;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
-import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +54,7 @@ public record Translator(Catalog catalog, boolean functions, boolean strict) {
 	public static boolean definesByQuery(SqlStatement statement) throws SQLException {
 		return statement.words().contains("TABLE") && !statement.words().contains("VIEW")
 				&& !statement.has(SqlStatement.Trait.VERBATIM)
-				&& StatementParser.read(statement.sql(), null).tree() instanceof Statement.Derived;
+				&& StatementParser.read(statement.sql()).tree() instanceof Statement.Derived;
 	}
 
 	/**
@@ -91,7 +89,7 @@ public record Translator(Catalog catalog, boolean functions, boolean strict) {
 		if (hasParameterZero(sql)) {
 			return Translation.none(unchanged(statement), arguments.length);
 		}
-		StatementParser.Parsed parsed = StatementParser.read(sql, new Keys(this.catalog));
+		Parsed<Statement> parsed = Respelling.statement(sql, this.catalog);
 		if (parsed.tree() instanceof Statement.Unknown unknown) {
 			return new Translation(unchanged(statement), Translation.slots(arguments.length), unknown.doubt());
 		}
@@ -141,38 +139,6 @@ public record Translator(Catalog catalog, boolean functions, boolean strict) {
 		 */
 		default List<String> labels(String type) throws SQLException {
 			return List.of();
-		}
-
-	}
-
-	private record Keys(Catalog catalog) implements TableKeys {
-
-		@Override
-		public List<String> columns(Query.Source source) throws SQLException {
-			return table(source).columns()
-				.stream()
-				.filter((column) -> !column.generated())
-				.map(Table.Column::name)
-				.toList();
-		}
-
-		@Override
-		public List<String> key(Query.Source source, @Nullable String name) throws SQLException {
-			List<String> key = table(source).key(name);
-			if (key.isEmpty()) {
-				throw SqlExceptions.syntax("The table " + source.name() + " has no "
-						+ ((name != null) ? "unique constraint " + name : "primary key")
-						+ ". Name the columns of the key", "42704");
-			}
-			return key;
-		}
-
-		private Table table(Query.Source source) throws SQLException {
-			Table table = this.catalog.table(source.schema(), source.name());
-			if (table == null) {
-				throw SqlExceptions.syntax("no such table: " + source.name(), "42P01");
-			}
-			return table;
 		}
 
 	}

@@ -1,0 +1,138 @@
+package io.github.dqlite4j.jdbc.internal.syntax;
+
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A part of a query or write that only other databases parse, and that is no expression.
+ */
+public sealed interface ForeignClause extends Spelling {
+
+	/**
+	 * Words that say what holds anyway, such as the DISTINCT of {@code UNION DISTINCT}.
+	 */
+	record Redundant(Place place) implements ForeignClause {
+	}
+
+	/**
+	 * The last token of a result column that has no alias and a foreign expression.
+	 */
+	record Unnamed(Place place, String label) implements ForeignClause {
+	}
+
+	/**
+	 * Parentheses around a part of a query. They are needless if the query means the same
+	 * without them.
+	 */
+	record Parentheses(Place place, Query query, boolean needless) implements ForeignClause {
+	}
+
+	/**
+	 * A query in FROM whose alias has names for its columns.
+	 */
+	record NamedColumns(Place place, Query query, String alias, List<String> columns) implements ForeignClause {
+	}
+
+	/**
+	 * {@code generate_series} in FROM, or without an alias as the only item of a SELECT.
+	 */
+	record Series(Place place, List<Expression> arguments, @Nullable String alias,
+			String column) implements ForeignClause {
+	}
+
+	/**
+	 * {@code unnest} in FROM, or without an alias as the only item of a SELECT.
+	 */
+	record Unnest(Place place, ForeignExpression.Array array, @Nullable String alias,
+			String column) implements ForeignClause {
+	}
+
+	/**
+	 * A SELECT with DISTINCT ON and its ORDER BY. The rest is the text from its FROM to
+	 * the ORDER BY.
+	 */
+	record DistinctOn(Place place, Query.Select select, List<Expression> keys, Place rest,
+			List<Expression> order) implements ForeignClause {
+	}
+
+	/**
+	 * LIMIT ALL, or an OFFSET that follows no LIMIT.
+	 */
+	record Limit(Place place, @Nullable Expression count, @Nullable Expression offset) implements ForeignClause {
+	}
+
+	/**
+	 * MySQL's VALUE in place of VALUES.
+	 */
+	record Value(Place place) implements ForeignClause {
+	}
+
+	/**
+	 * USING of a DELETE. The tables are followed by their condition.
+	 */
+	record DeleteUsing(Place place, Place tables, boolean returning) implements ForeignClause {
+	}
+
+	/**
+	 * The rest of MySQL's {@code DELETE a FROM t a JOIN …}. The tables are followed by
+	 * their condition.
+	 */
+	record DeleteJoined(Place place, Query.Source target, String name, Place tables) implements ForeignClause {
+	}
+
+	/**
+	 * The rest of MySQL's UPDATE with inner joins, which changes only its first table.
+	 */
+	record UpdateJoined(Place place, @Nullable String alias, List<Place> tables, List<Expression> conditions,
+			List<Statement.Assignment> assignments) implements ForeignClause {
+	}
+
+	/**
+	 * MySQL's {@code SET a = 1} as the row of an INSERT.
+	 */
+	record AssignedRow(Place place, List<Statement.Assignment> assignments) implements ForeignClause {
+	}
+
+	/**
+	 * The last token of a query that ends with its FROM. SQLite would take the ON of a
+	 * conflict for that of a join.
+	 */
+	record OpenJoin(Place place) implements ForeignClause {
+	}
+
+	/**
+	 * The last token of the rows of INSERT IGNORE.
+	 */
+	record IgnoredDuplicates(Place place) implements ForeignClause {
+	}
+
+	/**
+	 * ON CONSTRAINT as the target of a conflict.
+	 */
+	record OnConstraint(Place place, Query.Source table, String name) implements ForeignClause {
+	}
+
+	/**
+	 * MySQL's ON DUPLICATE KEY UPDATE, with the alias of the new row.
+	 */
+	record DuplicateKey(Place place, @Nullable String alias,
+			List<Statement.Assignment> assignments) implements ForeignClause {
+	}
+
+	/**
+	 * H2's {@code MERGE INTO t KEY (id) VALUES …}. The place is that of its first two
+	 * words, and the end is its last token. The table decides on a list that is empty.
+	 */
+	record MergeByKey(Place place, Query.Source table, List<String> columns, List<String> key,
+			Place end) implements ForeignClause {
+	}
+
+	/**
+	 * A standard MERGE that only inserts the missing rows.
+	 */
+	record MergeMissing(Place place, Query.Source table, String alias, Place source, Expression matches,
+			List<String> columns, Expression.Group row) implements ForeignClause {
+	}
+
+}

@@ -1,0 +1,188 @@
+package io.github.dqlite4j.jdbc.internal.syntax;
+
+import java.util.List;
+import java.util.Locale;
+
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An expression that only other databases parse.
+ */
+public sealed interface ForeignExpression extends Expression, Spelling {
+
+	/**
+	 * Return the name that PostgreSQL gives a result column, or an empty text.
+	 */
+	static String label(Expression expression) {
+		Expression bare = expression.bare();
+		if (bare instanceof Expression.Call call) {
+			return call.name().toLowerCase(Locale.ROOT);
+		}
+		return (bare instanceof Name name) ? name.name()
+				: (bare instanceof ForeignExpression foreign) ? foreign.label() : "";
+	}
+
+	/**
+	 * Return the name of a result column with this expression, or an empty text.
+	 */
+	default String label() {
+		return "";
+	}
+
+	/**
+	 * {@code a::type}, or a literal behind the name of its type.
+	 */
+	record Typed(Place place, Expression operand, TypeName type) implements ForeignExpression {
+
+		@Override
+		public String label() {
+			return ForeignExpression.label(this.operand);
+		}
+
+	}
+
+	/**
+	 * {@code AT TIME ZONE}.
+	 */
+	record InZone(Place place, Expression time, Expression zone) implements ForeignExpression {
+
+		@Override
+		public String label() {
+			return "timezone";
+		}
+
+	}
+
+	/**
+	 * SIMILAR, or {@code ~} and {@code ~~} with or without {@code *}.
+	 */
+	record Match(Place place, Expression value, boolean negated, String operator,
+			Expression pattern) implements ForeignExpression {
+	}
+
+	/**
+	 * ANY or ALL behind an operator. It has either a query or an array.
+	 */
+	record Quantified(Place place, Expression value, String operator, boolean all, @Nullable Query query,
+			@Nullable Array array) implements ForeignExpression {
+	}
+
+	/**
+	 * An array that is only written to pick one of its items. The scanner takes the
+	 * subscript for a name, so it is a text.
+	 */
+	record Element(Place place, Array array, String subscript) implements ForeignExpression {
+
+		@Override
+		public String label() {
+			return "array";
+		}
+
+	}
+
+	/**
+	 * INTERVAL with a text, or with an amount and its unit.
+	 */
+	record Interval(Place place, boolean negative, SqlToken amount,
+			@Nullable String unit) implements ForeignExpression {
+	}
+
+	/**
+	 * {@code make_interval} with named arguments.
+	 */
+	record IntervalOfParts(Place place, List<String> units, List<Expression> amounts) implements ForeignExpression {
+
+		@Override
+		public String label() {
+			return "make_interval";
+		}
+
+	}
+
+	/**
+	 * NEXT VALUE FOR or CURRENT VALUE FOR. The label is {@code nextval} or
+	 * {@code currval}.
+	 */
+	record SequenceValue(Place place, String label, SqlToken sequence) implements ForeignExpression {
+	}
+
+	/**
+	 * MySQL's {@code VALUES(column)} for a value of the new row.
+	 */
+	record NewValue(Place place, String column) implements ForeignExpression {
+	}
+
+	/**
+	 * A text behind the name of its character set.
+	 */
+	record Introduced(Place place, Expression text) implements ForeignExpression {
+	}
+
+	/**
+	 * {@code extract(field FROM source)}.
+	 */
+	record Extract(Place place, String field, Expression source) implements ForeignExpression {
+
+		@Override
+		public String label() {
+			return "extract";
+		}
+
+	}
+
+	/**
+	 * A call whose first argument is a unit of time without quotes.
+	 */
+	record CallWithUnit(Place place, Place unit) implements ForeignExpression {
+	}
+
+	/**
+	 * {@code position(part IN text)}.
+	 */
+	record Position(Place place, Expression part, Expression text) implements ForeignExpression {
+
+		@Override
+		public String label() {
+			return "position";
+		}
+
+	}
+
+	/**
+	 * {@code trim} with words. The label is {@code ltrim}, {@code rtrim} or
+	 * {@code btrim}.
+	 */
+	record Trim(Place place, String label, @Nullable Expression characters,
+			Expression text) implements ForeignExpression {
+	}
+
+	/**
+	 * {@code substring} with FROM or FOR.
+	 */
+	record Substring(Place place, Expression text, @Nullable Expression start,
+			@Nullable Expression length) implements ForeignExpression {
+
+		@Override
+		public String label() {
+			return "substring";
+		}
+
+	}
+
+	/**
+	 * An array whose items are written out: as expressions, or in one text such as
+	 * {@code '{a,b}'}. The casts are in the order in which they apply.
+	 */
+	record Array(List<Expression> items, List<String> texts, List<TypeName> casts) {
+
+		/**
+		 * Return whether it has no items.
+		 */
+		public boolean isEmpty() {
+			return this.items.isEmpty() && this.texts.isEmpty();
+		}
+
+	}
+
+}

@@ -1,0 +1,159 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.ForeignExpression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the expressions of other databases as calls and lists.
+ */
+final class RespelledExpressions {
+
+	private final Respelling text;
+
+	RespelledExpressions(Respelling text) {
+		this.text = text;
+	}
+
+	String of(ForeignExpression expression) throws SQLException {
+		if (expression instanceof ForeignExpression.Typed typed) {
+			Expression operand = (typed.operand() instanceof Expression.Group group && group.items().size() == 1)
+					? group.items().get(0) : typed.operand();
+			return cast(this.text.of(operand), typed.type().place().text());
+		}
+		if (expression instanceof ForeignExpression.Match match) {
+			return (match.negated() ? "(NOT " : "(") + test(match) + ")";
+		}
+		if (expression instanceof ForeignExpression.Quantified quantified) {
+			return quantified(quantified);
+		}
+		if (expression instanceof ForeignExpression.Element element) {
+			return element(element);
+		}
+		if (expression instanceof ForeignExpression.Interval interval) {
+			return cast(interval(interval), "interval");
+		}
+		if (expression instanceof ForeignExpression.IntervalOfParts interval) {
+			return sum(interval);
+		}
+		if (expression instanceof ForeignExpression.NewValue value) {
+			return "excluded." + Quoting.identifier(value.column());
+		}
+		return (expression instanceof ForeignExpression.Introduced introduced) ? this.text.of(introduced.text())
+				: call(expression);
+	}
+
+	private String call(ForeignExpression expression) throws SQLException {
+		if (expression instanceof ForeignExpression.InZone zoned) {
+			return "timezone(" + this.text.of(zoned.zone()) + ", " + this.text.of(zoned.time()) + ")";
+		}
+		if (expression instanceof ForeignExpression.SequenceValue value) {
+			return value.label() + "(" + Quoting.literal(value.sequence().text()) + ")";
+		}
+		if (expression instanceof ForeignExpression.Extract extract) {
+			return "extract(" + Quoting.literal(extract.field()) + ", " + this.text.of(extract.source()) + ")";
+		}
+		if (expression instanceof ForeignExpression.Position position) {
+			return "strpos(" + this.text.of(position.text()) + ", " + this.text.of(position.part()) + ")";
+		}
+		if (expression instanceof ForeignExpression.Trim trim) {
+			return trim.label() + "(" + this.text.of(trim.text()) + argument(trim.characters(), "") + ")";
+		}
+		if (expression instanceof ForeignExpression.Substring part) {
+			return "pg_substring(" + this.text.of(part.text()) + argument(part.start(), ", 1")
+					+ argument(part.length(), "") + ")";
+		}
+		Place unit = ((ForeignExpression.CallWithUnit) expression).unit();
+		this.text.put(unit, Quoting.literal(unit.text()));
+		return this.text.of(expression);
+	}
+
+	private String argument(@Nullable Expression argument, String omitted) throws SQLException {
+		return (argument != null) ? ", " + this.text.of(argument) : omitted;
+	}
+
+	private static String cast(String operand, String type) {
+		return "pg_cast(" + operand + ", " + Quoting.literal(type) + ")";
+	}
+
+	private String test(ForeignExpression.Match match) throws SQLException {
+		String left = this.text.of(match.value());
+		String right = this.text.of(match.pattern());
+		return switch (match.operator()) {
+			case "SIMILAR" -> "pg_similar(" + left + ", " + right + ")";
+			case "~~" -> "(" + left + ") LIKE (" + right + ")";
+			case "~~*" -> "(" + left + ") ILIKE (" + right + ")";
+			case "~*" -> "regexp_like(" + left + ", " + right + ", 'i')";
+			default -> "regexp_like(" + left + ", " + right + ")";
+		};
+	}
+
+	private String quantified(ForeignExpression.Quantified test) throws SQLException {
+		String left = this.text.of(test.value());
+		Query query = test.query();
+		List<String> items = (query != null) ? List.of(this.text.of(query.place()))
+				: items(Objects.requireNonNull(test.array()));
+		if (test.operator().equals(test.all() ? "<>" : "=")) {
+			return left + (test.all() ? " NOT IN (" : " IN (") + String.join(", ", items) + ")";
+		}
+		return items.stream()
+			.map((item) -> left + " " + test.operator() + " (" + item + ")")
+			.collect(Collectors.joining(test.all() ? " AND " : " OR ", "(", ")"));
+	}
+
+	List<String> items(ForeignExpression.Array array) throws SQLException {
+		List<String> items = new ArrayList<>();
+		for (Expression item : array.items()) {
+			items.add(this.text.of(item));
+		}
+		array.texts().forEach((item) -> items.add(item.equalsIgnoreCase("NULL") ? "NULL" : Quoting.literal(item)));
+		for (TypeName type : array.casts()) {
+			items.replaceAll((item) -> cast(item, type.place().text().replaceFirst("\\[.*", "")));
+		}
+		return items;
+	}
+
+	private String element(ForeignExpression.Element element) throws SQLException {
+		List<String> items = items(element.array());
+		StringBuilder choice = new StringBuilder("CASE " + cast(Respelling.expression(element.subscript()), "integer"));
+		for (int i = 0; i < items.size(); i++) {
+			choice.append(" WHEN ").append(i + 1).append(" THEN ").append(items.get(i));
+		}
+		return choice + " END";
+	}
+
+	private static String interval(ForeignExpression.Interval interval) {
+		SqlToken amount = interval.amount();
+		if (interval.unit() == null) {
+			return amount.text();
+		}
+		String minus = interval.negative() ? "-" : "";
+		return (amount.type() == SqlToken.Type.LITERAL || amount.type() == SqlToken.Type.NUMBER)
+				? Quoting.literal(minus + amount.name() + " " + interval.unit())
+				: inUnit(minus + amount.text(), interval.unit());
+	}
+
+	private static String inUnit(String amount, String unit) {
+		return "(" + amount + ") || " + Quoting.literal(" " + unit);
+	}
+
+	private String sum(ForeignExpression.IntervalOfParts interval) throws SQLException {
+		List<String> parts = new ArrayList<>();
+		for (int i = 0; i < interval.units().size(); i++) {
+			parts.add(cast(inUnit(this.text.of(interval.amounts().get(i)), interval.units().get(i)), "interval"));
+		}
+		return "(" + String.join(" + ", parts) + ")";
+	}
+
+}
