@@ -128,6 +128,23 @@ class ForeignDatabaseTests {
 		}
 	}
 
+	@Test
+	void translatesAlsoForAVerbatimUrl() throws Exception {
+		create("create sequence s start with 7",
+				"create table t (size enum('s', 'l') default 's', n bigint default next value for s)",
+				"insert into t (size) values ('l')");
+		for (int i = 0; i < 2; i++) {
+			// the second one replaces the first, after a trial
+			Tool run = Tool.run("restore", "--force", "--url", node.url("verbatim") + "?verbatim=true",
+					"jdbc:h2:" + this.directory + "/h2;USER=sa", "--driver", driver());
+			assertThat(run.ok().err()).doesNotContain("Not copied");
+		}
+		try (Connection connection = node.connect("verbatim")) {
+			Sql.execute(connection, "insert into t default values");
+			assertThat(Sql.rows(connection, "select size, n from t order by size")).containsExactly("s|8", "l|7");
+		}
+	}
+
 	private static void assertRejected(Connection connection, String sql, String constraint) {
 		assertThat(catchThrowable(() -> Sql.execute(connection, sql))).hasMessageContaining(constraint);
 	}
