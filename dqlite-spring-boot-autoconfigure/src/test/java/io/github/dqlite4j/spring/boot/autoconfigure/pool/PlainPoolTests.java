@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Set;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.jdbc.DqliteConnection;
@@ -85,10 +86,18 @@ class PlainPoolTests {
 	@Test
 	void flywayReportsTheReason(@TempDir Path directory) throws Exception {
 		Files.writeString(directory.resolve("V1__item.sql"), "create table item (id int);\n" + REFUSED + ";");
+		Set<Connection> before = connections();
 		Flyway flyway = Flyway.configure().dataSource(this.pool).locations("filesystem:" + directory).load();
 		assertThatException().isThrownBy(flyway::migrate).withMessageContaining(REASON);
 		Files.writeString(directory.resolve("V1__item.sql"), "create table item (id int);");
 		assertThat(flyway.migrate().migrationsExecuted).isOne();
+		assertThat(connections()).isEqualTo(before);
+	}
+
+	private Set<Connection> connections() throws SQLException {
+		try (Connection one = this.pool.getConnection(); Connection other = this.pool.getConnection()) {
+			return Set.of(one.unwrap(DqliteConnection.class), other.unwrap(DqliteConnection.class));
+		}
 	}
 
 	@Test
