@@ -17,7 +17,6 @@ import java.sql.Savepoint;
 import java.sql.Statement;
 import java.sql.Struct;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +46,7 @@ import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
 import io.github.dqlite4j.jdbc.internal.running.Action;
 import io.github.dqlite4j.jdbc.internal.running.GeneratedKeys;
 import io.github.dqlite4j.jdbc.internal.running.HookedStatements;
+import io.github.dqlite4j.jdbc.internal.running.Preview;
 import io.github.dqlite4j.jdbc.internal.running.Runner;
 import io.github.dqlite4j.jdbc.internal.session.SessionCheck;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
@@ -441,17 +441,12 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	 * Return what the engine would get for each statement of a text, without running any.
 	 * This is no API.
 	 * @param sql the text, whose parameters are taken for NULL
+	 * @param emptyNode starts a node on which steps can be tried, and returns its address
 	 * @return the statements, with comments for what can't be shown
 	 * @throws SQLException if the driver would refuse one
 	 */
-	public List<String> translate(String sql) throws SQLException {
-		return locked(() -> {
-			List<String> texts = new ArrayList<>();
-			for (SqlStatement statement : parse(nativeSQL(sql))) {
-				texts.add(this.runner.preview(statement, this.hooked));
-			}
-			return texts;
-		});
+	public List<String> translate(String sql, Action<String> emptyNode) throws SQLException {
+		return locked(() -> new Preview(this.runner, this.hooked).of(parse(nativeSQL(sql)), emptyNode));
 	}
 
 	@Override

@@ -117,11 +117,13 @@ final class SqlRunner {
 	/**
 	 * Print what the driver would send for a text.
 	 */
-	void translate(String sql) throws SQLException {
+	void translate(String sql) throws SQLException, IOException {
 		if (sql.isEmpty()) {
 			throw new IllegalArgumentException("the statement is missing: use .translate SQL");
 		}
-		this.connection.unwrap(DqliteConnection.class).translate(sql).forEach(this.out::println);
+		try (ScratchNode node = new ScratchNode()) {
+			this.connection.unwrap(DqliteConnection.class).translate(sql, node::start).forEach(this.out::println);
+		}
 	}
 
 	/**

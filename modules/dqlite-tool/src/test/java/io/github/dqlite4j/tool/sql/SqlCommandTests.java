@@ -2,9 +2,11 @@ package io.github.dqlite4j.tool.sql;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.testing.TestNode;
 import io.github.dqlite4j.tool.testing.Tool;
@@ -118,14 +120,57 @@ class SqlCommandTests {
 	void translateShowsAStatementWithoutRunningIt() throws Exception {
 		run("-c", "create table fee (amount numeric(8, 2)); insert into fee values (10)").ok();
 		assertThat(lines("-c", ".translate delete from fee where amount / 4 > ?; drop table fee")).satisfiesExactly(
+				(note) -> assertThat(note).startsWith("-- These steps ran on an empty copy"),
+				(note) -> assertThat(note).startsWith("-- those of a table that is created again"),
 				(delete) -> assertThat(delete).startsWith("delete from fee where dqlite_divide((amount) + 0, 2, 4, 0)"),
-				(drop) -> assertThat(drop).startsWith("-- The driver runs this in steps"));
+				(drop) -> assertThat(drop).matches("DROP TABLE .*fee.*;"));
 		assertThat(lines("-c", ".translate delete from fee where 2 ^ 3 = 8").get(0)).contains("left to SQLite",
 				"power(a, b)");
 		assertThat(lines("-c", ".translate delete from fee")).containsExactly("delete from fee;");
 		assertThat(lines("-m", "csv", "--no-headers", "-c", "select count(*) from fee; drop table fee"))
 			.containsExactly("1");
 		run("-c", ".translate").failed(ExitStatus.FAILED, "use .translate SQL");
+	}
+
+	@Test
+	void translateShowsStepsWhileAnotherConnectionWrites() throws Exception {
+		try (Connection other = node.connect("steps")) {
+			Sql.execute(other, "create type mood as enum ('sad', 'glad')", "create sequence tickets",
+					"create table guest (id serial primary key, name text, ticket int default nextval('tickets'))",
+					"create index guest_name on guest (name)", "create view names as select name from guest",
+					"create virtual table notes using fts5(body)", "insert into guest (name) values (null)");
+			List<String> schema = Sql.rows(other, "select sql from sqlite_schema");
+			Sql.execute(other, "begin", "insert into guest (name) values ('Ada')");
+			assertThat(translate("alter table guest add unique (name), alter name type varchar(9)"))
+				.containsSubsequence("Rows can add steps, or fail a check", "DROP TABLE", "name varchar(9)",
+						"guest_name");
+			assertThat(translate("create table visit (guest int references guest, mood mood, paid boolean)"))
+				.contains("'sad', 'glad'", "paid BOOL)");
+			assertThat(translate("create table a (n int); alter table a add m numeric(5, 2); select m / 2 from a"))
+				.containsSubsequence("create table a", "ADD", "dqlite_divide");
+			assertThat(translate("drop sequence tickets cascade")).contains("ticket int)", "DROP SEQUENCE");
+			Tool.run("sql", "--url", node.url("steps"), "-c", ".translate alter table guest drop column age")
+				.failed(ExitStatus.FAILED, "age");
+			Sql.execute(other, "commit");
+			assertThat(Sql.rows(other, "select sql from sqlite_schema")).isEqualTo(schema);
+			assertThat(Sql.rows(other, "select ticket from guest order by id")).containsExactly("1", "2");
+		}
+	}
+
+	private static String translate(String sql) {
+		return Tool.run("sql", "--url", node.url("steps"), "-c", ".translate " + sql).ok().out();
+	}
+
+	@Test
+	void translateKnowsTemporaryTablesAndVersions() {
+		String out = Tool.run("sql", "--url", node.url("kept") + "?versions=true", "-c", """
+				create table price (id int primary key, euro int);
+				call dolt_commit('-Am', 'first');
+				create temp table draft (n int);
+				.translate alter table price alter euro type text; alter table draft add check (n > 0)
+				""").ok().out();
+		assertThat(out).containsSubsequence("versions of a table are not shown", "euro text", "(n > 0)")
+			.doesNotContain("vc_");
 	}
 
 	@Test

@@ -1,35 +1,92 @@
 package io.github.dqlite4j.jdbc.internal.running;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementGuard;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Tells what a statement becomes. It only reads the schema.
+ * Tells what the statements of a text become. It only reads the schema. Steps depend on
+ * each other, so a text that has some runs its definitions on an {@link EmptyCopy}.
+ *
+ * @param runner the runner of the connection
+ * @param hook the hook of the connection, if it has one
  */
-final class Preview {
+public record Preview(Runner runner, @Nullable HookedStatements hook) {
 
-	private Preview() {
+	private static final String WITHOUT_EFFECT = "-- The statement has no effect, and is not sent.";
+
+	private static final String ROWS = """
+			-- These steps ran on an empty copy of the schema. Rows can add steps, or fail a check:
+			-- those of a table that is created again are first copied, and then inserted again.""";
+
+	/**
+	 * Return what the engine would get for each statement.
+	 * @param emptyNode starts a node for the copy and returns its address; it is called
+	 * at most once
+	 */
+	public List<String> of(List<SqlStatement> text, Action<String> emptyNode) throws SQLException {
+		boolean steps = false;
+		for (SqlStatement statement : text) {
+			StatementGuard.check(statement);
+			steps |= hasSteps(statement);
+		}
+		List<String> texts = new ArrayList<>();
+		if (!steps) {
+			for (SqlStatement statement : text) {
+				texts.add(translated(statement, this.runner));
+			}
+			return texts;
+		}
+		texts.add(ROWS);
+		if (this.hook != null) {
+			texts.add("-- The steps that keep the versions of a table are not shown.");
+		}
+		if (!this.runner.sessions().hasFunctions()) {
+			texts.add("-- The node runs another engine than the copy, and may get other steps.");
+		}
+		try (EmptyCopy copy = new EmptyCopy(this.runner, emptyNode.run())) {
+			copy.fill(this.hook != null);
+			for (SqlStatement statement : text) {
+				texts.add(rehearsed(statement, copy));
+			}
+		}
+		return texts;
 	}
 
-	static String of(Translations translations, SqlStatement statement, boolean hooked) throws SQLException {
-		StatementGuard.check(statement);
+	private static boolean hasSteps(SqlStatement statement) throws SQLException {
 		SchemaChange change = SchemaStatements.plan(statement);
-		if (change == SchemaChange.NOTHING) {
-			return "-- The statement has no effect, and is not sent.";
+		return change != null && change != SchemaChange.NOTHING;
+	}
+
+	private String rehearsed(SqlStatement statement, EmptyCopy copy) throws SQLException {
+		if (hasSteps(statement)) {
+			List<String> steps = copy.run(statement);
+			return steps.isEmpty() ? WITHOUT_EFFECT : String.join(";\n", steps) + ";";
 		}
-		if (change != null) {
-			return "-- The driver runs this in steps that depend on each other. The logger io.github.dqlite4j.sql shows them at DEBUG.";
+		String sql = translated(statement, copy.runner());
+		if (statement.kind() == StatementKind.DEFINITION || statement.kind() == StatementKind.SEQUENCE_DEFINITION) {
+			// the later statements may need it
+			copy.run(statement);
 		}
-		if (hooked || statement.kind() == StatementKind.SEQUENCE_QUERY
+		return sql;
+	}
+
+	private String translated(SqlStatement statement, Runner schema) throws SQLException {
+		if (SchemaStatements.plan(statement) == SchemaChange.NOTHING) {
+			return WITHOUT_EFFECT;
+		}
+		if (this.hook != null && this.hook.concerns(statement) || statement.kind() == StatementKind.SEQUENCE_QUERY
 				|| statement.kind() == StatementKind.SEQUENCE_DEFINITION) {
 			return "-- This concerns sequences or versions, for which the driver runs statements of its own.";
 		}
-		Translations.Translated translated = translations.ofCurrentSchema(statement);
+		Translations.Translated translated = schema.translations().ofCurrentSchema(statement);
 		Doubt doubt = translated.translation().doubt();
 		return ((doubt != null) ? "-- This is left to SQLite: " + doubt.message().replaceAll("\\s", " ") + "\n" : "")
 				+ translated.statement().sql() + ";";

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Consumer;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
@@ -42,6 +43,8 @@ public final class Runner {
 	private volatile SharedState shared;
 
 	private boolean textRolledBack;
+
+	private @Nullable Consumer<String> listener;
 
 	/**
 	 * Create a runner, which has no session yet.
@@ -240,6 +243,7 @@ public final class Runner {
 
 	private Result send(Translations.Translated translated, Parameters parameters, Call call) throws SQLException {
 		SqlStatement statement = translated.statement();
+		sending(statement);
 		switch (statement.kind()) {
 			case BEGIN, COMMIT, ROLLBACK -> this.executor.control(statement, call.deadline());
 			case SEQUENCE_DEFINITION -> this.sequences.define(statement, parameters, call.deadline());
@@ -317,11 +321,16 @@ public final class Runner {
 	}
 
 	/**
-	 * Return what the engine would get for a statement, without running it.
-	 * @param hook the hook of the connection, if it has one
+	 * Tell a listener each statement that is sent from now on, as a text or as a step.
 	 */
-	public String preview(SqlStatement statement, @Nullable HookedStatements hook) throws SQLException {
-		return Preview.of(this.translations, statement, hook != null && hook.concerns(statement));
+	void watch(Consumer<String> listener) {
+		this.listener = listener;
+	}
+
+	void sending(SqlStatement statement) {
+		if (this.listener != null) {
+			this.listener.accept(statement.sql());
+		}
 	}
 
 	/**

@@ -41,7 +41,7 @@ final class SchemaStatements implements SchemaSession {
 
 	private final boolean alone;
 
-	private SchemaStatements(Runner runner, Deadline deadline) {
+	SchemaStatements(Runner runner, Deadline deadline) {
 		this.runner = runner;
 		this.executor = runner.executor();
 		this.deadline = deadline;
@@ -158,6 +158,7 @@ final class SchemaStatements implements SchemaSession {
 		for (String sql : statements) {
 			SqlLog.step(sql);
 			SqlStatement statement = stored(sql);
+			this.runner.sending(statement);
 			if (statement.kind() == StatementKind.DEFINITION) {
 				definitions.add(statement);
 			}
