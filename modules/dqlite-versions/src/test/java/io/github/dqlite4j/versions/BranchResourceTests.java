@@ -200,14 +200,28 @@ class BranchResourceTests {
 		assertThat(query(this.main, "SELECT rowid FROM word WHERE word MATCH 'tea'")).containsExactly("1");
 	}
 
+	@Test
+	void nameWithAnotherMeaningIsRefused() throws SQLException {
+		Shop shop = Shop.create(node);
+		shop.commitOnBranch("UPDATE t SET a = 6");
+		for (String name : List.of("HEAD", "WORKING", "a^", shop.versions().resolve("f").hash())) {
+			shop.assertRefused("CALL dolt_branch('" + name + "')", "'" + name + "' is invalid");
+			shop.assertRefused("CALL dolt_tag('" + name + "')", "'" + name + "' is invalid");
+		}
+	}
+
 	@ParameterizedTest
-	@ValueSource(strings = { "head", "Staged", "a..b", "v1", "0123456789abcdef0123456789abcdef" })
-	void nameWithAnotherMeaningIsRefused(String name) throws SQLException {
-		Connection connection = node.connect();
-		run(connection, "CALL dolt_tag('v1')");
-		assertThatExceptionOfType(SQLException.class)
-			.isThrownBy(() -> run(connection, "CALL dolt_branch('" + name + "')"))
-			.withMessageMatching(".*'" + name + "' (is invalid|already exists).*");
+	@ValueSource(strings = { "head", "staged", "STAGED", "working", "a..b", "-x", "0123456789abcdef0123456789abcdef" })
+	void nameMeansItsBranchAndThenItsTag(String name) throws SQLException {
+		Shop shop = Shop.create(node);
+		shop.commit("UPDATE t SET a = 5");
+		shop.versions().createBranch(name, "HEAD");
+		shop.run("CALL dolt_tag('--', '" + name + "', 'f')", "CALL dolt_tag('v1')", "CALL dolt_branch('v1')");
+		shop.commit("UPDATE t SET a = 6");
+		String query = "SELECT from_a FROM dolt_diff('" + name + "', 'WORKING', 't') WHERE to_id = 1";
+		assertThat(shop.query(query)).containsExactly("5");
+		shop.run("CALL dolt_branch('-D', '--', '" + name + "')");
+		assertThat(shop.query(query)).containsExactly("1");
 	}
 
 }

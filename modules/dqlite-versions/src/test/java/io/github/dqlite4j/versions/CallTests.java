@@ -30,7 +30,7 @@ class CallTests {
 			SELECT dolt_reset('--hard') WHERE 1 LIMIT 0 | can't be a part
 			SELECT dolt_reset('--hard') FROM t | can't be a part
 			SELECT dolt_merge('f') FROM nowhere | can't be a part
-			SELECT dolt_checkout('f'), absent | can't be a part
+			SELECT dolt_checkout('f'), absent | no such column
 			SELECT dolt_reset('--hard') WHERE absent | no such column
 			SELECT 1 FROM t WHERE 0 AND dolt_reset('--hard') | can't be a part
 			UPDATE t SET a = dolt_reset('--hard') WHERE 0 | can't be a part
@@ -41,7 +41,12 @@ class CallTests {
 			CALL dolt_branch('x', dolt_reset('--hard')) | can't be a part
 			CALL dolt_branch(NULL) | Argument 1 of dolt_branch is NULL
 			CALL dolt_commit('-am', NULL) | Argument 2 of dolt_commit is NULL
-			CALL dolt_branch(absent) | no such column
+			INSERT INTO nowhere VALUES (dolt_reset('--hard')) | no such table
+			INSERT INTO t (a) SELECT dolt_reset('--hard') FROM t | can't be a part
+			INSERT INTO t (a) VALUES (coalesce(1, dolt_reset('--hard'))) | can't be a part
+			INSERT INTO t (a) VALUES (dolt_reset('--hard')) RETURNING dolt_clean() | can't be a part
+			SELECT dolt_reset('--hard') + 1, dolt_tag('x', dolt_clean()) | can't be a part
+			CALL dolt_branch(absent || 'x') | no such column
 			CALL dolt_branch('x' 'y') | Argument 1
 			CALL dolt_branch('x', ) | incomplete
 			CALL dolt_branch(?) | has no value
@@ -127,6 +132,35 @@ class CallTests {
 		assertThat(shop.query("SELECT nextval('s') FROM dual")).containsExactly("1");
 		shop.run("CREATE TABLE dual (x)");
 		assertThat(shop.query("SELECT 1 FROM dual")).isEmpty();
+	}
+
+	@Test
+	void nameWithoutQuotesIsAText() throws SQLException {
+		Shop shop = Shop.create(node);
+		shop.commit("UPDATE t SET a = 7 WHERE id = 1");
+		shop.run("CALL dolt_branch(Feature)", "SELECT dolt_tag(`v1`, Feature)");
+		assertThat(shop.query("SELECT dolt_hashof(Feature) = dolt_hashof(v1)")).containsExactly("1");
+		assertThat(shop.query("SELECT from_a, to_a FROM dolt_diff('HEAD~1', HEAD, t)")).containsExactly("1 7");
+	}
+
+	@Test
+	void procedureRunsAmongValues() throws SQLException {
+		Shop shop = Shop.create(node, "CREATE TABLE release (id INTEGER PRIMARY KEY, hash TEXT)");
+		shop.run("UPDATE t SET a = 7");
+		try (PreparedStatement insert = shop.main()
+			.prepareStatement("INSERT OR IGNORE INTO release VALUES ((SELECT ? FROM t), dolt_commit('-Am', ?))")) {
+			insert.setInt(1, 5);
+			insert.setString(2, "r");
+			assertThat(insert.executeUpdate()).isOne();
+		}
+		assertThat(shop.query("SELECT id, message FROM release JOIN dolt_log ON hash = commit_hash"))
+			.containsExactly("5 r");
+		assertThat(shop.query("SELECT dolt_commit('-Am', 's') IS NOT NULL, 2")).containsExactly("1 2");
+		assertThat(shop.query("SELECT message FROM dolt_log LIMIT 2")).containsExactly("s", "r");
+		shop.assertRefused("INSERT INTO release SELECT 5, dolt_tag('v1')", "[dolt_tag] were executed", "UNIQUE");
+		assertThat(shop.query("SELECT 1 + dolt_checkout('f')")).containsExactly("1");
+		shop.run("INSERT INTO t (a) VALUES (dolt_tag('v2'))");
+		assertThat(shop.query("SELECT count(*), active_branch() FROM t")).containsExactly("3 f");
 	}
 
 	@Test

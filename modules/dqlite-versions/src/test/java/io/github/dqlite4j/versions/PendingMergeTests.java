@@ -139,6 +139,23 @@ class PendingMergeTests {
 	}
 
 	@Test
+	void failedRevertHoldsNothingUpUntilItIsBeingResolved() throws SQLException {
+		Shop shop = Shop.create(node);
+		shop.commit("UPDATE t SET a = a + 10");
+		shop.commit("UPDATE t SET a = a + 10");
+		shop.commitOnBranch("UPDATE t SET a = 6");
+		shop.assertRefused("CALL dolt_revert('HEAD~1')", "dolt_conflicts_");
+		shop.commit("INSERT INTO t VALUES (3, 3, 'three')");
+		assertThat(shop.query("SELECT a FROM t AS OF 'HEAD' ORDER BY id")).containsExactly("21", "22", "3");
+		shop.assertRefused("CALL dolt_cherry_pick('f')", "dolt_conflicts_");
+		shop.commit("DELETE FROM t WHERE id = 3");
+		assertThat(shop.query("SELECT their_a FROM dolt_conflicts_t")).containsExactly("6", "6");
+		shop.run("DELETE FROM dolt_conflicts_t WHERE our_id = 1");
+		shop.assertRefused("CALL dolt_commit('-am', 'x')", "has open conflicts in t");
+		shop.assertRefused("CALL dolt_merge('f')", "are not resolved yet");
+	}
+
+	@Test
 	void cherryPickWithConflictsKeepsItsAuthor() throws SQLException {
 		Shop shop = Shop.create(node);
 		shop.commit("UPDATE t SET a = 5 WHERE id = 1");

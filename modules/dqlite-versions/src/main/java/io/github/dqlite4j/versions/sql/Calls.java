@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A statement that only calls procedures: {@code CALL name(…)}, or {@code SELECT name(…),
- * … [FROM dual] [WHERE …]}. Only in these is it certain before they run how often each
- * procedure is called.
+ * … [FROM dual] [WHERE …]}. {@link CallsInValues} has the other statements that may call
+ * one.
  *
  * @param calls the calls in order
  * @param condition the condition, or {@code null}
@@ -86,10 +86,7 @@ record Calls(List<Call> calls, @Nullable SqlText condition, Rewriter rewriter) {
 	}
 
 	void run(Procedures procedures, Execution execution) throws SQLException {
-		if (execution.isBatch()) {
-			throw new SQLFeatureNotSupportedException("Procedures can't be batched: call them one by one",
-					SqlExceptions.NOT_SUPPORTED);
-		}
+		requireNoBatch(execution);
 		List<String> labels = new ArrayList<>();
 		this.calls.forEach((call) -> labels.add(String.valueOf(call.label())));
 		if (this.condition != null && !holds(this.condition)) {
@@ -98,8 +95,8 @@ record Calls(List<Call> calls, @Nullable SqlText condition, Rewriter rewriter) {
 		}
 		List<List<@Nullable String>> arguments = new ArrayList<>();
 		for (Call call : this.calls) {
-			arguments
-				.add(this.rewriter.connection().apart(() -> this.rewriter.arguments(call.name(), call.arguments())));
+			arguments.add(this.rewriter.connection()
+				.apart(() -> this.rewriter.arguments(call.name(), call.arguments(), List.of())));
 		}
 		List<@Nullable Object> values = new ArrayList<>();
 		if (this.calls.get(0).label() == null) {
@@ -112,10 +109,17 @@ record Calls(List<Call> calls, @Nullable SqlText condition, Rewriter rewriter) {
 				values.add(procedures.value(call.name(), arguments.get(values.size())));
 			}
 			catch (SQLException ex) {
-				throw afterOthers(ex, this.calls.subList(0, values.size()));
+				throw afterOthers(ex, this.calls.subList(0, values.size()).stream().map(Call::name).toList());
 			}
 		}
 		execution.returnRows(labels, List.of(values));
+	}
+
+	static void requireNoBatch(Execution execution) throws SQLException {
+		if (execution.isBatch()) {
+			throw new SQLFeatureNotSupportedException("Procedures can't be batched: call them one by one",
+					SqlExceptions.NOT_SUPPORTED);
+		}
 	}
 
 	private boolean holds(SqlText expression) throws SQLException {
@@ -123,11 +127,12 @@ record Calls(List<Call> calls, @Nullable SqlText condition, Rewriter rewriter) {
 			.apart(() -> !this.rewriter.rows("SELECT 1 WHERE " + expression.sql()).isEmpty());
 	}
 
-	private static SQLException afterOthers(SQLException failure, List<Call> done) {
-		List<String> changes = done.stream().map(Call::name).filter(Procedures::changes).toList();
-		return changes.isEmpty() ? failure : new SQLException(
-				"The calls of " + changes + " were executed, but the next one has failed: " + failure.getMessage(),
-				failure.getSQLState(), failure.getErrorCode(), failure);
+	static SQLException afterOthers(SQLException failure, List<String> done) {
+		List<String> changes = done.stream().filter(Procedures::changes).toList();
+		return changes.isEmpty() ? failure
+				: new SQLException(
+						"The calls of " + changes + " were executed, but the rest has failed: " + failure.getMessage(),
+						failure.getSQLState(), failure.getErrorCode(), failure);
 	}
 
 	/**

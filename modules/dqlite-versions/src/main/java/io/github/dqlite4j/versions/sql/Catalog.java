@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,7 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.metadata.CatalogQuery;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.versions.internal.storage.Database;
 
 /**
  * Tells the user's tables from those of the versions, for {@code SHOW TABLES} and the
@@ -36,6 +38,19 @@ record Catalog(VersionedConnection connection) {
 			this.connection.apart(this.connection.versions()::present);
 		}
 		return new CatalogAdditions(SystemTables.VIEWS, SYSTEM_OBJECTS);
+	}
+
+	/**
+	 * Return whether one of some names is a table or view with a column.
+	 */
+	boolean hasColumn(List<String> names, String column) throws SQLException {
+		return !names.isEmpty()
+				&& new Database(this.connection.connection()).exists("SELECT 1 FROM (VALUES "
+						+ names.stream()
+							.distinct()
+							.map((name) -> "(" + Quoting.literal(name) + ")")
+							.collect(Collectors.joining(", "))
+						+ "), pragma_table_info(column1) WHERE name = ? COLLATE NOCASE", column);
 	}
 
 	/**

@@ -84,22 +84,27 @@ final class Interpreter {
 			if (text.has(0, "vacuum")) {
 				TableChange.requireKeysForVacuum(this.connection.connection());
 			}
-			String sql = rewriter.rewrite(text);
-			Database.Work<Boolean> proceed = () -> {
-				if (sql.equals(text.sql())) {
-					execution.proceed();
-				}
-				else {
-					execution.proceed(sql);
-				}
-				return true;
-			};
-			if (insertsOnBranch(execution.statement()) && this.connection.past().isEmpty()) {
-				new Inserts(this.connection.idRanges()).run(text.sql(), execution, proceed);
+			new CallsInValues(rewriter).run(text, (rest) -> proceed(rest, rewriter, rest != text));
+		}
+	}
+
+	private void proceed(SqlText text, Rewriter rewriter, boolean changed) throws SQLException {
+		Execution execution = rewriter.execution();
+		String sql = rewriter.rewrite(text);
+		Database.Work<Boolean> proceed = () -> {
+			if (!changed && sql.equals(text.sql())) {
+				execution.proceed();
 			}
 			else {
-				proceed.run();
+				execution.proceed(sql);
 			}
+			return true;
+		};
+		if (insertsOnBranch(execution.statement()) && this.connection.past().isEmpty()) {
+			new Inserts(this.connection.idRanges()).run(text.sql(), execution, proceed);
+		}
+		else {
+			proceed.run();
 		}
 	}
 

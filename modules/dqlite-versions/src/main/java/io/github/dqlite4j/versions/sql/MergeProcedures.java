@@ -11,6 +11,7 @@ import io.github.dqlite4j.versions.ConflictResolver;
 import io.github.dqlite4j.versions.MergeOptions;
 import io.github.dqlite4j.versions.MergeResult;
 import io.github.dqlite4j.versions.internal.branches.Merges;
+import io.github.dqlite4j.versions.internal.merging.MergeState;
 import io.github.dqlite4j.versions.internal.merging.PendingMerge;
 import io.github.dqlite4j.versions.internal.merging.PendingMerge.Operation;
 import io.github.dqlite4j.versions.internal.storage.Database;
@@ -86,6 +87,11 @@ record MergeProcedures(VersionedConnection connection) {
 		arguments.atMost(0);
 		return (merges().pending() == null && hasJustResolved()) ? this.connection.versions().resolve("HEAD")
 				: merges().proceed(operation, arguments.author());
+	}
+
+	boolean isOnlyReported(PendingMerge merge) throws SQLException {
+		MergeState state = new MergeState(new Database(this.connection.connection()));
+		return this.connection.apart(() -> state.isOnlyReported(merge));
 	}
 
 	/**

@@ -200,7 +200,8 @@ final class Procedures {
 		Staging staging = arguments.has("A", "ALL") ? Staging.ALL
 				: arguments.has("a", "all") ? Staging.KNOWN : Staging.ADDED;
 		PendingMerge merge = this.connection.apart(() -> Optional.ofNullable(versions().pendingMerge())).orElse(null);
-		if (merge != null && (merge.isApplied() || !arguments.has("f", "force"))) {
+		if (merge != null
+				&& (merge.isApplied() || !arguments.has("f", "force") && !this.merges.isOnlyReported(merge))) {
 			return row("hash", this.merges.commit(merge, staging, draft).hash());
 		}
 		if (arguments.has("allow-empty") || this.merges.hasJustResolved() && !arguments.has("skip-empty")) {

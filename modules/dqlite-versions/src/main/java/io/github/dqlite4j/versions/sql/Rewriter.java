@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -34,6 +35,9 @@ record Rewriter(VersionedConnection connection, Execution execution) {
 	private static final String DIFF = "dolt_diff_";
 
 	private static final Set<String> TYPES_OF_INSTANTS = Set.of("timestamp", "date");
+
+	private static final Set<String> WORDS_WITH_VALUES = Set.of("null", "current_date", "current_time",
+			"current_timestamp", "current_user");
 
 	private static final Set<String> BEFORE_TARGET = Set.of("into", "update", "table", "view", "exists");
 
@@ -164,13 +168,13 @@ record Rewriter(VersionedConnection connection, Execution execution) {
 		String name = text.name(index);
 		if (Procedures.changes(name)) {
 			throw new SQLSyntaxErrorException(
-					"Nothing was changed: " + name + " can't be a part of this statement. Use " + "CALL " + name
-							+ "(…), or SELECT " + name + "(…) with at most FROM dual and WHERE",
+					"Nothing was changed: " + name + " can't be a part of this statement, which may not call it "
+							+ "exactly once. Use CALL " + name + "(…), and pass its result as a parameter",
 					"42000");
 		}
 		requireNotStored(text, name);
 		int last = text.closing(index + 1);
-		List<@Nullable String> arguments = arguments(name, text.part(index + 2, last));
+		List<@Nullable String> arguments = arguments(text, index);
 		if (TableFunctions.exists(name)) {
 			edit.putTable(index, last, new TableFunctions(this.connection.versions()).query(name, arguments));
 		}
@@ -205,15 +209,30 @@ record Rewriter(VersionedConnection connection, Execution execution) {
 	}
 
 	/**
-	 * Evaluate the arguments of a call.
+	 * Evaluate the arguments of the call that begins at a token of a statement.
+	 */
+	List<@Nullable String> arguments(SqlText text, int index) throws SQLException {
+		int last = text.closing(index + 1);
+		List<String> around = IntStream.range(0, text.size())
+			.filter((each) -> (each < index || each > last) && !text.has(Math.max(0, each - 1), "into"))
+			.mapToObj(text::name)
+			.toList();
+		return arguments(text.name(index), text.part(index + 2, last), around);
+	}
+
+	/**
+	 * Evaluate the arguments of a call. A name stands for itself, unless it is a column.
 	 * @param name the name of what is called
 	 * @param list the expressions, separated by commas
+	 * @param around the names among which are the tables of the statement
 	 */
-	List<@Nullable String> arguments(String name, SqlText list) throws SQLException {
+	List<@Nullable String> arguments(String name, SqlText list, List<String> around) throws SQLException {
 		List<@Nullable String> values = new ArrayList<>();
 		for (SqlText argument : list.split()) {
 			try {
-				values.add(evaluate(argument));
+				boolean isText = isName(argument)
+						&& !new Catalog(this.connection).hasColumn(around, argument.token(0).name());
+				values.add(isText ? argument.token(0).name() : evaluate(argument));
 			}
 			catch (SQLSyntaxErrorException ex) {
 				throw new SQLSyntaxErrorException("Argument " + (values.size() + 1) + " of " + name
@@ -222,6 +241,12 @@ record Rewriter(VersionedConnection connection, Execution execution) {
 			}
 		}
 		return values;
+	}
+
+	private static boolean isName(SqlText expression) throws SQLException {
+		SqlToken.Type type = expression.token(0).type();
+		return expression.size() == 1 && (type == SqlToken.Type.QUOTED_NAME
+				|| type == SqlToken.Type.WORD && !expression.isAny(0, WORDS_WITH_VALUES));
 	}
 
 	/**

@@ -46,8 +46,7 @@ public final class Branches {
 			// the databases of deleted branches that still take memory
 			"CREATE TABLE IF NOT EXISTS occupied (number INTEGER PRIMARY KEY)");
 
-	private static final Pattern NAME = Pattern
-		.compile("(?!(?i:HEAD|WORKING|STAGED)$|[0-9a-f]{32}$|[- ]|.*[.][.])[^~^:?*\\[\\\\\\x00]+(?<! )");
+	private static final Pattern NAME = Pattern.compile("(?!(HEAD|WORKING)$| )[^~^:?*\\[\\\\\\x00]+(?<! )");
 
 	private static final Logger logger = LoggerFactory.getLogger(Branches.class);
 
@@ -302,12 +301,11 @@ public final class Branches {
 	/**
 	 * Reject names that could not be used as a reference, as in Git.
 	 */
-	private static void requireValid(String name) throws SQLException {
-		if (!NAME.matcher(name).matches()) {
-			throw new SQLException(
-					"The name '" + name + "' is invalid: it must not be empty, HEAD, WORKING, STAGED or a hash, "
-							+ "begin with - or a space, end with a space, or contain .. or any of ~ ^ : ? * [ \\",
-					"55000");
+	private void requireValid(String name) throws SQLException {
+		if (!NAME.matcher(name).matches() || References.isHash(name)
+				&& readAll((repository) -> repository.log().find(name) != null).containsValue(true)) {
+			throw new SQLException("The name '" + name + "' is invalid: it must not be empty, HEAD, WORKING or the "
+					+ "hash of a commit, begin or end with a space, or contain any of ~ ^ : ? * [ \\", "55000");
 		}
 	}
 
@@ -318,8 +316,13 @@ public final class Branches {
 					"55000");
 		}
 		if (withRegistry((registry) -> registry.exists("SELECT 1 FROM tag WHERE name = ?", name))) {
-			throw new SQLException("The tag '" + name + "' already exists: delete it or choose another name", "55000");
+			warnOfSharedName(name);
 		}
+	}
+
+	private static void warnOfSharedName(String name) {
+		logger.warn("A branch and a tag have the name '{}'. As a reference it means the branch, until that is deleted. "
+				+ "The hash of the tag is in dolt_tags", name);
 	}
 
 	/**
@@ -461,7 +464,10 @@ public final class Branches {
 	 * Add a tag.
 	 */
 	public void add(Tag tag) throws SQLException {
-		requireUnused(tag.name());
+		requireValid(tag.name());
+		if (names().contains(tag.name())) {
+			warnOfSharedName(tag.name());
+		}
 		if (withRegistry((registry) -> registry.update("INSERT OR IGNORE INTO tag VALUES (?, ?, ?, ?, ?, ?)",
 				tag.name(), tag.hash(), tag.author().name(), tag.author().email(), tag.date(), tag.message())) == 0) {
 			throw new SQLException("The tag '" + tag.name() + "' already exists: delete it or choose another name",

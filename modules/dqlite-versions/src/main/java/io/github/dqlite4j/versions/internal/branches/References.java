@@ -70,6 +70,10 @@ public record References(Repository present, String branch, Branches branches) {
 		return ANCESTOR.matcher(ref).matches();
 	}
 
+	static boolean isHash(String ref) {
+		return HASH.matcher(ref).matches();
+	}
+
 	/**
 	 * Find the commit for a reference without an ancestor. The name of a branch always
 	 * means the branch, and that of a tag the tag, also if it could be read otherwise.
@@ -78,7 +82,7 @@ public record References(Repository present, String branch, Branches branches) {
 		if (ref.equals("HEAD") || ref.equals(this.branch)) {
 			return this.present.log().head();
 		}
-		Commit known = HASH.matcher(ref).matches() ? this.present.log().find(ref) : null;
+		Commit known = isHash(ref) ? this.present.log().find(ref) : null;
 		return (known != null) ? known
 				: this.branches.withSharedRegistry((all) -> findElsewhere(ref, all)).orElse(null);
 	}
@@ -99,13 +103,11 @@ public record References(Repository present, String branch, Branches branches) {
 		if (instant != null) {
 			return Optional.ofNullable(this.present.log().find(instant));
 		}
-		return HASH.matcher(ref).matches()
-				? all.readAll((repository) -> Optional.ofNullable(repository.log().find(ref)))
-					.values()
-					.stream()
-					.flatMap(Optional::stream)
-					.findFirst()
-				: Optional.empty();
+		return isHash(ref) ? all.readAll((repository) -> Optional.ofNullable(repository.log().find(ref)))
+			.values()
+			.stream()
+			.flatMap(Optional::stream)
+			.findFirst() : Optional.empty();
 	}
 
 	/**

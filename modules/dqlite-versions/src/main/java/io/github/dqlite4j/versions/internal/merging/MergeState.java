@@ -49,6 +49,14 @@ public record MergeState(Database database) {
 				? new PendingMerge(PendingMerge.Operation.MERGE, branch, null, MergeOptions.DEFAULT, null) : null;
 	}
 
+	/**
+	 * Return whether the pending merge is a revert or cherry-pick that nobody has begun
+	 * to resolve. A program may take its failure for its end, so it holds nothing up.
+	 */
+	public boolean isOnlyReported(PendingMerge merge) throws SQLException {
+		return merge.operation() != PendingMerge.Operation.MERGE && new StoredConflicts(this.database).areAllOpen();
+	}
+
 	private static PendingMerge read(ResultSet row) throws SQLException {
 		MergeOptions options = new MergeOptions(null, row.getString("message"), row.getBoolean("fast_forward"),
 				row.getBoolean("squash"), false, null, false, row.getBoolean("commits"));
@@ -72,7 +80,7 @@ public record MergeState(Database database) {
 	 * @throws SQLException if another merge is pending
 	 */
 	public void keep(PendingMerge merge, List<Conflict> conflicts) throws SQLException {
-		requireNoOther(merge, "has conflicts");
+		displaceOther(merge, "has conflicts");
 		new StoredConflicts(this.database).keep(merge.label(), conflicts);
 		write(merge);
 	}
@@ -81,7 +89,7 @@ public record MergeState(Database database) {
 	 * Note that tables contain merged rows that are not committed.
 	 */
 	public void keepApplied(PendingMerge merge, Collection<String> tables) throws SQLException {
-		requireNoOther(merge, "would stay uncommitted");
+		displaceOther(merge, "would stay uncommitted");
 		clear();
 		write(merge);
 		this.database.run("CREATE TABLE vc_merge_table (name TEXT NOT NULL)");
@@ -91,12 +99,16 @@ public record MergeState(Database database) {
 		stageApplied();
 	}
 
-	private void requireNoOther(PendingMerge merge, String why) throws SQLException {
+	private void displaceOther(PendingMerge merge, String why) throws SQLException {
 		PendingMerge former = pending();
-		if (former != null && !former.label().equals(merge.label())) {
+		if (former == null || former.label().equals(merge.label())) {
+			return;
+		}
+		if (!isOnlyReported(former)) {
 			throw new SQLException("The " + merge.operation().noun() + " of '" + merge.source() + "' " + why
 					+ ", but those with '" + former.source() + "' are not resolved yet: " + former.remedy(), "55000");
 		}
+		clear();
 	}
 
 	/**

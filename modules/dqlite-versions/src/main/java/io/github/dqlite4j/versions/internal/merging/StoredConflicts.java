@@ -165,6 +165,14 @@ public record StoredConflicts(Database database) {
 	}
 
 	/**
+	 * Return whether no conflict has been marked as resolved.
+	 */
+	boolean areAllOpen() throws SQLException {
+		return this.database.exists(
+				"SELECT 1 WHERE (SELECT count(*) FROM vc_conflict) = (SELECT sum(num_conflicts) FROM dolt_conflicts)");
+	}
+
+	/**
 	 * Mark the conflicts of some tables as resolved.
 	 * @param tables the tables, or an empty collection for all
 	 * @param theirs whether to use the rows of the other branch
