@@ -19,6 +19,8 @@ import java.util.TimeZone;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.testing.CaseFile;
@@ -131,6 +133,18 @@ class AnswerTests {
 				assertThat(run(connection, "explain query plan select n from t where " + bound)).as(condition)
 					.contains("SEARCH t USING INDEX");
 			}
+		}
+	}
+
+	@Test
+	void everyKeyOfALargeInsertIsFoundInItsOldSpelling() throws SQLException {
+		String rows = IntStream.range(0, 5000)
+			.mapToObj((minute) -> "('" + LocalDateTime.of(2026, 3, 1, 0, 0, 30).plusMinutes(minute) + "')")
+			.collect(Collectors.joining(", "));
+		try (Connection connection = DriverManager.getConnection(url + "large")) {
+			check(connection, "create table r (at datetime primary key)");
+			check(connection, "old:insert into r values " + rows + " => 5000");
+			check(connection, "insert or ignore into r values " + rows + ", ('2027-01-01 10:00') => 1");
 		}
 	}
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -55,11 +56,12 @@ public final class Table {
 
 	private final List<TimeTrigger> timeTriggers = new ArrayList<>();
 
+	private final SpellingUses spellingUses;
+
 	/**
 	 * Read the definitions that the database has stored.
 	 * @param definition that of the table or view
-	 * @param indexDefinitions those of its indexes and {@linkplain TimeTrigger time
-	 * triggers}
+	 * @param indexDefinitions those of its indexes and triggers
 	 * @throws SQLException if one exceeds the limits of the parser
 	 */
 	public Table(String definition, List<String> indexDefinitions) throws SQLException {
@@ -95,6 +97,11 @@ public final class Table {
 				.filter((column) -> table.isRowid(column) && GeneratedIds.hasCounter(definition))
 				.forEach((column) -> this.counted = column(column.name()));
 		}
+		List<String> stored = new ArrayList<>(indexDefinitions);
+		table.columns()
+			.forEach((column) -> Optional.ofNullable(column.generated())
+				.ifPresent((generated) -> stored.add(generated.of(definition))));
+		this.spellingUses = new SpellingUses(this, stored);
 	}
 
 	private void noteKey(TableDefinition.Key key) {
@@ -133,6 +140,13 @@ public final class Table {
 	 */
 	public List<String> checks() {
 		return this.checks;
+	}
+
+	/**
+	 * Return where the spelling of a boolean, a UUID or a time matters.
+	 */
+	public SpellingUses spellingUses() {
+		return this.spellingUses;
 	}
 
 	/**

@@ -17,7 +17,6 @@ import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.stored.EnumColumn;
-import io.github.dqlite4j.jdbc.internal.stored.TimeTrigger;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.RowBatch;
@@ -37,8 +36,8 @@ final class KnownTables {
 	private static final SqlStatement DEFINITIONS = SqlStatement.ofCatalog("""
 			SELECT schema_version, place, type, sql FROM pragma_schema_version LEFT JOIN (
 			SELECT 'main' AS place, * FROM sqlite_schema UNION ALL SELECT 'temp', * FROM sqlite_temp_schema)
-			ON tbl_name = ? COLLATE NOCASE AND (type <> 'trigger' OR instr(sql, '%s')) AND sql IS NOT NULL"""
-		.formatted(TimeTrigger.MARK), 1);
+			ON tbl_name = ? COLLATE NOCASE AND (type <> 'trigger' OR name NOT GLOB 'vc_[0-9]*') AND sql IS NOT NULL""",
+			1);
 
 	private static final SqlStatement TABLES_WITH_TEXT = SqlStatement
 		.ofCatalog("SELECT name FROM main.sqlite_schema WHERE type = 'table' AND instr(lower(sql), lower(?))", 1);

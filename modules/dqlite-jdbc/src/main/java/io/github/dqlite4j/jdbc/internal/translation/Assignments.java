@@ -115,6 +115,7 @@ final class Assignments {
 		Map<String, String> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 		for (Statement.Assignment assignment : assignments) {
 			List<String> names = assignment.columns();
+			this.spellings.doubt(names, assignment.value().place());
 			List<Expression> items = (names.size() > 1 && assignment.value() instanceof Expression.Group row)
 					? row.items() : List.of(assignment.value());
 			if (items.size() == names.size()) {
@@ -135,7 +136,7 @@ final class Assignments {
 				expressions.put(text, assignment.value());
 			}
 		}
-		this.spellings.adopt(values, target);
+		this.spellings.adopt(values, this.spellings.takeNotes(), target);
 		new UniqueCase(this.context, this.table).guard(values, target);
 		values.forEach((name, sql) -> text.put(Objects.requireNonNull(places.get(name)), sql));
 		if (!assignments.isEmpty() && this.table != null && !this.table.timeTriggers().isEmpty()) {

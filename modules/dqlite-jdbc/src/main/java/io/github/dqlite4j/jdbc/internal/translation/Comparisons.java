@@ -237,8 +237,7 @@ final class Comparisons {
 
 		boolean spellings = value.kind().isTemporal() && !value.is(Kind.DATE) && value.known() == null
 				&& !value.is(Form.NOW) && context.hasFunctions();
-		return spellings ? TimeSql.spelled(context, value.sql(),
-				value.is(Kind.TIME) ? "time" : value.is(Kind.INSTANT) ? "utc" : "wall") : value.sql();
+		return spellings ? TimeColumns.byValue(context, value.kind(), value.sql()) : value.sql();
 	}
 
 	/**

@@ -5,16 +5,20 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.columns.OtherSpellings;
+import io.github.dqlite4j.jdbc.internal.columns.Slot;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.StoredValues;
 import io.github.dqlite4j.jdbc.internal.columns.TypedText;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a literal or parameter find a boolean or a UUID that a column holds in another
@@ -50,17 +54,34 @@ final class EqualSpellings {
 	 * Return the condition that a column has a value.
 	 */
 	static String test(Context context, Value column, Value value) throws SQLException {
-		return column.sql() + " IN (" + list(context, column.type(), value) + ")";
+		return column.sql() + " IN (" + items(context, column, value) + ")";
 	}
 
 	/**
-	 * Return the spellings of a literal or parameter as items of IN.
+	 * Return {@code =} or {@code <>} as one IN, or {@code null} if it needs no spellings.
 	 */
-	static String list(Context context, SqlType type, Value value) throws SQLException {
-		if (type.kind() == Kind.BINARY) {
-			return value.sql() + ", " + context.derive(value, EqualSpellings::uuidBytes);
+	static @Nullable String compare(Context context, Value left, String operator, Value right) throws SQLException {
+		Value column = (left.column() != null) ? left : right;
+		Value value = (left.column() != null) ? right : left;
+		if (!operator.equals("=") && !operator.equals("<>") || !apply(context, column, value)) {
+			return null;
 		}
-		StoredValues stored = new StoredValues(type, "the value in the comparison", context.isStrict());
+		return "(" + column.sql() + (operator.equals("=") ? " IN (" : " NOT IN (") + items(context, column, value)
+				+ "))";
+	}
+
+	private static String items(Context context, Value column, Value value) throws SQLException {
+		return String.join(", ", list(context, column.type(), value));
+	}
+
+	/**
+	 * Return the spellings of a literal or parameter.
+	 */
+	static List<String> list(Context context, SqlType type, Value value) throws SQLException {
+		if (type.kind() == Kind.BINARY) {
+			return List.of(value.sql(), context.derive(value, EqualSpellings::uuidBytes));
+		}
+		Slot.Conversion stored = once(new StoredValues(type, "the value in the comparison", context.isStrict()));
 		Set<String> items = new LinkedHashSet<>(List.of(context.derive(value, stored)));
 		if (!context.isStrict() || type.kind() != Kind.INSTANT || context.isInUtc()) {
 			// as it is written, an instant is one of UTC
@@ -69,7 +90,22 @@ final class EqualSpellings {
 		for (UnaryOperator<Object> spelling : OtherSpellings.of(type.kind())) {
 			items.add(context.derive(value, (given) -> spelling.apply(Objects.requireNonNull(stored.apply(given)))));
 		}
-		return String.join(", ", items);
+		return List.copyOf(items);
+	}
+
+	/**
+	 * Each spelling is derived from the stored form, which need not be calculated again.
+	 */
+	private static Slot.Conversion once(Slot.Conversion conversion) {
+		AtomicReference<Map.Entry<Object, Object>> last = new AtomicReference<>();
+		return (given) -> {
+			Map.Entry<Object, Object> known = last.get();
+			if (known == null || known.getKey() != given) {
+				known = Map.entry(given, Objects.requireNonNull(conversion.apply(given)));
+				last.set(known);
+			}
+			return known.getValue();
+		};
 	}
 
 	/**
@@ -83,7 +119,7 @@ final class EqualSpellings {
 			Value value = operands.get(i);
 			Value column = operands.get((i == 0 && operands.size() == 2) ? 1 : 0);
 			if (apply(context, column, value)) {
-				result.set(i, (listed && i > 0) ? list(context, column.type(), value) : column.is(Kind.BINARY)
+				result.set(i, (listed && i > 0) ? items(context, column, value) : column.is(Kind.BINARY)
 						? asBytesOrText(context, column, value)
 						: "iif(" + test(context, column, value) + ", " + column.sql() + ", " + forms.get(i) + ")");
 			}

@@ -3,13 +3,15 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.columns.Slot;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
@@ -50,6 +52,11 @@ final class Inserts {
 
 	private final Map<Table.Column, String> defaults = new LinkedHashMap<>();
 
+	/**
+	 * The other spellings of the added defaults.
+	 */
+	private Map<String, List<String>> defaultNotes = Map.of();
+
 	Inserts(Context context, Splice text, Statement.Insert insert, @Nullable Table table, Scope scope) {
 		this.context = context;
 		this.text = text;
@@ -85,14 +92,14 @@ final class Inserts {
 			this.text.put(list, this.names.stream().map(Quoting::identifier).collect(Collectors.joining(", ")));
 		}
 		this.context.sequences().number(SequenceCalls.ONCE);
+		this.defaultNotes = this.assignments.spellings().takeNotes();
+		this.assignments.spellings().doubt(allNames(), this.insert.target().place());
 		if (list != null && !this.defaults.isEmpty()) {
 			this.text.put((query != null) ? list.behind() : list, (query != null) ? ", " + added
-					: "(" + added + ") VALUES (" + String.join(", ", defaultValues()) + ")");
+					: "(" + added + ") VALUES (" + String.join(", ", adopted(row(List.of(), -1))) + ")");
 		}
-		for (Expression.Group row : rows) {
-			row(without(generated, row.items()),
-					(list == null) ? rows.get(0).items().size() - generated.cardinality() : -1);
-			remove(generated, row.items());
+		if (query != null && !rows.isEmpty()) {
+			values(query, rows, generated);
 		}
 		if (query != null && rows.isEmpty()) {
 			select(query);
@@ -170,7 +177,7 @@ final class Inserts {
 		boolean clock = value.kind().isTemporal() && !value.is(Form.SPELLED) && column.type().kind().isTemporal();
 		if (value.known() != null || clock || foreign) {
 			String sql = this.assignments.sql(column, value);
-			if (!sql.equals(written)) {
+			if (!sql.equals(written) || this.assignments.spellings().concerns(column, value)) {
 				this.defaults.put(column, sql);
 			}
 		}
@@ -208,11 +215,79 @@ final class Inserts {
 	}
 
 	/**
+	 * Return the columns that get values: those of the statement, and the added defaults.
+	 */
+	private List<String> allNames() {
+		return Stream.concat(this.names.stream(), this.defaults.keySet().stream().map(Table.Column::name)).toList();
+	}
+
+	private void values(Query query, List<Expression.Group> written, BitSet generated) throws SQLException {
+		int width = (this.insert.names() == null) ? written.get(0).items().size() - generated.cardinality() : -1;
+		List<Row> rows = new ArrayList<>();
+		for (Expression.Group row : written) {
+			rows.add(row(without(generated, row.items()), width));
+		}
+		int columns = allNames().size();
+		boolean complete = rows.stream().allMatch((row) -> row.values().size() == columns);
+		if (complete && rows.size() > 1 && rows.stream().anyMatch(Row::hasOtherSpellings)) {
+			Place all = query.place();
+			this.text.put(new Place(all.sql(), all.start(), written.get(rows.size() - 1).place().end()),
+					searchedTogether(rows));
+			return;
+		}
+		for (int i = 0; i < rows.size(); i++) {
+			List<Expression> items = without(generated, written.get(i).items());
+			List<String> values = complete ? adopted(rows.get(i)) : rows.get(i).values();
+			this.text.put(items, values);
+			for (String value : values.subList(items.size(), values.size())) {
+				this.text.put(items.get(items.size() - 1).place().behind(), ", " + value);
+			}
+			remove(generated, written.get(i).items());
+		}
+	}
+
+	/**
+	 * Return a query that looks for the keys of all rows with one subquery, because the
+	 * engine is slow to prepare many. The other spellings are further columns.
+	 */
+	private String searchedTogether(List<Row> rows) throws SQLException {
+		Map<String, Integer> counts = KeptSpellings.byName();
+		rows.forEach((row) -> row.others().forEach((name, others) -> counts.merge(name, others.size(), Math::max)));
+		StringJoiner values = new StringJoiner(", ");
+		for (Row row : rows) {
+			List<String> items = new ArrayList<>(row.values());
+			counts.forEach((name, count) -> {
+				List<String> others = row.others().getOrDefault(name, List.of());
+				items.addAll(others);
+				items.addAll(Collections.nCopies(count - others.size(), "NULL"));
+			});
+			values.add("(" + String.join(", ", items) + ")");
+		}
+		List<String> columns = new ArrayList<>();
+		Row any = new Row(addColumns(columns, allNames().size()), KeptSpellings.byName());
+		counts.forEach((name, count) -> any.others().put(name, addColumns(columns, count)));
+		return around(columns, "VALUES " + values, adopted(any));
+	}
+
+	private static List<String> addColumns(List<String> columns, int count) {
+		List<String> added = IntStream.range(columns.size(), columns.size() + count)
+			.mapToObj((number) -> "dqlite_" + number)
+			.toList();
+		columns.addAll(added);
+		return added;
+	}
+
+	private static String around(List<String> columns, String query, List<String> values) {
+		return "WITH dqlite_rows(" + String.join(", ", columns) + ") AS (" + query + ") SELECT "
+				+ String.join(", ", values) + " FROM dqlite_rows WHERE 1";
+	}
+
+	/**
 	 * Translate a row of VALUES.
 	 * @param width without a list of columns, the number of values after which the others
 	 * get their defaults
 	 */
-	private void row(List<Expression> items, int width) throws SQLException {
+	private Row row(List<Expression> items, int width) throws SQLException {
 		Expressions expressions = new Expressions(this.context, this.scope);
 		List<String> values = new ArrayList<>();
 		for (Expression item : items) {
@@ -223,31 +298,51 @@ final class Inserts {
 			}
 			values.add(this.assignments.sql(column, item, expressions));
 		}
-		this.text.put(items, guarded(values));
-		List<String> added = new ArrayList<>();
+		guard(values);
 		for (int i = items.size(); items.size() == width && i < this.names.size(); i++) {
-			added.add(this.assignments.defaultSql(Objects.requireNonNull(column(i))));
+			values.add(this.assignments.defaultSql(Objects.requireNonNull(column(i))));
 		}
-		added.addAll(defaultValues());
-		for (String value : added) {
-			this.text.put(items.get(items.size() - 1).place().behind(), ", " + value);
-		}
+		return withDefaults(values);
 	}
 
-	private List<String> guarded(List<String> values) throws SQLException {
+	private Row withDefaults(List<String> values) throws SQLException {
+		values.addAll(defaultValues());
+		Map<String, List<String>> others = this.assignments.spellings().takeNotes();
+		this.defaultNotes.forEach(others::putIfAbsent);
+		return new Row(values, others);
+	}
+
+	private void guard(List<String> values) throws SQLException {
 		for (int i = 0; this.times.appliesToInserts() && i < values.size() && i < this.names.size(); i++) {
 			values.set(i, Objects.requireNonNull(this.times.inserted(this.names.get(i), values.get(i))));
 		}
-		if (!this.unique.applies() && !this.assignments.spellings().hasNotes() || values.size() != this.names.size()) {
-			return values;
+		if (this.unique.applies() && values.size() == this.names.size()) {
+			Map<String, String> row = byName(this.names, values);
+			this.unique.guard(row, null);
+			values.clear();
+			this.names.forEach((name) -> values.add(Objects.requireNonNull(row.get(name))));
 		}
-		Map<String, String> row = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+	}
+
+	/**
+	 * Return the values of a row in the spellings that its keys have.
+	 */
+	private List<String> adopted(Row row) throws SQLException {
+		if (!row.hasOtherSpellings()) {
+			return row.values();
+		}
+		List<String> all = allNames();
+		Map<String, String> values = byName(all, row.values());
+		this.assignments.spellings().adopt(values, row.others(), null);
+		return all.stream().map((name) -> Objects.requireNonNull(values.get(name))).toList();
+	}
+
+	private static Map<String, String> byName(List<String> names, List<String> values) {
+		Map<String, String> row = KeptSpellings.byName();
 		for (int i = 0; i < values.size(); i++) {
-			row.put(this.names.get(i), values.get(i));
+			row.put(names.get(i), values.get(i));
 		}
-		this.assignments.spellings().adopt(row, null);
-		this.unique.guard(row, null);
-		return this.names.stream().map((name) -> Objects.requireNonNull(row.get(name))).toList();
+		return row;
 	}
 
 	/**
@@ -278,12 +373,11 @@ final class Inserts {
 					: relation.at(i).at(columns.get(i));
 			values.add(this.assignments.sql(column(i), value));
 		}
-		values = new ArrayList<>(guarded(values));
+		guard(values);
 		this.context.sequences().number(() -> "row_number() OVER ()");
-		values.addAll(defaultValues());
+		values = adopted(withDefaults(values));
 		count(inner);
-		this.text.put(query.place(), values.equals(columns) ? inner : "WITH dqlite_rows(" + String.join(", ", columns)
-				+ ") AS (" + inner + ") SELECT " + String.join(", ", values) + " FROM dqlite_rows WHERE 1");
+		this.text.put(query.place(), values.equals(columns) ? inner : around(columns, inner, values));
 	}
 
 	private boolean keepsSpellings(Rows rows) {
@@ -293,6 +387,20 @@ final class Inserts {
 
 	private void count(String rows) throws SQLException {
 		this.context.sequences().count(Sources.clause(this.text, this.insert.with()), rows);
+	}
+
+	/**
+	 * A translated row.
+	 *
+	 * @param values the SQL of its columns
+	 * @param others that of the other spellings that some of them may have in a key
+	 */
+	private record Row(List<String> values, Map<String, List<String>> others) {
+
+		boolean hasOtherSpellings() {
+			return this.others.values().stream().anyMatch((spellings) -> !spellings.isEmpty());
+		}
+
 	}
 
 }

@@ -1,69 +1,83 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.columns.OtherSpellings;
+import io.github.dqlite4j.jdbc.internal.columns.SpellingUses;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.columns.StoredValues;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import io.github.dqlite4j.jdbc.sql.SqlToken;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stores a text for a boolean, a UUID or a time in another form than the usual one where
- * a constraint needs that. Keys compare spellings, so a row gets the one that its parent
- * or its twin already has. A CHECK may demand the spelling of the statement.
+ * its table {@linkplain SpellingUses tells spellings apart}. A key gets the spelling that
+ * its parent or its twin already has. A CHECK or a trigger may need the spelling of the
+ * statement.
  */
 final class KeptSpellings {
-
-	/**
-	 * In one statement. Each is a subquery, and the engine's time grows with their
-	 * square.
-	 */
-	private static final int MOST_SEARCHES = 2000;
-
-	private static final Set<String> ABOUT_SPELLING = Set.of("DATETIME", "TIME", "STRFTIME", "LENGTH", "UPPER",
-			"TYPEOF", "GLOB", "LIKE");
 
 	private final Context context;
 
 	private final @Nullable Table table;
 
-	/**
-	 * The values of the current row that are not in the stored form, by their columns.
-	 */
-	private final Map<String, Value> written = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-
-	private int searches;
+	private Map<String, List<String>> notes = byName();
 
 	KeptSpellings(Context context, @Nullable Table table) {
 		this.context = context;
 		this.table = context.isDefinition() ? null : table;
 	}
 
+	static <T> Map<String, T> byName() {
+		return new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+	}
+
+	private SpellingUses uses() {
+		return Objects.requireNonNull(this.table).spellingUses();
+	}
+
 	/**
-	 * Return whether the SQL that stores a value may get a subquery.
+	 * Note a doubt if stored SQL compares a written column with a text. No spelling then
+	 * serves both that SQL and a query such as {@code WHERE active}.
+	 */
+	void doubt(Collection<String> written, Place place) throws SQLException {
+		for (String name : written) {
+			String text = (this.table != null) ? uses().comparedText(name) : null;
+			Table.Column column = (this.table != null && text != null) ? this.table.column(name) : null;
+			if (column != null && text != null) {
+				String stored = Literals.of(new StoredValues(column.type(), name, false).apply(text));
+				this.context.doubt(
+						"A trigger, index, CHECK or generated column compares " + column.fullName() + " with "
+								+ Quoting.literal(text) + ", and misses that value in its stored form " + stored,
+						place, "define it again with " + column.name() + " IN (" + stored + ", " + Quoting.literal(text)
+								+ ")");
+			}
+		}
+	}
+
+	/**
+	 * Return whether a value may be stored in another form than the usual one.
 	 */
 	boolean concerns(Table.@Nullable Column column, Value value) {
 		if (this.table == null || column == null || OtherSpellings.of(column.type().kind()).isEmpty()) {
 			return false;
 		}
-		boolean inKey = Stream
-			.concat(this.table.keys().stream(),
-					this.table.foreignKeys().stream().map(TableDefinition.ForeignKey::columns))
-			.flatMap(List::stream)
-			.anyMatch(column.name()::equalsIgnoreCase);
-		if (!inKey && checks(this.table, column).isEmpty()) {
+		String name = column.name();
+		if (!uses().isInKey(name) && (this.context.isStrict() || uses().checks(name).isEmpty()
+				&& uses().neighbours(name).isEmpty() && uses().comparedText(name) == null)) {
 			return false;
 		}
 		return (value.known() != null) ? this.context.isOtherSpelling(value.known(), column.type().kind())
@@ -74,114 +88,160 @@ final class KeptSpellings {
 	/**
 	 * Note a value of the current row.
 	 * @param stored the SQL for its usual form
-	 * @return that, or the SQL for the value as it is written if a CHECK of its spelling
-	 * refuses the usual form
+	 * @return that, or the SQL for the value as it is written if stored SQL needs it
 	 */
-	String note(Table.Column column, Value value, String stored) {
-		if (this.table == null || !concerns(column, value)) {
+	String note(Table.Column column, Value value, String stored) throws SQLException {
+		if (!concerns(column, value)) {
 			return stored;
 		}
-		this.written.put(column.name(), value);
-		List<String> checks = checks(this.table, column);
-		String name = Quoting.identifier(column.name());
+		String sql = this.context.isStrict() ? stored : asNeeded(column, value, stored);
+		List<String> others = new ArrayList<>();
+		if (uses().isInKey(column.name())) {
+			others.addAll((value.known() != null) ? EqualSpellings.list(this.context, column.type(), value)
+					: List.of(stored, value.sql()));
+			others.remove(sql);
+		}
+		this.notes.put(column.name(), others);
+		return sql;
+	}
+
+	private String asNeeded(Table.Column column, Value value, String stored) {
+		if (uses().comparedText(column.name()) != null) {
+			return value.sql();
+		}
+		List<String> checks = uses().checks(column.name());
 		return checks.isEmpty() ? stored
-				: "iif((SELECT NOT ((" + String.join(") AND (", checks) + ")) FROM (SELECT " + stored + " AS " + name
-						+ ") AS " + Quoting.identifier(column.table()) + "), " + value.sql() + ", " + stored + ")";
+				: "iif((SELECT NOT ((" + String.join(") AND (", checks) + ")) FROM (SELECT " + stored + " AS "
+						+ Quoting.identifier(column.name()) + ") AS " + Quoting.identifier(column.table()) + "), "
+						+ value.sql() + ", " + stored + ")";
 	}
 
 	/**
-	 * Return the conditions that are only about the spelling of a column. Another
-	 * spelling must not be a way around any other.
-	 */
-	private List<String> checks(Table owner, Table.Column column) {
-		return this.context.isStrict() ? List.of() : owner.checks().stream().filter((check) -> {
-			List<SqlToken> tokens = SqlTokens.all(check);
-			List<Table.Column> used = owner.columns()
-				.stream()
-				.filter((each) -> tokens.stream()
-					.anyMatch((token) -> token.type() != SqlToken.Type.LITERAL
-							&& token.name().equalsIgnoreCase(each.name())))
-				.toList();
-			return used.equals(List.of(column))
-					&& tokens.stream()
-						.noneMatch((token) -> token.is('<') || token.is('>') || token.is('!') || token.is("BETWEEN")
-								|| token.is("NOT"))
-					&& tokens.stream()
-						.anyMatch((token) -> ABOUT_SPELLING.stream().anyMatch(token::is)
-								|| token.type() == SqlToken.Type.LITERAL && column.type().kind() == Kind.BOOLEAN);
-		}).toList();
-	}
-
-	boolean hasNotes() {
-		return !this.written.isEmpty();
-	}
-
-	/**
-	 * Give the noted values of a row the spellings that its keys have, and begin the next
+	 * Return the other spellings of the noted values by their columns, and begin the next
 	 * row.
+	 */
+	Map<String, List<String>> takeNotes() {
+		Map<String, List<String>> taken = this.notes;
+		this.notes = byName();
+		return taken;
+	}
+
+	/**
+	 * Give the noted values of a row the spellings that its keys and its other times
+	 * have.
 	 * @param row the SQL of each assigned column
+	 * @param others what {@link #takeNotes} has returned
 	 * @param target the name under which an update sees the other columns; {@code null}
 	 * for an insert
 	 */
-	void adopt(Map<String, String> row, @Nullable String target) throws SQLException {
-		if (this.table == null || this.written.isEmpty()) {
+	void adopt(Map<String, String> row, Map<String, List<String>> others, @Nullable String target) throws SQLException {
+		others.keySet().removeIf((name) -> !row.containsKey(name));
+		if (this.table == null || others.isEmpty()) {
 			return;
 		}
-		Map<String, String> usual = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+		Map<String, String> usual = byName();
 		for (Table.Column column : this.table.columns()) {
-			String omitted = (target != null) ? Quoting.identifier(target) + "." + Quoting.identifier(column.name())
-					: "NULL";
-			usual.put(column.name(), row.getOrDefault(column.name(), omitted));
+			if (uses().isInKey(column.name())) {
+				usual.put(column.name(), row.containsKey(column.name()) ? row.get(column.name())
+						: (target != null) ? old(target, column.name()) : defaultOf(column));
+			}
+			if (target != null && others.containsKey(column.name()) && !this.context.isStrict()) {
+				likeNeighbours(row, column, target);
+			}
 		}
-		for (List<String> key : this.table.keys()) {
-			adopt(row, usual, key, this.table, key);
+		others.values().removeIf(List::isEmpty);
+		Search search = new Search(row, usual, others);
+		for (SpellingUses.Key key : uses().keys()) {
+			search.adopt(key.columns(), this.table, key);
 		}
 		for (TableDefinition.ForeignKey key : this.table.foreignKeys()) {
-			Table parent = key.columns().stream().anyMatch(this.written::containsKey)
-					? this.context.table(null, key.parent()) : null;
+			Table parent = key.columns().stream().anyMatch(others::containsKey) ? this.context.table(null, key.parent())
+					: null;
 			if (parent != null) {
-				adopt(row, usual, key.columns(), parent,
-						key.parentColumns().isEmpty() ? parent.key(null) : key.parentColumns());
-			}
-		}
-		this.written.clear();
-	}
-
-	private void adopt(Map<String, String> row, Map<String, String> usual, List<String> columns, Table owner,
-			List<String> key) throws SQLException {
-		if (columns.size() != key.size() || columns.stream().noneMatch(this.written::containsKey)
-				|| this.searches++ >= MOST_SEARCHES) {
-			return;
-		}
-		// under names of their own, the columns of the key hide none that a value uses
-		StringJoiner renamed = new StringJoiner(", ", " FROM (SELECT ",
-				" FROM " + Quoting.identifier(owner.name()) + ")");
-		StringJoiner equal = new StringJoiner(" AND ", " WHERE ", "");
-		for (int i = 0; i < key.size(); i++) {
-			renamed.add(Quoting.identifier(key.get(i)) + " AS dqlite_key" + i);
-			equal.add("dqlite_key" + i + " IN (" + spellings(columns.get(i), String.valueOf(usual.get(columns.get(i))))
-					+ ")");
-		}
-		for (int i = 0; i < key.size(); i++) {
-			String name = columns.get(i);
-			if (this.written.containsKey(name) && row.containsKey(name)) {
-				// a row that exists in two spellings is met in its usual one
-				row.put(name,
-						"coalesce((SELECT dqlite_key" + i + " FROM (SELECT *, dqlite_key" + i + " = " + usual.get(name)
-								+ " AS dqlite_usual" + renamed + equal + ") ORDER BY dqlite_usual DESC), "
-								+ row.get(name) + ")");
+				search.adopt(key.columns(), parent, new SpellingUses.Key(
+						key.parentColumns().isEmpty() ? parent.key(null) : key.parentColumns(), null));
 			}
 		}
 	}
 
-	private String spellings(String name, String usual) throws SQLException {
-		Value value = this.written.get(name);
-		Table.Column column = Objects.requireNonNull(this.table).column(name);
-		if (value == null || column == null) {
-			return "+(" + usual + ")";
+	private static String old(String target, String column) {
+		return Quoting.identifier(target) + "." + Quoting.identifier(column);
+	}
+
+	/**
+	 * The engine takes a name in a default for a text.
+	 */
+	private static String defaultOf(Table.Column column) throws SQLException {
+		String sql = Objects.requireNonNullElse(column.defaultValue(), "NULL");
+		return (StatementParser.expression(sql) instanceof Expression.Name name
+				&& !sql.matches("(?i)true|false|current_(date|time|timestamp)")) ? Quoting.literal(name.name()) : sql;
+	}
+
+	/**
+	 * Two times compare as texts if they have the same separator, and are the same text
+	 * when they are equal.
+	 */
+	private void likeNeighbours(Map<String, String> row, Table.Column column, String target) {
+		String time = Objects.requireNonNull(row.get(column.name()));
+		Kind kind = column.type().kind();
+		StringBuilder equal = new StringBuilder();
+		StringBuilder separated = new StringBuilder();
+		for (String name : uses().neighbours(column.name())) {
+			if (!row.containsKey(name)) {
+				String other = old(target, name);
+				equal.append(" WHEN " + TimeColumns.byValue(this.context, kind, other) + " = "
+						+ TimeColumns.byValue(this.context, kind, "dqlite_time") + " THEN " + other);
+				separated
+					.append(" WHEN " + other + " GLOB '????-??-??[T ]*' THEN replace(replace(dqlite_time, 'T', ' '), "
+							+ "' ', substr(" + other + ", 11, 1))");
+			}
 		}
-		return usual + ", "
-				+ ((value.known() != null) ? EqualSpellings.list(this.context, column.type(), value) : value.sql());
+		if (!equal.isEmpty()) {
+			row.put(column.name(), "(SELECT CASE" + equal + separated + " ELSE dqlite_time END FROM (SELECT " + time
+					+ " AS dqlite_time))");
+		}
+	}
+
+	/**
+	 * Looks for the keys of a row.
+	 *
+	 * @param row gets the SQL that finds them
+	 * @param usual the SQL of all columns in keys
+	 * @param others that of the other spellings of some
+	 */
+	private record Search(Map<String, String> row, Map<String, String> usual, Map<String, List<String>> others) {
+
+		void adopt(List<String> columns, Table owner, SpellingUses.Key key) {
+			if (columns.size() != key.columns().size() || columns.stream().noneMatch(this.others::containsKey)) {
+				return;
+			}
+			// under names of their own, the columns of the key hide none that a value
+			// uses
+			StringJoiner rows = new StringJoiner(", ", " FROM (SELECT ", " FROM " + Quoting.identifier(owner.name())
+					+ ((key.condition() != null) ? " WHERE " + key.condition() : "") + ") WHERE ");
+			StringJoiner same = new StringJoiner(" AND ");
+			StringJoiner equal = new StringJoiner(" AND ");
+			boolean several = columns.stream().filter(this.others::containsKey).count() > 1;
+			for (int i = 0; i < columns.size(); i++) {
+				String value = this.usual.get(columns.get(i));
+				List<String> spellings = this.others.getOrDefault(columns.get(i), List.of());
+				String test = "dqlite_key" + i + " = +(" + value + ")";
+				rows.add(Quoting.identifier(key.columns().get(i)) + " AS dqlite_key" + i);
+				same.add(test);
+				equal.add(spellings.isEmpty() ? test : "dqlite_key" + i + " IN (" + (several ? value + ", " : "")
+						+ String.join(", ", spellings) + ")");
+			}
+			for (int i = 0; i < columns.size(); i++) {
+				String name = columns.get(i);
+				if (this.others.containsKey(name)) {
+					// a row that exists in two spellings is met in its usual one
+					String select = "(SELECT dqlite_key" + i + rows;
+					this.row.put(name,
+							"coalesce(" + select + same + "), " + select + equal + "), " + this.row.get(name) + ")");
+				}
+			}
+		}
+
 	}
 
 }

@@ -51,9 +51,12 @@ final class Predicates {
 		if (values.isEmpty()) {
 			return text.text();
 		}
-		String folded = (operator.equals("=") && items(binary.left()).size() == 1)
-				? CaseFolding.byPattern(this.context, values.get(0), values.get(1)) : null;
-		return (folded != null) ? folded
+		boolean single = items(binary.left()).size() == 1;
+		String whole = single ? EqualSpellings.compare(this.context, values.get(0), operator, values.get(1)) : null;
+		if (whole == null && single && operator.equals("=")) {
+			whole = CaseFolding.byPattern(this.context, values.get(0), values.get(1));
+		}
+		return (whole != null) ? whole
 				: Comparisons.indexed(this.context, values.get(0), operator, values.get(1), text.text());
 	}
 

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.stored.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.stored.TimeTrigger.Condition;
@@ -126,13 +127,15 @@ final class TimeColumns {
 		if (column == null || !column.type().kind().isTemporal()) {
 			return old + " COLLATE BINARY IS NOT (" + value + ")";
 		}
-		String form = switch (column.type().kind()) {
-			case TIME -> "time";
-			case INSTANT -> "utc";
-			default -> "wall";
-		};
-		return TimeSql.spelled(this.context, old, form) + " IS NOT "
-				+ TimeSql.spelled(this.context, "(" + value + ")", form);
+		Kind kind = column.type().kind();
+		return byValue(this.context, kind, old) + " IS NOT " + byValue(this.context, kind, "(" + value + ")");
+	}
+
+	/**
+	 * Return a stored time in the one spelling that its value has.
+	 */
+	static String byValue(Context context, Kind kind, String sql) {
+		return TimeSql.spelled(context, sql, (kind == Kind.TIME) ? "time" : (kind == Kind.INSTANT) ? "utc" : "wall");
 	}
 
 }

@@ -262,7 +262,8 @@ final class TimeComparisons {
 		if (operator.equals("=")) {
 			List<String> ranges = new ArrayList<>();
 			for (int i = 0; i < firsts.size(); i++) {
-				ranges.add(rows.sql() + " BETWEEN " + firsts.get(i) + " AND " + lasts.get(i));
+				ranges.add(rows.sql() + " BETWEEN " + firsts.get(i) + " AND "
+						+ ((value.known() != null) ? lasts.get(i) : lastBeside(value, lasts.get(i))));
 				if (mayHaveT() && value.known() != null) {
 					ranges.add(rows.sql() + " BETWEEN " + withT(firsts.get(i)) + " AND " + withT(lasts.get(i)));
 				}
@@ -296,12 +297,26 @@ final class TimeComparisons {
 	 */
 	private String lastOfDay(Table.Column column, String last, Value value) {
 		if (!mayHaveT() || !column.leads() || !isInHand(value)) {
-			return last;
+			return lastBeside(value, last);
 		}
 		String name = Quoting.identifier(column.name());
 		String day = "substr(" + last + ", 1, " + TimeValue.DATE_LENGTH + ")";
 		return "coalesce((SELECT " + day + " || 'U' FROM " + Quoting.identifier(column.table()) + " WHERE " + name
 				+ " > " + day + " || 'T' AND " + name + " < " + day + " || 'U'), " + last + ")";
+	}
+
+	/**
+	 * Without that look, only an operand that has a T itself pays for the rest of its
+	 * day.
+	 */
+	private String lastBeside(Value value, String last) {
+		boolean asWritten = (value.known() != null)
+				? value.is(Kind.TEXT) && (value.text() == null || value.sql().contains("T"))
+						&& this.context.isOtherSpelling(value.known(), Kind.TIMESTAMP)
+				: value.column() != null || value.is(Kind.TEXT);
+		return (mayHaveT() && asWritten && !this.context.isDefinition()) ? "iif(" + value.sql()
+				+ " GLOB '??????????T*', substr(" + last + ", 1, " + TimeValue.DATE_LENGTH + ") || 'U', " + last + ")"
+				: last;
 	}
 
 	private static String extreme(String function, List<String> edges) {
