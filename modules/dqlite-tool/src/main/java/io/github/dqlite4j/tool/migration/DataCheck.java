@@ -1,6 +1,7 @@
 package io.github.dqlite4j.tool.migration;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -49,7 +50,7 @@ final class DataCheck {
 	List<Finding> run() throws SQLException {
 		List<Finding> findings = new ArrayList<>();
 		for (Map.Entry<String, String> table : definitions("table").entrySet()) {
-			TableCheck check = new TableCheck(table.getKey(), table.getValue(), this.examples);
+			TableCheck check = new TableCheck(table.getKey(), table.getValue(), indexes(table.getKey()), this.examples);
 			this.rows += check.run(this.connection);
 			this.tables++;
 			findings.addAll(check.findings());
@@ -89,6 +90,20 @@ final class DataCheck {
 			}
 		}
 		return definitions;
+	}
+
+	private List<String> indexes(String table) throws SQLException {
+		List<String> indexes = new ArrayList<>();
+		try (PreparedStatement query = this.connection.prepareStatement(
+				"SELECT sql FROM sqlite_schema WHERE type = 'index' AND tbl_name = ? AND sql IS NOT NULL")) {
+			query.setString(1, table);
+			try (ResultSet rows = query.executeQuery()) {
+				while (rows.next()) {
+					indexes.add(rows.getString(1));
+				}
+			}
+		}
+		return indexes;
 	}
 
 	/**

@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.columns.SpellingUses;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -25,10 +26,12 @@ sealed interface Respelling {
 	/**
 	 * Return the rule for a column, or {@code null} if its type has only one spelling.
 	 */
-	static @Nullable Respelling of(Table.Column column) {
+	static @Nullable Respelling of(Table.Column column, SpellingUses uses) {
+		boolean exact = uses.isInKey(column.name()) || !uses.neighbours(column.name()).isEmpty();
 		int scale = column.type().scale();
 		return switch (column.type().kind()) {
-			case DATE, TIME, TIMESTAMP, INSTANT, BOOLEAN, UUID -> new OfText(column.type().kind());
+			case DATE, TIME, TIMESTAMP, INSTANT, BOOLEAN, UUID ->
+				new OfText(column.type().kind(), exact && uses.checks(column.name()).isEmpty());
 			case DECIMAL -> (scale < 0) ? null : column.type().keepsText() ? new OfDigits(scale) : new OfDouble(scale);
 			case BYTEA -> new OfBytes();
 			default -> null;
@@ -62,8 +65,9 @@ sealed interface Respelling {
 	 * a default does.
 	 *
 	 * @param kind the type of the column
+	 * @param exact whether a key or a CHECK takes even that for another value
 	 */
-	record OfText(Kind kind) implements Respelling {
+	record OfText(Kind kind, boolean exact) implements Respelling {
 
 		/**
 		 * Nine digits and no offset are a local time, also in a column of instants.
@@ -81,7 +85,8 @@ sealed interface Respelling {
 			}
 			boolean local = this.kind == Kind.INSTANT && LOCAL.matcher(text).matches();
 			Object converted = Conversions.convert(text, local ? "wall" : type(), -1, null);
-			return String.valueOf(converted).startsWith(text) ? null : converted;
+			return (this.exact ? text.equals(converted) : String.valueOf(converted).startsWith(text)) ? null
+					: converted;
 		}
 
 		@Override
@@ -93,7 +98,9 @@ sealed interface Respelling {
 
 		@Override
 		public String condition(String column) {
-			return "typeof(" + column + ") = 'text' AND instr(" + replacementSql(column) + ", " + column + ") <> 1";
+			return "typeof(" + column + ") = 'text' AND "
+					+ (this.exact ? replacementSql(column) + " <> " + column + " COLLATE BINARY"
+							: "instr(" + replacementSql(column) + ", " + column + ") <> 1");
 		}
 
 	}

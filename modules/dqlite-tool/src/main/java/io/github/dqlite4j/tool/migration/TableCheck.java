@@ -41,11 +41,14 @@ final class TableCheck {
 	 */
 	private final Map<String, Integer> rowid = new LinkedHashMap<>();
 
-	TableCheck(String name, String definition, int examples) throws SQLException {
+	TableCheck(String name, String definition, List<String> indexes, int examples) throws SQLException {
 		this.name = name;
 		this.examples = examples;
-		List<Table.Column> columns = new Table(definition, List.of()).columns();
-		columns.stream().filter(TableCheck::hasRules).forEach((column) -> this.checks.add(new ColumnCheck(column)));
+		Table model = new Table(definition, indexes);
+		List<Table.Column> columns = model.columns();
+		columns.stream()
+			.filter(TableCheck::hasRules)
+			.forEach((column) -> this.checks.add(new ColumnCheck(column, Respelling.of(column, model.spellingUses()))));
 		TableDefinition table = TableDefinition.parse(definition);
 		table.keys()
 			.stream()
@@ -135,10 +138,10 @@ final class TableCheck {
 
 		private @Nullable Finding misspelt;
 
-		ColumnCheck(Table.Column column) {
+		ColumnCheck(Table.Column column, @Nullable Respelling respelling) {
 			this.column = column;
 			this.position = select(column.name());
-			this.respelling = Respelling.of(column);
+			this.respelling = respelling;
 		}
 
 		void check(ResultSet row) throws SQLException {

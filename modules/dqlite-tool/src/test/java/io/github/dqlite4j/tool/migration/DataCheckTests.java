@@ -124,6 +124,28 @@ class DataCheckTests {
 	}
 
 	@Test
+	void repairsShortTimesThatAKeyOrACheckTellsApart() throws SQLException {
+		write("""
+				create table t (id uuid, at timestamp, starts timestamp, ends timestamp check (ends > starts), noted timestamp);
+				create unique index t_at on t (at) where id is not null;
+				insert into t values (upper('%2$s'), '%1$s', '%1$s', null, '%1$s');
+				insert into t (id) values ('%2$s');
+				"""
+			.formatted("2024-03-01 08:00:00", UUID));
+		assertThat(summary()).containsExactly("id spelling 1", "at spelling 1", "starts spelling 1");
+		Tool.run("sql", "--url", this.url, "-c", String.join("\n", repairs())).ok();
+		assertThat(summary()).isEmpty();
+		assertThat(Sql.rows(this.url, "select count(distinct id) from t")).containsExactly("1");
+		String time = "'2024-03-01 08:00:00.000000000'";
+		assertThatExceptionOfType(SQLException.class)
+			.isThrownBy(() -> Sql.execute(this.url, "update t set at = " + time))
+			.withMessageContaining("UNIQUE");
+		assertThatExceptionOfType(SQLException.class)
+			.isThrownBy(() -> Sql.execute(this.url, "update t set ends = " + time))
+			.withMessageContaining("CHECK");
+	}
+
+	@Test
 	void listsStringsInDoubleQuotesOfViews() throws SQLException {
 		write("""
 				create table t ("a" text, b text);
