@@ -22,6 +22,12 @@ import io.github.dqlite4j.protocol.DatabaseName;
  */
 public final class JdbcEscapes {
 
+	/**
+	 * Opens the parentheses around a time whose fields an escape reads. Only the
+	 * translation knows whether it is an instant, and then takes its local time.
+	 */
+	public static final String LOCAL_TIME = "(/* local time */ ";
+
 	private static final Set<String> UNITS = Set.of("CHARACTERS", "OCTETS");
 
 	private static final Set<String> IN = Set.of("IN");

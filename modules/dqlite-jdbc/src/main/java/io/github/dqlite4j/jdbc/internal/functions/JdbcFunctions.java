@@ -142,8 +142,8 @@ final class JdbcFunctions {
 			String place = "#" + (places.size() + 1);
 			places.add(switch (argument) {
 				// the engine would round the last half millisecond to the next day
-				case DATE -> "date(substr(" + place + ", 1, 10))";
-				case TIME -> "datetime(" + place + ")";
+				case DATE -> "date(substr(" + JdbcEscapes.LOCAL_TIME + place + "), 1, 10))";
+				case TIME -> "datetime(" + JdbcEscapes.LOCAL_TIME + place + "))";
 				case TEXT, VALUE -> place;
 			});
 			if (places.size() >= function.required()) {

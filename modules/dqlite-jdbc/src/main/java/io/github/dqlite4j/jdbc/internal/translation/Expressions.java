@@ -10,6 +10,7 @@ import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.columns.SqlType;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.functions.JdbcEscapes;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -217,6 +218,9 @@ final class Expressions {
 		Splice text = new Splice(group.place());
 		if (group.items().size() == 1) {
 			Value value = of(group.items().get(0));
+			if (value.is(Kind.INSTANT) && group.place().sql().startsWith(JdbcEscapes.LOCAL_TIME, group.place().start())) {
+				value = Value.of(TimeSql.local(this.context, value), Kind.TIMESTAMP);
+			}
 			return value.at(text.put(group.items().get(0), value.sql()).text());
 		}
 		for (Expression item : group.items()) {
