@@ -1,6 +1,8 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.TimeValue;
@@ -60,6 +62,25 @@ final class Arithmetic {
 		return "dqlite_divisor(iif((" + left.sql() + ") IS NULL, NULL, " + sql + "))";
 	}
 
+	/**
+	 * Return a calculation that fails if it gives NULL although no operand is NULL.
+	 */
+	static String orFailure(String sql, List<Value> operands, String state, String message) {
+		String anyNull = operands.stream()
+			.map((operand) -> "(" + operand.sql() + ") ISNULL")
+			.collect(Collectors.joining(" OR "));
+		return "coalesce(%s, iif(%s, NULL, dqlite_fail('%s', %s)))".formatted(sql, anyNull, state,
+				Quoting.literal(message));
+	}
+
+	/**
+	 * Return a calculated time that the node refuses if it has no year of four digits.
+	 */
+	static String inRange(Context context, String time, List<Value> operands) {
+		return context.checksOnNode() ? orFailure(time, operands, "22008",
+				"The calculated time is out of range. Keep it in the years 0000 to 9999") : time;
+	}
+
 	private static boolean isWhole(Value value) {
 		return value.is(Kind.INTEGER) || value.is(Kind.BOOLEAN);
 	}
@@ -90,7 +111,8 @@ final class Arithmetic {
 		if (addsToLeft || operator.equals("+") && right.is(Kind.DATE) && isDays(left)) {
 			Value date = addsToLeft ? left : right;
 			String days = (subtracts ? "-(" : "(") + (addsToLeft ? right : left).sql() + ")";
-			return Value.of(unlessNumber(date, "date(" + day(date) + ", (" + days + ") || ' days')",
+			return Value.of(unlessNumber(date,
+					inRange(context, "date(" + day(date) + ", (" + days + ") || ' days')", List.of(left, right)),
 					plain.with(left.sql(), right.sql())), Kind.DATE);
 		}
 		if (operator.equals("+") && left.is(Kind.DATE) && right.is(Kind.TIME)) {

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -67,6 +68,7 @@ final class Calls {
 			case "MOD" -> (this.arguments.size() == 2) ? modulo() : null;
 			case "LOWER", "UPPER" -> (this.arguments.size() == 1)
 					? CaseFolding.of(this.context, name.equals("LOWER"), first(), write(List.of(first().sql()))) : null;
+			case "SQRT", "POW", "POWER", "EXP", "LN", "LOG", "LOG10", "ASIN", "ACOS", "ACOSH" -> finite(name);
 			case "DATE", "TIME", "DATETIME", "STRFTIME", "JULIANDAY", "UNIXEPOCH" -> clock(name);
 			default -> null;
 		};
@@ -88,6 +90,10 @@ final class Calls {
 		for (Value argument : this.arguments) {
 			if (name.equals("COUNT")) {
 				sql.add(this.call.distinct() ? Comparisons.group(this.context, argument) : argument.sql());
+			}
+			else if (argument.is(Kind.BOOLEAN) && name.startsWith("CONCAT") && this.context.isStrict()
+					&& !this.context.isIndexed(this.call)) {
+				sql.add("substr(" + Texts.text(this.context, argument) + ", 1, 1)");
 			}
 			else if (argument.is(Kind.BYTEA) && (positions || name.equals("LENGTH"))) {
 				sql.add(argument.sql());
@@ -128,6 +134,19 @@ final class Calls {
 
 	private static boolean writesValues(String name) {
 		return name.startsWith("JSON_") || name.equals("QUOTE") || name.equals("PRINTF") || name.equals("FORMAT");
+	}
+
+	/**
+	 * SQLite's functions give NULL or an infinity where they have no result.
+	 */
+	private Value finite(String name) throws SQLException {
+		Value result = other(name);
+		if (!this.context.checksOnNode() || this.context.isIndexed(this.call)) {
+			return result;
+		}
+		return result
+			.like(Arithmetic.orFailure("nullif(nullif(" + result.sql() + ", 9e999), -9e999)", this.arguments, "22003",
+					name.toLowerCase(Locale.ROOT) + " has no result that a double holds. Check its arguments first"));
 	}
 
 	private @Nullable Value total(String name) throws SQLException {

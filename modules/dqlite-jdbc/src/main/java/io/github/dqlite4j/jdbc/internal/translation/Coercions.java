@@ -280,7 +280,8 @@ final class Coercions {
 	 * Give values that are results of one expression, or of one column, the same type and
 	 * form.
 	 */
-	static List<Value> unify(Context context, List<Value> values) throws SQLException {
+	static List<Value> unify(Context context, List<Value> given) throws SQLException {
+		List<Value> values = (context.isStrict() && !context.isDefinition()) ? Literals.besideNumbers(given) : given;
 		if (values.stream().anyMatch((value) -> value.is(Kind.DECIMAL))) {
 			return unifyNumbers(context, values.stream().map(Literals::unquoted).toList());
 		}

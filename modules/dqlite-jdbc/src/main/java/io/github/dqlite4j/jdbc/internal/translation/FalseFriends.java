@@ -54,6 +54,13 @@ final class FalseFriends {
 			differs("INTERSECT behind UNION or EXCEPT", query.place(),
 					"put parentheses around the queries that belong together");
 		}
+		for (Query.Part part : query.parts()) {
+			if (part instanceof Query.Select select
+					&& select.items().stream().anyMatch((item) -> item.expression() == null && item.name() == null)
+					&& select.from().tables().anyMatch((source) -> source.name().equalsIgnoreCase("json_each"))) {
+				differs("A * of json_each", select.items().get(0).place(), "select key and value");
+			}
+		}
 	}
 
 	/**

@@ -1,7 +1,10 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.math.BigDecimal;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.columns.SqlType;
@@ -10,6 +13,7 @@ import io.github.dqlite4j.jdbc.internal.columns.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +68,24 @@ final class Literals {
 	static Value unquoted(Value value) {
 		return (value.known() != null && value.known().literal() instanceof String text
 				&& QUOTED.matcher(text).matches()) ? number("(" + text + ")", text) : value;
+	}
+
+	/**
+	 * Return the results of one expression or column. If the others are numbers,
+	 * PostgreSQL reads a text in quotes as a number too.
+	 */
+	static List<Value> besideNumbers(List<Value> values) throws SQLException {
+		if (values.stream().noneMatch(Value::isNumber) || !values.stream()
+			.allMatch((value) -> value.isNumber() || value.is(Kind.NULL) || value.text() != null)) {
+			return values;
+		}
+		List<Value> numbers = new ArrayList<>();
+		for (Value value : values) {
+			String text = value.text();
+			String digits = (text != null) ? Decimals.of(text).toPlainString() : null;
+			numbers.add((digits != null) ? number("(" + digits + ")", digits) : value);
+		}
+		return numbers;
 	}
 
 	static String of(@Nullable Object value) {

@@ -244,7 +244,8 @@ final class TimeCalls {
 	Value parse() throws SQLException {
 		Value value = this.arguments.get(0);
 		if (this.arguments.size() == 1) {
-			return Value.of("(" + CalendarSql.ofEpoch(DecimalSql.number(this.context, value)) + " || 'Z')",
+			return Value.of(Arithmetic.inRange(this.context,
+					"(" + CalendarSql.ofEpoch(DecimalSql.number(this.context, value)) + " || 'Z')", this.arguments),
 					Kind.INSTANT);
 		}
 		String format = literal(1, "format");
