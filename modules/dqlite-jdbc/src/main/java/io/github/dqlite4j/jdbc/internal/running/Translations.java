@@ -112,7 +112,7 @@ final class Translations {
 			}
 			catch (SQLException ex) {
 				if (!recover(ex, translated, attempts)) {
-					throw (ex instanceof SQLSyntaxErrorException syntax) ? EngineErrors.explain(syntax, statement) : ex;
+					throw EngineErrors.explain(ex, statement);
 				}
 			}
 		}

@@ -1,6 +1,8 @@
 package io.github.dqlite4j.jdbc.internal.syntax;
 
 import java.sql.SQLException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.sql.ForeignSql;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -21,11 +23,29 @@ public record Doubt(String problem, Place place, String remedy) {
 
 	private static final int SHOWN = 40;
 
+	private static final Pattern RESPELLED = Pattern
+		.compile("\\bpg_(cast|substring|similar)\\(|(WITH |AS )?\\bdqlite_");
+
+	private static final Pattern FIRST_OPERAND = Pattern
+		.compile("[-(]*+(?:pg_(?:cast|substring|similar)\\([-(]*+)++('[^']*+'|[^,(]*+)");
+
 	/**
 	 * Return the refusal. Its SQLState is one after which pools keep the connection.
 	 */
 	public SQLException refusal() {
 		return SqlExceptions.syntax(message(), "42000");
+	}
+
+	/**
+	 * Return the beginning of a text for a message. It ends where the text is no longer
+	 * what the user wrote.
+	 */
+	public static String excerpt(String sql) {
+		Matcher operand = FIRST_OPERAND.matcher(sql);
+		String written = operand.lookingAt() ? operand.group(1) : sql;
+		Matcher respelled = RESPELLED.matcher(written);
+		int end = Math.min(SHOWN, respelled.find() ? respelled.start() : written.length());
+		return written.substring(0, end) + ((end < sql.length()) ? "…" : "");
 	}
 
 	/**
@@ -35,8 +55,7 @@ public record Doubt(String problem, Place place, String remedy) {
 		String sql = this.place.sql();
 		int start = this.place.start();
 		long line = 1 + sql.chars().limit(start).filter((c) -> c == '\n').count();
-		String shown = (sql.length() > start + SHOWN) ? sql.substring(start, start + SHOWN) + "…"
-				: sql.substring(start);
+		String shown = excerpt(sql.substring(start));
 		return this.problem + " (line " + line + " of the statement, at "
 				+ (shown.isEmpty() ? "its end" : shown.replaceAll("\\s+", " ")) + "). " + ForeignSql.PREFIX
 				+ this.remedy;

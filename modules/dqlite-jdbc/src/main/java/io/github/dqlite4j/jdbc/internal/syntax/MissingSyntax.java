@@ -57,8 +57,10 @@ final class MissingSyntax {
 					§ @@ => The operator @@ => search words with MATCH in a table of FTS5
 					§ \\?\\d* (\\?\\d*|''|[|&]) => The operator ? => write document -> 'key' IS NOT NULL
 					§ [#@^|&]\\S*|[-<>|&*~]+ § [-<>=]\\S* => This operator => use a function, or calculate in the application
-					(INT[248]?|INTEGER|(BIG|SMALL)INT|FLOAT[48]?|REAL|PRECISION|DECIMAL|BOOL|TEXT|(VAR)?CHAR|BYTEA|INET|TIMETZ) (§ ''|'' §) \
+					(INT[248]?|INTEGER|(BIG|SMALL)INT|FLOAT[48]?|REAL|PRECISION|DECIMAL|BOOL|TEXT|(VAR)?CHAR|BYTEA|INET|TIMETZ|NAME) (§ ''|'' §) \
 					=> A literal behind the name of this type => write 'value'::type
+					\\) (§ WITH(OUT)?|WITH(OUT)? §) TIME ZONE '' => A literal behind the name of this type => write 'value'::type
+					(ANY|SOME|ALL) \\( '' § \\) => An empty array => write TRUE for ALL, and FALSE for ANY
 					'' § ''|'' '' § => A literal in several parts => join the parts with ||
 					USING \\( .*\\) § AS => An alias behind USING => remove it
 					(AS|\\)|(FROM|JOIN|\\() \\w+) \\w+ § \\( => A list of columns behind this alias => name the columns in a subquery: (SELECT a AS x FROM t) AS alias

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
+import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.Locale;
@@ -48,8 +49,19 @@ public final class EngineErrors {
 					no such (function|table: regexp_) => use one of docs/functions.md, or calculate in the application
 					wrong number of arguments => the function has other forms than in PostgreSQL: see docs/functions.md
 					no such table: (pg_|information_schema\\.) => ask DatabaseMetaData, sqlite_schema or pragma_table_info('name') about the schema
-					no such table: only\\b => no table inherits from another: remove ONLY
+					no such table: (main\\.)?only\\b => no table inherits from another: remove ONLY
 					no such column: unknown\\b => write IS NULL for IS UNKNOWN
+					no such column: (\\w+\\.)?(tableoid|ctid|[xc]m(in|ax))\\b => rows have no system columns but the ctid of a table: use the key, or a column for the version
+					no such column: current_(schema|catalog)\\b => ask Connection.getSchema or Connection.getCatalog
+					no such column: U \\( => write the characters of U&'…' themselves, or use E'…'
+					ambiguous column name => write its table before it, also in ON, which sees all tables of FROM
+					table \\S+ has \\d+ columns but => list the columns that get the values
+					near "DEFAULT" => DEFAULT stands only for a column of a table: leave the column out
+					cannot UPDATE generated column => leave it out: it is always calculated
+					frame (starting|ending) offset => give the distance as a constant number, and order times by extract(epoch FROM time)
+					argument of ntile|second argument to nth_value => give a number above zero, which is not NULL
+					bad JSON path => a key can't be empty or begin with $: write a path such as '$."key"'
+					json_object\\(\\) labels => cast the keys to text
 					no such collation sequence => texts are sorted by code point: remove COLLATE, or use COLLATE NOCASE
 					cannot modify \\S+ because it is a view => change its table, or create a trigger with INSTEAD OF
 					circular reference => a query of WITH hides a table of its name, and reads itself only behind UNION: give it another name
@@ -83,15 +95,21 @@ public final class EngineErrors {
 	 * Return a failure with advice, or as it is if there is none.
 	 * @param statement the statement of the application
 	 */
-	public static SQLSyntaxErrorException explain(SQLSyntaxErrorException failure, SqlStatement statement) {
+	public static SQLException explain(SQLException failure, SqlStatement statement) {
 		String message = String.valueOf(failure.getMessage());
-		if (failure.getErrorCode() == 0 || message.contains(ForeignSql.PREFIX)) {
+		boolean data = failure instanceof SQLDataException;
+		if (!data && !(failure instanceof SQLSyntaxErrorException) || failure.getErrorCode() == 0
+				|| message.contains(ForeignSql.PREFIX)) {
 			return failure;
 		}
 		String explained = SYNTAX.matcher(message).lookingAt() ? ofSyntax(message, statement)
 				: withAdvice(message, statement);
-		return explained.equals(message) ? failure : new SQLSyntaxErrorException(explained, failure.getSQLState(),
-				failure.getErrorCode(), failure.getCause());
+		if (explained.equals(message)) {
+			return failure;
+		}
+		return data ? new SQLDataException(explained, failure.getSQLState(), failure.getErrorCode(), failure.getCause())
+				: new SQLSyntaxErrorException(explained, failure.getSQLState(), failure.getErrorCode(),
+						failure.getCause());
 	}
 
 	/**
@@ -108,7 +126,7 @@ public final class EngineErrors {
 		}
 		try {
 			return (StatementParser.read(statement.sql()).tree() instanceof Statement.Unknown unknown)
-					? unknown.doubt().message() : message;
+					? unknown.doubt().message() : withAdvice(message, statement);
 		}
 		catch (SQLException ex) {
 			return String.valueOf(ex.getMessage());

@@ -191,6 +191,11 @@ final class Expressions {
 			Value given = systemValue(name, value == null);
 			value = (given != null) ? given : value;
 		}
+		if (value == null && this.scope.isLateral(name)) {
+			this.context.doubt(
+					"A query or series in FROM that uses " + name.name() + " of an earlier table is not supported",
+					name.place(), "make it independent of that table, and put the condition into ON or WHERE");
+		}
 		if (value == null && name.qualifier() == null && this.scope.hasTable(name.name())) {
 			this.context.doubt("A row as a value is not supported", name.place(), Doubt.ROW_REMEDY);
 		}
@@ -218,7 +223,8 @@ final class Expressions {
 		Splice text = new Splice(group.place());
 		if (group.items().size() == 1) {
 			Value value = of(group.items().get(0));
-			if (value.is(Kind.INSTANT) && group.place().sql().startsWith(JdbcEscapes.LOCAL_TIME, group.place().start())) {
+			if (value.is(Kind.INSTANT)
+					&& group.place().sql().startsWith(JdbcEscapes.LOCAL_TIME, group.place().start())) {
 				value = Value.of(TimeSql.local(this.context, value), Kind.TIMESTAMP);
 			}
 			return value.at(text.put(group.items().get(0), value.sql()).text());

@@ -20,6 +20,7 @@ import io.github.dqlite4j.jdbc.internal.functions.RegexSql;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
+import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
@@ -235,9 +236,8 @@ final class ForeignCalls {
 	private String literal(int index) throws SQLException {
 		String literal = this.arguments.get(index).text();
 		if (literal == null) {
-			throw Unsupported.of(name() + " with "
-					+ ColumnReader.shorten(this.call.arguments().get(index).place().text()) + " instead of a literal",
-					"Write the text into the statement");
+			throw Unsupported.of(name() + " with " + Doubt.excerpt(this.call.arguments().get(index).place().text())
+					+ " instead of a literal", "Write the text into the statement");
 		}
 		return literal;
 	}

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.util.Map;
 import java.util.TreeMap;
 
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,11 @@ final class Scope {
 	 */
 	private @Nullable String returned;
 
+	/**
+	 * The tables before the query of FROM whose scope this is, which it can't see.
+	 */
+	private @Nullable JoinedTables neighbours;
+
 	Scope() {
 		this(null, null, "");
 	}
@@ -45,6 +51,24 @@ final class Scope {
 
 	Scope inner() {
 		return new Scope(this, null, "");
+	}
+
+	/**
+	 * Return the scope of a query in FROM.
+	 * @param before has the tables before it
+	 */
+	Scope beside(Scope before) {
+		Scope scope = inner();
+		scope.neighbours = before.tables;
+		return scope;
+	}
+
+	/**
+	 * Return whether only LATERAL would find a column.
+	 */
+	boolean isLateral(Expression.Name name) {
+		Value column = (this.neighbours != null) ? this.neighbours.find(name) : null;
+		return column != null && !column.is(Kind.UNKNOWN) || this.outer != null && this.outer.isLateral(name);
 	}
 
 	Scope ofView(String name) {

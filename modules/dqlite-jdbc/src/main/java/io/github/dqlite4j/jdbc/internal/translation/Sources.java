@@ -166,7 +166,7 @@ final class Sources {
 
 	private Relation relation(Query.Source source, Scope scope, Scope outer) throws SQLException {
 		if (source.query() != null) {
-			Rows rows = Rows.of(this.context, source.query(), outer);
+			Rows rows = Rows.of(this.context, source.query(), outer.beside(scope));
 			this.text.put(source.query().place(), rows.writeAsTable((index, value) -> value.sql()));
 			return rows.relation();
 		}
