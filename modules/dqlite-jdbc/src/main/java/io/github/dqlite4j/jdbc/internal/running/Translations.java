@@ -166,7 +166,8 @@ final class Translations {
 	private Translated strictly(SqlStatement statement, Deadline deadline) throws SQLException {
 		this.tables.outdated();
 		this.tables.check(deadline);
-		Translator translator = new Translator(new Reading(this.tables, deadline), this.sessions.hasFunctions(), true);
+		Translator translator = new Translator(new Reading(this.tables, deadline), this.sessions.hasFunctions(), true,
+				this.sessions.cluster().options().strict());
 		return accept(translator.translate(statement, new Object[0], null), statement, -1);
 	}
 

@@ -191,6 +191,13 @@ final class Context {
 		return isStrict() && hasFunctions();
 	}
 
+	/**
+	 * Return whether the node should refuse to calculate with a fraction of unknown type.
+	 */
+	boolean checksTypesOnNode() {
+		return this.translator.needsTypes() && hasFunctions();
+	}
+
 	@Nullable Table table(@Nullable String schema, String name) throws SQLException {
 		String lower = name.toLowerCase(Locale.ROOT);
 		boolean builtIn = lower.startsWith("sqlite_") || lower.startsWith("pragma_");

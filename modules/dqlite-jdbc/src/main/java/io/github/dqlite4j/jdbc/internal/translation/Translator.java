@@ -27,13 +27,21 @@ import org.jspecify.annotations.Nullable;
  * @param functions whether the node has the functions of the bundled engine; without
  * them, the rules do what SQLite's own functions allow
  * @param strict whether to refuse what PostgreSQL refuses
+ * @param needsTypes whether that includes a calculation with a fraction of unknown type
  */
-public record Translator(Catalog catalog, boolean functions, boolean strict) {
+public record Translator(Catalog catalog, boolean functions, boolean strict, boolean needsTypes) {
 
 	/**
 	 * The engine's limit.
 	 */
 	private static final int MAX_PARAMETERS = 250_000;
+
+	/**
+	 * Create the translator of a connection.
+	 */
+	public Translator(Catalog catalog, boolean functions, boolean strict) {
+		this(catalog, functions, strict, strict);
+	}
 
 	/**
 	 * Return whether a kind of statement can have expressions to translate.

@@ -33,7 +33,7 @@ final class UntypedOperands {
 		String declared = (column != null) ? column.declaredType() : "";
 		String problem = "The driver can't calculate with " + ((column == null) ? "a value whose type it does not know"
 				: column.fullName() + ", which has " + (declared.isEmpty() ? "no type" : "the type " + declared));
-		if (divides || !declared.isEmpty() || !context.checksOnNode()) {
+		if (divides || !declared.isEmpty() || !context.checksTypesOnNode()) {
 			context.doubt(problem, operand.place(), REMEDY);
 			return value;
 		}
