@@ -30,7 +30,7 @@ final class FalseFriends {
 	 */
 	private static final Pattern UNORDERED_TYPES = Pattern.compile("(?i)(INTERVAL|INET|CIDR)\\b");
 
-	private static final Pattern UNCONVERTED_TYPES = Pattern.compile("(?i)(NUM|INTERVAL)\\b");
+	private static final Pattern UNCONVERTED_TYPES = Pattern.compile("(?i)(NUM|INTERVAL|MONEY)\\b");
 
 	/**
 	 * Numbers, dates and UUIDs in small letters.
@@ -120,6 +120,12 @@ final class FalseFriends {
 				differs("RETURNING * with other tables", item.place(),
 						"write " + Sources.name(change.target()) + ".*, and select the other columns afterwards");
 			}
+			if (item.expression() instanceof Expression.Name name && name.qualifier() != null
+					&& !name.qualifier().equalsIgnoreCase(Sources.name(change.target()))
+					&& !name.qualifier().equalsIgnoreCase(change.target().name())) {
+				this.context.doubt("RETURNING of a column of another table is not supported", item.place(),
+						"select it afterwards");
+			}
 		}
 	}
 
@@ -159,6 +165,12 @@ final class FalseFriends {
 	}
 
 	void inOperation(Expression.Binary binary, Value left, Value right) {
+		boolean jsonText = Stream.of(left, right).anyMatch((value) -> String.valueOf(value.text()).startsWith("\""));
+		if ((left.is(Kind.JSON) || right.is(Kind.JSON))
+				&& (Arithmetic.isOperator(binary.operator()) || binary.operator().equals("||") && jsonText)) {
+			differs("The operator " + binary.operator() + " on JSON", binary.place(),
+					"use json_remove or json_insert, or cast the document to a number");
+		}
 		if (BIT_OPERATORS.contains(binary.operator()) && Stream.of(left, right)
 			.anyMatch((value) -> value.column() != null
 					&& (value.is(Kind.TEXT) || value.is(Form.UNTYPED) && !value.column().declaredType().isEmpty()))) {
@@ -215,7 +227,12 @@ final class FalseFriends {
 					: "join the parts with || or concat, or call printf for the formats of SQLite";
 			case "SUBSTRING" -> (arguments.size() > 1 && arguments.get(1).text() != null)
 					? "give positions as numbers, or use split_part" : null;
-			case "JSON_OBJECT" ->
+			case "JSONB_INSERT",
+					"JSONB_SET" ->
+				(arguments.size() > 1 && String.valueOf(arguments.get(1).text()).startsWith("{")
+						&& (arguments.size() != 3 || call.name().equals("JSONB_INSERT")))
+								? "use json_set or json_insert with a path such as '$.key[0]'" : null;
+			case "JSON_OBJECT", "JSONB_OBJECT" ->
 				String.valueOf(first.text()).startsWith("{") ? "list the keys and values in json_build_object" : null;
 			case "STRING_AGG" -> first.is(Kind.BYTEA) ? "aggregate encode(value, 'hex')" : null;
 			default -> null;

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
+import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
@@ -86,7 +87,11 @@ final class Rows {
 		}
 		rows.combine();
 		for (Expression limit : query.limit()) {
-			new Expressions(context, scope).put(rows.text, limit);
+			Value count = new Expressions(context, scope).of(limit);
+			String sql = DecimalSql.number(context, count);
+			// NULL is no limit, which the engine writes as -1
+			boolean mayBeNull = count.is(Kind.NULL) || count.known() == null;
+			rows.text.put(limit, (mayBeNull && !context.isDefinition()) ? "coalesce(" + sql + ", -1)" : sql);
 		}
 		context.sequences().number(numbering);
 		rows.random = context.randomValues() > randomValues;
