@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import io.github.dqlite4j.jdbc.sql.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import liquibase.change.ColumnConfig;
 import liquibase.datatype.DataTypeFactory;
 import liquibase.sqlgenerator.core.AddColumnGenerator;
@@ -35,15 +35,11 @@ final class TableChanges {
 	static List<String> createTable(CreateTableStatement statement, List<String> standard, DqliteDatabase database) {
 		String sql = DEFERRED.matcher(standard.get(0)).replaceAll("DEFERRABLE INITIALLY DEFERRED");
 		TableDefinition table = TableDefinition.parse(sql);
-		List<String> key = table.keys()
-			.stream()
-			.filter(TableDefinition.Key::primary)
-			.flatMap((primary) -> primary.columns().stream())
-			.toList();
+		List<String> key = table.primaryColumns();
 		StringBuilder text = new StringBuilder(sql);
 		for (TableDefinition.Column column : table.columns()) {
 			if (!column.notNull() && key.stream().anyMatch(column.name()::equalsIgnoreCase)) {
-				text.insert(column.end() + text.length() - sql.length(), " NOT NULL");
+				text.insert(column.place().end() + text.length() - sql.length(), " NOT NULL");
 			}
 		}
 		return List.of(text.toString());

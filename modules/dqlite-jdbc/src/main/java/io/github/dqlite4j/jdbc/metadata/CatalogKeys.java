@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-import io.github.dqlite4j.jdbc.sql.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,7 +104,7 @@ public final class CatalogKeys {
 				"DELETE_RULE", "FK_NAME", "PK_NAME", "DEFERRABILITY");
 		Map<String, Integer> names = new HashMap<>();
 		for (List<Reference> key : keys) {
-			TableDefinition.ForeignKey declared = key.get(0).declaration();
+			Constraint declared = key.get(0).declaration();
 			String name = (declared.name() != null) ? declared.name() : newName(key, names);
 			String parentKey = parentKey(key);
 			int sequence = 1;
@@ -135,12 +136,12 @@ public final class CatalogKeys {
 		return (sql != null) ? TableDefinition.parse(sql).keyName(columns) : null;
 	}
 
-	private static int deferrability(TableDefinition.ForeignKey key) {
-		if (!key.deferrable()) {
-			return DatabaseMetaData.importedKeyNotDeferrable;
+	private static int deferrability(Constraint key) {
+		if (key.has(Constraint.Option.Kind.DEFERRED)) {
+			return DatabaseMetaData.importedKeyInitiallyDeferred;
 		}
-		return key.deferred() ? DatabaseMetaData.importedKeyInitiallyDeferred
-				: DatabaseMetaData.importedKeyInitiallyImmediate;
+		return key.has(Constraint.Option.Kind.DEFERRABLE) ? DatabaseMetaData.importedKeyInitiallyImmediate
+				: DatabaseMetaData.importedKeyNotDeferrable;
 	}
 
 	private static int rule(String action) {
@@ -169,8 +170,8 @@ public final class CatalogKeys {
 					row.getString(6), row.getString(7), row.getString(8), row.getString(9));
 		}
 
-		TableDefinition.ForeignKey declaration() {
-			List<TableDefinition.ForeignKey> declared = TableDefinition.parse(this.childSql).foreignKeys();
+		Constraint declaration() {
+			List<Constraint> declared = TableDefinition.parse(this.childSql).constraints(Constraint.Kind.FOREIGN_KEY);
 			return declared.get(declared.size() - 1 - this.id);
 		}
 

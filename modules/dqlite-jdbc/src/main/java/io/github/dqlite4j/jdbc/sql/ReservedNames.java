@@ -35,7 +35,7 @@ final class ReservedNames {
 		}
 		boolean inQuery = !tokens.isAny(Set.of("CREATE", "ALTER", "DROP"));
 		// in the list of a table, INDEX can begin an index of MySQL
-		int listDepth = tokens.isAt("CREATE") && TableDefinition.parse(sql).items().size() > 0 ? 1 : 0;
+		int listDepth = listsColumns(sql) ? 1 : 0;
 		StringBuilder quoted = new StringBuilder();
 		int copied = 0;
 		int depth = 0;
@@ -58,6 +58,16 @@ final class ReservedNames {
 
 	private static boolean isAtEndOfTransaction(SqlTokens tokens) {
 		return tokens.isAt("COMMIT", "DROP") || tokens.isAt("COMMIT", "DELETE") || tokens.isAt("COMMIT", "PRESERVE");
+	}
+
+	static boolean listsColumns(String sql) {
+		SqlTokens tokens = new SqlTokens(sql);
+		boolean creates = tokens.skip("CREATE");
+		boolean table = false;
+		for (; creates && !tokens.isAtEnd() && !tokens.is('(') && !tokens.isAt("AS"); tokens.next()) {
+			table |= tokens.isAt("TABLE");
+		}
+		return table && tokens.is('(');
 	}
 
 }

@@ -126,6 +126,13 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 	}
 
 	/**
+	 * Return whether the statement is a CREATE TABLE with a list of columns.
+	 */
+	public boolean listsColumns() {
+		return ReservedNames.listsColumns(this.sql);
+	}
+
+	/**
 	 * Return the same statement with another SQL text.
 	 * @param text the SQL text
 	 * @return the statement

@@ -13,9 +13,12 @@ import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.columns.TypedText;
-import io.github.dqlite4j.jdbc.internal.definitions.ForeignDefinitions;
+import io.github.dqlite4j.jdbc.internal.definitions.SchemaRules;
 import io.github.dqlite4j.jdbc.internal.functions.JdbcEscapes;
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.EngineErrors;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
@@ -117,21 +120,21 @@ final class SqlProperties {
 	 */
 	static void checkTable(String text) {
 		TableDefinition table = TableDefinition.parse(text);
-		assertThat(words(table.items().stream().map((item) -> item.padded().of(text)).collect(Collectors.joining(","))))
-			.isEqualTo(words(table.body().of(text)));
+		assertThat(words(table.items().stream().map((item) -> item.padded().text()).collect(Collectors.joining(","))))
+			.isEqualTo(words(table.body().text()));
 		for (TableDefinition.Item item : table.items()) {
 			List<String> parts = new ArrayList<>();
 			if (item.column() != null) {
-				parts.addAll(words(item.column().nameSpan().of(text)));
+				parts.addAll(words(item.column().identifier().place().text()));
 				parts.addAll(words(item.column().declaredType()));
 			}
-			for (TableDefinition.Constraint constraint : item.constraints()) {
-				parts.addAll(words(constraint.span().of(text)));
+			for (Constraint constraint : item.constraints()) {
+				parts.addAll(words(constraint.place().text()));
 				if (constraint.expression() != null) {
-					assertThat(constraint.span().of(text)).contains(constraint.expression().of(text));
+					assertThat(constraint.place().text()).contains(constraint.expression().place().text());
 				}
 			}
-			assertThat(parts).isEqualTo(words(item.span().of(text)));
+			assertThat(parts).isEqualTo(words(item.place().text()));
 		}
 	}
 
@@ -147,10 +150,8 @@ final class SqlProperties {
 			String sql = rewrite(written.get(i), statement::sql);
 			rewrite(sql, () -> {
 				EngineErrors.explain(new SQLSyntaxErrorException("incomplete input", "42000", 1), statement);
-				ForeignDefinitions.plan(statement);
-				GeneratedIds.startsLater(statement);
-				GeneratedIds.requireSupported(statement);
-				return GeneratedIds.rewrite(statement, DeclaredTypeGuard.rewrite(statement));
+				SchemaRules.plan(StatementParser.read(sql).tree(), statement);
+				return sql;
 			});
 			for (int mode = 0; mode < 4 && Translator.concerns(statement); mode++) {
 				Translator translator = new Translator((schema, name) -> TABLES.get(name.toLowerCase(Locale.ROOT)),

@@ -3,6 +3,8 @@ package io.github.dqlite4j.jdbc.sql;
 import java.util.SplittableRandom;
 
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
+import io.github.dqlite4j.jdbc.internal.stored.StoredIdentity;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -63,8 +65,8 @@ class SqlPropertiesTests {
 		String sql = repeat(form, 200_000);
 		TableDefinition table = TableDefinition.parse(sql);
 		assertThat(table.body().end()).isGreaterThanOrEqualTo(sql.length() - 1);
-		assertThat(table.columns()).noneMatch(table::isRowid);
-		assertThat(GeneratedIds.firstId(sql)).isOne();
+		assertThat(table.rowidAlias()).isNull();
+		assertThat(StoredIdentity.firstId(table)).isOne();
 	}
 
 	/**

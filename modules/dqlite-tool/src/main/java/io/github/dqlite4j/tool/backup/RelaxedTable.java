@@ -8,8 +8,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,11 +89,12 @@ record RelaxedTable(List<String> storedColumns, Set<String> failingColumns) {
 	private static List<Clause> clauses(String sql) {
 		List<Clause> clauses = new ArrayList<>();
 		for (TableDefinition.Column column : TableDefinition.parse(sql).columns()) {
-			for (TableDefinition.Constraint constraint : column.constraints()) {
-				TableDefinition.Span expression = constraint.expression();
-				if (constraint.kind().equals("NOT") || constraint.kind().equals("GENERATED") && expression != null) {
-					clauses.add(new Clause(column.name(), constraint.span().start(), constraint.span().end(),
-							(expression != null) ? "(" + expression.of(sql) + ")" : null));
+			for (Constraint constraint : column.constraints()) {
+				Expression expression = constraint.expression();
+				if (constraint.kind() == Constraint.Kind.NOT_NULL
+						|| constraint.kind() == Constraint.Kind.GENERATED && expression != null) {
+					clauses.add(new Clause(column.name(), constraint.place().start(), constraint.place().end(),
+							(expression != null) ? "(" + expression.place().text() + ")" : null));
 				}
 			}
 		}

@@ -20,12 +20,12 @@ import io.github.dqlite4j.jdbc.internal.script.Copy;
 import io.github.dqlite4j.jdbc.internal.script.CreateSchema;
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter.Part;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
-import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -212,7 +212,7 @@ final class ScriptCheck {
 		List<TableDefinition.Item> items = table.items();
 		List<String> accepted = new ArrayList<>();
 		for (TableDefinition.Item item : items) {
-			boolean constraint = new SqlTokens(item.span().of(place.sql())).isAny(FOREIGN_CONSTRAINTS);
+			boolean constraint = new SqlTokens(item.place().text()).isAny(FOREIGN_CONSTRAINTS);
 			accepted.add((item.column() == null || constraint) ? "" : Quoting.name(item.column().name()));
 		}
 		String head = place.sql().substring(0, table.body().start());
@@ -226,7 +226,7 @@ final class ScriptCheck {
 		}
 		order.sort(Comparator.comparing((index) -> !accepted.get(index).isEmpty()));
 		for (int index : order) {
-			String bare = accepted.set(index, items.get(index).span().of(place.sql()));
+			String bare = accepted.set(index, items.get(index).place().text());
 			SQLException reason = attempt(create(head, accepted), false);
 			if (reason != null) {
 				report(place.of(items.get(index)), reason);
@@ -298,8 +298,8 @@ final class ScriptCheck {
 	private record Place(String script, long line, String sql) {
 
 		Place of(TableDefinition.Item item) {
-			long lines = this.sql.substring(0, item.span().start()).chars().filter((c) -> c == '\n').count();
-			return new Place(this.script, this.line + lines, item.span().of(this.sql));
+			long lines = this.sql.substring(0, item.place().start()).chars().filter((c) -> c == '\n').count();
+			return new Place(this.script, this.line + lines, item.place().text());
 		}
 
 	}

@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.columns.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
-import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,11 +50,7 @@ final class TableCheck {
 			.filter(TableCheck::hasRules)
 			.forEach((column) -> this.checks.add(new ColumnCheck(column, Respelling.of(column, model.spellingUses()))));
 		TableDefinition table = TableDefinition.parse(definition);
-		table.keys()
-			.stream()
-			.filter(TableDefinition.Key::primary)
-			.flatMap((key) -> key.columns().stream())
-			.forEach((column) -> this.primaryKey.put(column, select(column)));
+		table.primaryColumns().forEach((column) -> this.primaryKey.put(column, select(column)));
 		if (!table.withoutRowid()) {
 			Stream.of("rowid", "_rowid_", "oid")
 				.filter((alias) -> columns.stream().noneMatch((column) -> column.name().equalsIgnoreCase(alias)))

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import io.github.dqlite4j.jdbc.internal.alter.Affected;
+import io.github.dqlite4j.jdbc.internal.definitions.Affected;
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.jdbc.internal.stored.EnumColumn;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;

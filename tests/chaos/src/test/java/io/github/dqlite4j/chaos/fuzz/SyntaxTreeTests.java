@@ -5,10 +5,15 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 import io.github.dqlite4j.chaos.fuzz.Sample.Purpose;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
+import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
 import io.github.dqlite4j.jdbc.internal.syntax.TextCasts;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -19,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Each random query and write that the engine compiles has a tree, also after changes
- * that the generator would not think of.
+ * Each random query, write and definition that the engine compiles has a tree, also after
+ * changes that the generator would not think of.
  */
 class SyntaxTreeTests {
 
@@ -29,7 +34,8 @@ class SyntaxTreeTests {
 	private static final List<String> INSERTED = List
 		.of(("( ) , . * ~ - || -> = == 1 'a' [a] not null as on in is all distinct and or "
 				+ "over filter window rows range offset left natural join cross using collate nocase escape like match between isnull indexed "
-				+ "ilike at similar interval date value lateral symmetric any conflict first nulls end recursive materialized")
+				+ "ilike at similar interval date value lateral symmetric any conflict first nulls end recursive materialized "
+				+ "constraint default check unique references generated always stored deferrable desc if only column temp")
 			.split(" "));
 
 	@Test
@@ -42,11 +48,7 @@ class SyntaxTreeTests {
 			List<Relation> relations = List.of();
 			for (int i = 0; i < STATEMENTS; i++) {
 				Sample sample = generator.next(relations);
-				if (sample.purpose() == Purpose.DEFINITION && relations.size() < 10) {
-					runs(connection, sample.sql());
-					relations = Relation.allOf(connection);
-				}
-				else if (sample.purpose() == Purpose.QUERY || sample.purpose() == Purpose.WRITE) {
+				if (Set.of(Purpose.DEFINITION, Purpose.QUERY, Purpose.WRITE).contains(sample.purpose())) {
 					for (String sql : List.of(sample.sql(), changed(sample.sql(), dice), changed(sample.sql(), dice))) {
 						String stop = stop(sql);
 						judged += stop.isEmpty() ? 0 : 1;
@@ -54,6 +56,10 @@ class SyntaxTreeTests {
 							withoutTree.add(stop + ": " + sql);
 						}
 					}
+				}
+				if (sample.purpose() == Purpose.DEFINITION && relations.size() < 10) {
+					runs(connection, sample.sql());
+					relations = Relation.allOf(connection);
 				}
 			}
 			assertThat(runs(connection, SqlParser.verbatim("EXPLAIN SELECT ? FROM " + relations.get(0).sql())))
@@ -66,7 +72,7 @@ class SyntaxTreeTests {
 
 	private static String changed(String sql, Dice dice) {
 		List<SqlToken> tokens = SqlTokens.all(sql);
-		int index = dice.between(1, tokens.size() - 1);
+		int index = dice.between(Math.min(1, tokens.size() - 1), tokens.size() - 1);
 		SqlToken token = tokens.get(index);
 		int end = tokens.get(Math.min(index + dice.between(0, 6), tokens.size() - 1)).end();
 		return sql.substring(0, token.start()) + switch (dice.between(1, 4)) {
@@ -84,8 +90,12 @@ class SyntaxTreeTests {
 		try {
 			// this is what the engine gets of a verbatim text
 			String sent = TextCasts.replace(SqlParser.parse(sql).get(0).sql());
-			return (StatementParser.read(sent).tree() instanceof Statement.Unknown unknown) ? unknown.doubt().message()
-					: "";
+			Parsed<Statement> parsed = StatementParser.read(sent);
+			boolean lacksAction = parsed.tree() instanceof Definition.AlterTable alter
+					&& alter.actions().stream().anyMatch(TableAction.Unknown.class::isInstance);
+			Doubt doubt = parsed.doubt();
+			return (doubt != null) ? doubt.message()
+					: (lacksAction || parsed.tree() instanceof Definition.Other) ? "no node" : "";
 		}
 		catch (SQLException ex) {
 			return ex.getMessage();

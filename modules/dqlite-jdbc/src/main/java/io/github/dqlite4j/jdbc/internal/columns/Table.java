@@ -14,20 +14,22 @@ import java.util.TreeMap;
 import io.github.dqlite4j.jdbc.internal.stored.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.stored.StoredDefault;
 import io.github.dqlite4j.jdbc.internal.stored.TimeTrigger;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
-import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A table with the types of its columns and its indexes, or a view.
  */
 public final class Table {
+
+	private final TableDefinition definition;
 
 	private final String name;
 
@@ -39,20 +41,10 @@ public final class Table {
 
 	private final Statement.@Nullable Derived view;
 
-	private final boolean hasRowid;
-
 	/**
 	 * The columns of the unique keys by their names, also by those that PostgreSQL gives.
 	 */
 	private final Map<String, List<String>> namedKeys = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-
-	private final List<TableDefinition.ForeignKey> foreignKeys;
-
-	private final List<String> checks;
-
-	private List<String> primaryKey = List.of();
-
-	private @Nullable Column counted;
 
 	private final List<TimeTrigger> timeTriggers = new ArrayList<>();
 
@@ -65,13 +57,26 @@ public final class Table {
 	 * @throws SQLException if one exceeds the limits of the parser
 	 */
 	public Table(String definition, List<String> indexDefinitions) throws SQLException {
-		this.view = (StatementParser.parse(definition) instanceof Statement.Derived derived)
-				? WrittenView.restore(definition, derived) : null;
-		TableDefinition table = TableDefinition.parse(definition);
+		this(TableDefinition.parse(definition), definition.startsWith("CREATE VIEW") ? view(definition) : null,
+				indexDefinitions);
+	}
+
+	/**
+	 * Take a table that is being defined.
+	 * @param definition its tree, or that of a part of it
+	 * @param others the declared types of the columns that the tree lacks
+	 */
+	public Table(TableDefinition definition, Map<String, String> others) throws SQLException {
+		this(definition, null, List.of());
+		others.forEach((other, type) -> this.columns.add(new Column(this.name, other, type, SqlType.declared(type),
+				null, false, false, Use.NONE, false, List.of(), null)));
+	}
+
+	private Table(TableDefinition table, Statement.@Nullable Derived view, List<String> indexDefinitions)
+			throws SQLException {
+		this.definition = table;
+		this.view = view;
 		this.name = table.name();
-		this.hasRowid = !table.withoutRowid();
-		this.foreignKeys = table.foreignKeys();
-		this.checks = table.checks().stream().map((check) -> check.of(definition)).toList();
 		List<List<String>> keys = new ArrayList<>();
 		table.keys().forEach((key) -> keys.add(key.columns()));
 		table.keys().forEach(this::noteKey);
@@ -80,7 +85,7 @@ public final class Table {
 			if (trigger != null) {
 				this.timeTriggers.add(trigger);
 			}
-			else if (StatementParser.parse(sql) instanceof Statement.Index index) {
+			else if (!sql.startsWith("CREATE TRIGGER") && StatementParser.parse(sql) instanceof Statement.Index index) {
 				this.indexes.add(index);
 				List<String> terms = index.terms().stream().map(this::noteTerm).toList();
 				keys.add(terms);
@@ -89,25 +94,26 @@ public final class Table {
 				}
 			}
 		}
-		SqlTokens start = new SqlTokens(definition);
-		if (!start.skip("CREATE", "VIRTUAL") && !start.skip("CREATE", "VIEW")) {
-			table.columns().forEach((column) -> this.columns.add(column(definition, table, column, keys)));
-			table.columns()
-				.stream()
-				.filter((column) -> table.isRowid(column) && GeneratedIds.hasCounter(definition))
-				.forEach((column) -> this.counted = column(column.name()));
+		if (!table.isVirtual()) {
+			TableDefinition.Column alias = table.rowidAlias();
+			List<String> primary = table.primaryColumns();
+			table.columns().forEach((column) -> this.columns.add(column(column, column == alias, primary, keys)));
 		}
 		List<String> stored = new ArrayList<>(indexDefinitions);
 		table.columns()
 			.forEach((column) -> Optional.ofNullable(column.generated())
-				.ifPresent((generated) -> stored.add(generated.of(definition))));
+				.ifPresent((generated) -> stored.add(generated.place().text())));
 		this.spellingUses = new SpellingUses(this, stored);
 	}
 
-	private void noteKey(TableDefinition.Key key) {
-		this.primaryKey = key.primary() ? key.columns() : this.primaryKey;
-		this.namedKeys.putIfAbsent(
-				this.name + (key.primary() ? "_pkey" : "_" + String.join("_", key.columns()) + "_key"), key.columns());
+	private static Statement.@Nullable Derived view(String definition) throws SQLException {
+		return (StatementParser.parse(definition) instanceof Statement.Derived view)
+				? WrittenView.restore(definition, view) : null;
+	}
+
+	private void noteKey(Constraint key) {
+		this.namedKeys.putIfAbsent(this.name + ((key.kind() == Constraint.Kind.PRIMARY_KEY) ? "_pkey"
+				: "_" + String.join("_", key.columns()) + "_key"), key.columns());
 		if (key.name() != null) {
 			this.namedKeys.put(key.name(), key.columns());
 		}
@@ -118,7 +124,7 @@ public final class Table {
 	 * @param keyName its name, or {@code null} for the primary key
 	 */
 	public List<String> key(@Nullable String keyName) {
-		return (keyName != null) ? this.namedKeys.getOrDefault(keyName, List.of()) : this.primaryKey;
+		return (keyName != null) ? this.namedKeys.getOrDefault(keyName, List.of()) : this.definition.primaryColumns();
 	}
 
 	/**
@@ -131,15 +137,15 @@ public final class Table {
 	/**
 	 * Return the keys by which rows refer to others.
 	 */
-	public List<TableDefinition.ForeignKey> foreignKeys() {
-		return this.foreignKeys;
+	public List<Constraint> foreignKeys() {
+		return this.definition.constraints(Constraint.Kind.FOREIGN_KEY);
 	}
 
 	/**
 	 * Return the conditions of CHECK.
 	 */
 	public List<String> checks() {
-		return this.checks;
+		return this.definition.checks().stream().map((check) -> check.place().text()).toList();
 	}
 
 	/**
@@ -153,7 +159,8 @@ public final class Table {
 	 * Return the serial or identity column, for which the engine keeps a counter.
 	 */
 	public @Nullable Column counted() {
-		return this.counted;
+		TableDefinition.Column alias = this.definition.hasCounter() ? this.definition.rowidAlias() : null;
+		return (alias != null) ? column(alias.name()) : null;
 	}
 
 	/**
@@ -169,7 +176,7 @@ public final class Table {
 		return "";
 	}
 
-	private Column column(String sql, TableDefinition table, TableDefinition.Column column, List<List<String>> keys) {
+	private Column column(TableDefinition.Column column, boolean rowid, List<String> primary, List<List<String>> keys) {
 		Use use = Use.NONE;
 		boolean leads = false;
 		for (List<String> key : keys) {
@@ -180,17 +187,22 @@ public final class Table {
 				}
 			}
 		}
-		boolean rowid = table.isRowid(column);
-		boolean key = table.keys()
-			.stream()
-			.anyMatch((each) -> each.primary() && each.columns().stream().anyMatch(column.name()::equalsIgnoreCase));
-		TableDefinition.Span value = column.defaultValue();
-		return new Column(this.name, column.name(), column.declaredType(),
-				SqlType.declared(rowid ? "BIGINT" : column.declaredType()),
-				(value != null) ? Objects.requireNonNullElse(StoredDefault.original(value.of(sql)), value.of(sql))
-						: null,
-				column.generated() != null, key && !rowid && !column.notNull(), use, leads,
-				EnumColumn.labels(sql, column), EnumColumn.name(column.declaredType()));
+		boolean key = primary.stream().anyMatch(column.name()::equalsIgnoreCase);
+		Expression expression = column.defaultValue();
+		String value = (expression != null) ? expression.place().text() : null;
+		return new Column(this.name, column.name(), column.declaredType(), type(column, rowid),
+				(value != null) ? Objects.requireNonNullElse(StoredDefault.original(value), value) : null,
+				column.generated() != null, key && !rowid && !column.notNull(), use, leads, EnumColumn.labels(column),
+				EnumColumn.name(column.declaredType()));
+	}
+
+	/**
+	 * A generated id is a whole number, whatever its type is called until it is stored.
+	 */
+	private static SqlType type(TableDefinition.Column column, boolean rowid) {
+		SqlType declared = SqlType.declared(column.declaredType());
+		return (rowid || column.identity() != null && declared.kind() == SqlType.Kind.UNKNOWN)
+				? SqlType.declared("BIGINT") : declared;
 	}
 
 	/**
@@ -269,7 +281,7 @@ public final class Table {
 	 * Return whether the table was defined without WITHOUT ROWID.
 	 */
 	public boolean hasRowid() {
-		return this.hasRowid;
+		return !this.definition.withoutRowid();
 	}
 
 	/**

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 
 /**
  * Translates the names of collations. Those of PostgreSQL only sort: equal texts are the
@@ -22,16 +22,12 @@ final class Collations {
 	}
 
 	/**
-	 * Take COLLATE with its name.
-	 * @return the clause for SQLite; empty if the default does the same
+	 * Return the clause for SQLite; empty if the collation changes nothing.
 	 */
-	static String take(SqlTokens tokens) {
-		int start = tokens.start();
-		tokens.skip("COLLATE");
-		tokens.skip('=');
-		String name = tokens.takeQualifiedName().toUpperCase(Locale.ROOT);
+	static String stored(Constraint.Collation collation) {
+		String name = collation.name().toUpperCase(Locale.ROOT);
 		if (NATIVE.contains(name) || !FOREIGN.matcher(name).matches()) {
-			return tokens.since(start);
+			return collation.place().text();
 		}
 		return name.endsWith("_CI") ? IGNORING_CASE : "";
 	}

@@ -4,10 +4,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
 import io.github.dqlite4j.jdbc.internal.stored.StoredDefault;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.ForeignExpression;
+import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
+import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.metadata.CatalogType;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
@@ -17,135 +22,100 @@ import org.jspecify.annotations.Nullable;
  */
 final class Defaults {
 
-	/**
-	 * What {@code current_user} is, as there are no users.
-	 */
-	private static final String USER = "'dqlite'";
-
 	private static final Set<String> NATIVE_CLOCKS = Set.of("CURRENT_TIMESTAMP", "CURRENT_DATE", "CURRENT_TIME");
 
-	private static final Set<String> USERS = Set.of("CURRENT_USER", "SESSION_USER", "CURRENT_ROLE", "SYSTEM_USER",
-			"USER");
-
-	private static final Set<String> RANDOM_UUIDS = Set.of("GEN_RANDOM_UUID", "UUID_GENERATE_V4", "UUIDV4",
-			"RANDOM_UUID", "UUID", "NEWID", "UUID_GENERATE_V1", "UUID_GENERATE_V1MC");
-
-	private static final Set<String> ORDERED_UUIDS = Set.of("UUIDV7", "UUID_GENERATE_V7");
-
-	private static final Set<String> LITERAL_PREFIXES = Set.of("N", "_UTF8", "_UTF8MB3", "_UTF8MB4", "DATE", "TIME",
-			"TIMESTAMP", "TIMESTAMPTZ", "JSON", "UUID", "INTERVAL");
+	/**
+	 * The types whose literals the column reads in the same way without their name.
+	 */
+	private static final Set<String> LITERAL_TYPES = Set.of("DATE", "TIME", "TIMESTAMP", "TIMESTAMPTZ", "JSON", "UUID");
 
 	private Defaults() {
 	}
 
 	/**
-	 * Take the expression behind DEFAULT or ON UPDATE, up to the next clause.
-	 */
-	static String take(SqlTokens tokens) {
-		int start = tokens.start();
-		int cases = 0;
-		boolean needsOperand = true;
-		while (!tokens.isAtEnd() && (needsOperand || cases > 0 || !ColumnType.isAtClause(tokens))) {
-			if (Casts.skip(tokens).isEmpty()) {
-				cases += tokens.isAt("CASE") ? 1 : (cases > 0 && tokens.isAt("END")) ? -1 : 0;
-				needsOperand = tokens.type() == SqlToken.Type.SYMBOL && !tokens.is('(') && !tokens.is(']');
-				tokens.skipOne();
-			}
-		}
-		return tokens.since(start);
-	}
-
-	/**
 	 * Return what follows DEFAULT in the schema.
-	 * @param written the expression
-	 * @param type the type of its column
 	 */
-	static String stored(String written, ColumnType type) {
-		String bare = Casts.withoutParentheses(written);
-		if (NATIVE_CLOCKS.contains(bare.toUpperCase(Locale.ROOT))) {
+	static String stored(Expression value, TypeName type) {
+		String written = value.place().text();
+		Expression bare = value.bare();
+		if (NATIVE_CLOCKS.contains(bare.place().text().toUpperCase(Locale.ROOT))) {
 			return written;
 		}
 		Clock clock = Clock.of(bare);
 		if (clock != null) {
-			return StoredDefault.of(clock.original(), clock.portable(type.listed()));
+			return StoredDefault.of(clock.original(), clock.portable(CatalogType.named(type.name())));
 		}
 		String simple = simple(bare, true);
 		if (simple != null) {
-			return simple.equals(bare) ? written : simple;
+			return simple.equals(bare.place().text()) ? written : simple;
 		}
-		return (bare.equals(written) && SqlTokens.all(bare).size() > 1) ? "(" + written + ")" : written;
+		return (value instanceof Expression.Group || SqlTokens.all(written).size() == 1) ? written
+				: "(" + written + ")";
 	}
 
 	/**
 	 * Translate a literal, or a function that gives a value by itself.
-	 * @return the default, or {@code null} for any other expression
 	 */
-	private static @Nullable String simple(String expression, boolean mayNest) {
-		SqlTokens tokens = new SqlTokens(expression);
-		String value;
-		if (tokens.is('(')) {
-			List<String> items = tokens.takeItems();
-			value = (mayNest && items.size() == 1) ? simple(items.get(0), false) : null;
+	private static @Nullable String simple(Expression expression, boolean mayNest) {
+		if (expression instanceof Expression.Group group) {
+			return (mayNest && group.items().size() == 1) ? simple(group.items().get(0), false) : null;
 		}
-		else {
-			value = (tokens.type() == SqlToken.Type.WORD) ? takeNamed(tokens) : takeLiteral(tokens);
+		if (expression instanceof ForeignExpression.Typed typed) {
+			String value = simple(typed.operand(), mayNest);
+			boolean before = typed.type().place().start() == typed.place().start();
+			return (value != null
+					&& (before ? LITERAL_TYPES.contains(typed.type().name()) : keepsValue(typed.type(), value))) ? value
+							: null;
 		}
-		for (ColumnType cast : Casts.skip(tokens)) {
-			value = (value != null && keepsValue(cast, value)) ? value : null;
+		if (expression instanceof Expression.Unary signed
+				&& (signed.operator().equals("-") || signed.operator().equals("+"))) {
+			String number = (withoutCasts(signed.operand()) instanceof Expression.Literal)
+					? simple(signed.operand(), false) : null;
+			return (number != null)
+					? signed.place().part(signed.place().start(), signed.operand().place().start()).text() + number
+					: null;
 		}
-		return tokens.isAtEnd() ? value : null;
+		if (expression instanceof ForeignExpression.Introduced introduced) {
+			return introduced.text().place().text();
+		}
+		if (expression instanceof ForeignExpression.Interval interval) {
+			return (interval.unit() == null) ? interval.amount().text() : null;
+		}
+		return (expression instanceof Expression.Literal) ? expression.place().text() : generated(expression);
 	}
 
 	/**
 	 * Return whether the column makes of a value what the cast would.
 	 */
-	private static boolean keepsValue(ColumnType cast, String value) {
+	private static boolean keepsValue(TypeName cast, String value) {
 		boolean fraction = !value.startsWith("'") && !value.startsWith("(") && value.contains(".");
 		return value.equalsIgnoreCase("NULL") || !cast.hasSize() && !(fraction && cast.name().contains("INT"));
 	}
 
-	private static @Nullable String takeLiteral(SqlTokens tokens) {
-		int start = tokens.start();
-		if (!tokens.skip('-')) {
-			tokens.skip('+');
+	private static @Nullable String generated(Expression expression) {
+		if (expression instanceof ForeignExpression.SequenceValue next) {
+			return next.label().equals("nextval") ? nextValue(next.sequence().name()) : null;
 		}
-		if (tokens.type() != SqlToken.Type.NUMBER && tokens.type() != SqlToken.Type.LITERAL) {
-			return null;
+		if (expression instanceof Expression.Name name && name.qualifier() != null) {
+			return name.name().equalsIgnoreCase("NEXTVAL") ? nextValue(name.qualifier()) : null;
 		}
-		tokens.next();
-		return tokens.since(start);
+		Use use = Use.of(expression);
+		if (use == null || use.arguments.isEmpty()) {
+			return (use == null) ? null : (!use.called && Set.of("TRUE", "FALSE").contains(use.name))
+					? expression.place().text() : of(use.value());
+		}
+		String sequence = (use.name.equals("NEXTVAL") && use.arguments.size() == 1) ? text(use.arguments.get(0)) : null;
+		if (sequence != null) {
+			return nextValue(Identifier.parse(sequence).text());
+		}
+		Use inner = use.name.equals("UUID_TO_BIN") ? Use.of(use.arguments.get(0)) : null;
+		return (inner != null && inner.name.equals("UUID")) ? of(inner.value()) : null;
 	}
 
-	private static @Nullable String takeNamed(SqlTokens tokens) {
-		if (tokens.skip("NEXT", "VALUE", "FOR")) {
-			return nextValue(tokens.takeQualifiedName());
-		}
-		String first = tokens.text();
-		String name = tokens.takeQualifiedName().toUpperCase(Locale.ROOT);
-		if (tokens.type() == SqlToken.Type.LITERAL) {
-			String literal = tokens.text();
-			String bits = tokens.takeName();
-			return (name.equals("B") && bits.matches("[01]{1,63}")) ? Long.toString(Long.parseLong(bits, 2))
-					: LITERAL_PREFIXES.contains(name) ? literal : null;
-		}
-		boolean called = tokens.is('(');
-		List<String> arguments = tokens.takeItems();
-		if (name.equals("NEXTVAL")) {
-			String sequence = !called ? first : (arguments.size() == 1) ? Casts.text(arguments.get(0)) : null;
-			return (sequence != null) ? nextValue(new SqlTokens(sequence).takeQualifiedName()) : null;
-		}
-		if (name.equals("UUID_TO_BIN") && !arguments.isEmpty()
-				&& arguments.get(0).replace(" ", "").equalsIgnoreCase("uuid()")
-				|| called && arguments.isEmpty() && RANDOM_UUIDS.contains(name)) {
-			return StoredDefault.of("gen_random_uuid()", TextSql.RANDOM_UUID);
-		}
-		if (called && arguments.isEmpty() && ORDERED_UUIDS.contains(name)) {
-			return "(" + TextSql.ORDERED_UUID + ")";
-		}
-		if (arguments.isEmpty() && USERS.contains(name) && (called || !name.equals("USER"))) {
-			return USER;
-		}
-		return (!called && Set.of("NULL", "TRUE", "FALSE").contains(name)) ? first : null;
+	private static @Nullable String of(@Nullable SystemValue value) {
+		return (value == SystemValue.RANDOM_UUID) ? StoredDefault.of("gen_random_uuid()", TextSql.RANDOM_UUID)
+				: (value == SystemValue.ORDERED_UUID) ? "(" + TextSql.ORDERED_UUID + ")"
+						: (value == SystemValue.USER) ? SystemValue.USER_NAME : null;
 	}
 
 	/**
@@ -154,6 +124,78 @@ final class Defaults {
 	static String nextValue(String sequence) {
 		String name = sequence.matches("[A-Za-z_][A-Za-z_0-9]*") ? sequence : Quoting.name(sequence);
 		return "(nextval(" + Quoting.literal(name) + "))";
+	}
+
+	/**
+	 * Return the sequence whose next value a stored expression takes, or {@code null} for
+	 * any other.
+	 */
+	static @Nullable String sequence(Expression expression) {
+		String name = (expression instanceof Expression.Call call && call.name().equals("NEXTVAL")
+				&& !call.arguments().isEmpty()) ? text(call.arguments().get(0)) : null;
+		return (name != null) ? Identifier.parse(name).text() : null;
+	}
+
+	/**
+	 * Return whether a default gives all rows the same value without calculating it.
+	 */
+	static boolean isConstant(@Nullable Expression value) {
+		Expression unsigned = (value instanceof Expression.Unary sign
+				&& (sign.operator().equals("-") || sign.operator().equals("+"))) ? sign.operand() : value;
+		return unsigned == null || withoutCasts(unsigned) instanceof Expression.Literal
+				|| unsigned instanceof Expression.Name name && (name.isWord("TRUE") || name.isWord("FALSE")
+						|| !name.isWord(name.name()) && name.qualifier() == null);
+	}
+
+	/**
+	 * Return whether a stored default calls a function, which SQLite only looks for when
+	 * a row is inserted.
+	 */
+	static boolean isCalculated(String stored) {
+		return stored.startsWith("(") && stored.indexOf('(', 1) > 0 && StoredDefault.original(stored) == null
+				&& SqlTokens.all(stored).stream().noneMatch((token) -> token.is("NEXTVAL"));
+	}
+
+	static Expression withoutCasts(Expression expression) {
+		return (expression instanceof ForeignExpression.Typed typed) ? withoutCasts(typed.operand()) : expression;
+	}
+
+	/**
+	 * Return the content of a text literal that may have casts, or {@code null} for any
+	 * other expression.
+	 */
+	static @Nullable String text(Expression expression) {
+		return (withoutCasts(expression.bare()) instanceof Expression.Literal literal
+				&& literal.kind() == Expression.Literal.Kind.TEXT) ? literal.value() : null;
+	}
+
+	/**
+	 * A word or the call of a function, without quotes. Dumps name the schema of an
+	 * extension before its functions.
+	 *
+	 * @param name its name in upper case
+	 * @param called whether it has parentheses
+	 * @param arguments what stands in them
+	 */
+	record Use(String name, boolean called, List<Expression> arguments) {
+
+		static @Nullable Use of(Expression expression) {
+			if (!Character.isLetter(expression.place().isEmpty() ? ' ' : expression.place().text().charAt(0))) {
+				return null;
+			}
+			Expression plain = (expression instanceof ForeignExpression.Qualified qualified) ? qualified.call()
+					: expression;
+			if (plain instanceof Expression.Call call) {
+				return new Use(call.name(), true, call.arguments());
+			}
+			return (plain instanceof Expression.Name word)
+					? new Use(word.name().toUpperCase(Locale.ROOT), false, List.of()) : null;
+		}
+
+		@Nullable SystemValue value() {
+			return SystemValue.named(this.name, this.called);
+		}
+
 	}
 
 }

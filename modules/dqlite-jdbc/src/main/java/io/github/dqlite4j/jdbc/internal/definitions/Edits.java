@@ -1,44 +1,75 @@
 package io.github.dqlite4j.jdbc.internal.definitions;
 
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+
 /**
- * Replaces parts of a text, from its start to its end. The rest stays as it is written.
+ * Replaces parts of a definition, from its start to its end. The rest stays as it is
+ * written. The result is stored, so even its blanks must not change between releases.
  */
 final class Edits {
 
-	private final String text;
+	private final Place whole;
+
+	private final String sql;
 
 	private final StringBuilder result = new StringBuilder();
 
 	private int copied;
 
-	Edits(String text) {
-		this.text = text;
+	Edits(Place whole) {
+		this.whole = whole;
+		this.sql = whole.sql();
+		this.copied = whole.start();
 	}
 
-	void replace(int start, int end, String replacement) {
-		if (this.text.substring(start, end).equals(replacement)) {
+	void replace(Place place, String replacement) {
+		if (place.text().equals(replacement)) {
 			return;
 		}
-		this.result.append(this.text, this.copied, start);
+		int start = place.start();
+		this.result.append(this.sql, this.copied, start);
 		// a word must not join its neighbours
-		boolean spaceBefore = start > 0 && this.text.charAt(start - 1) > ' ' && this.text.charAt(start - 1) != '(';
-		boolean spaceAfter = end < this.text.length() && Character.isLetterOrDigit(this.text.charAt(end));
+		boolean spaceBefore = start > this.whole.start() && this.sql.charAt(start - 1) > ' '
+				&& this.sql.charAt(start - 1) != '(';
+		boolean spaceAfter = place.end() < this.whole.end() && Character.isLetterOrDigit(this.sql.charAt(place.end()));
 		this.result.append(spaceBefore ? " " : "").append(replacement).append(spaceAfter ? " " : "");
-		this.copied = end;
+		this.copied = place.end();
 	}
 
 	/**
 	 * Remove a part, with the space before it.
 	 */
-	void remove(int start, int end) {
-		boolean spaced = start > this.copied && this.text.charAt(start - 1) == ' '
-				&& (end == this.text.length() || this.text.charAt(end) <= ' ');
-		this.result.append(this.text, this.copied, spaced ? start - 1 : start);
-		this.copied = end;
+	void remove(Place place) {
+		boolean spaced = place.start() > this.copied && this.sql.charAt(place.start() - 1) == ' '
+				&& (place.end() == this.whole.end() || this.sql.charAt(place.end()) <= ' ');
+		this.result.append(this.sql, this.copied, spaced ? place.start() - 1 : place.start());
+		this.copied = place.end();
+	}
+
+	/**
+	 * Quote a name if only SQLite reserves it.
+	 */
+	void quote(Identifier name) {
+		if (name.isReserved()) {
+			replace(name.last(), Quoting.identifier(name.text()));
+		}
+	}
+
+	/**
+	 * Leave only the words of SQLite between CREATE and the parts of an object.
+	 */
+	void head(Definition.Head head) {
+		Place name = head.name().place();
+		head.ignored().stream().filter((words) -> words.start() < name.start()).forEach(this::remove);
+		quote(head.name());
+		head.ignored().stream().filter((words) -> words.start() > name.start()).forEach(this::remove);
 	}
 
 	String text() {
-		return this.result + this.text.substring(this.copied);
+		return this.result + this.sql.substring(this.copied, this.whole.end());
 	}
 
 }

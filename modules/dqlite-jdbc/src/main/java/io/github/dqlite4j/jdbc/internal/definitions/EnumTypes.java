@@ -3,15 +3,17 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.stored.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  * the labels ({@link EnumColumn}), so a change of the type is one of all its columns.
  */
 final class EnumTypes {
-
-	private static final String ALTER = "ALTER TYPE";
 
 	private final SchemaSession session;
 
@@ -32,36 +32,38 @@ final class EnumTypes {
 		this.types = new Remembered(session, "type");
 	}
 
-	static SchemaChange planCreate(String sql) throws SQLException {
-		SqlTokens tokens = new SqlTokens(sql);
-		tokens.next();
-		tokens.next();
-		boolean conditional = tokens.skip("IF", "NOT", "EXISTS");
-		String name = Refusals.requireName(tokens, "CREATE TYPE");
-		if (!tokens.skip("AS", "ENUM")) {
+	/**
+	 * Return the steps of CREATE TYPE or ALTER TYPE.
+	 */
+	static SchemaChange plan(Definition tree) throws SQLException {
+		if (tree instanceof Definition.AddLabel add) {
+			return (session) -> new EnumTypes(session).addLabel(add);
+		}
+		if (tree instanceof Definition.RenameLabel rename) {
+			return (session) -> new EnumTypes(session).renameLabel(rename.type(), rename.label(), rename.newLabel());
+		}
+		if (tree instanceof Definition.RenameType rename) {
+			return (session) -> new EnumTypes(session).rename(rename.type(), rename.newName());
+		}
+		return planCreate((Definition.CreateType) tree);
+	}
+
+	private static SchemaChange planCreate(Definition.CreateType type) throws SQLException {
+		String name = type.head().name().text();
+		if (type.labels() == null) {
 			throw Refusals.unsupported("The type " + name + ", which is not an enum,",
 					"there are no composite types and domains: give each column a built-in type, and a CHECK");
 		}
 		List<String> labels = new ArrayList<>();
-		for (String item : tokens.takeItems()) {
-			SqlTokens label = new SqlTokens(item);
-			add(labels, labels.size(), takeLabel(label, "CREATE TYPE"), name);
-			Refusals.requireEnd(label, "CREATE TYPE");
+		for (String label : type.labels()) {
+			add(labels, labels.size(), label, name);
 		}
-		Refusals.requireEnd(tokens, "CREATE TYPE");
 		return (session) -> {
 			EnumTypes enums = new EnumTypes(session);
-			if (!conditional || enums.labels(name) == null) {
+			if (!type.head().conditional() || enums.labels(name) == null) {
 				enums.create(name, labels);
 			}
 		};
-	}
-
-	private static String takeLabel(SqlTokens tokens, String statement) throws SQLException {
-		if (!tokens.text().startsWith("'")) {
-			throw Refusals.unexpected(tokens, statement);
-		}
-		return tokens.takeName();
 	}
 
 	private static void add(List<String> labels, int index, String label, String type) throws SQLException {
@@ -84,13 +86,8 @@ final class EnumTypes {
 	 */
 	@Nullable List<String> labels(String name) throws SQLException {
 		String definition = this.types.find(name);
-		if (definition == null) {
-			return null;
-		}
-		SqlTokens tokens = new SqlTokens(definition);
-		tokens.skipTo(Set.of("ENUM"));
-		tokens.next();
-		return tokens.takeNames().stream().filter((label) -> !definition.endsWith(" ENUM ()")).toList();
+		return (definition != null && StatementParser.parse(definition) instanceof Definition.CreateType type)
+				? type.labels() : null;
 	}
 
 	private List<String> require(String name) throws SQLException {
@@ -114,38 +111,19 @@ final class EnumTypes {
 				+ labels.stream().map(Quoting::literal).collect(Collectors.joining(", ")) + ")");
 	}
 
-	void alter(String sql) throws SQLException {
-		SqlTokens tokens = new SqlTokens(sql);
-		tokens.skip("ALTER", "TYPE");
-		String name = Refusals.requireName(tokens, ALTER);
-		List<String> labels = require(name);
-		if (tokens.skip("ADD", "VALUE")) {
-			addLabel(tokens, name, labels);
-		}
-		else if (tokens.skip("RENAME", "VALUE")) {
-			String old = takeLabel(tokens, ALTER);
-			tokens.skip("TO");
-			renameLabel(name, labels, old, takeLabel(tokens, ALTER));
-		}
-		else if (tokens.skip("RENAME", "TO")) {
-			String newName = Refusals.requireName(tokens, ALTER);
-			create(newName, labels);
-			retype(name, newName);
-			this.types.remove(name);
-		}
-		else {
-			throw Refusals.unexpected(tokens, ALTER);
-		}
-		Refusals.requireEnd(tokens, ALTER);
+	private void rename(String name, String newName) throws SQLException {
+		create(newName, require(name));
+		retype(name, newName);
+		this.types.remove(name);
 	}
 
-	private void addLabel(SqlTokens tokens, String name, List<String> labels) throws SQLException {
-		boolean conditional = tokens.skip("IF", "NOT", "EXISTS");
-		String label = takeLabel(tokens, ALTER);
-		boolean before = tokens.skip("BEFORE");
-		int index = (before || tokens.skip("AFTER"))
-				? indexOf(labels, takeLabel(tokens, ALTER), name) + (before ? 0 : 1) : labels.size();
-		if (!conditional || !labels.contains(label)) {
+	private void addLabel(Definition.AddLabel add) throws SQLException {
+		String name = add.type();
+		String label = add.label();
+		List<String> labels = require(name);
+		int index = (add.neighbour() != null) ? indexOf(labels, add.neighbour(), name) + (add.before() ? 0 : 1)
+				: labels.size();
+		if (!add.conditional() || !labels.contains(label)) {
 			add(labels, index, label, name);
 			put(name, labels);
 			retype(name, name);
@@ -158,7 +136,8 @@ final class EnumTypes {
 		}
 	}
 
-	private void renameLabel(String name, List<String> labels, String old, String label) throws SQLException {
+	private void renameLabel(String name, String old, String label) throws SQLException {
+		List<String> labels = require(name);
 		int index = indexOf(labels, old, name);
 		add(labels, index, label, name);
 		labels.remove(index + 1);
@@ -169,7 +148,7 @@ final class EnumTypes {
 			String sql = use.table() + " " + use.alter() + " TYPE " + Quoting.name(name) + " USING CASE " + column
 					+ " WHEN " + Quoting.literal(old) + " THEN " + Quoting.literal(label) + " ELSE " + column + " END";
 			this.session.execute(sql);
-			if (old.equals(Casts.text(use.defaultValue()))) {
+			if (use.defaultValue() != null && old.equals(Defaults.text(use.defaultValue()))) {
 				this.session.execute(use.table() + " " + use.alter() + " SET DEFAULT " + Quoting.literal(label));
 			}
 		}
@@ -181,14 +160,14 @@ final class EnumTypes {
 	 */
 	private void requireNotNamed(Use use, String label) throws SQLException {
 		String literal = Quoting.literal(label);
-		for (StoredObject object : StoredObject.where(this.session, "instr(sql, ?) AND instr(lower(sql), lower(?))",
+		for (SchemaObject object : new Catalog(this.session).objects("instr(sql, ?) AND instr(lower(sql), lower(?))",
 				literal, use.column())) {
 			boolean names = !object.type().equals("table") || TableDefinition.parse(object.sql())
 				.items()
 				.stream()
 				.flatMap((item) -> item.constraints().stream())
-				.anyMatch((each) -> !EnumColumn.isCheck(each) && !each.kind().equals("DEFAULT")
-						&& each.span().of(object.sql()).contains(literal));
+				.anyMatch((each) -> !EnumColumn.isCheck(each) && each.kind() != Constraint.Kind.DEFAULT
+						&& each.place().text().contains(literal));
 			if (names && (object.type().equals("view") || object.table().equalsIgnoreCase(use.tableName()))) {
 				throw Refusals.unsupported(
 						"Renaming the label " + literal + ", which the " + object.type() + " " + object.name()
@@ -198,8 +177,8 @@ final class EnumTypes {
 		}
 	}
 
-	void drop(DropList drop) throws SQLException {
-		for (String name : drop.names()) {
+	void drop(Definition.Drop drop) throws SQLException {
+		for (String name : drop.texts()) {
 			if (!drop.conditional()) {
 				require(name);
 			}
@@ -216,13 +195,13 @@ final class EnumTypes {
 
 	private List<Use> uses(String name) throws SQLException {
 		List<Use> uses = new ArrayList<>();
-		for (StoredObject table : StoredObject.where(this.session, "type = 'table' AND instr(sql, ?)",
+		for (SchemaObject table : new Catalog(this.session).objects("type = 'table' AND instr(sql, ?)",
 				EnumColumn.TYPE)) {
 			for (TableDefinition.Column column : TableDefinition.parse(table.sql()).columns()) {
-				TableDefinition.Span value = column.defaultValue();
+
 				if (name.equalsIgnoreCase(EnumColumn.name(column.declaredType()))
 						&& column.constraints().stream().anyMatch(EnumColumn::isCheck)) {
-					uses.add(new Use(table.name(), column.name(), (value != null) ? value.of(table.sql()) : ""));
+					uses.add(new Use(table.name(), column.name(), column.defaultValue()));
 				}
 			}
 		}
@@ -232,7 +211,7 @@ final class EnumTypes {
 	/**
 	 * A column of an enum.
 	 */
-	private record Use(String tableName, String column, String defaultValue) {
+	private record Use(String tableName, String column, @Nullable Expression defaultValue) {
 
 		String table() {
 			return "ALTER TABLE " + Quoting.name(this.tableName);

@@ -1,17 +1,27 @@
 package io.github.dqlite4j.jdbc.internal.definitions;
 
+import java.math.BigInteger;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.stored.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.stored.TimeTrigger;
-import io.github.dqlite4j.jdbc.internal.stored.TimeTrigger.Condition;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.metadata.CatalogType;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,39 +31,34 @@ import org.jspecify.annotations.Nullable;
 final class ForeignColumn {
 
 	/**
-	 * The words that SQLite reserves and PostgreSQL allows as names.
+	 * Types that hold any text. SQLite must see TEXT or BLOB in their names, or it stores
+	 * {@code '007'} as 7.
 	 */
-	static final Set<String> RESERVED = Set.of("INDEX", "TRANSACTION", "COMMIT", "AUTOINCREMENT", "ADD", "ALTER",
-			"DROP", "NOTHING", "ESCAPE", "EXISTS", "BETWEEN", "DELETE", "INSERT", "UPDATE", "SET", "VALUES");
+	private static final Map<String, String> STORED_NAMES = Map.of("OID", "OID_BLOB", "XML", "XML_TEXT");
 
-	private static final Set<String> SERIALS = Set.of("SERIAL", "SERIAL2", "SERIAL4", "SERIAL8", "SMALLSERIAL",
-			"BIGSERIAL", "IDENTITY");
+	private static final Set<String> IGNORING_CASE = Set.of("CITEXT", "VARCHAR_IGNORECASE");
 
-	/**
-	 * Clauses with one value that say nothing about the data.
-	 */
-	private static final Set<String> WITHOUT_EFFECT = Set.of("COMMENT", "CHARSET", "COMPRESSION", "STORAGE",
-			"SELECTIVITY");
+	private static final Pattern SIZE = Pattern.compile("(\\d++)\\s*+([KMG])?+\\s*+(?:CHAR|CHARACTERS|BYTE|OCTETS)?+",
+			Pattern.CASE_INSENSITIVE);
+
+	private final TableDefinition.Column column;
 
 	private final TableParts table;
-
-	private final SqlTokens tokens;
 
 	private final Edits edits;
 
 	private final String name;
 
-	private final ColumnType type;
+	private final TypeName type;
 
 	/**
 	 * The clauses to put at the end.
 	 */
 	private final List<String> added = new ArrayList<>();
 
-	private boolean hasCollation;
-
-	private boolean notNull;
-
+	/**
+	 * Whether the last key was a foreign one, to which SQLite applies a DEFERRABLE.
+	 */
 	private boolean refers;
 
 	/**
@@ -61,102 +66,31 @@ final class ForeignColumn {
 	 */
 	private @Nullable String sequenceOptions;
 
-	private ForeignColumn(String text, TableParts table) throws SQLException {
+	ForeignColumn(TableDefinition.Column column, TableParts table) {
+		this.column = column;
 		this.table = table;
-		this.tokens = new SqlTokens(text);
-		this.edits = new Edits(text);
-		this.name = takeName(this.tokens, this.edits);
-		int start = this.tokens.start();
-		this.type = ColumnType.take(this.tokens);
-		if (this.tokens.previousEnd() > start) {
-			this.edits.replace(start, this.tokens.previousEnd(), storedType(text.substring(start)));
-		}
+		this.edits = new Edits(column.place());
+		this.name = column.name();
+		this.type = column.type();
 	}
 
-	static String translate(String text, TableParts table) throws SQLException {
-		return new ForeignColumn(text, table).translate();
+	static boolean isText(TypeName type) {
+		CatalogType listed = CatalogType.named(type.name());
+		return listed != null && listed.isCharacter() && !type.name().startsWith("JSON");
 	}
 
-	/**
-	 * Take a name, and quote it if only SQLite reserves it.
-	 */
-	static String takeName(SqlTokens tokens, Edits edits) {
-		int start = tokens.start();
-		boolean reserved = tokens.isAny(RESERVED);
-		String name = tokens.takeName();
-		if (reserved) {
-			edits.replace(start, tokens.previousEnd(), Quoting.identifier(name));
+	String translate() throws SQLException {
+		this.edits.quote(this.column.identifier());
+		if (!this.type.place().isEmpty()) {
+			this.edits.replace(this.type.place(), storedType());
 		}
-		return name;
-	}
-
-	private String storedType(String rest) throws SQLException {
-		String custom = this.type.customName();
-		if (SERIALS.contains(this.type.name())) {
-			return serialType(rest);
+		for (Constraint clause : this.column.constraints()) {
+			ForeignConstraint.label(clause, this.edits);
+			translate(clause);
+			ForeignConstraint.options(clause, this.edits, this.refers);
 		}
-		List<String> labels = (custom != null) ? this.table.surroundings().labels(custom) : this.type.labels();
-		if (labels != null && (custom != null || !labels.isEmpty())) {
-			this.added.add(EnumColumn.check((custom != null) ? custom : this.name, this.name, labels));
-			return EnumColumn.type(custom);
-		}
-		// SQLite has always accepted the word without a size, and stored any number
-		if (this.type.isUnsigned() && (this.type.isIrregular() || this.table.surroundings().isStrict())
-				&& !this.table.isOnlyKey(this.name)) {
-			this.added.add("CHECK (" + Quoting.identifier(this.name) + " >= 0)");
-		}
-		return this.type.stored(this.name);
-	}
-
-	private String serialType(String rest) throws SQLException {
-		String serial = this.type.name();
-		if (this.table.isOnlyKey(this.name)) {
-			return this.type.stored(this.name) + (this.type.hasSize() ? "" : firstId());
-		}
-		if (serial.equals("IDENTITY") && this.table.primaryKey().isEmpty()) {
-			// H2 makes it the primary key
-			return this.type.stored(this.name) + " PRIMARY KEY";
-		}
-		SqlTokens options = new SqlTokens(rest);
-		options.next();
-		this.sequenceOptions = sequenceOptions(options.takeItems());
-		return switch (serial) {
-			case "SERIAL", "SERIAL4" -> "integer";
-			case "SERIAL2", "SMALLSERIAL" -> "smallint";
-			default -> "bigint";
-		};
-	}
-
-	private String firstId() {
-		String first = this.table.options().firstId();
-		return first.matches("[01]?") ? "" : "(START WITH " + first + ")";
-	}
-
-	/**
-	 * Return the options of an identity as those of a sequence. H2 also has the form
-	 * {@code (start, increment)}.
-	 */
-	private String sequenceOptions(List<String> items) {
-		if (items.isEmpty()) {
-			return firstId().replaceAll("[()]", "");
-		}
-		if (Character.isLetter(items.get(0).isEmpty() ? 'a' : items.get(0).charAt(0))) {
-			SqlTokens options = new SqlTokens(String.join(" ", items));
-			// a dump names the sequence as the driver would
-			if (options.skip("SEQUENCE", "NAME")) {
-				options.takeQualifiedName();
-			}
-			return options.takeRest();
-		}
-		return "START WITH " + items.get(0) + ((items.size() > 1) ? " INCREMENT BY " + items.get(1) : "");
-	}
-
-	private String translate() throws SQLException {
-		while (!this.tokens.isAtEnd()) {
-			takeClause();
-		}
-		if (!this.hasCollation
-				&& (this.type.ignoresCase() || this.table.options().ignoresCase() && this.type.isText())) {
+		if (!this.column.has(Constraint.Kind.COLLATE)
+				&& (IGNORING_CASE.contains(this.type.name()) || this.table.ignoresCase() && isText(this.type))) {
 			this.added.add(0, Collations.IGNORING_CASE);
 		}
 		if (this.sequenceOptions != null) {
@@ -164,123 +98,193 @@ final class ForeignColumn {
 			this.table.before()
 				.add("CREATE SEQUENCE " + Quoting.name(sequence) + " " + this.sequenceOptions + " OWNED BY "
 						+ Quoting.name(this.table.name()) + ".rowid");
-			this.added.add(0, (this.notNull ? "" : "NOT NULL ") + "DEFAULT " + Defaults.nextValue(sequence));
+			this.added.add(0, (this.column.notNull() ? "" : "NOT NULL ") + "DEFAULT " + Defaults.nextValue(sequence));
 		}
 		return this.edits.text() + this.added.stream().map((clause) -> " " + clause).collect(Collectors.joining());
 	}
 
-	private void takeClause() throws SQLException {
-		SqlTokens tokens = this.tokens;
-		int start = tokens.start();
-		if (tokens.skip("CONSTRAINT")) {
-			takeName(tokens, this.edits);
+	private String storedType() throws SQLException {
+		String ofSerial = this.type.ofSerial();
+		if (ofSerial != null) {
+			return serialType(ofSerial);
 		}
-		else if (tokens.skip("DEFAULT")) {
-			takeDefault();
+		String custom = customName();
+		List<String> labels = (custom != null) ? this.table.surroundings().labels(custom) : this.type.labels();
+		if (labels != null && (custom != null || !labels.isEmpty())) {
+			this.added.add(EnumColumn.check((custom != null) ? custom : this.name, this.name, labels));
+			return EnumColumn.type(custom);
 		}
-		else if (tokens.isAt("REFERENCES")) {
+		// SQLite has always accepted the word without a size, and stored any number
+		if (this.type.isUnsigned() && (this.type.irregular() || this.table.surroundings().isStrict())
+				&& !this.table.isOnlyKey(this.name)) {
+			this.added.add("CHECK (" + Quoting.identifier(this.name) + " >= 0)");
+		}
+		return plainType();
+	}
+
+	/**
+	 * Return the name of the type if only CREATE TYPE can have defined it, or else
+	 * {@code null}.
+	 */
+	private @Nullable String customName() {
+		List<SqlToken> words = this.type.words();
+		boolean custom = words.size() == 1 && !this.type.hasSize() && !this.type.name().endsWith("_TEXT")
+				&& (CatalogType.named(this.type.name()) == null || words.get(0).text().startsWith("\""));
+		return custom ? words.get(0).name() : null;
+	}
+
+	/**
+	 * Return the type for SQLite, which allows only numbers in parentheses, and nothing
+	 * behind them.
+	 */
+	private String plainType() throws SQLException {
+		String written = this.type.place().text();
+		// without a size, SQLite has always accepted the word ARRAY
+		if (this.type.array() && (this.type.irregular() || !this.type.name().endsWith(" ARRAY"))
+				|| this.type.name().equals("SET") && this.type.hasSize()) {
+			throw Refusals.unsupported("The array " + Place.shown(this.name + " " + written),
+					"there are no arrays: store a list as JSON in a column of the type JSON, or as the rows of another table");
+		}
+		List<String> arguments = this.type.arguments().stream().map(Place::text).toList();
+		List<String> sizes = arguments.stream()
+			.filter((size) -> !size.equalsIgnoreCase("MAX"))
+			.map(ForeignColumn::size)
+			.toList();
+		if (!this.type.irregular() && sizes.equals(arguments)) {
+			return STORED_NAMES.getOrDefault(written.toUpperCase(Locale.ROOT), written);
+		}
+		return this.type.wordsWithoutSign().stream().map(SqlToken::text).collect(Collectors.joining(" "))
+				+ ((this.type.isUnsigned() && this.type.name().contains("INT")) ? " unsigned" : "")
+				+ (sizes.isEmpty() ? "" : "(" + String.join(", ", sizes) + ")");
+	}
+
+	private static String size(String argument) {
+		Matcher size = SIZE.matcher(argument);
+		if (!size.matches()) {
+			return argument;
+		}
+		int power = (size.group(2) != null) ? "KMG".indexOf(size.group(2).toUpperCase(Locale.ROOT)) + 1 : 0;
+		return (power == 0) ? size.group(1) : new BigInteger(size.group(1)).shiftLeft(10 * power).toString();
+	}
+
+	private String serialType(String ofValues) throws SQLException {
+		if (this.table.isOnlyKey(this.name)) {
+			return plainType() + (this.type.hasSize() ? "" : firstId());
+		}
+		if (this.type.name().equals("IDENTITY") && this.table.primaryKey().isEmpty()) {
+			// H2 makes it the primary key
+			return plainType() + " PRIMARY KEY";
+		}
+		takeSequence(this.column.identity());
+		return ofValues;
+	}
+
+	private String firstId() {
+		String first = this.table.firstId();
+		return first.matches("[01]?") ? "" : "(START WITH " + first + ")";
+	}
+
+	private void takeSequence(Constraint.@Nullable Identity identity) {
+		List<SequenceCommand.Clause> options = (identity != null) ? identity.options() : null;
+		this.sequenceOptions = (options == null || options.isEmpty()) ? firstId().replaceAll("[()]", "")
+				: options.stream().map(SequenceCommand.Clause::written).collect(Collectors.joining(" "));
+	}
+
+	private void translate(Constraint clause) throws SQLException {
+		Expression value = clause.expression();
+		if (clause.kind() == Constraint.Kind.DEFAULT) {
+			translateDefault(value);
+		}
+		else if (clause.kind() == Constraint.Kind.ON_UPDATE && value != null) {
+			addTrigger(value);
+			this.edits.remove(clause.main());
+		}
+		else if (clause.detail() instanceof Constraint.Reference reference) {
 			this.refers = true;
-			ForeignConstraint.takeReference(tokens, this.edits);
+			ForeignConstraint.reference(reference, this.edits);
 		}
-		else if (tokens.skip("ON", "UPDATE")) {
-			takeOnUpdate();
-			this.edits.remove(start, tokens.previousEnd());
+		else if (clause.detail() instanceof Constraint.Collation collation) {
+			replace(clause.main(), Collations.stored(collation));
 		}
-		else if (tokens.isAt("COLLATE")) {
-			this.hasCollation = true;
-			replace(start, Collations.take(tokens));
+		else if (clause.detail() instanceof Constraint.Identity identity) {
+			translateIdentity(identity);
 		}
-		else if (tokens.skip("CHARACTER", "SET") || tokens.skipAny(WITHOUT_EFFECT)) {
-			tokens.skip('=');
-			tokens.next();
-			this.edits.remove(start, tokens.previousEnd());
-		}
-		else if (tokens.skip("GENERATED", "ALWAYS", "AS", "IDENTITY")
-				|| tokens.skip("GENERATED", "BY", "DEFAULT", "AS", "IDENTITY") || tokens.skip("IDENTITY")
-				|| tokens.skip("AUTO_INCREMENT")) {
-			takeIdentity(start);
-		}
-		else if (this.table.isOnlyKey(this.name) && tokens.skip("GENERATED", "BY", "DEFAULT", "ON", "NULL")) {
-			// the counter of a primary key replaces NULL anyway
-			replace(start, "GENERATED BY DEFAULT");
-		}
-		else if (tokens.skip("NOT", "NULL")) {
-			this.notNull = true;
-		}
-		else if (!takeKey(start) && !ForeignConstraint.takeOption(tokens, this.edits, this.refers)) {
-			tokens.skipOne();
+		else if (clause.detail() instanceof Constraint.Key key) {
+			this.refers = false;
+			translateKey(clause, key);
 		}
 	}
 
-	private void replace(int start, String clause) {
+	private void replace(Place place, String clause) {
 		if (clause.isEmpty()) {
-			this.edits.remove(start, this.tokens.previousEnd());
+			this.edits.remove(place);
 		}
 		else {
-			this.edits.replace(start, this.tokens.previousEnd(), clause);
+			this.edits.replace(place, clause);
 		}
 	}
 
-	private void takeDefault() throws SQLException {
-		if (this.tokens.isAt("ON", "NULL")) {
-			throw Refusals.unsupported("DEFAULT ON NULL",
-					"a default is only for a column that an insert leaves out: write coalesce(value, default) there");
+	private void translateDefault(@Nullable Expression value) throws SQLException {
+		if (value == null) {
+			throw defaultOnNull();
 		}
-		int start = this.tokens.start();
-		String written = Defaults.take(this.tokens);
-		if (!written.isEmpty()) {
-			replace(start, Defaults.stored(written, this.type));
+		if (!value.place().isEmpty()) {
+			String stored = Defaults.stored(value, this.type);
+			this.edits.replace(value.place(), stored);
+			this.table.defaults().add(stored);
 		}
 	}
 
-	private void takeOnUpdate() throws SQLException {
-		String written = Defaults.take(this.tokens);
-		Clock clock = Clock.of(written);
+	private static SQLException defaultOnNull() {
+		return Refusals.unsupported("DEFAULT ON NULL",
+				"a default is only for a column that an insert leaves out: write coalesce(value, default) there");
+	}
+
+	private void addTrigger(Expression value) throws SQLException {
+		String written = value.place().text();
+		Clock clock = Clock.of(value);
 		if (clock == null) {
-			throw Refusals.unsupported("ON UPDATE " + Refusals.shown(written),
+			throw Refusals.unsupported("ON UPDATE " + Place.shown(written),
 					"ON UPDATE can only set the current time: set the column in the UPDATE");
 		}
 		// as in its default, CURRENT_TIMESTAMP alone is what it is in SQLite
-		String time = written.equalsIgnoreCase("CURRENT_TIMESTAMP") ? "CURRENT_TIMESTAMP" : clock.original();
+		boolean plain = written.equalsIgnoreCase("CURRENT_TIMESTAMP");
+		String time = plain ? "CURRENT_TIMESTAMP" : clock.original();
+		CatalogType listed = CatalogType.named(this.type.name());
 		TimeTrigger trigger = new TimeTrigger("", "", this.name, time, false,
-				Set.of(Condition.ROW_CHANGED, Condition.NOT_ASSIGNED), List.of(), List.of());
+				Set.of(TimeTrigger.Condition.ROW_CHANGED, TimeTrigger.Condition.NOT_ASSIGNED), List.of(), List.of());
 		this.table.after()
 			.add(trigger.definition(this.table.name() + "." + this.name + " on update", this.table.name(),
-					time.equals("CURRENT_TIMESTAMP") && this.type.listed() != CatalogType.TIMESTAMP_WITH_TIMEZONE ? time
-							: clock.portable(this.type.listed())));
+					(plain && listed != CatalogType.TIMESTAMP_WITH_TIMEZONE) ? time : clock.portable(listed)));
 	}
 
-	private void takeIdentity(int start) {
-		boolean hasOptions = this.tokens.is('(');
-		List<String> options = this.tokens.takeItems();
+	/**
+	 * The counter of a primary key also replaces NULL, but a sequence does not.
+	 */
+	private void translateIdentity(Constraint.Identity identity) throws SQLException {
 		if (!this.table.isOnlyKey(this.name)) {
-			this.sequenceOptions = sequenceOptions(options);
-			this.edits.remove(start, this.tokens.previousEnd());
+			if (identity.onNull()) {
+				throw defaultOnNull();
+			}
+			takeSequence(identity);
+			this.edits.remove(identity.place());
 		}
-		else if (!hasOptions) {
-			replace(start, this.tokens.since(start) + firstId());
+		else if (identity.options() == null) {
+			this.edits.replace(identity.place(), identity.place().text() + firstId());
 		}
 	}
 
-	private boolean takeKey(int start) throws SQLException {
-		if (this.tokens.skip("UNIQUE", "KEY") || this.tokens.skip("UNIQUE", "NULLS", "DISTINCT")) {
-			replace(start, "UNIQUE");
-		}
-		else if (this.tokens.skip("UNIQUE", "NULLS", "NOT", "DISTINCT")) {
+	private void translateKey(Constraint clause, Constraint.Key key) {
+		if (key.nullsEqual()) {
 			this.table.after()
 				.add("CREATE UNIQUE INDEX " + Quoting.name(this.table.name() + "_" + this.name + "_key") + " ON "
 						+ Quoting.name(this.table.name()) + " (" + Quoting.identifier(this.name)
 						+ ") NULLS NOT DISTINCT");
-			replace(start, "");
+			this.edits.remove(clause.main());
 		}
-		else if (this.tokens.skip("KEY")) {
-			replace(start, "PRIMARY KEY");
+		else if (key.foreign()) {
+			this.edits.replace(clause.main(), (clause.kind() == Constraint.Kind.UNIQUE) ? "UNIQUE" : "PRIMARY KEY");
 		}
-		else if (!this.tokens.skip("PRIMARY", "KEY") && !this.tokens.skip("UNIQUE")) {
-			return false;
-		}
-		this.refers = false;
-		return true;
 	}
 
 }

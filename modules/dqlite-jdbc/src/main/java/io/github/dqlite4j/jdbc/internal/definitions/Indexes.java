@@ -3,12 +3,13 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -24,8 +25,6 @@ final class Indexes {
 
 	private static final Logger logger = LoggerFactory.getLogger(Indexes.class);
 
-	private static final String STATEMENT = "CREATE INDEX";
-
 	/**
 	 * PostgreSQL shortens the names that it makes up to this length.
 	 */
@@ -33,121 +32,55 @@ final class Indexes {
 
 	private static final Set<String> ORDERED_METHODS = Set.of("BTREE", "HASH", "BRIN");
 
-	private static final Set<String> WITH_VALUE = Set.of("INCLUDE", "WITH", "TABLESPACE", "COMMENT", "ALGORITHM",
-			"LOCK", "KEY_BLOCK_SIZE");
+	private final Statement.Index index;
 
 	private final String sql;
 
-	private final SqlTokens tokens;
+	private final String name;
 
-	private boolean unique;
+	private final String table;
 
-	private boolean nullsEqual;
+	private final boolean unique;
 
-	private boolean conditional;
+	private final boolean conditional;
+
+	private final List<IndexTerm> terms;
 
 	/**
 	 * Whether SQLite can't read the statement as it is.
 	 */
-	private boolean foreign;
+	private final boolean foreign;
 
-	private String method = "BTREE";
-
-	private String name = "";
-
-	private String table = "";
-
-	private List<IndexTerm> terms = List.of();
-
-	private String condition = "";
-
-	private Indexes(String sql) {
+	private Indexes(Statement.Index index, String sql) {
+		this.index = index;
 		this.sql = sql;
-		this.tokens = new SqlTokens(sql);
+		this.name = index.name();
+		this.table = index.table();
+		this.unique = index.unique();
+		this.conditional = index.written().conditional();
+		this.terms = index.list().stream().map(IndexTerm::new).toList();
+		this.foreign = index.written().foreign()
+				|| this.terms.stream().anyMatch((term) -> term.isForeign(index.unique()));
 	}
 
 	/**
 	 * Return the steps, or {@code null} if the engine can have the statement as it is.
 	 */
-	static @Nullable SchemaChange plan(String sql) throws SQLException {
-		Indexes index = new Indexes(sql);
-		if (!index.readHead()) {
-			return null;
-		}
-		index.readBody();
+	static @Nullable SchemaChange plan(Statement.Index tree, String sql) {
+		Indexes index = new Indexes(tree, sql);
 		return (index.conditional && !index.foreign) ? null : index::create;
 	}
 
-	private boolean note(boolean found) {
-		this.foreign |= found;
-		return found;
-	}
-
-	private boolean readHead() {
-		SqlTokens tokens = this.tokens;
-		tokens.skip("CREATE");
-		this.unique = tokens.skip("UNIQUE");
-		readNulls();
-		if (note(tokens.isAny(Set.of("FULLTEXT", "SPATIAL", "HASH")))) {
-			this.method = tokens.takeName().toUpperCase(Locale.ROOT);
-		}
-		tokens.skip("INDEX");
-		note(tokens.skip("CONCURRENTLY"));
-		this.conditional = tokens.skip("IF", "NOT", "EXISTS");
-		if (!note(tokens.isAt("ON"))) {
-			note(tokens.isAny(ForeignColumn.RESERVED));
-			this.name = tokens.takeQualifiedName();
-		}
-		readMethod();
-		boolean complete = tokens.skip("ON");
-		note(tokens.skip("ONLY") || tokens.isAny(ForeignColumn.RESERVED));
-		int position = tokens.position();
-		this.table = tokens.takeQualifiedName();
-		note(tokens.position() > position + 1);
-		readMethod();
-		return complete && tokens.is('(');
-	}
-
-	private boolean readMethod() {
-		boolean found = note(this.tokens.skip("USING"));
-		this.method = found ? this.tokens.takeName().toUpperCase(Locale.ROOT) : this.method;
-		return found;
-	}
-
-	private boolean readNulls() {
-		boolean equal = this.tokens.skip("NULLS", "NOT", "DISTINCT");
-		this.nullsEqual |= equal;
-		return note(equal || this.tokens.skip("NULLS", "DISTINCT"));
-	}
-
-	private void readBody() throws SQLException {
-		SqlTokens tokens = this.tokens;
-		List<String> written = tokens.takeItems();
-		this.terms = written.stream().map(IndexTerm::of).toList();
-		note(!written.equals(this.terms.stream().map((term) -> term.stored(this.unique)).toList()));
-		while (!tokens.isAtEnd()) {
-			if (tokens.isAt("WHERE")) {
-				this.condition = " " + tokens.takeRest();
-			}
-			else if (note(tokens.skipAny(WITH_VALUE))) {
-				tokens.skip('=');
-				tokens.skipOne();
-			}
-			else if (!readMethod() && !readNulls() && !note(tokens.skipAny(Set.of("VISIBLE", "INVISIBLE")))) {
-				throw Refusals.unexpected(tokens, STATEMENT);
-			}
-		}
-	}
-
 	private void create(SchemaSession session) throws SQLException {
-		String stored = this.name.isEmpty() ? StoredObject.freeName(session, generatedName()) : storedName(session);
+		String stored = this.name.isEmpty() ? new Catalog(session).freeName(generatedName()) : storedName(session);
 		if (!this.foreign && stored.equals(this.name)) {
 			session.executeWithoutRules(this.sql);
 			return;
 		}
 		session.executeWithoutRules("CREATE " + (this.unique ? "UNIQUE " : "") + "INDEX "
 				+ (this.conditional ? "IF NOT EXISTS " : "") + Quoting.name(stored) + " ON " + Quoting.name(this.table)
-				+ ((this.unique || ORDERED_METHODS.contains(this.method)) ? orderedBody() : emptyBody(session)));
+				+ ((this.unique || ORDERED_METHODS.contains(this.index.written().method())) ? orderedBody()
+						: emptyBody(session)));
 	}
 
 	private String generatedName() {
@@ -159,22 +92,23 @@ final class Indexes {
 	}
 
 	private String storedName(SchemaSession session) throws SQLException {
-		StoredObject other = this.conditional ? null : StoredObject.named(session, this.name);
+		SchemaObject other = this.conditional ? null : new Catalog(session).named(new Name("", this.name));
 		if (other == null || other.type().equals("index") && other.table().equalsIgnoreCase(this.table)
 				&& !this.name.contains(".")) {
 			return this.name;
 		}
-		return this.name.contains(".") ? StoredObject.freeName(session, this.name) : this.table + "." + this.name;
+		return this.name.contains(".") ? new Catalog(session).freeName(this.name) : this.table + "." + this.name;
 	}
 
 	private String orderedBody() {
 		List<String> values = new ArrayList<>();
 		for (IndexTerm term : this.terms) {
 			String value = term.value(this.unique);
-			values.add((this.unique && this.nullsEqual) ? value + " IS NULL, ifnull(" + value + ", 0)" + term.order()
-					: term.stored(this.unique));
+			values.add((this.unique && this.index.written().nullsEqual())
+					? value + " IS NULL, ifnull(" + value + ", 0)" + term.order() : term.stored(this.unique));
 		}
-		return " (" + String.join(", ", values) + ")" + this.condition;
+		Place condition = this.index.written().condition();
+		return " (" + String.join(", ", values) + ")" + (condition.isEmpty() ? "" : " " + condition.text());
 	}
 
 	/**
@@ -191,7 +125,7 @@ final class Indexes {
 			.findFirst()
 			.orElse(this.terms.isEmpty() ? "" : this.terms.get(0).expression());
 		logger.warn("There are no {} indexes: that on {}.{} is created empty, and queries read the whole table",
-				this.method, this.table, column);
+				this.index.written().method(), this.table, column);
 		return " (" + Quoting.identifier(column) + ") WHERE 0";
 	}
 

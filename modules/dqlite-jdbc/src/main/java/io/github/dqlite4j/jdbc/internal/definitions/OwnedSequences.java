@@ -3,13 +3,15 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
 
 import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * dropped with it.
  */
 public final class OwnedSequences {
-
-	private static final String NONE = "NONE";
 
 	private OwnedSequences() {
 	}
@@ -32,40 +32,23 @@ public final class OwnedSequences {
 	 * Return the steps of CREATE or ALTER SEQUENCE, or {@code null} if it neither names
 	 * an owner nor renames.
 	 */
-	static @Nullable SchemaChange plan(String sql) throws SQLException {
-		SqlTokens tokens = new SqlTokens(sql);
-		boolean creates = tokens.skip("CREATE");
-		tokens.skipTo(Set.of("SEQUENCE"));
-		tokens.next();
-		boolean conditional = tokens.skip("IF", "NOT", "EXISTS") || tokens.skip("IF", "EXISTS");
-		String name = tokens.takeQualifiedName();
-		if (tokens.skip("RENAME", "TO")) {
-			String newName = tokens.takeQualifiedName();
+	static @Nullable SchemaChange plan(SequenceCommand command, String sql) {
+		String name = command.name();
+		String newName = command.newName();
+		if (newName != null) {
 			return (session) -> rename(session, sql, name, newName);
 		}
-		tokens.skipTo(Set.of("OWNED"));
-		int start = tokens.start();
-		if (!tokens.skip("OWNED", "BY")) {
+		SequenceCommand.Owner owner = command.owner();
+		if (owner == null) {
 			return null;
 		}
-		String table = "";
-		String column = tokens.takeName();
-		while (tokens.skip('.')) {
-			table = column;
-			column = tokens.takeName();
-		}
-		if (table.isEmpty() && !column.equalsIgnoreCase(NONE)) {
-			throw SqlExceptions.syntax("OWNED BY needs table.column or NONE, not '" + column + "'", "42601");
-		}
-		String owner = table;
-		String ownerColumn = column;
-		String rest = sql.substring(0, start) + sql.substring(tokens.previousEnd());
 		return (session) -> {
-			requireOwner(session, owner, ownerColumn);
-			boolean skipped = creates && conditional && exists(session, name);
-			session.executeWithoutRules(rest);
+			requireOwner(session, owner.table(), owner.column());
+			boolean skipped = command.verb() == SequenceCommand.Verb.CREATE && command.conditional()
+					&& exists(session, name);
+			session.executeWithoutRules(sql.substring(0, owner.place().start()) + sql.substring(owner.place().end()));
 			if (!skipped && exists(session, name)) {
-				own(session, name, owner);
+				own(session, name, owner.table());
 			}
 		};
 	}
@@ -86,10 +69,9 @@ public final class OwnedSequences {
 	/**
 	 * Return the steps of DROP SEQUENCE.
 	 */
-	static SchemaChange planDrop(String sql) throws SQLException {
-		DropList drop = DropList.of(sql, "DROP SEQUENCE");
+	static SchemaChange planDrop(Definition.Drop drop) {
 		return (session) -> {
-			for (String name : drop.names()) {
+			for (String name : drop.texts()) {
 				for (Use use : exists(session, name) ? uses(session, name) : List.<Use>of()) {
 					if (!drop.cascades()) {
 						throw SqlExceptions.syntax("The default of " + use.table() + "." + use.column() + " needs the "
@@ -113,7 +95,7 @@ public final class OwnedSequences {
 		String definition = owners(session).find(name);
 		if (definition != null) {
 			owners(session).remove(name);
-			own(session, newName, Owner.of(definition).table());
+			own(session, newName, ownerIn(SequenceCommand.parse(definition)));
 		}
 		for (Use use : existed ? uses(session, name) : List.<Use>of()) {
 			if (!use.value().equalsIgnoreCase(Defaults.nextValue(name))) {
@@ -150,7 +132,7 @@ public final class OwnedSequences {
 	}
 
 	private static boolean exists(SchemaSession session, String name) throws SQLException {
-		return StoredObject.named(session, "dqlite_sequence") != null
+		return new Catalog(session).named(new Name("", "dqlite_sequence")) != null
 				&& !session.rows("SELECT 1 FROM main.dqlite_sequence WHERE name = ?", name).isEmpty();
 	}
 
@@ -167,17 +149,12 @@ public final class OwnedSequences {
 	 */
 	private static List<Use> uses(SchemaSession session, String sequence) throws SQLException {
 		List<Use> uses = new ArrayList<>();
-		for (StoredObject table : StoredObject.where(session, "type = 'table' AND sql LIKE '%nextval%'")) {
+		for (SchemaObject table : new Catalog(session).objects("type = 'table' AND sql LIKE '%nextval%'")) {
 			for (TableDefinition.Column column : TableDefinition.parse(table.sql()).columns()) {
-				TableDefinition.Span span = column.defaultValue();
-				String value = (span != null) ? span.of(table.sql()) : "";
-				SqlTokens tokens = new SqlTokens(value);
-				while (!tokens.isAtEnd() && !tokens.skip("NEXTVAL")) {
-					tokens.next();
-				}
-				if (tokens.skip('(')
-						&& new SqlTokens(tokens.takeName()).takeQualifiedName().equalsIgnoreCase(sequence)) {
-					uses.add(new Use(table.name(), column.name(), value));
+				Expression value = column.defaultValue();
+				if (value != null
+						&& value.walk().stream().map(Defaults::sequence).anyMatch(sequence::equalsIgnoreCase)) {
+					uses.add(new Use(table.name(), column.name(), value.place().text()));
 				}
 			}
 		}
@@ -188,7 +165,7 @@ public final class OwnedSequences {
 	 * Drop the sequences of a table that was dropped. One that another table takes its
 	 * values from stays.
 	 */
-	public static void tableDropped(SchemaSession session, String table) throws SQLException {
+	static void tableDropped(SchemaSession session, String table) throws SQLException {
 		for (String sequence : ownedBy(session, table)) {
 			if (uses(session, sequence).isEmpty()) {
 				drop(session, sequence, true);
@@ -202,7 +179,7 @@ public final class OwnedSequences {
 	/**
 	 * Let the sequences of a table follow it to its new name.
 	 */
-	public static void tableRenamed(SchemaSession session, String table, String newName) throws SQLException {
+	static void tableRenamed(SchemaSession session, String table, String newName) throws SQLException {
 		for (String sequence : ownedBy(session, table)) {
 			own(session, sequence, newName);
 		}
@@ -212,7 +189,7 @@ public final class OwnedSequences {
 	 * Drop the sequence of a column that no longer uses it, if its table owns it and no
 	 * other column uses it.
 	 */
-	public static void columnDropped(SchemaSession session, String table, String sequence) throws SQLException {
+	static void columnDropped(SchemaSession session, String table, String sequence) throws SQLException {
 		if (ownedBy(session, table).stream().anyMatch(sequence::equalsIgnoreCase)
 				&& uses(session, sequence).isEmpty()) {
 			drop(session, sequence, true);
@@ -222,25 +199,19 @@ public final class OwnedSequences {
 	/**
 	 * Return the names of the sequences of a table.
 	 */
-	public static List<String> ownedBy(SchemaSession session, String table) throws SQLException {
-		return owners(session).all()
-			.stream()
-			.map(Owner::of)
-			.filter((owner) -> owner.table().equalsIgnoreCase(table))
-			.map(Owner::sequence)
-			.toList();
+	static List<String> ownedBy(SchemaSession session, String table) throws SQLException {
+		List<String> sequences = new ArrayList<>();
+		for (String definition : owners(session).all()) {
+			SequenceCommand command = SequenceCommand.parse(definition);
+			if (ownerIn(command).equalsIgnoreCase(table)) {
+				sequences.add(command.name());
+			}
+		}
+		return sequences;
 	}
 
-	private record Owner(String sequence, String table) {
-
-		static Owner of(String definition) {
-			SqlTokens tokens = new SqlTokens(definition);
-			tokens.skip("ALTER", "SEQUENCE");
-			String sequence = tokens.takeName();
-			tokens.skip("OWNED", "BY");
-			return new Owner(sequence, tokens.takeName());
-		}
-
+	private static String ownerIn(SequenceCommand command) {
+		return Objects.requireNonNull(command.owner()).table();
 	}
 
 	private record Use(String table, String column, String value) {

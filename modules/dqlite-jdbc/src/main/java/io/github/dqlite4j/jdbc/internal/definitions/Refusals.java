@@ -1,17 +1,17 @@
 package io.github.dqlite4j.jdbc.internal.definitions;
 
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
 import io.github.dqlite4j.jdbc.sql.ForeignSql;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 
 /**
  * Creates the errors for definitions. Nothing has changed when one is thrown.
  */
 final class Refusals {
-
-	private static final int SHOWN = 60;
 
 	private Refusals() {
 	}
@@ -26,36 +26,53 @@ final class Refusals {
 	}
 
 	/**
-	 * Return the error for a token that can't follow.
+	 * Return the error for a statement of which only the first words were read.
 	 */
-	static SQLException unexpected(SqlTokens tokens, String statement) {
-		return SqlExceptions.syntax(tokens.isAtEnd() ? statement + " is incomplete"
-				: statement + " can't continue with " + shown(tokens.takeRest()), "42601");
-	}
-
-	static void requireEnd(SqlTokens tokens, String statement) throws SQLException {
-		if (!tokens.isAtEnd()) {
-			throw unexpected(tokens, statement);
-		}
+	static SQLException of(String command, String sql) {
+		return switch (command) {
+			case "DO" -> unsupported("A DO block", "there is no procedural code: write its statements one by one. Most "
+					+ "have IF EXISTS or IF NOT EXISTS, also CREATE TYPE and ADD COLUMN");
+			case "CREATE PROCEDURE", "CREATE ALIAS", "CREATE RULE", "CREATE EVENT", "CREATE AGGREGATE",
+					"CREATE OPERATOR", "CREATE LANGUAGE" ->
+				unsupported(command, TriggerFunction.REMEDY);
+			case "CREATE MATERIALIZED" -> unsupported("A materialized view",
+					"use CREATE VIEW, or CREATE TABLE name AS SELECT … for a table that the application refreshes");
+			case "REFRESH MATERIALIZED VIEW", "ALTER MATERIALIZED" ->
+				unsupported(command, "there are no materialized views: fill a table with DELETE and INSERT … SELECT");
+			case "ALTER VIEW" -> unsupported(command, "use CREATE OR REPLACE VIEW, or DROP VIEW and CREATE VIEW");
+			case "ALTER TRIGGER", "ALTER FUNCTION" -> unsupported(command, "drop it and create it again");
+			case "CREATE POLICY" ->
+				unsupported(command, "there are no users: put the condition into the queries, or into a view");
+			case "PARTITION OF" -> unsupported(command, "a table has no partitions: keep all rows in one table");
+			case "CREATE TABLE with LIKE" -> unsupported(command, "repeat the columns, or copy them without their "
+					+ "constraints: CREATE TABLE name AS SELECT * FROM other WHERE false");
+			case "CREATE SCHEMA with definitions", "ALTER SCHEMA with RENAME" ->
+				unsupported(Place.shown(sql), "there is one schema: define each object in its own statement");
+			default -> unsupported(command, "there are no such objects: remove the statement if nothing depends on it");
+		};
 	}
 
 	/**
-	 * Take a name that must follow.
+	 * Return the error for an action of ALTER TABLE that the driver does not have.
 	 */
-	static String requireName(SqlTokens tokens, String statement) throws SQLException {
-		String name = tokens.takeQualifiedName();
-		if (name.isEmpty()) {
-			throw unexpected(tokens, statement);
+	static SQLException of(TableAction.Unknown action) {
+		String words = action.words();
+		String remedy = switch (words) {
+			case "DISABLE TRIGGER" ->
+				"drop a trigger and create it again afterwards. To check foreign keys only at the commit, run PRAGMA defer_foreign_keys = ON";
+			case "ENABLE ROW", "FORCE ROW" -> "there are no users. Filter the rows in the application, or in a view";
+			case "SET SCHEMA" -> "there is only one schema. Remove the statement";
+			default -> words.matches("(ATTACH|DETACH|(NO )?INHERIT|PARTITION)\\b.*")
+					? "there are no partitions and no inheritance. Use one table with an index" : null;
+		};
+		if (remedy != null) {
+			return new SQLFeatureNotSupportedException(
+					"ALTER TABLE … " + action.place().text() + " is not supported: " + remedy,
+					SqlExceptions.NOT_SUPPORTED);
 		}
-		return name;
-	}
-
-	/**
-	 * Return the beginning of a text for a message.
-	 */
-	static String shown(String text) {
-		String line = text.strip().replaceAll("\\s+", " ");
-		return "'" + ((line.length() > SHOWN) ? line.substring(0, SHOWN) + "…" : line) + "'";
+		return SqlExceptions.syntax("syntax error in the action '" + action.place().text()
+				+ "' of ALTER TABLE. It can ADD, DROP, ALTER, " + "MODIFY, CHANGE and RENAME columns and constraints",
+				"42601");
 	}
 
 }

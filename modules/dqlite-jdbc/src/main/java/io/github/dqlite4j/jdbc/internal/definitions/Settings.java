@@ -10,8 +10,9 @@ import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
  * Runs SET. There are no such settings, so one is accepted if it can't affect data, or
@@ -41,56 +42,20 @@ final class Settings {
 	private Settings() {
 	}
 
-	static SchemaChange plan(String sql) throws SQLException {
-		SqlTokens tokens = new SqlTokens(sql);
-		tokens.skip("SET");
-		if (tokens.skip("CONSTRAINTS")) {
-			tokens.skipTo(Set.of("DEFERRED"));
-			return tokens.isAtEnd() ? Settings::requireValidKeys : Settings::deferKeys;
-		}
+	static SchemaChange plan(Definition.SetConstraints constraints) {
+		return constraints.deferred() ? Settings::deferKeys : Settings::requireValidKeys;
+	}
+
+	static SchemaChange plan(Definition.Settings settings) throws SQLException {
 		SchemaChange change = SchemaChange.NOTHING;
-		do {
-			String name = takeName(tokens);
-			int start = tokens.start();
-			// only the path of schemas is a list
-			while (!tokens.isAtEnd() && (!tokens.is(',') || name.endsWith("SEARCH_PATH") || name.equals("DATESTYLE"))) {
-				tokens.skipOne();
-			}
-			SchemaChange next = plan(name, tokens.since(start));
+		for (Definition.Setting setting : settings.settings()) {
+			SchemaChange next = plan(setting.name(), setting.written(), setting.value());
 			change = (next != SchemaChange.NOTHING) ? next : change;
 		}
-		while (tokens.skip(','));
 		return change;
 	}
 
-	/**
-	 * Take the name of a setting in upper case. Only that of a user's variable keeps its
-	 * {@code @}.
-	 */
-	private static String takeName(SqlTokens tokens) {
-		tokens.skipAny(Set.of("SESSION", "LOCAL"));
-		if (tokens.skip("TIME", "ZONE")) {
-			return "TIMEZONE";
-		}
-		if (tokens.skip("CHARACTER", "SET")) {
-			return "CHARSET";
-		}
-		boolean system = tokens.skip('@');
-		String name = tokens.text().substring(system ? Math.min(1, tokens.text().length()) : 0);
-		tokens.next();
-		if (tokens.skip('.')) {
-			name = system ? tokens.takeName() : name + "." + tokens.takeName();
-		}
-		tokens.skip(':');
-		if (!tokens.skip('=')) {
-			tokens.skip("TO");
-		}
-		return name.toUpperCase(Locale.ROOT);
-	}
-
-	private static SchemaChange plan(String name, String written) throws SQLException {
-		SqlTokens tokens = new SqlTokens(written);
-		String text = tokens.text().matches("(?s)['\"].*") ? tokens.takeName() : tokens.text();
+	private static SchemaChange plan(String name, String written, String text) throws SQLException {
 		String value = text.toUpperCase(Locale.ROOT);
 		// a dump saves settings in variables, and restores them at its end
 		boolean restores = written.startsWith("@") || value.equals("DEFAULT");
@@ -130,7 +95,7 @@ final class Settings {
 
 	private static void require(boolean accepted, String name, String value, String remedy) throws SQLException {
 		if (!accepted) {
-			throw Refusals.unsupported(Refusals.shown("SET " + name + " " + value), remedy);
+			throw Refusals.unsupported(Place.shown("SET " + name + " " + value), remedy);
 		}
 	}
 

@@ -2,15 +2,12 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
-import io.github.dqlite4j.jdbc.internal.stored.StoredDefault;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import io.github.dqlite4j.jdbc.sql.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,26 +21,21 @@ final class Tables {
 	/**
 	 * Return the steps, or {@code null} if the engine can have the statement as it is.
 	 */
-	static @Nullable SchemaChange plan(String sql) throws SQLException {
+	static @Nullable SchemaChange plan(TableDefinition definition) throws SQLException {
 		Surroundings.Unknown unknown = new Surroundings.Unknown();
-		ForeignTable table = ForeignTable.of(sql, unknown);
-		boolean plain = !unknown.wasAsked() && table.sql().equals(sql) && table.after().isEmpty()
-				&& calculatedDefaults(sql).isEmpty();
-		return plain ? null : (session) -> create(sql, session);
+		ForeignTable table = ForeignTable.of(definition, unknown);
+		boolean plain = !unknown.wasAsked() && table.sql().equals(definition.place().text()) && table.after().isEmpty()
+				&& !table.calculates() && definition.constraints(Constraint.Kind.FOREIGN_KEY).isEmpty();
+		return plain ? null : (session) -> create(definition, session);
 	}
 
-	static void create(String sql, SchemaSession session) throws SQLException {
-		TableDefinition definition = TableDefinition.parse(sql);
-		SqlTokens head = new SqlTokens(sql);
-		head.skipTo(Set.of("TABLE"));
-		if (head.skip("TABLE", "IF", "NOT", "EXISTS") && !definition.isTemporary()
-				&& !session
-					.rows("SELECT 1 FROM main.sqlite_schema WHERE type IN ('table', 'view') "
-							+ "AND name = ? COLLATE NOCASE", definition.name())
-					.isEmpty()) {
+	private static void create(TableDefinition definition, SchemaSession session) throws SQLException {
+		Catalog catalog = new Catalog(session);
+		Name name = new Name(definition.isTemporary() ? "temp" : "main", definition.name());
+		if (definition.head().conditional() && catalog.find(name) != null) {
 			return;
 		}
-		ForeignTable table = ForeignTable.of(sql, session);
+		ForeignTable table = ForeignTable.of(definition, Surroundings.of(session));
 		for (String statement : table.before()) {
 			session.execute(statement);
 		}
@@ -51,38 +43,38 @@ final class Tables {
 		for (String statement : table.after()) {
 			session.execute(statement);
 		}
-		if (!calculatedDefaults(table.sql()).isEmpty()) {
-			StoredObject stored = StoredObject.named(session, definition.name());
-			requireUsableDefaults((stored != null) ? stored.sql() : "", session);
+		if (table.calculates() || !definition.constraints(Constraint.Kind.FOREIGN_KEY).isEmpty()) {
+			check(new Draft(catalog.get(name).object()), catalog);
+		}
+	}
+
+	private static void check(Draft table, Catalog catalog) throws SQLException {
+		for (Column column : table.columns()) {
+			requireUsableDefault(column, catalog.session());
+		}
+		KeyChecks checks = table.references().isEmpty() ? null : KeyChecks.of(catalog.session());
+		// a script that has suspended foreign keys creates its tables in any order
+		if (checks != null && checks.enforced() && !checks.deferred()) {
+			for (Reference key : table.references()) {
+				new Parents(catalog).checkDeclared(key);
+			}
 		}
 	}
 
 	/**
-	 * Return the defaults that call a function, which SQLite only looks for when a row is
-	 * inserted.
+	 * Refuse a default with which every insert would fail.
 	 */
-	private static List<String> calculatedDefaults(String sql) {
-		List<String> defaults = new ArrayList<>();
-		for (TableDefinition.Column column : TableDefinition.parse(sql).columns()) {
-			TableDefinition.Span value = column.defaultValue();
-			String text = (value != null) ? value.of(sql) : "";
-			if (text.startsWith("(") && text.indexOf('(', 1) > 0 && StoredDefault.original(text) == null
-					&& SqlTokens.all(text).stream().noneMatch((token) -> token.is("NEXTVAL"))) {
-				defaults.add(text);
-			}
+	static void requireUsableDefault(Column column, SchemaSession session) throws SQLException {
+		Clause clause = column.clause(Constraint.Kind.DEFAULT);
+		if (clause == null || !Defaults.isCalculated(clause.expression())) {
+			return;
 		}
-		return defaults;
-	}
-
-	static void requireUsableDefaults(String stored, SchemaSession session) throws SQLException {
-		for (String value : calculatedDefaults(stored)) {
-			try {
-				session.rows("SELECT " + value + " WHERE 0");
-			}
-			catch (SQLSyntaxErrorException ex) {
-				throw Refusals.unsupported("The default " + Refusals.shown(value) + " (" + ex.getMessage() + ")",
-						"every insert would fail with it: remove the default, and set the value in the application");
-			}
+		try {
+			session.rows("SELECT " + clause.expression() + " WHERE 0");
+		}
+		catch (SQLSyntaxErrorException ex) {
+			throw Refusals.unsupported("The default " + Place.shown(clause.expression()) + " (" + ex.getMessage() + ")",
+					"every insert would fail with it: remove the default, and set the value in the application");
 		}
 	}
 

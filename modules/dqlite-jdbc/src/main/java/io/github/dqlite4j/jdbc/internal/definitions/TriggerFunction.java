@@ -4,14 +4,15 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.stored.TimeTrigger.Condition;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Routine;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,33 +25,14 @@ final class TriggerFunction {
 			+ "current time. Move the code into the application, or into a trigger: CREATE TRIGGER name AFTER UPDATE ON "
 			+ "table BEGIN statement; END";
 
-	private static final int MAX_DEPTH = 20;
-
-	private static final String DIFFERS = "(?:IS DISTINCT FROM|< >|! =)";
-
-	private static final String ROW = "(?:ROW )?(?:NEW|OLD)(?: \\. \\*)?";
-
-	private static final String FIELD = "(?:NEW|OLD) \\. (\\S+)";
-
-	private static final Pattern ROW_CHANGED = Pattern.compile(ROW + " " + DIFFERS + " " + ROW);
-
-	private static final Pattern CHANGED = Pattern.compile(FIELD + " " + DIFFERS + " (?:NEW|OLD) \\. \\1");
-
-	private static final Pattern SAME = Pattern.compile(FIELD + " (?:IS NOT DISTINCT FROM|=) (?:NEW|OLD) \\. \\1");
-
-	private static final Pattern NO_VALUE = Pattern.compile("NEW \\. (\\S+) IS NULL");
-
-	private static final Pattern OPERATION = Pattern.compile("TG_OP = (INSERT|UPDATE|DELETE)");
+	private static final Set<String> DIFFERS = Set.of("IS NOT", "<>");
 
 	private final String name;
 
-	private final SqlTokens tokens;
-
 	private final List<Setting> settings = new ArrayList<>();
 
-	private TriggerFunction(String name, String body) {
+	private TriggerFunction(String name) {
 		this.name = name;
-		this.tokens = new SqlTokens(body);
 	}
 
 	/**
@@ -61,101 +43,76 @@ final class TriggerFunction {
 	 * @throws SQLException if it does anything else
 	 */
 	static List<Setting> read(String name, String body) throws SQLException {
-		TriggerFunction function = new TriggerFunction(name, body);
-		SqlTokens tokens = function.tokens;
-		tokens.skip("DECLARE");
-		function.require(tokens.skip("BEGIN"));
-		function.require(function.readStatements(Guard.NONE, 0));
-		function.require(tokens.skip("END"));
-		tokens.skip(';');
-		function.require(tokens.isAtEnd());
+		TriggerFunction function = new TriggerFunction(name);
+		Routine routine = Routine.parse(body);
+		if (!routine.understood() || !function.follow(routine.steps(), Guard.NONE)) {
+			throw function.refused(routine.end());
+		}
 		return function.settings;
 	}
 
-	private void require(boolean understood) throws SQLException {
-		if (!understood) {
-			throw Refusals.unsupported(
-					"The function " + this.name + ", with the code " + Refusals.shown(this.tokens.takeRest()) + ",",
-					REMEDY);
-		}
+	private SQLException refused(Place code) {
+		return Refusals.unsupported("The function " + this.name + ", with the code " + Place.shown(code.text()) + ",",
+				REMEDY);
 	}
 
 	/**
-	 * Read up to END, ELSE or ELSIF.
-	 * @return whether the statements have returned the row
+	 * Note what statements set.
+	 * @return whether every way through them returns the row
 	 */
-	private boolean readStatements(Guard guard, int depth) throws SQLException {
-		SqlTokens tokens = this.tokens;
+	private boolean follow(List<Routine.Step> steps, Guard guard) throws SQLException {
 		boolean returned = false;
 		boolean mayHaveReturned = false;
-		while (!tokens.isAny(Set.of("END", "ELSE", "ELSIF", "ELSEIF"))) {
-			if (tokens.skip("RETURN", "NEW") || guard.unchanged() && tokens.skip("RETURN", "OLD")) {
+		for (Routine.Step step : steps) {
+			boolean reached = !returned && !mayHaveReturned;
+			if (step instanceof Routine.Return row && (!row.old() || guard.unchanged())) {
 				returned = true;
 			}
-			else if (tokens.isAt("IF") && !returned && !mayHaveReturned && depth < MAX_DEPTH) {
-				Branches branches = readIf(guard, depth + 1);
+			else if (step instanceof Routine.Choice choice && reached) {
+				Branches branches = follow(choice, guard);
 				returned = branches.allReturn();
 				mayHaveReturned = branches.anyReturns();
 			}
-			else {
-				require(!returned && !mayHaveReturned && !guard.opposite());
-				readAssignment(guard);
+			else if (step instanceof Routine.Assignment assignment && reached && !guard.opposite()) {
+				note(assignment, guard);
 			}
-			require(tokens.skip(';'));
+			else {
+				throw refused(step.rest());
+			}
 		}
 		return returned;
 	}
 
-	private Branches readIf(Guard outer, int depth) throws SQLException {
-		SqlTokens tokens = this.tokens;
+	private Branches follow(Routine.Choice choice, Guard outer) throws SQLException {
 		Guard remaining = outer;
 		boolean all = true;
 		boolean any = false;
-		while (tokens.skipAny(Set.of("IF", "ELSIF", "ELSEIF"))) {
-			int position = tokens.position();
-			int start = tokens.start();
-			tokens.skipTo(Set.of("THEN"));
-			Guard condition = condition(tokens.since(start));
+		for (Routine.Branch branch : choice.branches()) {
+			Guard condition = condition(branch.condition());
 			if (condition == null || !remaining.compared().isEmpty() && !condition.compared().isEmpty()) {
-				tokens.returnTo(position);
-				require(false);
-				break;
+				throw refused(branch.rest());
 			}
-			tokens.next();
-			boolean returns = readStatements(remaining.and(condition), depth);
+			boolean returns = follow(branch.steps(), remaining.and(condition));
 			all &= returns;
 			any |= returns;
 			remaining = remaining.andNot(condition);
 		}
-		boolean otherwise = tokens.skip("ELSE") && readStatements(remaining, depth);
-		require(tokens.skip("END", "IF"));
+		boolean otherwise = choice.otherwise() != null && follow(choice.otherwise(), remaining);
 		return new Branches(all && otherwise, any || otherwise);
 	}
 
-	private void readAssignment(Guard guard) throws SQLException {
-		SqlTokens tokens = this.tokens;
-		int position = tokens.position();
-		String column = (tokens.skip("NEW") && tokens.skip('.')) ? tokens.takeName() : "";
-		tokens.skip(':');
-		boolean assigns = tokens.skip('=');
-		int start = tokens.start();
-		while (!tokens.isAtEnd() && !tokens.is(';')) {
-			tokens.skipOne();
-		}
-		String value = tokens.since(start);
-		SqlTokens call = new SqlTokens(value);
-		List<String> choices = call.skip("COALESCE") ? call.takeItems() : List.of();
+	private void note(Routine.Assignment assignment, Guard guard) throws SQLException {
+		String column = assignment.column();
+		Expression value = assignment.value();
 		Guard guarded = guard;
-		if (choices.size() == 2 && call.isAtEnd() && words(choices.get(0)).equalsIgnoreCase("NEW . " + column)) {
-			value = choices.get(1);
+		if (value instanceof Expression.Call call && call.name().equals("COALESCE") && call.arguments().size() == 2
+				&& column.equalsIgnoreCase(field(call.arguments().get(0), "NEW"))) {
+			value = call.arguments().get(1);
 			guarded = guard.and(Guard.of(Condition.NO_VALUE, column));
 		}
 		Clock clock = Clock.of(value);
-		if (!assigns || column.isEmpty() || clock == null
-				|| !guarded.subjects().stream().allMatch(column::equalsIgnoreCase)) {
-			tokens.returnTo(position);
-			require(false);
-			return;
+		if (clock == null || !guarded.subjects().stream().allMatch(column::equalsIgnoreCase)) {
+			throw refused(assignment.rest());
 		}
 		this.settings.add(new Setting(column, clock, guarded));
 	}
@@ -164,57 +121,63 @@ final class TriggerFunction {
 	 * Read the condition of IF, or of WHEN in a trigger.
 	 * @return what it asks, or {@code null} if it asks anything else
 	 */
-	static @Nullable Guard condition(String condition) {
-		String words = words(condition);
-		if (words.contains(" OR ")) {
-			List<String> compared = new ArrayList<>();
-			for (String part : words.split(" OR ")) {
-				Matcher changed = CHANGED.matcher(part);
-				if (!changed.matches()) {
-					return null;
-				}
-				compared.add(changed.group(1));
-			}
-			return Guard.comparing(compared);
+	static @Nullable Guard condition(Expression condition) {
+		if (!(condition.bare() instanceof Expression.Binary binary)) {
+			return null;
 		}
-		Guard guard = Guard.NONE;
-		for (String part : words.split(" AND ")) {
-			Guard next = comparison(part);
-			if (next == null || !guard.compared().isEmpty() && !next.compared().isEmpty()) {
-				return null;
-			}
-			guard = guard.and(next);
+		boolean either = binary.operator().equals("OR");
+		if (!either && !binary.operator().equals("AND")) {
+			return comparison(binary.left().bare(), binary.operator(), binary.right().bare());
 		}
-		return guard;
+		Guard left = condition(binary.left());
+		Guard right = condition(binary.right());
+		if (left == null || right == null) {
+			return null;
+		}
+		if (!either) {
+			return (left.compared().isEmpty() || right.compared().isEmpty()) ? left.and(right) : null;
+		}
+		boolean onlyCompare = Stream.of(left, right)
+			.allMatch((each) -> !each.compared().isEmpty() && each.equals(Guard.comparing(each.compared())));
+		return onlyCompare
+				? Guard.comparing(Stream.concat(left.compared().stream(), right.compared().stream()).toList()) : null;
 	}
 
-	private static @Nullable Guard comparison(String words) {
-		Matcher matcher = OPERATION.matcher(words);
-		if (matcher.matches()) {
-			return new Guard(matcher.group(1).equals("INSERT"), matcher.group(1).equals("UPDATE"), Set.of(), List.of(),
-					List.of(), false, false);
+	private static @Nullable Guard comparison(Expression left, String operator, Expression right) {
+		String operation = Objects.requireNonNullElse(Defaults.text(right), "").toUpperCase(Locale.ROOT);
+		if (left instanceof Expression.Name name && name.isWord("TG_OP") && operator.equals("=")
+				&& operation.matches("INSERT|UPDATE|DELETE")) {
+			return new Guard(operation.equals("INSERT"), operation.equals("UPDATE"), Set.of(), List.of(), List.of(),
+					false, false);
 		}
-		if (matcher.usePattern(ROW_CHANGED).matches()) {
-			return Guard.of(Condition.ROW_CHANGED);
+		if (isRow(left) && isRow(right)) {
+			return DIFFERS.contains(operator) ? Guard.of(Condition.ROW_CHANGED) : null;
 		}
-		if (matcher.usePattern(CHANGED).matches()) {
-			return Guard.comparing(List.of(matcher.group(1)));
+		String column = field(left, "NEW", "OLD");
+		if (column != null && column.equals(field(right, "NEW", "OLD"))) {
+			return DIFFERS.contains(operator) ? Guard.comparing(List.of(column))
+					: (operator.equals("IS") || operator.equals("=")) ? Guard.of(Condition.SAME_VALUE, column) : null;
 		}
-		if (matcher.usePattern(SAME).matches()) {
-			return Guard.of(Condition.SAME_VALUE, matcher.group(1));
+		boolean isNull = operator.equals("IS") && right instanceof Expression.Literal literal
+				&& literal.kind() == Expression.Literal.Kind.NULL;
+		return (isNull && column != null && field(left, "NEW") != null) ? Guard.of(Condition.NO_VALUE, column) : null;
+	}
+
+	private static boolean isRow(Expression expression) {
+		if (expression instanceof Expression.Call call) {
+			return call.name().equals("ROW") && call.arguments().size() == 1 && isRow(call.arguments().get(0));
 		}
-		return matcher.usePattern(NO_VALUE).matches() ? Guard.of(Condition.NO_VALUE, matcher.group(1)) : null;
+		return expression instanceof Expression.Name name && (name.isWord("NEW") || name.isWord("OLD"))
+				|| "*".equals(field(expression, "NEW", "OLD"));
 	}
 
 	/**
-	 * Return the tokens of a condition in upper case, without quotes and parentheses.
+	 * Return the column in upper case if an expression is a field of one of some rows.
 	 */
-	private static String words(String condition) {
-		return SqlTokens.all(condition)
-			.stream()
-			.filter((token) -> !token.is('(') && !token.is(')'))
-			.map((token) -> token.name().toUpperCase(Locale.ROOT))
-			.collect(Collectors.joining(" "));
+	private static @Nullable String field(Expression expression, String... rows) {
+		return (expression.bare() instanceof Expression.Name name
+				&& Stream.of(rows).anyMatch((row) -> row.equalsIgnoreCase(name.qualifier())))
+						? name.name().toUpperCase(Locale.ROOT) : null;
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -12,10 +13,13 @@ import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.stored.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.stored.TimeTrigger.Condition;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.metadata.CatalogType;
 import io.github.dqlite4j.jdbc.sql.ForeignSql;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -42,25 +46,14 @@ final class Triggers {
 		this.functions = new Remembered(session, "function");
 	}
 
-	static SchemaChange planFunction(String sql) throws SQLException {
-		SqlTokens tokens = new SqlTokens(sql);
-		boolean replaces = tokens.skip("CREATE", "OR", "REPLACE");
-		tokens.skipTo(Set.of("FUNCTION"));
-		tokens.next();
-		String name = Refusals.requireName(tokens, "CREATE FUNCTION");
-		tokens.takeItems();
-		if (!tokens.skip("RETURNS") || !tokens.takeQualifiedName().equalsIgnoreCase("trigger")) {
+	static SchemaChange planFunction(Definition.CreateFunction function) throws SQLException {
+		String name = function.head().name().text();
+		String body = function.body();
+		if (body == null) {
 			throw Refusals.unsupported("The function " + name, TriggerFunction.REMEDY);
 		}
-		String body = body(tokens);
 		TriggerFunction.read(name, body);
-		return (session) -> new Triggers(session).createFunction(name, body, replaces);
-	}
-
-	private static String body(SqlTokens tokens) {
-		tokens.skipTo(Set.of("AS"));
-		tokens.next();
-		return tokens.takeName();
+		return (session) -> new Triggers(session).createFunction(name, body, function.head().replaces());
 	}
 
 	private void createFunction(String name, String body, boolean replaces) throws SQLException {
@@ -76,8 +69,8 @@ final class Triggers {
 		}
 	}
 
-	void dropFunctions(DropList drop) throws SQLException {
-		for (String name : drop.names()) {
+	void dropFunctions(Definition.Drop drop) throws SQLException {
+		for (String name : drop.texts()) {
 			if (!drop.conditional()) {
 				requireFunction(name);
 			}
@@ -98,46 +91,34 @@ final class Triggers {
 			throw SqlExceptions.syntax(
 					"There is no function \"" + name + "\". " + ForeignSql.PREFIX + TriggerFunction.REMEDY, "42883");
 		}
-		return body(new SqlTokens(definition));
+		return Objects.requireNonNull(((Definition.CreateFunction) StatementParser.parse(definition)).body());
 	}
 
 	/**
 	 * Return the steps of CREATE TRIGGER, or {@code null} if it is one of SQLite.
 	 */
-	static @Nullable SchemaChange planCreate(String sql) throws SQLException {
-		SqlTokens tokens = new SqlTokens(sql);
-		boolean replaces = tokens.skip("CREATE", "OR", "REPLACE");
-		tokens.skipTo(Set.of("TRIGGER"));
-		tokens.next();
-		boolean conditional = tokens.skip("IF", "NOT", "EXISTS");
-		String name = tokens.takeQualifiedName();
-		int start = tokens.start();
-		tokens.skipTo(Set.of("ON"));
-		String events = tokens.since(start);
-		tokens.next();
-		String table = tokens.takeQualifiedName();
-		String rest = tokens.takeRest();
-		if (TimeTrigger.parse(sql) != null) {
+	static @Nullable SchemaChange planCreate(Definition.Trigger trigger) throws SQLException {
+		String name = trigger.head().name().text();
+		String table = trigger.table().text();
+		if (TimeTrigger.of(trigger) != null) {
 			// that of ON UPDATE, whose name a renamed table may still have
-			String tail = sql.substring(start);
-			return (session) -> session
-				.executeStored(List.of(CREATE + " " + Quoting.name(StoredObject.freeName(session, name)) + " " + tail));
+			Place tail = trigger.action().part(trigger.events().place().start(), trigger.action().end());
+			return (session) -> session.executeStored(
+					List.of(CREATE + " " + Quoting.name(new Catalog(session).freeName(name)) + " " + tail.text()));
 		}
-		SqlTokens action = new SqlTokens(rest);
-		action.skipTo(Set.of("EXECUTE", "BEGIN"));
-		if (!action.isAt("EXECUTE")) {
+		if (trigger.call() == null) {
 			return null;
 		}
-		Call call = Call.of(events + " " + rest);
+		Call call = Call.of(trigger);
 		return (session) -> {
 			Triggers triggers = new Triggers(session);
-			if (replaces) {
+			if (trigger.head().replaces()) {
 				triggers.drop(table, name);
 			}
 			if (triggers.named(table, name).isEmpty()) {
 				triggers.create(name, table, call);
 			}
-			else if (!conditional) {
+			else if (!trigger.head().conditional()) {
 				throw SqlExceptions.syntax("The trigger \"" + name + "\" on " + table + " already exists", "42710");
 			}
 		};
@@ -178,60 +159,58 @@ final class Triggers {
 	}
 
 	private void store(String table, TriggerFunction.Setting setting, TimeTrigger trigger) throws SQLException {
-		CatalogType type = typeOf(table, trigger.column(), trigger).listed();
+		CatalogType type = typeOf(table, trigger.column(), trigger);
 		for (String column : Stream.concat(trigger.assigned().stream(), trigger.compared().stream()).toList()) {
 			typeOf(table, column, trigger);
 		}
-		String name = StoredObject.freeName(this.session, table + "." + trigger.origin());
+		String name = new Catalog(this.session).freeName(table + "." + trigger.origin());
 		this.session.executeStored(List.of(trigger.definition(name, table, setting.clock().portable(type))));
 	}
 
-	private ColumnType typeOf(String table, String column, TimeTrigger trigger) throws SQLException {
+	private @Nullable CatalogType typeOf(String table, String column, TimeTrigger trigger) throws SQLException {
 		List<String> types = this.session.texts("SELECT type FROM pragma_table_info(?) WHERE name = ? COLLATE NOCASE",
 				table, column);
 		if (types.isEmpty()) {
 			throw SqlExceptions.syntax("The trigger \"" + trigger.origin() + "\" needs the column " + table + "."
 					+ column + ", which does not exist: create it first", "42703");
 		}
-		return ColumnType.take(new SqlTokens(types.get(0)));
+		return CatalogType.named(TypeName.parse(types.get(0)).name());
 	}
 
 	/**
 	 * Return the steps of DROP TRIGGER, or {@code null} if it names no table.
 	 */
-	static @Nullable SchemaChange planDrop(String sql) throws SQLException {
-		SqlTokens tokens = new SqlTokens(sql);
-		tokens.skip("DROP", "TRIGGER");
-		boolean conditional = tokens.skip("IF", "EXISTS");
-		String name = tokens.takeQualifiedName();
-		if (!tokens.skip("ON")) {
+	static @Nullable SchemaChange planDrop(Definition.Drop drop) {
+		if (drop.table() == null) {
 			return null;
 		}
-		String table = Refusals.requireName(tokens, "DROP TRIGGER");
-		tokens.skipAny(Set.of("CASCADE", "RESTRICT"));
-		Refusals.requireEnd(tokens, "DROP TRIGGER");
+		String table = drop.table().text();
 		return (session) -> {
-			if (!new Triggers(session).drop(table, name) && !conditional) {
-				throw SqlExceptions.syntax("There is no trigger \"" + name + "\" on " + table, "42704");
+			for (String name : drop.texts()) {
+				if (!new Triggers(session).drop(table, name) && !drop.conditional()) {
+					throw SqlExceptions.syntax("There is no trigger \"" + name + "\" on " + table, "42704");
+				}
 			}
 		};
 	}
 
 	private boolean drop(String table, String name) throws SQLException {
-		List<StoredObject> triggers = named(table, name);
+		List<SchemaObject> triggers = named(table, name);
 		this.session
 			.executeStored(triggers.stream().map((trigger) -> "DROP TRIGGER " + Quoting.name(trigger.name())).toList());
 		return !triggers.isEmpty();
 	}
 
-	private List<StoredObject> named(String table, String name) throws SQLException {
-		return StoredObject.where(this.session, "type = 'trigger' AND tbl_name = ? COLLATE NOCASE", table)
-			.stream()
-			.filter((trigger) -> {
-				TimeTrigger parsed = TimeTrigger.parse(trigger.sql());
-				return name.equalsIgnoreCase((parsed != null) ? parsed.origin() : trigger.name());
-			})
-			.toList();
+	private List<SchemaObject> named(String table, String name) throws SQLException {
+		List<SchemaObject> triggers = new ArrayList<>();
+		for (SchemaObject trigger : new Catalog(this.session)
+			.objects("type = 'trigger' AND tbl_name = ? COLLATE NOCASE", table)) {
+			TimeTrigger parsed = TimeTrigger.parse(trigger.sql());
+			if (name.equalsIgnoreCase((parsed != null) ? parsed.origin() : trigger.name())) {
+				triggers.add(trigger);
+			}
+		}
+		return triggers;
 	}
 
 	/**
@@ -239,7 +218,7 @@ final class Triggers {
 	 */
 	private List<Stored> callers(String function) throws SQLException {
 		Map<String, Stored> callers = new TreeMap<>();
-		for (StoredObject trigger : StoredObject.where(this.session, "type = 'trigger'")) {
+		for (SchemaObject trigger : new Catalog(this.session).objects("type = 'trigger'")) {
 			TimeTrigger parsed = TimeTrigger.parse(trigger.sql());
 			if (parsed != null && !parsed.isOfColumn()
 					&& Call.of(parsed.call()).function().equalsIgnoreCase(function)) {
@@ -265,36 +244,27 @@ final class Triggers {
 			String argument) {
 
 		static Call of(String text) throws SQLException {
-			SqlTokens tokens = new SqlTokens(text);
-			boolean understood = tokens.skip("BEFORE");
-			boolean onInsert = false;
-			boolean onUpdate = false;
-			List<String> assigned = new ArrayList<>();
-			do {
-				onInsert |= tokens.skip("INSERT");
-				onUpdate |= tokens.skip("UPDATE");
-				while (tokens.skip("OF") || tokens.skip(',')) {
-					assigned.add(tokens.takeName());
-				}
-			}
-			while (tokens.skip("OR"));
-			understood &= tokens.skip("FOR", "EACH", "ROW") || tokens.skip("FOR", "ROW");
-			TriggerFunction.Guard when = tokens.skip("WHEN")
-					? TriggerFunction.condition(String.join(",", tokens.takeItems())) : TriggerFunction.Guard.NONE;
-			if (!understood || when == null
-					|| !tokens.skip("EXECUTE", "FUNCTION") && !tokens.skip("EXECUTE", "PROCEDURE")) {
+			return of(Definition.Trigger.ofCall(text));
+		}
+
+		static Call of(Definition.Trigger trigger) throws SQLException {
+			Definition.Events events = trigger.events();
+			Definition.Call call = Objects.requireNonNull(trigger.call());
+			String text = events.place().text() + " " + trigger.action().text();
+			TriggerFunction.Guard when = (trigger.when() != null) ? TriggerFunction.condition(trigger.when())
+					: TriggerFunction.Guard.NONE;
+			if (!events.before() || !Set.of("INSERT", "UPDATE").containsAll(events.verbs()) || !call.plain()
+					|| when == null) {
 				throw refused(text);
 			}
-			String function = Refusals.requireName(tokens, CREATE);
-			List<String> arguments = tokens.takeNames();
-			Refusals.requireEnd(tokens, CREATE);
-			TriggerFunction.Guard events = new TriggerFunction.Guard(onInsert, onUpdate, Set.of(), List.of(), List.of(),
-					false, false);
-			return new Call(text, events.and(when), assigned, function, arguments.isEmpty() ? "" : arguments.get(0));
+			TriggerFunction.Guard verbs = new TriggerFunction.Guard(events.verbs().contains("INSERT"),
+					events.verbs().contains("UPDATE"), Set.of(), List.of(), List.of(), false, false);
+			return new Call(text, verbs.and(when), events.columns(), call.function(),
+					call.arguments().isEmpty() ? "" : call.arguments().get(0));
 		}
 
 		static SQLException refused(String text) {
-			return Refusals.unsupported("The trigger " + Refusals.shown(text),
+			return Refusals.unsupported("The trigger " + Place.shown(text),
 					"a function can only be called BEFORE INSERT or UPDATE, FOR EACH ROW, to set a time. Write other "
 							+ "triggers with their statements: CREATE TRIGGER name AFTER UPDATE ON table BEGIN statement; END");
 		}

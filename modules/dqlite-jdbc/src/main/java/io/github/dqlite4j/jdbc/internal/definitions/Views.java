@@ -3,19 +3,21 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
 import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs CREATE VIEW and DROP VIEW.
+ * Runs CREATE VIEW, CREATE TABLE … AS and DROP VIEW.
  */
 final class Views {
 
@@ -25,57 +27,22 @@ final class Views {
 	}
 
 	/**
-	 * Return the steps of CREATE VIEW, or {@code null} if the engine can have the
-	 * statement as it is.
-	 */
-	static @Nullable SchemaChange planCreate(String sql) throws SQLException {
-		SqlTokens tokens = new SqlTokens(sql);
-		Edits edits = new Edits(sql);
-		tokens.skip("CREATE");
-		int start = tokens.start();
-		boolean replaces = tokens.skip("OR", "REPLACE");
-		// MySQL's algorithm and user, and H2's FORCE
-		tokens.skipTo(Set.of("TEMP", "TEMPORARY", "VIEW"));
-		if (tokens.start() > start) {
-			edits.remove(start, tokens.previousEnd());
-		}
-		tokens.skipTo(Set.of("VIEW"));
-		tokens.next();
-		tokens.skip("IF", "NOT", "EXISTS");
-		String name = tokens.takeQualifiedName();
-		tokens.takeItems();
-		start = tokens.start();
-		if (tokens.skip("WITH")) {
-			tokens.skipOne();
-			edits.remove(start, tokens.previousEnd());
-		}
-		if (tokens.skip("AS")) {
-			takeQuery(tokens, edits);
-		}
-		String create = edits.text();
-		if (replaces) {
-			return (session) -> replace(session, name, create);
-		}
-		return create.equals(sql) ? null : (session) -> session.executeWithoutRules(create);
-	}
-
-	/**
-	 * Take the query of a view or table, which SQLite does not allow in parentheses. A
+	 * Return the steps of CREATE VIEW or CREATE TABLE … AS, or {@code null} if the engine
+	 * can have the statement as it is. SQLite allows no parentheses around the query. A
 	 * view can't be written to, so CHECK OPTION has nothing to check.
 	 */
-	static void takeQuery(SqlTokens tokens, Edits edits) {
-		int start = tokens.start();
-		while (!tokens.isAtEnd() && !tokens.isAt("WITH", "DATA") && !tokens.isAt("WITH", "NO", "DATA")
-				&& !tokens.isAt("WITH", "CHECK", "OPTION") && !tokens.isAt("WITH", "LOCAL", "CHECK")
-				&& !tokens.isAt("WITH", "CASCADED", "CHECK")) {
-			tokens.skipOne();
+	static @Nullable SchemaChange planCreate(Statement.Derived derived, String sql) {
+		Statement.Derived.Written written = derived.written();
+		Edits edits = new Edits(new Place(sql, 0, sql.length()));
+		edits.head(written.head());
+		String query = derived.query().place().text();
+		edits.replace(written.selection(),
+				(written.lacksAs() ? "AS " : "") + (written.empty() ? "SELECT * FROM (" + query + ") WHERE 0" : query));
+		String create = edits.text();
+		if (written.head().replaces()) {
+			return (session) -> replace(session, written.head().name().text(), create);
 		}
-		String query = Casts.withoutParentheses(tokens.since(start));
-		boolean empty = tokens.isAt("WITH", "NO", "DATA");
-		tokens.takeRest();
-		if (!query.isEmpty()) {
-			edits.replace(start, tokens.previousEnd(), empty ? "SELECT * FROM (" + query + ") WHERE 0" : query);
-		}
+		return create.equals(sql) ? null : (session) -> session.executeWithoutRules(create);
 	}
 
 	/**
@@ -83,28 +50,26 @@ final class Views {
 	 * wrong one would take the place of the working one.
 	 */
 	private static void replace(SchemaSession session, String name, String create) throws SQLException {
-		List<StoredObject> triggers = StoredObject.where(session, "type = 'trigger' AND tbl_name = ? COLLATE NOCASE",
+		List<SchemaObject> triggers = new Catalog(session).objects("type = 'trigger' AND tbl_name = ? COLLATE NOCASE",
 				name);
 		session.executeWithoutRules("DROP VIEW IF EXISTS " + Quoting.name(name));
 		session.executeWithoutRules(create);
 		session.rows("SELECT 1 FROM pragma_table_info(?)", name);
-		session.executeStored(triggers.stream().map(StoredObject::sql).toList());
+		session.executeStored(triggers.stream().map(SchemaObject::sql).toList());
 	}
 
 	/**
 	 * Return the steps of DROP VIEW, or {@code null} for one view without CASCADE and
 	 * RESTRICT.
 	 */
-	static @Nullable SchemaChange planDrop(String sql) throws SQLException {
-		DropList drop = DropList.of(sql, DROP);
-		if (drop.names().size() == 1 && !drop.cascades() && !drop.restricts()
-				&& !sql.toUpperCase(Locale.ROOT).endsWith("EXISTS")) {
+	static @Nullable SchemaChange planDrop(Definition.Drop drop) {
+		if (!drop.foreign()) {
 			return null;
 		}
 		return (session) -> {
 			Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-			for (String name : drop.names()) {
-				if (!StoredObject.where(session, "name = ? COLLATE NOCASE", name).isEmpty()) {
+			for (String name : drop.texts()) {
+				if (!new Catalog(session).objects("name = ? COLLATE NOCASE", name).isEmpty()) {
 					names.add(name);
 				}
 				session.executeWithoutRules(DROP + (drop.conditional() ? " IF EXISTS " : " ") + Quoting.name(name));
@@ -118,7 +83,7 @@ final class Views {
 	 */
 	private static void dropDependents(SchemaSession session, Set<String> dropped, boolean cascades)
 			throws SQLException {
-		for (StoredObject view : StoredObject.where(session, "type = 'view'")) {
+		for (SchemaObject view : new Catalog(session).objects("type = 'view'")) {
 			if (!dropped.contains(view.name())
 					&& SqlTokens.all(view.sql()).stream().anyMatch((token) -> dropped.contains(token.name()))
 					&& !isReadable(session, view)) {
@@ -133,7 +98,7 @@ final class Views {
 		}
 	}
 
-	private static boolean isReadable(SchemaSession session, StoredObject view) throws SQLException {
+	private static boolean isReadable(SchemaSession session, SchemaObject view) throws SQLException {
 		try {
 			session.rows("SELECT 1 FROM pragma_table_info(?)", view.name());
 			return true;

@@ -1,6 +1,6 @@
 /**
- * Runs the definitions and settings of PostgreSQL, MySQL and H2 that the engine lacks,
- * except changes of existing tables. Not for applications.
+ * Turns the tree of a statement about the schema into steps, with the meaning that it has
+ * in PostgreSQL, MySQL or H2. Not for applications.
  */
 @NullMarked
 package io.github.dqlite4j.jdbc.internal.definitions;

@@ -9,11 +9,11 @@ import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
+import io.github.dqlite4j.jdbc.internal.stored.StoredIdentity;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
-import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,7 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 				+ Quoting.literal(table.name()) + " COLLATE NOCASE");
 		this.executor.execute(statement, parameters, this.deadline);
 		if (existing == null) {
-			raise(schema, table.name(), GeneratedIds.firstId(statement.sql()));
+			raise(schema, table.name(), StoredIdentity.firstId(table));
 		}
 	}
 
@@ -74,10 +74,9 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 
 	private static void addCounter(String schema, String sql, List<Counter> counters) {
 		TableDefinition table = TableDefinition.parse(sql);
-		for (TableDefinition.Column column : table.columns()) {
-			if (table.isRowid(column) && GeneratedIds.hasCounter(sql)) {
-				counters.add(new Counter(schema, table.name(), column.name(), GeneratedIds.firstId(sql)));
-			}
+		TableDefinition.Column column = table.rowidAlias();
+		if (column != null && table.hasCounter()) {
+			counters.add(new Counter(schema, table.name(), column.name(), StoredIdentity.firstId(table)));
 		}
 	}
 

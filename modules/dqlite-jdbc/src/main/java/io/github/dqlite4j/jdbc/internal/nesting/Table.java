@@ -12,9 +12,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.GeneratedIds;
-import io.github.dqlite4j.jdbc.sql.TableDefinition;
 
 /**
  * A table that a transaction changes. The image of a row is a list of SQL literals, which
@@ -74,10 +73,11 @@ record Table(Name id, Rowid rowid, List<String> columns, List<Integer> key, Set<
 	}
 
 	private static Rowid rowid(String definition, boolean alias, boolean seen) {
-		if (TableDefinition.parse(definition).withoutRowid()) {
+		TableDefinition table = TableDefinition.parse(definition);
+		if (table.withoutRowid()) {
 			return Rowid.NONE;
 		}
-		if (GeneratedIds.hasCounter(definition)) {
+		if (table.hasCounter()) {
 			return Rowid.COUNTED;
 		}
 		return (alias || seen) ? Rowid.KEY : Rowid.UNSEEN;

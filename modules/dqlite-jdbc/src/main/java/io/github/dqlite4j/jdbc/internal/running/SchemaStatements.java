@@ -3,16 +3,21 @@ package io.github.dqlite4j.jdbc.internal.running;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
-import io.github.dqlite4j.jdbc.internal.alter.TableRules;
-import io.github.dqlite4j.jdbc.internal.definitions.ForeignDefinitions;
+import io.github.dqlite4j.jdbc.internal.definitions.SchemaRules;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
-import io.github.dqlite4j.jdbc.internal.schema.SchemaRule;
 import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
+import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -21,15 +26,10 @@ import io.github.dqlite4j.protocol.RowBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a statement that a {@link SchemaRule} turns into several steps: all of them, or
+ * Runs a statement that {@link SchemaRules} turns into several steps: all of them, or
  * none.
  */
 final class SchemaStatements implements SchemaSession {
-
-	/**
-	 * The first rule that is concerned gets the statement.
-	 */
-	private static final List<SchemaRule> RULES = List.of(TableRules::plan, ForeignDefinitions::plan);
 
 	private static final String SAVEPOINT = "dqlite4j_change";
 
@@ -57,13 +57,21 @@ final class SchemaStatements implements SchemaSession {
 				|| statement.has(SqlStatement.Trait.VERBATIM)) {
 			return null;
 		}
-		for (SchemaRule rule : RULES) {
-			SchemaChange change = rule.plan(statement);
-			if (change != null) {
-				return change;
-			}
+		Parsed<Statement> parsed = StatementParser.read(statement.sql());
+		SchemaChange change = SchemaRules.plan(parsed.tree(), statement);
+		Doubt doubt = parsed.doubt();
+		// a statement of another kind is the engine's to refuse
+		if (doubt == null || change == null && (kind != StatementKind.DEFINITION || statement.parameterCount() > 0)) {
+			return change;
 		}
-		return null;
+		return (session) -> {
+			if (session.isStrict()) {
+				throw doubt.refusal();
+			}
+			Objects.<SchemaChange>requireNonNullElse(change, (steps) -> steps.executeWithoutRules(statement.sql()))
+				.run(session);
+			SqlLog.once(SqlLog.warning(doubt, statement));
+		};
 	}
 
 	/**
@@ -188,9 +196,8 @@ final class SchemaStatements implements SchemaSession {
 	}
 
 	@Override
-	public String translate(String definition) throws SQLException {
-		SqlStatement statement = SqlParser.parse(definition).get(0);
-		return this.runner.translations().of(statement, Call.NO_ARGUMENTS, this.deadline).statement().sql();
+	public String translate(TableDefinition part, Map<String, String> others) throws SQLException {
+		return this.runner.translations().ofPart(part, others);
 	}
 
 	@Override

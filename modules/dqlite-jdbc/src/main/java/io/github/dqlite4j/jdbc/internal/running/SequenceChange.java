@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 
 import io.github.dqlite4j.client.SequenceDefinition;
-import io.github.dqlite4j.jdbc.internal.running.SequenceCommand.Clause;
-import io.github.dqlite4j.jdbc.internal.running.SequenceCommand.Option;
+import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand.Clause;
+import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand.Option;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 

@@ -25,6 +25,7 @@ import io.github.dqlite4j.jdbc.sql.NextValue;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;

@@ -8,20 +8,22 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
+import io.github.dqlite4j.jdbc.internal.stored.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.translation.EngineErrors;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
-import io.github.dqlite4j.jdbc.sql.DeclaredTypeGuard;
-import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -128,7 +130,7 @@ final class Translations {
 	 */
 	Translated of(SqlStatement statement, @Nullable Object[] arguments, Deadline deadline) throws SQLException {
 		if (!Translator.concerns(statement)) {
-			return new Translated(Translation.none(statement, arguments.length), statement, statement, false, -1, null);
+			return new Translated(Translation.none(statement, arguments.length), statement, false, -1, null);
 		}
 		this.tables.check(deadline);
 		if (this.generation != this.tables.generation() || this.functions != this.sessions.hasFunctions()) {
@@ -167,15 +169,32 @@ final class Translations {
 		this.tables.outdated();
 		this.tables.check(deadline);
 		Translator translator = new Translator(new Reading(this.tables, deadline), this.sessions.hasFunctions(), true,
-				this.sessions.cluster().options().strict());
+				this.sessions.cluster().options().strict(), true);
 		return accept(translator.translate(statement, new Object[0], null), statement, -1);
+	}
+
+	/**
+	 * Return the text to store for a column or constraint that a step adds.
+	 */
+	String ofPart(TableDefinition part, Map<String, String> others) throws SQLException {
+		SqlStatement written = new SqlStatement(part.place().text(), StatementKind.DEFINITION, List.of("ALTER"), null,
+				0, Set.of());
+		Translated translated = accept(translator((schema, name) -> null).translate(written, part, others), written,
+				-1);
+		SqlLog.once(translated.warning);
+		return translated.statement().sql();
+	}
+
+	private Translator translator(Translator.Catalog catalog) {
+		ConnectionOptions options = this.sessions.cluster().options();
+		return new Translator(catalog, this.functions, options.strict(), options.strict(), options.declaredTypeGuard());
 	}
 
 	private Translated translate(SqlStatement statement, @Nullable Object[] arguments, List<Translated> earlier,
 			Deadline deadline) throws SQLException {
 		Reading catalog = new Reading(this.tables, deadline);
-		Translation translation = new Translator(catalog, this.functions, this.sessions.cluster().options().strict())
-			.translate(statement, arguments, earlier.isEmpty() ? null : earlier.get(0).translation);
+		Translation translation = translator(catalog).translate(statement, arguments,
+				earlier.isEmpty() ? null : earlier.get(0).translation);
 		Translated translated = accept(translation, statement,
 				(catalog.used && this.functions) ? (int) this.tables.version() : -1);
 		if (statement.sql().length() <= MAX_CACHED_LENGTH && statement.kind() != StatementKind.DEFINITION
@@ -197,21 +216,10 @@ final class Translations {
 		if (doubt != null && this.sessions.cluster().options().strict()) {
 			throw doubt.refusal();
 		}
-		SqlStatement translated = translation.statement();
-		SqlStatement sent = (translated.kind() == StatementKind.DEFINITION) ? withEngineTypes(translated) : translated;
+		SqlStatement sent = translation.statement();
 		SqlLog.translated(original.sql(), sent.sql());
-		return new Translated(translation, original, sent, GeneratedIds.startsLater(translated), schemaVersion,
+		return new Translated(translation, original, StoredIdentity.startsLater(sent), schemaVersion,
 				(doubt != null) ? SqlLog.warning(doubt, original) : null);
-	}
-
-	/**
-	 * Replace the types and generated ids that the engine would get wrong. A verbatim
-	 * definition needs that too.
-	 */
-	private SqlStatement withEngineTypes(SqlStatement definition) throws SQLException {
-		String sql = this.sessions.cluster().options().declaredTypeGuard() ? DeclaredTypeGuard.rewrite(definition)
-				: definition.sql();
-		return definition.withSql(GeneratedIds.rewrite(definition, sql));
 	}
 
 	/**
@@ -310,13 +318,19 @@ final class Translations {
 	 *
 	 * @param translation its parameters and result types
 	 * @param original the statement of the application
-	 * @param statement the statement to send
 	 * @param startsLater whether it creates a table whose ids start above 1
 	 * @param schemaVersion the version of the schema for the node to check, or -1
 	 * @param warning what to log once it has run
 	 */
-	record Translated(Translation translation, SqlStatement original, SqlStatement statement, boolean startsLater,
-			int schemaVersion, @Nullable String warning) {
+	record Translated(Translation translation, SqlStatement original, boolean startsLater, int schemaVersion,
+			@Nullable String warning) {
+
+		/**
+		 * Return the statement to send.
+		 */
+		SqlStatement statement() {
+			return this.translation.statement();
+		}
 
 		/**
 		 * Return the parameters of one execution.

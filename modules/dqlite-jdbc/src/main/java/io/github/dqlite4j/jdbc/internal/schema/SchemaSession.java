@@ -2,6 +2,9 @@ package io.github.dqlite4j.jdbc.internal.schema;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
+
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 
 /**
  * The connection on which a {@link SchemaChange} runs. The methods that execute take one
@@ -10,13 +13,13 @@ import java.util.List;
 public interface SchemaSession {
 
 	/**
-	 * Run statements as if the application had sent them: the {@link SchemaRule rules}
-	 * see them, and they are translated.
+	 * Run statements as if the application had sent them: the rules for the schema see
+	 * them, and they are translated.
 	 */
 	void execute(String sql) throws SQLException;
 
 	/**
-	 * Translate and run statements that no {@link SchemaRule} sees.
+	 * Translate and run statements that are sent as one.
 	 */
 	void executeWithoutRules(String sql) throws SQLException;
 
@@ -32,9 +35,11 @@ public interface SchemaSession {
 	void executeStored(List<String> statements) throws SQLException;
 
 	/**
-	 * Return the text that {@link #executeWithoutRules} would send for one definition.
+	 * Return the text to store for a column or constraint.
+	 * @param part its tree, in the spelling of SQLite
+	 * @param others the declared types of the other columns of its table
 	 */
-	String translate(String definition) throws SQLException;
+	String translate(TableDefinition part, Map<String, String> others) throws SQLException;
 
 	/**
 	 * Run a query as it is written.

@@ -4,11 +4,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition.Column;
+import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import io.github.dqlite4j.jdbc.sql.TableDefinition.Column;
-import io.github.dqlite4j.jdbc.sql.TableDefinition.Constraint;
-import io.github.dqlite4j.jdbc.sql.TableDefinition.Span;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,15 +61,15 @@ public final class EnumColumn {
 	 */
 	public static boolean isCheck(Constraint constraint) {
 		String name = constraint.name();
-		return constraint.kind().equals("CHECK") && name != null && name.startsWith(CHECK);
+		return constraint.kind() == Constraint.Kind.CHECK && name != null && name.startsWith(CHECK);
 	}
 
 	/**
 	 * Return the name of the enum in a declared type, or {@code null} if there is none.
 	 */
 	public static @Nullable String name(String declaredType) {
-		SqlTokens tokens = new SqlTokens(declaredType);
-		return (tokens.skip(TYPE) && !tokens.isAtEnd()) ? tokens.takeName().replace(BREAK, "") : null;
+		List<SqlToken> words = TypeName.parse(declaredType).words();
+		return (words.size() > 1 && words.get(0).is(TYPE)) ? words.get(1).name().replace(BREAK, "") : null;
 	}
 
 	/**
@@ -75,14 +77,10 @@ public final class EnumColumn {
 	 * @param sql the stored definition of the table
 	 * @param column one of its columns
 	 */
-	public static List<String> labels(String sql, Column column) {
+	public static List<String> labels(Column column) {
 		for (Constraint constraint : column.constraints()) {
-			Span expression = constraint.expression();
-			if (isCheck(constraint) && expression != null) {
-				SqlTokens tokens = new SqlTokens(expression.of(sql));
-				tokens.next();
-				tokens.skip("IN");
-				return tokens.takeItems().stream().map((label) -> new SqlTokens(label).takeName()).toList();
+			if (isCheck(constraint) && constraint.expression() instanceof Expression.In list) {
+				return list.items().stream().map((label) -> Identifier.parse(label.place().text()).text()).toList();
 			}
 		}
 		return List.of();

@@ -3,7 +3,7 @@ package io.github.dqlite4j.jdbc.internal.stored;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -12,8 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,30 +51,35 @@ public record TimeTrigger(String origin, String call, String column, String time
 	 * Read a stored trigger.
 	 * @return the trigger, or {@code null} if it is of another sort
 	 */
-	public static @Nullable TimeTrigger parse(String sql) {
-		Matcher note = NOTE.matcher(sql);
-		if (!note.find()) {
+	public static @Nullable TimeTrigger parse(String sql) throws SQLException {
+		return (sql.contains(MARK) && StatementParser.parse(sql) instanceof Definition.Trigger trigger) ? of(trigger)
+				: null;
+	}
+
+	/**
+	 * Return what a trigger stands for, or {@code null} if it is none of these.
+	 */
+	public static @Nullable TimeTrigger of(Definition.Trigger trigger) {
+		Matcher note = NOTE.matcher(trigger.action().text());
+		if (!note.find() || !(trigger.when() instanceof Expression.Binary when)) {
 			return null;
 		}
-		SqlTokens tokens = new SqlTokens(sql);
-		tokens.skipTo(Set.of("INSERT", "UPDATE"));
-		boolean onInsert = tokens.isAt("INSERT");
-		tokens.next();
-		List<String> assigned = new ArrayList<>();
-		while (tokens.skip("OF") || tokens.skip(',')) {
-			assigned.add(tokens.takeName());
-		}
-		tokens.skipTo(Set.of("WHEN"));
-		tokens.next();
-		String column = tokens.takeQualifiedName();
-		tokens.skipTo(Set.of("AND", "BEGIN"));
-		List<String> compared = (tokens.skip("AND") ? tokens.takeItems() : List.<String>of()).stream()
-			.map((item) -> new SqlTokens(item).takeQualifiedName())
-			.toList();
+		boolean compares = when.operator().equals("AND");
+		List<String> own = newColumns(compares ? when.left() : when);
 		Set<Condition> conditions = EnumSet.noneOf(Condition.class);
 		Stream.of(Condition.values()).filter((each) -> note.group(3).contains(each.name())).forEach(conditions::add);
-		return new TimeTrigger(decode(note.group(1)), decode(note.group(2)), column, note.group(4), onInsert,
-				conditions, assigned, compared);
+		return own.isEmpty() ? null
+				: new TimeTrigger(decode(note.group(1)), decode(note.group(2)), own.get(0), note.group(4),
+						trigger.events().verbs().contains("INSERT"), conditions, trigger.events().columns(),
+						compares ? newColumns(when.right()) : List.of());
+	}
+
+	private static List<String> newColumns(Expression condition) {
+		return condition.walk()
+			.stream()
+			.filter((part) -> part instanceof Expression.Name name && "NEW".equalsIgnoreCase(name.qualifier()))
+			.map((part) -> ((Expression.Name) part).name())
+			.toList();
 	}
 
 	private static String decode(String text) {

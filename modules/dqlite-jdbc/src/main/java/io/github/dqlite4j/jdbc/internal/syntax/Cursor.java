@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import io.github.dqlite4j.jdbc.sql.ParameterNumbers;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +60,9 @@ final class Cursor {
 
 	private final NavigableSet<Integer> startsOfSpellings = new TreeSet<>();
 
-	private @Nullable Doubt doubt;
+	private final List<String> tables = new ArrayList<>();
+
+	private int stop = -1;
 
 	/**
 	 * The index of the token before which reading ends.
@@ -141,6 +144,10 @@ final class Cursor {
 	 */
 	Place place(int start, int end) {
 		return new Place(this.sql, start, end);
+	}
+
+	Place whole() {
+		return place(0, this.sql.length());
 	}
 
 	/**
@@ -255,12 +262,19 @@ final class Cursor {
 	}
 
 	/**
-	 * Describe the place at which reading has stopped, and note it if it is the first.
+	 * Note that the parser has no node for what follows, unless it has noted a place
+	 * before.
 	 */
-	Doubt stop() {
-		Doubt stop = MissingSyntax.at(this.sql, this.tokens, Math.min(this.position, this.tokens.size()));
-		this.doubt = (this.doubt != null) ? this.doubt : stop;
-		return stop;
+	void stop() {
+		this.stop = (this.stop < 0) ? this.position : this.stop;
+	}
+
+	/**
+	 * Describe the place that {@link #stop()} has noted, or return {@code null}.
+	 */
+	@Nullable Doubt doubt() {
+		return (this.stop >= 0) ? MissingSyntax.at(this.sql, this.tokens, Math.min(this.stop, this.tokens.size()))
+				: null;
 	}
 
 	static void require(boolean condition) {
@@ -398,6 +412,13 @@ final class Cursor {
 		return spelling;
 	}
 
+	/**
+	 * Note a name that stands where a table does.
+	 */
+	void table(String name) {
+		this.tables.add(name);
+	}
+
 	boolean hasForeign(Place place) {
 		return !this.startsOfSpellings.subSet(place.start(), place.end()).isEmpty();
 	}
@@ -406,7 +427,7 @@ final class Cursor {
 	 * Return a tree with all that was noted on the way.
 	 */
 	<T> Parsed<T> parsed(T tree) {
-		return new Parsed<>(this.sql, tree, this.spellings, this.doubt);
+		return new Parsed<>(this.sql, tree, this.spellings, this.tables, doubt());
 	}
 
 	/**
@@ -415,6 +436,116 @@ final class Cursor {
 	SQLException unsupported(String construct, String remedy) {
 		require(this.readsForeign);
 		return Unsupported.of(construct, remedy);
+	}
+
+	/**
+	 * Read a name with the schemas before it. Any keyword is a name here, and so is a
+	 * text.
+	 * @return an empty one if none follows
+	 */
+	Identifier identifier() {
+		int start = start();
+		List<SqlToken> parts = new ArrayList<>();
+		while (isAtAnyName()) {
+			parts.add(take());
+			if (!is(0, '.') || !(is(1, SqlToken.Type.WORD) || is(1, SqlToken.Type.QUOTED_NAME)
+					|| is(1, SqlToken.Type.LITERAL))) {
+				break;
+			}
+			take();
+		}
+		return new Identifier(since(start), parts);
+	}
+
+	/**
+	 * Read a name that must follow.
+	 */
+	Identifier identifier(String statement) throws SQLException {
+		if (!isAtAnyName()) {
+			throw unexpected(statement);
+		}
+		return identifier();
+	}
+
+	/**
+	 * Skip to one of several keywords outside of parentheses, or to the end.
+	 */
+	void skipTo(Set<String> words) {
+		while (!isAtEnd() && !isAny(words)) {
+			skipOne();
+		}
+	}
+
+	/**
+	 * Skip all that follows, and return it.
+	 */
+	Place rest() {
+		int start = start();
+		this.position = this.end;
+		return since(start);
+	}
+
+	/**
+	 * Return the error for a token that can't follow.
+	 */
+	SQLException unexpected(String statement) {
+		return SqlExceptions.syntax(isAtEnd() ? statement + " is incomplete"
+				: statement + " can't continue with " + Place.shown(rest().text()), "42601");
+	}
+
+	void expectEnd(String statement) throws SQLException {
+		if (!isAtEnd()) {
+			throw unexpected(statement);
+		}
+	}
+
+	/**
+	 * Return the number of tokens before the end.
+	 */
+	int remaining() {
+		return this.end - this.position;
+	}
+
+	/**
+	 * Return the number of tokens before the first one outside of parentheses that is a
+	 * symbol, or before the end.
+	 */
+	int lengthBefore(char symbol) {
+		int ahead = 0;
+		while (ahead < remaining() && !is(ahead, symbol) && !is(ahead, ')')) {
+			ahead += length(ahead);
+		}
+		return ahead;
+	}
+
+	/**
+	 * Let the text end after a number of tokens.
+	 * @return the end to {@link #restore}
+	 */
+	int limit(int length) {
+		int outer = this.end;
+		this.end = this.position + length;
+		return outer;
+	}
+
+	void restore(int outer) {
+		this.end = outer;
+	}
+
+	/**
+	 * Return the state that {@link #returnTo} brings back.
+	 */
+	Mark mark() {
+		return new Mark(this.position, this.end, this.depth);
+	}
+
+	void returnTo(Mark mark) {
+		this.position = mark.position;
+		this.end = mark.end;
+		this.depth = mark.depth;
+	}
+
+	record Mark(int position, int end, int depth) {
 	}
 
 }

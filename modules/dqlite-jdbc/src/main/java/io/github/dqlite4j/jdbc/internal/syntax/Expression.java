@@ -1,7 +1,10 @@
 package io.github.dqlite4j.jdbc.internal.syntax;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface Expression permits Expression.Literal, Expression.Parameter, Expression.Name, Expression.Unary,
 		Expression.Binary, Expression.Like, Expression.Between, Expression.In, Expression.Call, Expression.Cast,
-		Expression.Case, Expression.Group, Expression.Subquery, ForeignExpression {
+		Expression.Case, Expression.Group, Expression.Subquery, Expression.Unread, ForeignExpression {
 
 	/**
 	 * Return where the expression stands.
@@ -23,6 +26,55 @@ public sealed interface Expression permits Expression.Literal, Expression.Parame
 	 */
 	default Expression bare() {
 		return (this instanceof Group group && group.items().size() == 1) ? group.items().get(0).bare() : this;
+	}
+
+	/**
+	 * Return this expression and all in it, except those in queries, windows and foreign
+	 * spellings.
+	 */
+	default List<Expression> walk() {
+		List<Expression> all = new ArrayList<>(List.of(this));
+		for (int i = 0; i < all.size(); i++) {
+			all.addAll(operands(all.get(i)));
+		}
+		return all;
+	}
+
+	private static List<Expression> operands(Expression expression) {
+		if (expression instanceof Unary unary) {
+			return List.of(unary.operand);
+		}
+		if (expression instanceof Binary binary) {
+			return List.of(binary.left, binary.right);
+		}
+		if (expression instanceof Like like) {
+			return Stream.concat(Stream.of(like.value, like.pattern), Stream.ofNullable(like.escape)).toList();
+		}
+		if (expression instanceof Between between) {
+			return List.of(between.value, between.low, between.high);
+		}
+		if (expression instanceof In in) {
+			return Stream.concat(Stream.of(in.value), in.items.stream()).toList();
+		}
+		if (expression instanceof Case choice) {
+			return Stream
+				.concat(Stream.ofNullable(choice.subject),
+						Stream.concat(choice.conditions.stream(), choice.results.stream()))
+				.toList();
+		}
+		return (expression instanceof Call call) ? call.arguments : (expression instanceof Cast cast)
+				? List.of(cast.operand) : (expression instanceof Group group) ? group.items : List.of();
+	}
+
+	/**
+	 * Return whether it may read a column of some name.
+	 */
+	default boolean uses(String column) {
+		return walk().stream()
+			.anyMatch((part) -> part instanceof Name name && name.name.equalsIgnoreCase(column)
+					|| part instanceof Unread && SqlTokens.all(part.place().text())
+						.stream()
+						.anyMatch((token) -> token.name().equalsIgnoreCase(column)));
 	}
 
 	/**
@@ -127,6 +179,12 @@ public sealed interface Expression permits Expression.Literal, Expression.Parame
 	 * A query as a value, or after EXISTS.
 	 */
 	record Subquery(Place place, boolean exists, Query query) implements Expression {
+	}
+
+	/**
+	 * An expression in a definition for which the parser has no tree.
+	 */
+	record Unread(Place place) implements Expression {
 	}
 
 	/**

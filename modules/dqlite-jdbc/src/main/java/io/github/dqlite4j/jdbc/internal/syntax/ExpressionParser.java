@@ -8,6 +8,7 @@ import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Expression.Literal;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses expressions with the precedence of SQLite, except that {@code ||} binds less
@@ -29,6 +30,8 @@ final class ExpressionParser {
 	private final QueryParser queries;
 
 	private final ForeignExpressions foreign;
+
+	private boolean allowsRows;
 
 	ExpressionParser(Cursor cursor, QueryParser queries) {
 		this.cursor = cursor;
@@ -74,6 +77,61 @@ final class ExpressionParser {
 		}
 		while (this.cursor.skip(','));
 		return expressions;
+	}
+
+	/**
+	 * Read an expression of a definition, which has a number of tokens. The rest of a
+	 * definition must be read whatever it is, so this never fails.
+	 */
+	Expression ofLength(int length) {
+		int outer = this.cursor.limit(length);
+		Cursor.Mark start = this.cursor.mark();
+		Expression expression = attempt();
+		if (expression == null) {
+			this.cursor.returnTo(start);
+			expression = new Expression.Unread(this.cursor.rest());
+		}
+		this.cursor.restore(outer);
+		return expression;
+	}
+
+	private @Nullable Expression attempt() {
+		try {
+			Expression expression = expression();
+			Cursor.require(this.cursor.isAtEnd());
+			return expression;
+		}
+		catch (NotUnderstoodException ex) {
+			this.cursor.stop();
+			return null;
+		}
+		catch (SQLException ex) {
+			// its translation refuses it for the same reason
+			return null;
+		}
+	}
+
+	/**
+	 * Read an expression of a definition in its parentheses, if they follow.
+	 */
+	@Nullable Expression enclosed() {
+		if (!this.cursor.is(0, '(')) {
+			this.cursor.stop();
+			return null;
+		}
+		int length = this.cursor.length(0);
+		boolean closed = length > 1 && this.cursor.is(length - 1, ')');
+		this.cursor.take();
+		Expression expression = ofLength(length - (closed ? 2 : 1));
+		this.cursor.skip(')');
+		return expression;
+	}
+
+	/**
+	 * Let {@code NEW.*} be a name from now on, as it is in the triggers of PostgreSQL.
+	 */
+	void allowRows() {
+		this.allowsRows = true;
 	}
 
 	/**
@@ -293,7 +351,11 @@ final class ExpressionParser {
 		String qualifier = null;
 		while (this.cursor.skip('.')) {
 			qualifier = name;
-			name = this.cursor.name();
+			name = (this.allowsRows && this.cursor.skip('*')) ? "*" : this.cursor.name();
+		}
+		if (this.cursor.readsForeign() && this.cursor.skip('(')) {
+			Expression call = call(this.cursor.previous().start(), name.toUpperCase(Locale.ROOT));
+			return this.cursor.foreign(new ForeignExpression.Qualified(this.cursor.since(start), call));
 		}
 		return new Expression.Name(this.cursor.since(start), qualifier, name);
 	}

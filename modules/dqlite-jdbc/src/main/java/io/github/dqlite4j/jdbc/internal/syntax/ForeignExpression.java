@@ -114,6 +114,12 @@ public sealed interface ForeignExpression extends Expression, Spelling {
 	}
 
 	/**
+	 * A call of a function with a schema.
+	 */
+	record Qualified(Place place, Expression call) implements ForeignExpression {
+	}
+
+	/**
 	 * A text behind the name of its character set.
 	 */
 	record Introduced(Place place, Expression text) implements ForeignExpression {

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param tree the tree
  * @param spellings the parts that only other databases parse. One comes after those
  * inside it
+ * @param tables the names that stand where a table does
  * @param doubt the first part that the parser has not understood
  */
-public record Parsed<T>(String sql, T tree, List<Spelling> spellings, @Nullable Doubt doubt) {
+public record Parsed<T>(String sql, T tree, List<Spelling> spellings, List<String> tables, @Nullable Doubt doubt) {
 }

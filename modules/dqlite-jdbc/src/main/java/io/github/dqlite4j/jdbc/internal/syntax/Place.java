@@ -9,6 +9,8 @@ package io.github.dqlite4j.jdbc.internal.syntax;
  */
 public record Place(String sql, int start, int end) {
 
+	private static final int SHOWN = 60;
+
 	/**
 	 * Return the part.
 	 * @return its text
@@ -25,9 +27,31 @@ public record Place(String sql, int start, int end) {
 		return new Place(this.sql, this.end, this.end);
 	}
 
+	/**
+	 * Return another part of the same text.
+	 */
+	public Place part(int from, int to) {
+		return new Place(this.sql, from, to);
+	}
+
+	/**
+	 * Return whether the part has no characters.
+	 */
+	public boolean isEmpty() {
+		return this.start == this.end;
+	}
+
 	@Override
 	public String toString() {
 		return text();
+	}
+
+	/**
+	 * Return the beginning of a text on one line and in quotes, for a message.
+	 */
+	public static String shown(String text) {
+		String line = text.strip().replaceAll("\\s+", " ");
+		return "'" + ((line.length() > SHOWN) ? line.substring(0, SHOWN) + "…" : line) + "'";
 	}
 
 }

@@ -292,6 +292,7 @@ final class QueryParser {
 			schema = name;
 			name = this.cursor.name();
 		}
+		this.cursor.table(name);
 		List<Expression> arguments = null;
 		if (mayBeFunction && this.cursor.skip('(')) {
 			arguments = this.cursor.is(0, ')') ? List.of() : this.expressions.expressions();

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.syntax;
 
+import java.sql.SQLException;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
@@ -8,11 +9,11 @@ import org.jspecify.annotations.Nullable;
  * The tree of a statement.
  */
 public sealed interface Statement permits Query, Statement.Insert, Statement.Change, Statement.Derived, Statement.Index,
-		Statement.Command, Statement.Unknown {
+		TableDefinition, SequenceCommand, Definition, Statement.Command, Statement.Unknown {
 
 	/**
-	 * A statement that is neither a query nor a write, and of which only the first words
-	 * were read.
+	 * A statement of SQLite that has nothing to translate, such as PRAGMA, COMMIT or
+	 * CREATE VIRTUAL TABLE. Only its first words were read.
 	 */
 	record Command() implements Statement {
 	}
@@ -70,14 +71,63 @@ public sealed interface Statement permits Query, Statement.Insert, Statement.Cha
 	/**
 	 * The definition of a view, or of a table by a query.
 	 */
-	record Derived(boolean view, List<String> columns, Query query) implements Statement {
+	record Derived(boolean view, List<String> columns, Query query, Written written) implements Statement {
+
+		/**
+		 * How it is written.
+		 *
+		 * @param head what stands before its columns
+		 * @param selection the query with the parentheses around it and the option behind
+		 * it
+		 * @param lacksAs whether AS is left out
+		 * @param empty whether it says WITH NO DATA
+		 */
+		public record Written(Definition.Head head, Place selection, boolean lacksAs, boolean empty) {
+		}
+
 	}
 
 	/**
-	 * The definition of an index.
+	 * The definition of an index. Its name is empty if it has none.
 	 */
-	record Index(String name, boolean unique, String table, List<Expression> terms,
-			@Nullable Expression where) implements Statement {
+	record Index(String name, boolean unique, String table, List<Term> list, @Nullable Expression where,
+			Written written) implements Statement {
+
+		/**
+		 * Read an index that the engine has accepted.
+		 */
+		public static Index parse(String stored) {
+			Cursor cursor = new Cursor(stored, false);
+			try {
+				cursor.expect("CREATE");
+				return new IndexParser(cursor, new QueryParser(cursor).expressions()).index();
+			}
+			catch (SQLException | NotUnderstoodException ex) {
+				throw new IllegalArgumentException("This is no index: " + stored, ex);
+			}
+		}
+
+		/**
+		 * Return the expressions of the list.
+		 */
+		public List<Expression> terms() {
+			return this.list.stream().map(Term::expression).toList();
+		}
+
+		/**
+		 * How it is written.
+		 *
+		 * @param body the text from the list to the end
+		 * @param condition WHERE with its expression, or an empty place
+		 * @param conditional whether it says IF NOT EXISTS
+		 * @param method the kind of index in upper case, such as {@code BTREE}
+		 * @param nullsEqual whether it says NULLS NOT DISTINCT
+		 * @param foreign whether it has words outside its list that SQLite lacks
+		 */
+		public record Written(Place body, Place condition, boolean conditional, String method, boolean nullsEqual,
+				boolean foreign) {
+		}
+
 	}
 
 }

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StatementParser {
 
-	private static final Set<String> COMMANDS = Set.of("ALTER", "ANALYZE", "ATTACH", "BEGIN", "COMMIT", "DETACH",
-			"DROP", "END", "PRAGMA", "REINDEX", "RELEASE", "ROLLBACK", "SAVEPOINT", "VACUUM");
+	private static final Set<String> COMMANDS = Set.of("ANALYZE", "ATTACH", "BEGIN", "COMMIT", "DETACH", "END",
+			"PRAGMA", "REINDEX", "RELEASE", "ROLLBACK", "SAVEPOINT", "VACUUM");
 
 	private final Cursor cursor;
 
@@ -26,7 +26,11 @@ public final class StatementParser {
 	private final ForeignWrites foreign;
 
 	private StatementParser(String sql, boolean readsForeign) {
-		this.cursor = new Cursor(sql, readsForeign);
+		this(new Cursor(sql, readsForeign));
+	}
+
+	StatementParser(Cursor cursor) {
+		this.cursor = cursor;
 		this.queries = new QueryParser(this.cursor);
 		this.expressions = this.queries.expressions();
 		this.foreign = new ForeignWrites(this.cursor, this.queries);
@@ -59,26 +63,27 @@ public final class StatementParser {
 	 * @throws SQLException if it exceeds the {@link Limits}
 	 */
 	public static @Nullable Expression expression(String sql) throws SQLException {
-		return new StatementParser(sql, false).wholeExpression();
+		Expression expression = new StatementParser(sql, false).wholeExpression();
+		return (expression instanceof Expression.Unread) ? null : expression;
 	}
 
 	/**
 	 * Parse an expression that may have spellings of other databases.
-	 * @return {@code null} if it is not understood
 	 */
-	public static @Nullable Parsed<Expression> readExpression(String sql) throws SQLException {
+	public static Parsed<Expression> readExpression(String sql) throws SQLException {
 		StatementParser parser = new StatementParser(sql, true);
-		Expression expression = parser.wholeExpression();
-		return (expression != null) ? parser.cursor.parsed(expression) : null;
+		return parser.cursor.parsed(parser.wholeExpression());
 	}
 
-	private @Nullable Expression wholeExpression() throws SQLException {
+	private Expression wholeExpression() throws SQLException {
 		try {
 			Expression expression = this.expressions.expression();
-			return this.cursor.isAtEnd() ? expression : null;
+			Cursor.require(this.cursor.isAtEnd());
+			return expression;
 		}
 		catch (NotUnderstoodException ex) {
-			return null;
+			this.cursor.stop();
+			return new Expression.Unread(this.cursor.whole());
 		}
 	}
 
@@ -89,13 +94,11 @@ public final class StatementParser {
 			return Objects.requireNonNullElseGet(statement, Statement.Command::new);
 		}
 		catch (NotUnderstoodException ex) {
-			return new Statement.Unknown(this.cursor.stop());
+			this.cursor.stop();
+			return new Statement.Unknown(Objects.requireNonNull(this.cursor.doubt()));
 		}
 	}
 
-	/**
-	 * Read a statement. A foreign write may only be its spelling.
-	 */
 	private @Nullable Statement statement() throws SQLException {
 		if (this.cursor.skip("EXPLAIN")) {
 			this.cursor.skip("QUERY", "PLAN");
@@ -105,9 +108,14 @@ public final class StatementParser {
 		if (COMMANDS.contains(this.cursor.operator())) {
 			return new Statement.Command();
 		}
-		if (this.cursor.skip("CREATE")) {
-			return definition();
-		}
+		Statement definition = new DefinitionParser(this.cursor, this.queries).statement();
+		return (definition != null) ? definition : queryOrWrite();
+	}
+
+	/**
+	 * Read a query or a write. A foreign write may only be its spelling.
+	 */
+	@Nullable Statement queryOrWrite() throws SQLException {
 		int start = this.cursor.start();
 		List<Query.CommonTable> with = this.queries.with();
 		if (this.cursor.isAtQuery(0) || this.cursor.is(0, '(')) {
@@ -144,35 +152,6 @@ public final class StatementParser {
 		}
 		this.cursor.expect("SET");
 		return change(with, target, assignments());
-	}
-
-	private Statement definition() throws SQLException {
-		boolean unique = this.cursor.skip("UNIQUE");
-		if (!this.cursor.skip("TEMP")) {
-			this.cursor.skip("TEMPORARY");
-		}
-		boolean view = this.cursor.skip("VIEW");
-		boolean index = !view && this.cursor.skip("INDEX");
-		if (!view && !index && !this.cursor.skip("TABLE")) {
-			return new Statement.Command();
-		}
-		this.cursor.skip("IF", "NOT", "EXISTS");
-		String name = this.cursor.name();
-		name = this.cursor.skip('.') ? this.cursor.name() : name;
-		if (!view && !index && !this.cursor.is(0, "AS")) {
-			return new Statement.Command();
-		}
-		if (!index) {
-			List<String> columns = view ? this.cursor.names() : List.of();
-			this.cursor.expect("AS");
-			return new Statement.Derived(view, columns, this.queries.query());
-		}
-		this.cursor.expect("ON");
-		String table = this.cursor.name();
-		this.cursor.expect('(');
-		List<Expression> terms = this.expressions.terms();
-		this.cursor.expect(')');
-		return new Statement.Index(name, unique, table, terms, this.queries.condition("WHERE"));
 	}
 
 	private Statement change(List<Query.CommonTable> with, Query.Source target, List<Statement.Assignment> assignments)

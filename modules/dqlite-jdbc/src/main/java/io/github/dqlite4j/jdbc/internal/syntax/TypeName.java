@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.sql.SqlToken;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +36,8 @@ public record TypeName(Place place, List<SqlToken> words, List<Place> arguments,
 		return new TypeParser(new Cursor(declared, false)).ofColumn();
 	}
 
-	static boolean isSerial(String word) {
-		return SERIALS.containsKey(word);
+	static Set<String> serials() {
+		return SERIALS.keySet();
 	}
 
 	/**
@@ -84,7 +83,7 @@ public record TypeName(Place place, List<SqlToken> words, List<Place> arguments,
 	 */
 	public List<String> labels() {
 		return name().equals("ENUM")
-				? this.arguments.stream().map((label) -> new SqlTokens(label.text()).takeName()).toList() : List.of();
+				? this.arguments.stream().map((label) -> Identifier.parse(label.text()).text()).toList() : List.of();
 	}
 
 }

@@ -34,7 +34,8 @@ final class TypeParser {
 	 */
 	boolean isAtClause() {
 		return this.cursor.isAny(CLAUSES) || this.cursor.isAt("GENERATED", "ALWAYS")
-				|| this.cursor.isAt("GENERATED", "BY") || this.cursor.readsForeign()
+				|| this.cursor.isAt("GENERATED", "BY") || this.cursor.isAt("GENERATED", "AS")
+				|| this.cursor.readsForeign()
 						&& (this.cursor.isAny(FOREIGN_CLAUSES) || this.cursor.isAt("CHARACTER", "SET"));
 	}
 

@@ -35,7 +35,7 @@ public final class WrittenView {
 		Matcher comment = COMMENT.matcher(definition).region(0, stored.start());
 		boolean applies = comment.find() && comment.group(1).equals(checksum(stored.text()));
 		return (applies && StatementParser.parse(comment.group(2).replaceAll("\\\\(.)", "$1")) instanceof Query meant)
-				? new Statement.Derived(true, view.columns(), meant) : view;
+				? new Statement.Derived(true, view.columns(), meant, view.written()) : view;
 	}
 
 	private static String checksum(String sql) {

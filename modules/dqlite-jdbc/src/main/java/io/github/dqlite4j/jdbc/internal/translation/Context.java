@@ -69,6 +69,8 @@ final class Context {
 
 	private boolean exact;
 
+	private boolean asWritten;
+
 	private boolean foreign;
 
 	private int randomValues;
@@ -106,6 +108,23 @@ final class Context {
 
 	@Nullable String storedClock() {
 		return this.storedClock;
+	}
+
+	/**
+	 * Note that the SQL is stored as it is written, so that the rules only look for
+	 * doubts.
+	 */
+	void leaveAsWritten() {
+		this.asWritten = true;
+	}
+
+	/**
+	 * Note a difference that a rule would mend, if its result were used.
+	 */
+	void doubtIfLeftAsWritten(String problem, String remedy) {
+		if (this.asWritten) {
+			doubt(problem, new Place("", 0, 0), remedy);
+		}
 	}
 
 	boolean isStored() {

@@ -2,127 +2,97 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
-import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
-import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Placeholders;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
-import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TextCasts;
-import io.github.dqlite4j.jdbc.sql.GeneratedIds;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
-import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates the expressions in the definition of a table. They are stored, so they get
- * only the functions that any SQLite has.
+ * Translates a definition that is in the spelling of SQLite, but for its expressions, its
+ * types and its generated ids.
  */
 final class Definitions {
 
-	private final boolean strict;
+	private final Translator translator;
 
-	private final Translator.Catalog catalog;
+	private final StoredSql stored;
 
-	Definitions(boolean strict, Translator.Catalog catalog) {
-		this.catalog = catalog;
-		this.strict = strict;
+	Definitions(Translator translator) {
+		this.translator = translator;
+		this.stored = new StoredSql(translator.catalog(), translator.strict());
 	}
 
+	/**
+	 * Return the first stored expression that may not give PostgreSQL's answer.
+	 */
+	@Nullable Doubt doubt() {
+		return this.stored.doubt();
+	}
+
+	/**
+	 * Return the text for any statement but a table that is defined by a query.
+	 */
 	String translate(SqlStatement statement) throws SQLException {
 		String sql = statement.sql();
+		boolean verbatim = statement.has(SqlStatement.Trait.VERBATIM);
+		boolean translates = !verbatim && statement.parameterCount() == 0;
 		List<String> words = statement.words();
-		int table = words.indexOf("TABLE");
-		if (table < 0 || table > 2) {
-			boolean checked = this.strict && statement.parameterCount() == 0 && words.get(0).equals("CREATE");
-			String named = checked ? Placeholders.numbered(sql, true) : sql;
-			if (statement.parameterCount() == 0 && words.get(0).equals("CREATE")) {
-				String plain = StoredSql.definition(named, this.catalog);
-				if (!plain.equals(named)) {
-					return plain;
-				}
+		if (words.indexOf("TABLE") == 1 || words.indexOf("TABLE") == 2) {
+			return table(TableDefinition.parse(sql), Map.of(), translates);
+		}
+		String named = (translates && words.get(0).equals("CREATE") && this.translator.strict())
+				? Placeholders.numbered(sql, true) : sql;
+		String plain = (translates && words.get(0).equals("CREATE")) ? this.stored.definition(named) : named;
+		return (plain.equals(named) && words.contains("VIEW")) ? TextCasts.replace(named) : plain;
+	}
+
+	/**
+	 * Return the text of a table, or of a part of one.
+	 * @param table the tree
+	 * @param others the declared types of the columns that the tree lacks
+	 * @param translates whether expressions are translated. Types and generated ids
+	 * always are, because the engine would get them wrong
+	 */
+	String table(TableDefinition table, Map<String, String> others, boolean translates) throws SQLException {
+		GeneratedIds ids = GeneratedIds.of(table);
+		Splice text = new Splice(table.place());
+		// the engine refuses more columns
+		if (translates && !table.isVirtual() && table.columns().size() <= Limits.COLUMNS) {
+			if (ids != null && this.translator.strict()) {
+				ids.requireSupported();
 			}
-			return words.contains("VIEW") ? TextCasts.replace(named) : named;
+			putExpressions(table, new Table(table, others), text);
 		}
-		if (words.contains("VIRTUAL") || statement.parameterCount() > 0) {
-			return sql;
+		if (this.translator.guardsTypes()) {
+			DeclaredTypeGuard.put(table, text);
 		}
-		if (this.strict) {
-			GeneratedIds.requireSupported(statement);
-		}
-		TableDefinition definition = TableDefinition.parse(sql);
-		if (definition.columns().size() > Limits.COLUMNS) {
-			// the engine refuses it
-			return sql;
-		}
-		Table columns = new Table(sql, List.of());
-		Splice text = new Splice(new Place(sql, 0, sql.length()));
+		return (ids != null) ? ids.write(text) : text.text();
+	}
+
+	private void putExpressions(TableDefinition definition, Table table, Splice text) throws SQLException {
 		for (TableDefinition.Column declared : definition.columns()) {
-			Table.Column column = columns.column(declared.name());
-			if (declared.defaultValue() != null && column != null) {
-				putDefault(text, place(sql, declared.defaultValue()), column);
+			Table.Column column = Objects.requireNonNull(table.column(declared.name()));
+			Expression value = declared.defaultValue();
+			if (value != null) {
+				text.put(value, this.stored.defaultValue(value, column));
 			}
-			if (declared.generated() != null) {
-				put(text, place(sql, declared.generated()), columns, column);
+			Expression generated = declared.generated();
+			if (generated != null) {
+				text.put(generated, this.stored.ofRow(generated, table, column));
 			}
 		}
-		for (TableDefinition.Span check : definition.checks()) {
-			put(text, place(sql, check), columns, null);
+		for (Expression check : definition.checks()) {
+			text.put(check, this.stored.ofRow(check, table, null));
 		}
-		return text.text();
-	}
-
-	private static Place place(String sql, TableDefinition.Span span) {
-		return new Place(sql, span.start(), span.end());
-	}
-
-	private Context context(boolean refuses) {
-		return new Context(new Translator((schema, name) -> null, false, refuses));
-	}
-
-	/**
-	 * ADD COLUMN gives the default to the rows that are there.
-	 */
-	private void putDefault(Splice text, Place place, Table.Column column) throws SQLException {
-		if (StatementParser.expression(place.text()) instanceof Expression.Literal literal) {
-			String sql = Coercions.stored(context(this.strict), Literals.value(literal), column.type(),
-					column.fullName());
-			// 'now' is no constant, and each INSERT translates it
-			text.put(place, literal.value().strip().matches("(?i)now(\\(\\))?") ? place.text() : sql);
-		}
-		else {
-			text.put(place, StoredSql.defaultValue(place.text(), column));
-		}
-	}
-
-	private void put(Splice text, Place place, Table table, Table.@Nullable Column column) throws SQLException {
-		String sql = Placeholders.numbered(place.text(), this.strict);
-		String plain = StoredSql.expression(sql, table, column);
-		Expression expression = plain.equals(sql) ? StatementParser.expression(sql) : null;
-		sql = plain;
-		if (expression != null) {
-			Context context = context(false);
-			Scope scope = new Scope();
-			scope.add(table.name(), decimalsAndSpellings(table));
-			Value value = new Expressions(context, scope).of(expression);
-			String translated = (column != null && column.type().kind() == Kind.DECIMAL && value.is(Kind.DECIMAL))
-					? Coercions.stored(context, value, column.type(), column.fullName()) : value.sql();
-			sql = context.slots().isEmpty()
-					? new Splice(new Place(sql, 0, sql.length())).put(expression, translated).text() : sql;
-		}
-		text.put(place, sql);
-	}
-
-	/**
-	 * Without the node's functions, the comparison of two times would be a long text.
-	 */
-	private static Relation decimalsAndSpellings(Table table) {
-		return new Relation(
-				Relation.of(table).columns().stream().filter((column) -> !column.value().kind().isTemporal()).toList(),
-				false);
 	}
 
 }

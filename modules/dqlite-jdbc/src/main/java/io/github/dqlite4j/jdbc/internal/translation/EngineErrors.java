@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.functions.FunctionTable;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
-import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Remedies;
 import io.github.dqlite4j.jdbc.sql.ForeignSql;
@@ -125,8 +125,8 @@ public final class EngineErrors {
 			return message;
 		}
 		try {
-			return (StatementParser.read(statement.sql()).tree() instanceof Statement.Unknown unknown)
-					? unknown.doubt().message() : withAdvice(message, statement);
+			Doubt doubt = StatementParser.read(statement.sql()).doubt();
+			return (doubt != null) ? doubt.message() : withAdvice(message, statement);
 		}
 		catch (SQLException ex) {
 			return String.valueOf(ex.getMessage());

@@ -14,12 +14,12 @@ import io.github.dqlite4j.jdbc.internal.columns.SpellingUses;
 import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.columns.StoredValues;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -154,12 +154,12 @@ final class KeptSpellings {
 		for (SpellingUses.Key key : uses().keys()) {
 			search.adopt(key.columns(), this.table, key);
 		}
-		for (TableDefinition.ForeignKey key : this.table.foreignKeys()) {
-			Table parent = key.columns().stream().anyMatch(others::containsKey) ? this.context.table(null, key.parent())
-					: null;
+		for (Constraint key : this.table.foreignKeys()) {
+			Table parent = key.columns().stream().anyMatch(others::containsKey)
+					? this.context.table(null, key.reference().parent().text()) : null;
 			if (parent != null) {
 				search.adopt(key.columns(), parent, new SpellingUses.Key(
-						key.parentColumns().isEmpty() ? parent.key(null) : key.parentColumns(), null));
+						key.reference().targets().isEmpty() ? parent.key(null) : key.reference().targets(), null));
 			}
 		}
 	}

@@ -47,6 +47,10 @@ final class RespelledExpressions {
 		if (expression instanceof ForeignExpression.IntervalOfParts interval) {
 			return sum(interval);
 		}
+		if (expression instanceof ForeignExpression.Qualified) {
+			// a function of another schema may be another one, so it is not understood
+			return this.text.of(expression);
+		}
 		if (expression instanceof ForeignExpression.NewValue value) {
 			return "excluded." + Quoting.identifier(value.column());
 		}

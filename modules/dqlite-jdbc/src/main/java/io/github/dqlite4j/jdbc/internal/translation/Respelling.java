@@ -37,13 +37,16 @@ final class Respelling {
 	 * without them.
 	 */
 	static Parsed<Statement> statement(String sql, Translator.Catalog catalog) throws SQLException {
-		Parsed<Statement> parsed = StatementParser.read(sql);
+		return of(StatementParser.read(sql), catalog);
+	}
+
+	static Parsed<Statement> of(Parsed<Statement> parsed, Translator.Catalog catalog) throws SQLException {
 		if (parsed.tree() instanceof Statement.Unknown || parsed.spellings().isEmpty()) {
 			return parsed;
 		}
 		String respelled = text(parsed, catalog);
 		Statement tree = StatementParser.parse(respelled);
-		return new Parsed<>(respelled, tree, List.of(),
+		return new Parsed<>(respelled, tree, List.of(), parsed.tables(),
 				(tree instanceof Statement.Unknown unknown) ? unknown.doubt() : parsed.doubt());
 	}
 
@@ -53,7 +56,7 @@ final class Respelling {
 	 */
 	static String expression(String sql) throws SQLException {
 		Parsed<Expression> parsed = StatementParser.readExpression(sql);
-		return (parsed != null) ? text(parsed, (schema, name) -> null) : sql;
+		return (parsed.doubt() == null) ? text(parsed, (schema, name) -> null) : sql;
 	}
 
 	private static String text(Parsed<?> parsed, Translator.Catalog catalog) throws SQLException {

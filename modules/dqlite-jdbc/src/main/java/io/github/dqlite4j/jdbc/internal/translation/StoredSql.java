@@ -2,29 +2,32 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.columns.SqlType;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
 import io.github.dqlite4j.jdbc.internal.stored.StoredDefault;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Placeholders;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.Term;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Translates the expressions of other databases in what a schema keeps. The result has
- * only the functions that any SQLite has. A text without such expressions stays as it is.
+ * Translates the expressions that a schema keeps. The result has only the functions that
+ * any SQLite has. Most that have no spelling of another database stay as they are, and
+ * are only checked for a {@link #doubt()}.
  */
-public final class StoredSql {
+final class StoredSql {
 
 	private static final String NOW = "strftime('%Y-%m-%d %H:%M:%f000000Z', 'now')";
 
@@ -36,48 +39,92 @@ public final class StoredSql {
 
 	private static final Translator.Catalog NO_TABLES = (schema, name) -> null;
 
-	private StoredSql() {
+	private final Translator.Catalog catalog;
+
+	private final boolean strict;
+
+	private @Nullable Doubt doubt;
+
+	StoredSql(Translator.Catalog catalog, boolean strict) {
+		this.catalog = catalog;
+		this.strict = strict;
 	}
 
 	/**
-	 * Return whether a definition other than a table may have something to translate.
+	 * Return the first part that may not give PostgreSQL's answer.
 	 */
-	static boolean isForeign(String definition) throws SQLException {
-		return ForeignCalls.occurIn(definition) || !StatementParser.read(definition).spellings().isEmpty()
-				|| !triggerParts(definition).isEmpty();
+	@Nullable Doubt doubt() {
+		return this.doubt;
 	}
 
 	/**
-	 * Translate a CHECK, a generated column, or a term or the condition of an index.
-	 * @param sql the expression
-	 * @param table has its columns
-	 * @throws SQLException if the functions of SQLite can't give its answer
+	 * Note the doubt of a rule. Its place may be in a respelled copy of a part.
 	 */
-	public static String expression(String sql, Table table) throws SQLException {
-		return expression(sql, table, null);
+	private void note(Context context, Place part) {
+		Doubt found = context.firstDoubt();
+		if (this.doubt == null && found != null) {
+			int offset = found.place().sql().equals(part.text()) ? found.place().start() : 0;
+			this.doubt = new Doubt(found.problem(), part.part(part.start() + offset, part.end()), found.remedy());
+		}
+	}
+
+	private static boolean isForeign(String sql, String respelled) {
+		return !respelled.equals(sql) || ForeignCalls.occurIn(sql);
 	}
 
 	/**
-	 * Translate an expression.
-	 * @param column the column that gets its value, if there is one
+	 * Translate a CHECK or a generated column. Those of SQLite get exact decimals and the
+	 * stored spellings of literals.
+	 * @param column the generated column, or {@code null}
 	 */
-	static String expression(String sql, Table table, Table.@Nullable Column column) throws SQLException {
+	String ofRow(Expression written, Table table, Table.@Nullable Column column) throws SQLException {
+		String sql = Placeholders.numbered(written.place().text(), this.strict);
+		String foreign = foreign(Context.stored(NO_TABLES, NOW_IN_CHECK), sql, written.place(),
+				scope(table.name(), Relation.of(table)), column);
+		Expression expression = foreign.equals(sql) ? StatementParser.expression(sql) : null;
+		if (expression == null) {
+			return foreign;
+		}
+		Context context = new Context(new Translator(NO_TABLES, false, false));
+		Value value = new Expressions(context, scope(table.name(), decimalsAndSpellings(table))).of(expression);
+		String translated = (column != null && column.type().kind() == SqlType.Kind.DECIMAL
+				&& value.is(SqlType.Kind.DECIMAL)) ? Coercions.stored(context, value, column.type(), column.fullName())
+						: value.sql();
+		note(context, written.place());
+		return context.slots().isEmpty()
+				? new Splice(new Place(sql, 0, sql.length())).put(expression, translated).text() : sql;
+	}
+
+	/**
+	 * Without the node's functions, the comparison of two times would be a long text.
+	 */
+	private static Relation decimalsAndSpellings(Table table) {
+		return new Relation(
+				Relation.of(table).columns().stream().filter((column) -> !column.value().kind().isTemporal()).toList(),
+				false);
+	}
+
+	private static Scope scope(String name, Relation columns) throws SQLException {
 		Scope scope = new Scope();
-		scope.add(table.name(), Relation.of(table));
-		return expression(Context.stored(NO_TABLES, NOW_IN_CHECK), sql, scope, column);
+		scope.add(name, columns);
+		return scope;
 	}
 
-	private static String expression(Context context, String sql, Scope scope, Table.@Nullable Column column)
+	/**
+	 * Translate an expression if it has a spelling or a function of another database.
+	 */
+	private String foreign(Context context, String sql, Place part, Scope scope, Table.@Nullable Column column)
 			throws SQLException {
 		String respelled = Respelling.expression(sql);
-		Expression expression = (!respelled.equals(sql) || ForeignCalls.occurIn(sql))
-				? StatementParser.expression(respelled) : null;
+		Expression expression = isForeign(sql, respelled) ? StatementParser.expression(respelled) : null;
 		if (expression == null) {
 			return sql;
 		}
 		Value value = new Expressions(context, scope).of(expression);
-		return checked(context,
-				(column != null) ? Coercions.stored(context, value, column.type(), column.fullName()) : value.sql());
+		String translated = (column != null) ? Coercions.stored(context, value, column.type(), column.fullName())
+				: value.sql();
+		note(context, part);
+		return checked(context, translated);
 	}
 
 	private static String checked(Context context, String sql) throws SQLException {
@@ -90,12 +137,21 @@ public final class StoredSql {
 	}
 
 	/**
-	 * Translate a default. The driver adds it to each INSERT as it was meant. If SQLite
-	 * can't calculate it, other programs fail unless they give a value.
+	 * Translate a default. The driver adds one that is calculated to each INSERT as it
+	 * was meant. If SQLite can't calculate it, other programs fail unless they give a
+	 * value.
 	 */
-	static String defaultValue(String sql, Table.Column column) throws SQLException {
+	String defaultValue(Expression value, Table.Column column) throws SQLException {
+		String sql = value.place().text();
+		if (value instanceof Expression.Literal literal) {
+			// ADD COLUMN gives it to the rows that are there
+			String converted = Coercions.stored(new Context(new Translator(NO_TABLES, false, this.strict)),
+					Literals.value(literal), column.type(), column.fullName());
+			// 'now' is no constant, and each INSERT translates it
+			return literal.value().strip().matches("(?i)now(\\(\\))?") ? sql : converted;
+		}
 		String meant = Respelling.expression(sql);
-		if (StoredDefault.original(sql) != null || !ForeignCalls.occurIn(meant) && meant.equals(sql)) {
+		if (StoredDefault.original(sql) != null || !isForeign(sql, meant)) {
 			return sql;
 		}
 		Expression expression = StatementParser.expression(meant);
@@ -105,14 +161,14 @@ public final class StoredSql {
 		// what no INSERT could use is refused now
 		Intervals.requireNoneLeft(
 				new Expressions(new Context(new Translator(NO_TABLES, true, false)), new Scope()).of(expression).sql());
-		String portable = portableDefault(meant, column);
+		String portable = portableDefault(meant, value.place(), column);
 		return (meant.contains("*/") || meant.contains("/*")) ? "(" + portable + ")"
 				: StoredDefault.of(meant, portable);
 	}
 
-	private static String portableDefault(String meant, Table.Column column) throws SQLException {
+	private String portableDefault(String meant, Place part, Table.Column column) throws SQLException {
 		try {
-			String sql = expression(Context.stored(NO_TABLES, NOW), meant, new Scope(), column);
+			String sql = foreign(Context.stored(NO_TABLES, NOW), meant, part, new Scope(), column);
 			return SqlTokens.all(sql).stream().anyMatch((token) -> token.is("SELECT")) ? meant : sql;
 		}
 		catch (SQLFeatureNotSupportedException ex) {
@@ -121,82 +177,123 @@ public final class StoredSql {
 	}
 
 	/**
+	 * Return whether the translation of a view, an index or a trigger reads the schema.
+	 */
+	static boolean needsTables(Parsed<Statement> parsed) {
+		Statement tree = parsed.tree();
+		return tree instanceof Definition.Trigger
+				|| tree instanceof Statement.Index index && index.unique() && isCalculated(index)
+				|| (tree instanceof Statement.Derived || tree instanceof Statement.Index)
+						&& (!parsed.spellings().isEmpty() || ForeignCalls.occurIn(parsed.sql()));
+	}
+
+	private static boolean isCalculated(Statement.Index index) {
+		return index.where() != null || !index.list().stream().allMatch(Term::isWholeColumn);
+	}
+
+	/**
 	 * Translate the definition of a view, an index or a trigger.
 	 */
-	static String definition(String sql, Translator.Catalog catalog) throws SQLException {
-		if (!isForeign(sql)) {
+	String definition(String sql) throws SQLException {
+		Parsed<Statement> parsed = StatementParser.read(sql);
+		if (!needsTables(parsed)) {
 			return sql;
 		}
-		Parsed<Statement> parsed = Respelling.statement(sql, catalog);
-		String respelled = parsed.sql();
-		Statement tree = parsed.tree();
-		Splice text = new Splice(new Place(respelled, 0, respelled.length()));
-		if (tree instanceof Statement.Derived view) {
-			Context context = Context.stored(catalog, NOW);
+		if (parsed.tree() instanceof Definition.Trigger trigger) {
+			return trigger(sql, trigger);
+		}
+		Parsed<Statement> respelled = Respelling.of(parsed, this.catalog);
+		Splice text = new Splice(new Place(respelled.sql(), 0, respelled.sql().length()));
+		if (respelled.tree() instanceof Statement.Derived view) {
+			// the statements that use a view have its doubts
+			Context context = Context.stored(this.catalog, NOW);
 			String portable = Rows.of(context, view.query(), new Scope())
 				.write((index, value) -> DecimalSql.loose(context, value));
 			text.put(view.query().place(), WrittenView.of(view.query().place().text(), checked(context, portable)));
 		}
-		else if (tree instanceof Statement.Index index) {
-			Table table = catalog.table(null, index.table());
-			for (Expression term : Stream.concat(index.terms().stream(), Stream.ofNullable(index.where())).toList()) {
-				text.put(term, (table != null) ? expression(term.place().text(), table) : term.place().text());
-			}
-		}
-		else {
-			trigger(respelled, text, catalog);
+		else if (respelled.tree() instanceof Statement.Index index) {
+			index(index, text);
 		}
 		return text.text();
 	}
 
-	private static void trigger(String sql, Splice text, Translator.Catalog catalog) throws SQLException {
-		List<Place> parts = triggerParts(sql);
-		SqlTokens tokens = new SqlTokens(sql);
-		tokens.skipTo(Set.of("ON"));
-		tokens.next();
-		Relation row = Relation.of(parts.isEmpty() ? null : catalog.table(null, tokens.takeQualifiedName()));
-		for (Place part : parts) {
-			Context context = Context.stored(catalog, NOW);
-			Scope scope = new Scope();
-			scope.add("new", row);
-			scope.add("old", row);
-			Parsed<Statement> parsed = Respelling.statement(part.text(), catalog);
-			if (!(parsed.tree() instanceof Statement.Unknown) && !part.text().startsWith("(")) {
-				Splice translated = new Splice(new Place(parsed.sql(), 0, parsed.sql().length()));
+	/**
+	 * Only a unique index can change an answer.
+	 */
+	private void index(Statement.Index index, Splice text) throws SQLException {
+		Table table = this.catalog.table(null, index.table());
+		if (table == null) {
+			return;
+		}
+		for (Expression part : Stream.concat(index.terms().stream(), Stream.ofNullable(index.where())).toList()) {
+			text.put(part, condition(Context.stored(NO_TABLES, NOW_IN_CHECK), part.place(),
+					scope(table.name(), Relation.of(table))));
+		}
+		this.doubt = index.unique() ? this.doubt : null;
+	}
+
+	private String trigger(String sql, Definition.Trigger trigger) throws SQLException {
+		Splice text = new Splice(new Place(sql, 0, sql.length()));
+		Relation row = Relation.of(this.catalog.table(null, trigger.table().text()));
+		Scope scope = scope("new", row);
+		scope.add("old", row);
+		Expression when = trigger.when();
+		if (when != null) {
+			text.put(when, condition(Context.stored(this.catalog, NOW), when.place(), scope));
+		}
+		for (Place part : trigger.statements()) {
+			Context context = Context.stored(this.catalog, NOW);
+			Parsed<Statement> parsed = Respelling.statement(part.text(), this.catalog);
+			Splice translated = new Splice(new Place(parsed.sql(), 0, parsed.sql().length()));
+			if (isForeign(part.text(), parsed.sql())) {
 				new Statements(context, translated, scope).translate(parsed.tree());
 				text.put(part, checked(context, translated.text()));
+				note(context, part);
 			}
 			else {
-				text.put(part, expression(context, part.text(), scope, null));
+				check(context, part, () -> new Statements(context, translated, scope).translate(parsed.tree()));
 			}
 		}
+		return text.text();
 	}
 
 	/**
-	 * Return the condition and the statements of a trigger that are foreign.
+	 * Translate an expression of an index or a trigger if it is foreign, and check it if
+	 * not.
 	 */
-	private static List<Place> triggerParts(String sql) throws SQLException {
-		SqlTokens tokens = new SqlTokens(sql);
-		List<Place> parts = new ArrayList<>();
-		if (!tokens.skip("CREATE", "TRIGGER") && !tokens.skip("CREATE", "TEMP", "TRIGGER")
-				&& !tokens.skip("CREATE", "TEMPORARY", "TRIGGER")) {
-			return parts;
+	private String condition(Context context, Place part, Scope scope) throws SQLException {
+		String sql = part.text();
+		if (isForeign(sql, Respelling.expression(sql))) {
+			return foreign(context, sql, part, scope, null);
 		}
-		tokens.skipTo(Set.of("WHEN", "BEGIN"));
-		while (!tokens.isAtEnd()) {
-			boolean condition = tokens.isAny(Set.of("WHEN"));
-			tokens.next();
-			int start = tokens.start();
-			while (!tokens.isAtEnd() && !(condition ? tokens.isAny(Set.of("BEGIN")) : tokens.is(';'))) {
-				tokens.next();
-			}
-			String part = sql.substring(start, Math.max(start, tokens.previousEnd()));
-			if (ForeignCalls.occurIn(part) || (condition ? !part.equals(Respelling.expression(part))
-					: !StatementParser.read(part).spellings().isEmpty())) {
-				parts.add(new Place(sql, start, start + part.length()));
-			}
+		Expression expression = StatementParser.expression(sql);
+		if (expression != null) {
+			check(context, part, () -> new Expressions(context, scope).of(expression));
 		}
-		return parts;
+		return sql;
+	}
+
+	/**
+	 * Apply the rules to a part that is stored as it is written, only for their doubts.
+	 * What a rule refuses is one too.
+	 */
+	private void check(Context context, Place part, Trial rules) {
+		context.leaveAsWritten();
+		try {
+			rules.run();
+		}
+		catch (SQLException ex) {
+			context.doubt("A query would be refused for this (" + ex.getMessage() + ")", part,
+					"write it as a query would need it");
+		}
+		note(context, part);
+	}
+
+	@FunctionalInterface
+	private interface Trial {
+
+		void run() throws SQLException;
+
 	}
 
 }

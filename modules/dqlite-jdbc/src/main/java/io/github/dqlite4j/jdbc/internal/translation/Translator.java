@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 import io.github.dqlite4j.jdbc.internal.columns.Slot;
 import io.github.dqlite4j.jdbc.internal.columns.Table;
@@ -13,6 +14,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Placeholders;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TextCasts;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -28,8 +30,9 @@ import org.jspecify.annotations.Nullable;
  * them, the rules do what SQLite's own functions allow
  * @param strict whether to refuse what PostgreSQL refuses
  * @param needsTypes whether that includes a calculation with a fraction of unknown type
+ * @param guardsTypes whether the declared types that engines treat specially are replaced
  */
-public record Translator(Catalog catalog, boolean functions, boolean strict, boolean needsTypes) {
+public record Translator(Catalog catalog, boolean functions, boolean strict, boolean needsTypes, boolean guardsTypes) {
 
 	/**
 	 * The engine's limit.
@@ -37,10 +40,10 @@ public record Translator(Catalog catalog, boolean functions, boolean strict, boo
 	private static final int MAX_PARAMETERS = 250_000;
 
 	/**
-	 * Create the translator of a connection.
+	 * Create the translator of a connection with the usual options.
 	 */
 	public Translator(Catalog catalog, boolean functions, boolean strict) {
-		this(catalog, functions, strict, strict);
+		this(catalog, functions, strict, strict, true);
 	}
 
 	/**
@@ -59,10 +62,11 @@ public record Translator(Catalog catalog, boolean functions, boolean strict, boo
 	 * @return whether it is
 	 * @throws SQLException if it exceeds the {@link Limits}
 	 */
-	public static boolean definesByQuery(SqlStatement statement) throws SQLException {
-		return statement.words().contains("TABLE") && !statement.words().contains("VIEW")
-				&& !statement.has(SqlStatement.Trait.VERBATIM)
-				&& StatementParser.read(statement.sql()).tree() instanceof Statement.Derived;
+	private static boolean definesByQuery(SqlStatement statement) {
+		List<String> words = statement.words();
+		return words.get(0).equals("CREATE") && words.contains("TABLE") && !words.contains("VIEW")
+				&& !words.contains("VIRTUAL") && !statement.has(SqlStatement.Trait.VERBATIM)
+				&& !statement.listsColumns();
 	}
 
 	/**
@@ -70,8 +74,9 @@ public record Translator(Catalog catalog, boolean functions, boolean strict, boo
 	 * it.
 	 */
 	public static boolean needsTables(SqlStatement statement) throws SQLException {
-		return definesByQuery(statement) || !statement.words().contains("TABLE")
-				&& !statement.has(SqlStatement.Trait.VERBATIM) && StoredSql.isForeign(statement.sql());
+		return definesByQuery(statement)
+				|| !statement.words().contains("TABLE") && !statement.has(SqlStatement.Trait.VERBATIM)
+						&& StoredSql.needsTables(StatementParser.read(statement.sql()));
 	}
 
 	/**
@@ -86,12 +91,13 @@ public record Translator(Catalog catalog, boolean functions, boolean strict, boo
 	 */
 	public Translation translate(SqlStatement statement, @Nullable Object[] arguments, @Nullable Translation earlier)
 			throws SQLException {
+		if (statement.kind() == StatementKind.DEFINITION && !definesByQuery(statement)) {
+			Definitions definitions = new Definitions(this);
+			return new Translation(statement.withSql(definitions.translate(statement)),
+					Translation.slots(arguments.length), definitions.doubt());
+		}
 		if (statement.has(SqlStatement.Trait.VERBATIM) || statement.parameterCount() > MAX_PARAMETERS) {
 			return Translation.none(unchanged(statement), arguments.length);
-		}
-		if (statement.kind() == StatementKind.DEFINITION && !definesByQuery(statement)) {
-			return Translation.none(statement.withSql(new Definitions(this.strict, this.catalog).translate(statement)),
-					arguments.length);
 		}
 		String sql = Placeholders.numbered(statement.sql(), this.strict);
 		if (hasParameterZero(sql)) {
@@ -110,6 +116,19 @@ public record Translator(Catalog catalog, boolean functions, boolean strict, boo
 		Intervals.requireNoneLeft(translated);
 		return new Translation(new SqlStatement(translated, statement.kind(), statement.words(), null, slots.size(),
 				statement.traits(), statement.lockTimeout()), slots, types, context);
+	}
+
+	/**
+	 * Translate what an ALTER TABLE adds.
+	 * @param written the part as a statement
+	 * @param part a column or constraint in the spelling of SQLite
+	 * @param others the declared types of the other columns
+	 *
+	 */
+	public Translation translate(SqlStatement written, TableDefinition part, Map<String, String> others)
+			throws SQLException {
+		Definitions definitions = new Definitions(this);
+		return new Translation(written.withSql(definitions.table(part, others, true)), List.of(), definitions.doubt());
 	}
 
 	/**

@@ -10,10 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import io.github.dqlite4j.jdbc.sql.TableDefinition;
 import io.github.dqlite4j.versions.internal.storage.CommitLog;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.History;
@@ -23,6 +21,7 @@ import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 import io.github.dqlite4j.versions.internal.storage.StoredFormat;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The tables and views as they were at earlier commits, as queries.

@@ -7,10 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import org.jspecify.annotations.Nullable;
-
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import io.github.dqlite4j.jdbc.sql.TableDefinition;
 
 /**
  * A CREATE TABLE statement, split into its columns and constraints.
@@ -23,8 +22,8 @@ record TableParts(String start, List<Part> parts, String end) {
 
 	static TableParts parse(String sql) {
 		TableDefinition table = TableDefinition.parse(sql);
-		return new TableParts(sql.substring(0, table.body().start()),
-				table.items().stream().map((item) -> Part.of(item, sql)).toList(), sql.substring(table.body().end()));
+		return new TableParts(sql.substring(0, table.body().start()), table.items().stream().map(Part::of).toList(),
+				sql.substring(table.body().end()));
 	}
 
 	/**
@@ -82,15 +81,15 @@ record TableParts(String start, List<Part> parts, String end) {
 	 */
 	record Part(String text, boolean constraint) {
 
-		static Part of(TableDefinition.Item item, String sql) {
-			return new Part(item.padded().of(sql).strip(), item.column() == null);
+		static Part of(TableDefinition.Item item) {
+			return new Part(item.padded().text().strip(), item.column() == null);
 		}
 
 		/**
 		 * Return the name of a column, or the first word of a constraint.
 		 */
 		String name() {
-			return new SqlTokens(this.text).takeName().toLowerCase(Locale.ROOT);
+			return Identifier.parse(this.text).text().toLowerCase(Locale.ROOT);
 		}
 
 	}

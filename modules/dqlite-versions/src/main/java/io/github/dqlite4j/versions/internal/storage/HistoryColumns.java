@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import io.github.dqlite4j.jdbc.sql.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 
 /**
  * Keeps the columns of a history in step with those of its table. They have the present
@@ -181,7 +181,7 @@ record HistoryColumns(Database database, int number) {
 		return table.items()
 			.stream()
 			.map((item) -> (item.column() != null && columns.contains(item.column().name()))
-					? Database.quote(item.column().name()) : item.padded().of(sql))
+					? Database.quote(item.column().name()) : item.padded().text())
 			.collect(
 					Collectors.joining(",", sql.substring(0, table.body().start()), sql.substring(table.body().end())));
 	}

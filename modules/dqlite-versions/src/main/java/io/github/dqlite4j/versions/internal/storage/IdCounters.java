@@ -2,11 +2,12 @@ package io.github.dqlite4j.versions.internal.storage;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.syntax.Term;
 import org.jspecify.annotations.Nullable;
-
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import io.github.dqlite4j.jdbc.sql.TableDefinition;
 
 /**
  * The counters after which the engine continues the IDs of tables. A plain
@@ -35,7 +36,7 @@ public record IdCounters(Database database) {
 			.filter((column) -> column.generated() == null)
 			.toList();
 		for (int i = 0; i < columns.size(); i++) {
-			if (definition.isRowid(columns.get(i))) {
+			if (columns.get(i) == definition.rowidAlias()) {
 				return new Table(stored.name(), stored.sql(), columns.get(i).name(), i);
 			}
 		}
@@ -72,22 +73,13 @@ public record IdCounters(Database database) {
 	}
 
 	private static String withCounter(String sql) {
-		SqlTokens tokens = new SqlTokens(sql);
-		while (!tokens.isAtEnd() && !tokens.skip("PRIMARY", "KEY")) {
-			tokens.next();
+		Constraint key = Objects.requireNonNull(TableDefinition.parse(sql).primaryKey());
+		List<Term> terms = key.key().terms();
+		int end = terms.isEmpty() ? key.main().end() : terms.get(0).place().end();
+		for (Constraint.Option option : terms.isEmpty() ? key.options() : List.<Constraint.Option>of()) {
+			end = (option.kind() == Constraint.Option.Kind.NATIVE) ? option.place().end() : end;
 		}
-		if (tokens.skip('(')) {
-			while (!tokens.isAtEnd() && !tokens.is(')')) {
-				tokens.next();
-			}
-		}
-		else {
-			tokens.skip("ASC");
-			if (tokens.skip("ON", "CONFLICT")) {
-				tokens.next();
-			}
-		}
-		return sql.substring(0, tokens.previousEnd()) + MARK + sql.substring(tokens.previousEnd());
+		return sql.substring(0, end) + MARK + sql.substring(end);
 	}
 
 	/**
@@ -104,7 +96,7 @@ public record IdCounters(Database database) {
 		 * Return whether the table has {@code AUTOINCREMENT}.
 		 */
 		public boolean hasCounter() {
-			return SqlTokens.all(this.sql).stream().anyMatch((token) -> token.text().equalsIgnoreCase("AUTOINCREMENT"));
+			return TableDefinition.parse(this.sql).hasCounter();
 		}
 
 	}

@@ -1,0 +1,155 @@
+package io.github.dqlite4j.jdbc.internal.definitions;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+import io.github.dqlite4j.jdbc.internal.stored.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+
+/**
+ * A constraint of a {@link Draft}, or another clause of a column such as its default. It
+ * is the same clause after it has got another name or text.
+ */
+final class Clause {
+
+	private Constraint node;
+
+	private String name;
+
+	Clause(Constraint node) {
+		this.node = node;
+		this.name = Objects.requireNonNullElse(node.name(), "");
+	}
+
+	/**
+	 * Read one clause of a column.
+	 */
+	static Clause of(String column, String text) {
+		return new Clause(TableDefinition.Item.parseClause(column, text));
+	}
+
+	/**
+	 * Read one constraint of a table.
+	 */
+	static Clause ofTable(String text) {
+		return new Clause(TableDefinition.Item.parse(text).constraints().get(0));
+	}
+
+	/**
+	 * Return a constraint of a table as ADD CONSTRAINT stores it, with one blank between
+	 * its words and lists.
+	 */
+	static Clause spaced(Constraint constraint) {
+		SqlTokens tokens = new SqlTokens(constraint.body().text());
+		List<String> words = new ArrayList<>();
+		while (!tokens.isAtEnd()) {
+			int start = tokens.start();
+			tokens.skipOne();
+			words.add(tokens.since(start));
+		}
+		Clause clause = ofTable(String.join(" ", words));
+		clause.rename(Objects.requireNonNullElse(constraint.name(), ""));
+		return clause;
+	}
+
+	/**
+	 * Return the tree, whose label may be outdated.
+	 */
+	Constraint node() {
+		return this.node;
+	}
+
+	Kind kind() {
+		return this.node.kind();
+	}
+
+	boolean is(Kind other) {
+		return kind() == other;
+	}
+
+	boolean isKey() {
+		return this.node.isKey();
+	}
+
+	/**
+	 * Return whether it lists the labels of an enum, and so is a part of the type.
+	 */
+	boolean isOfEnum() {
+		return EnumColumn.isCheck(this.node);
+	}
+
+	/**
+	 * Return the column that has it, or the columns of a key of the table.
+	 */
+	List<String> columns() {
+		return this.node.columns();
+	}
+
+	/**
+	 * Return the condition of a CHECK, or the value of a DEFAULT.
+	 */
+	String expression() {
+		Expression expression = this.node.expression();
+		return (expression != null) ? expression.place().text() : "";
+	}
+
+	boolean uses(String column) {
+		return Name.isAmong(column, columns()) || checks(column);
+	}
+
+	/**
+	 * Return whether it is a CHECK whose condition has a column.
+	 */
+	boolean checks(String column) {
+		Expression condition = this.node.expression();
+		return is(Kind.CHECK) && condition != null && condition.uses(column);
+	}
+
+	/**
+	 * Return the name that it declares; empty if there is none.
+	 */
+	String name() {
+		return this.name;
+	}
+
+	void rename(String newName) {
+		this.name = newName;
+	}
+
+	/**
+	 * Return the text behind the name.
+	 */
+	String body() {
+		return this.node.body().text();
+	}
+
+	/**
+	 * Say when a foreign key is checked.
+	 * @param timing the words, with a blank before them; empty for at once
+	 */
+	void setTiming(String timing) {
+		Place main = this.node.main();
+		this.node = this.node.reference().columns().isEmpty() ? of(columns().get(0), main.text() + timing).node
+				: ofTable(main.text() + timing).node;
+	}
+
+	/**
+	 * Let the primary key of a column no longer count.
+	 */
+	void dropCounter() {
+		this.node = of(columns().get(0), "PRIMARY KEY").node;
+	}
+
+	@Override
+	public String toString() {
+		return this.name.isEmpty() ? body() : "CONSTRAINT " + Quoting.name(this.name) + " " + body();
+	}
+
+}

@@ -1,0 +1,130 @@
+package io.github.dqlite4j.jdbc.internal.definitions;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The names that PostgreSQL and MySQL give to constraints without one.
+ */
+final class ConstraintNames {
+
+	private static final int MAX_LENGTH = 63;
+
+	private static final Map<Kind, String> LABELS = Map.of(Kind.PRIMARY_KEY, "pkey", Kind.UNIQUE, "key",
+			Kind.FOREIGN_KEY, "fkey", Kind.CHECK, "check", Kind.NOT_NULL, "not_null");
+
+	private static final Map<Kind, String> MYSQL_LABELS = Map.of(Kind.FOREIGN_KEY, "_ibfk_", Kind.CHECK, "_chk_");
+
+	private ConstraintNames() {
+	}
+
+	/**
+	 * Return the constraints of a table with their own names, or with PostgreSQL's.
+	 */
+	static Map<Clause, String> of(Draft draft) {
+		List<String> taken = new ArrayList<>(draft.clauses().stream().map(Clause::name).toList());
+		Map<Clause, String> names = new LinkedHashMap<>();
+		for (Clause clause : draft.clauses()) {
+			if (clause.isOfEnum() || Identities.isProvisional(clause)) {
+				continue;
+			}
+			if (!clause.name().isEmpty()) {
+				names.put(clause, clause.name());
+			}
+			else if (LABELS.containsKey(clause.kind())) {
+				String name = choose(draft, clause, taken);
+				taken.add(name);
+				names.put(clause, name);
+			}
+		}
+		return names;
+	}
+
+	/**
+	 * Return PostgreSQL's name for a constraint. It has a number if the plain one is
+	 * taken.
+	 */
+	static String choose(Draft draft, Clause clause, List<String> taken) {
+		List<String> columns = clause.is(Kind.PRIMARY_KEY) ? List.of() : clause.columns();
+		if (clause.is(Kind.CHECK)) {
+			columns = draft.columns().stream().map(Column::name).filter(clause::checks).toList();
+			columns = (columns.size() == 1) ? columns : List.of();
+		}
+		String label = LABELS.getOrDefault(clause.kind(), "");
+		String name = shortened(draft.table().name(), String.join("_", columns), label);
+		for (int number = 1; Name.isAmong(name, taken); number++) {
+			name = shortened(draft.table().name(), String.join("_", columns), label + number);
+		}
+		return name;
+	}
+
+	/**
+	 * Join the parts of a name. If it is too long, the longer of the first two is cut.
+	 */
+	static String shortened(String table, String columns, String label) {
+		int room = MAX_LENGTH - label.length() - (columns.isEmpty() ? 1 : 2);
+		int ofColumns = Math.min(columns.length(), Math.max(room / 2, room - table.length()));
+		int ofTable = Math.min(table.length(), room - ofColumns);
+		return table.substring(0, ofTable) + (columns.isEmpty() ? "" : "_" + columns.substring(0, ofColumns)) + "_"
+				+ label;
+	}
+
+	/**
+	 * Find a constraint by its own name or PostgreSQL's, which also cuts names that are
+	 * given.
+	 */
+	static @Nullable Clause find(Draft draft, String name) {
+		String cut = name.substring(0, Math.min(name.length(), MAX_LENGTH));
+		return of(draft).entrySet()
+			.stream()
+			.filter((each) -> each.getValue().equalsIgnoreCase(name) || each.getValue().equalsIgnoreCase(cut))
+			.map(Map.Entry::getKey)
+			.findFirst()
+			.orElse(null);
+	}
+
+	/**
+	 * Find a foreign key or check by MySQL's name, such as {@code t_ibfk_2}. The others
+	 * of its kind get theirs, so that they keep their numbers when this one is dropped.
+	 */
+	static @Nullable Clause findNumbered(Draft draft, String name) {
+		for (Map.Entry<Kind, String> label : MYSQL_LABELS.entrySet()) {
+			String prefix = draft.table().name() + label.getValue();
+			Map<Clause, String> names = numbered(draft, label.getKey(), prefix);
+			for (Map.Entry<Clause, String> each : names.entrySet()) {
+				if (each.getValue().equalsIgnoreCase(name)) {
+					names.forEach(Clause::rename);
+					return each.getKey();
+				}
+			}
+		}
+		return null;
+	}
+
+	private static Map<Clause, String> numbered(Draft draft, Kind kind, String prefix) {
+		Pattern pattern = Pattern.compile(Pattern.quote(prefix) + "(\\d{1,9})", Pattern.CASE_INSENSITIVE);
+		int last = draft.clauses()
+			.stream()
+			.map((clause) -> pattern.matcher(clause.name()))
+			.filter(Matcher::matches)
+			.mapToInt((matcher) -> Integer.parseInt(matcher.group(1)))
+			.max()
+			.orElse(0);
+		Map<Clause, String> names = new LinkedHashMap<>();
+		for (Clause clause : draft.clauses()) {
+			if (clause.is(kind) && clause.name().isEmpty()) {
+				last++;
+				names.put(clause, prefix + last);
+			}
+		}
+		return names;
+	}
+
+}

@@ -1,0 +1,149 @@
+package io.github.dqlite4j.jdbc.internal.definitions;
+
+import java.sql.SQLException;
+import java.util.Locale;
+import java.util.Set;
+
+import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
+import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the steps for the tree of a statement about the schema.
+ */
+public final class SchemaRules {
+
+	/**
+	 * A database has one schema, no users and no comments, and an enum is a text. So
+	 * these have no effect.
+	 */
+	private static final Set<String> WITHOUT_EFFECT = Set.of("GRANT", "REVOKE", "RESET", "USE", "CLUSTER", "COMMENT ON",
+			"FLUSH PRIVILEGES", "UNLOCK TABLES", "ALTER DEFAULT PRIVILEGES", "CREATE STATISTICS", "DROP EXTENSION",
+			"OWNER TO", "CREATE USER", "ALTER USER", "DROP USER", "CREATE ROLE", "ALTER ROLE", "DROP ROLE",
+			"CREATE SCHEMA", "ALTER SCHEMA", "ALTER INDEX with options", "CREATE CAST WITH INOUT");
+
+	/**
+	 * Extensions that bring no type with a meaning of its own. A function of theirs that
+	 * is missing causes an error where it is called.
+	 */
+	private static final Set<String> EXTENSIONS = Set.of("plpgsql", "pgcrypto", "uuid-ossp", "citext", "moddatetime",
+			"pg_trgm", "btree_gin", "btree_gist", "unaccent", "fuzzystrmatch", "tablefunc", "pg_stat_statements",
+			"pg_uuidv7", "adminpack", "intarray", "pgstattuple", "pg_buffercache", "pg_prewarm");
+
+	private SchemaRules() {
+	}
+
+	/**
+	 * Return the steps of a statement. This reads no schema.
+	 * @param tree the tree
+	 * @param statement the statement that it was read from
+	 * @return {@code null} if the statement is translated and sent as one
+	 * @throws SQLException if the statement is refused
+	 */
+	public static @Nullable SchemaChange plan(Statement tree, SqlStatement statement) throws SQLException {
+		String sql = statement.sql();
+		// steps have no parameters. What looks like one in a view is the host of its user
+		if (statement.parameterCount() > 0 && !(tree instanceof Definition)
+				&& !(tree instanceof Statement.Derived derived && derived.view())) {
+			return null;
+		}
+		if (tree instanceof TableDefinition table) {
+			return Tables.plan(table);
+		}
+		if (tree instanceof Statement.Index index) {
+			return Indexes.plan(index, sql);
+		}
+		if (tree instanceof Statement.Derived derived) {
+			return Views.planCreate(derived, sql);
+		}
+		if (tree instanceof SequenceCommand sequence) {
+			return OwnedSequences.plan(sequence, sql);
+		}
+		return (tree instanceof Definition definition) ? plan(definition, sql) : null;
+	}
+
+	private static @Nullable SchemaChange plan(Definition tree, String sql) throws SQLException {
+		if (tree instanceof Definition.AlterTable alter) {
+			return AlterTable.plan(alter, sql);
+		}
+		if (tree instanceof Definition.RenameTables rename) {
+			return (session) -> Renaming.tables(rename, session);
+		}
+		if (tree instanceof Definition.Truncate truncate) {
+			return new Truncate(Name.of(truncate.tables()), truncate.restarts(), truncate.cascades());
+		}
+		if (tree instanceof Definition.RenameIndex rename) {
+			return (session) -> IndexActions.rename(rename, new Catalog(session));
+		}
+		if (tree instanceof Definition.Drop drop) {
+			return drop(drop);
+		}
+		if (tree instanceof Definition.CreateFunction function) {
+			return Triggers.planFunction(function);
+		}
+		if (tree instanceof Definition.Trigger trigger) {
+			return Triggers.planCreate(trigger);
+		}
+		if (tree instanceof Definition.Settings settings) {
+			return Settings.plan(settings);
+		}
+		if (tree instanceof Definition.SetConstraints constraints) {
+			return Settings.plan(constraints);
+		}
+		if (tree instanceof Definition.CreateExtension extension) {
+			return extension(extension.name());
+		}
+		return (tree instanceof Definition.Other other) ? other(other.command(), sql) : EnumTypes.plan(tree);
+	}
+
+	private static @Nullable SchemaChange drop(Definition.Drop drop) {
+		return switch (drop.object()) {
+			case "TABLE" -> DropTables.of(drop);
+			case "INDEX" -> (session) -> IndexActions.drop(drop, new Catalog(session));
+			case "VIEW" -> Views.planDrop(drop);
+			case "TRIGGER" -> Triggers.planDrop(drop);
+			case "SEQUENCE" -> OwnedSequences.planDrop(drop);
+			case "TYPE", "DOMAIN" -> (session) -> new EnumTypes(session).drop(drop);
+			default -> (session) -> new Triggers(session).dropFunctions(drop);
+		};
+	}
+
+	private static SchemaChange extension(String name) throws SQLException {
+		if (!EXTENSIONS.contains(name.toLowerCase(Locale.ROOT))) {
+			throw Refusals.unsupported("The extension " + name,
+					"there are no extensions: remove the statement, and store the values of its types as TEXT or JSON");
+		}
+		return SchemaChange.NOTHING;
+	}
+
+	private static SchemaChange other(String command, String sql) throws SQLException {
+		if (WITHOUT_EFFECT.contains(command)) {
+			return SchemaChange.NOTHING;
+		}
+		return switch (command) {
+			// every change takes the write lock of the whole database
+			case "LOCK" -> (session) -> {
+			};
+			case "DROP SCHEMA", "DROP DATABASE" -> (session) -> requireEmpty(session, sql);
+			default -> throw Refusals.of(command, sql);
+		};
+	}
+
+	/**
+	 * All tables are in one schema, so it is not known which of them are meant.
+	 */
+	private static void requireEmpty(SchemaSession session, String sql) throws SQLException {
+		for (SchemaObject table : new Catalog(session).objects("type IN ('table', 'view') AND name NOT GLOB 'sqlite_*' "
+				+ "AND name NOT GLOB 'dqlite_*' AND name <> 'flyway_schema_history'")) {
+			throw Refusals.unsupported(Place.shown(sql) + " in a database with tables, such as " + table.name() + ",",
+					"there is one schema: use DROP TABLE for each table that is meant");
+		}
+	}
+
+}

@@ -1,0 +1,31 @@
+package io.github.dqlite4j.jdbc.internal.definitions;
+
+import java.util.List;
+
+/**
+ * A table or view with what belongs to it.
+ *
+ * @param object the table
+ * @param indexes its indexes, without those of constraints
+ * @param triggers its triggers in the order of their creation
+ * @param hidden whether a temporary table has its name
+ */
+record StoredTable(SchemaObject object, List<SchemaObject> indexes, List<SchemaObject> triggers, boolean hidden) {
+
+	String name() {
+		return this.object.name();
+	}
+
+	String schema() {
+		return this.object.schema();
+	}
+
+	Name fullName() {
+		return new Name(schema(), name());
+	}
+
+	String qualified() {
+		return this.object.qualified();
+	}
+
+}
