@@ -53,36 +53,42 @@ class ArchitectureTests {
 			Map.entry("jdbc.type", "protocol client.tls client.net client.leader"), Map.entry("jdbc.internal.text", ""),
 			Map.entry("jdbc.sql", "protocol jdbc.type jdbc.internal.text"),
 			Map.entry("jdbc.metadata",
-					"jdbc.internal.syntax jdbc.internal.stored protocol jdbc.internal.hook jdbc.sql jdbc.internal.text"),
+					"jdbc.internal.syntax jdbc.internal.schema protocol jdbc.internal.hook jdbc.sql "
+							+ "jdbc.internal.text"),
 			Map.entry("jdbc.internal.nesting",
 					"jdbc.internal.syntax protocol client.net client jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.script", "jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.syntax", "jdbc.type jdbc.sql jdbc.internal.text"),
-			Map.entry("jdbc.internal.columns",
-					"jdbc.internal.stored jdbc.type jdbc.sql jdbc.metadata jdbc.internal.values jdbc.internal.syntax"),
+
+			Map.entry("jdbc.internal.schema",
+					"protocol jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.values jdbc.internal.syntax"),
 			Map.entry("jdbc.internal.functions",
-					"protocol jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.syntax jdbc.internal.columns"),
+					"protocol jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.syntax jdbc.internal.schema"),
 			Map.entry("jdbc.internal.translation",
-					"jdbc.internal.stored jdbc.internal.functions jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.values jdbc.internal.syntax "
-							+ "jdbc.internal.columns"),
-			Map.entry("jdbc.internal.stored", "jdbc.internal.syntax jdbc.sql jdbc.internal.text"),
-			Map.entry("jdbc.internal.schema", "jdbc.internal.syntax jdbc.sql"), Map.entry("jdbc.internal.session", ""),
+					"jdbc.internal.schema jdbc.internal.functions jdbc.type jdbc.sql jdbc.internal.text "
+							+ "jdbc.internal.values jdbc.internal.syntax"),
+
+			Map.entry("jdbc.internal.session", ""),
 			Map.entry("jdbc.internal.hook", "jdbc.internal.session client jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.definitions",
-					"jdbc.internal.syntax jdbc.internal.columns jdbc.internal.stored jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.internal.schema jdbc.internal.functions"),
+					"jdbc.internal.syntax jdbc.internal.schema jdbc.type jdbc.sql jdbc.internal.text "
+							+ "jdbc.internal.functions"),
 
 			Map.entry("jdbc.execution",
-					"jdbc.internal.session protocol client.net client client.internal jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.nesting"),
+					"jdbc.internal.session protocol client.net client client.internal jdbc.type jdbc.sql "
+							+ "jdbc.internal.text jdbc.internal.nesting"),
 			Map.entry("jdbc.internal.identity",
-					"jdbc.internal.syntax jdbc.internal.stored protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.execution jdbc.internal.nesting"),
+					"jdbc.internal.syntax jdbc.internal.schema protocol client.net client jdbc.type jdbc.sql "
+							+ "jdbc.internal.text jdbc.execution jdbc.internal.nesting"),
 			Map.entry("jdbc.internal.running",
-					"protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution jdbc.internal.nesting "
-							+ "jdbc.internal.identity jdbc.internal.hook jdbc.internal.stored jdbc.internal.syntax jdbc.internal.columns "
-							+ "jdbc.internal.schema jdbc.internal.translation jdbc.internal.definitions"),
+					"protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution "
+							+ "jdbc.internal.nesting jdbc.internal.identity jdbc.internal.hook jdbc.internal.schema "
+							+ "jdbc.internal.syntax jdbc.internal.translation jdbc.internal.definitions"),
 			Map.entry("jdbc",
-					"jdbc.internal.functions protocol client.tls client.net client client.internal jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution "
-							+ "jdbc.internal.session jdbc.internal.hook jdbc.internal.columns jdbc.internal.translation "
-							+ "jdbc.internal.nesting jdbc.internal.running"));
+					"jdbc.internal.functions protocol client.tls client.net client client.internal jdbc.type "
+							+ "jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution jdbc.internal.session "
+							+ "jdbc.internal.hook jdbc.internal.schema jdbc.internal.translation jdbc.internal.nesting "
+							+ "jdbc.internal.running"));
 
 	@ArchTest
 	void packagesOnlyUseAllowedPackages(JavaClasses classes) {

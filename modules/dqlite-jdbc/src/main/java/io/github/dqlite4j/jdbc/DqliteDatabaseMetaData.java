@@ -14,7 +14,7 @@ import io.github.dqlite4j.jdbc.metadata.CatalogIndexes;
 import io.github.dqlite4j.jdbc.metadata.CatalogKeys;
 import io.github.dqlite4j.jdbc.metadata.CatalogQuery;
 import io.github.dqlite4j.jdbc.metadata.CatalogRows;
-import io.github.dqlite4j.jdbc.metadata.CatalogType;
+import io.github.dqlite4j.jdbc.metadata.CatalogTypes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -192,7 +192,7 @@ final class DqliteDatabaseMetaData implements DatabaseMetaData, DqliteWrapper {
 
 	@Override
 	public ResultSet getTypeInfo() throws SQLException {
-		return CatalogType.describe(this.connection);
+		return CatalogTypes.describe(this.connection);
 	}
 
 	@Override

@@ -27,11 +27,11 @@ import java.util.Arrays;
 import java.util.Calendar;
 import java.util.List;
 
-import io.github.dqlite4j.jdbc.internal.columns.TypedText;
 import io.github.dqlite4j.jdbc.internal.hook.NoNamedParameters;
 import io.github.dqlite4j.jdbc.internal.hook.NoOutParameters;
 import io.github.dqlite4j.jdbc.internal.running.Call;
 import io.github.dqlite4j.jdbc.internal.running.GeneratedKeys;
+import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.type.ParameterConverter;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;

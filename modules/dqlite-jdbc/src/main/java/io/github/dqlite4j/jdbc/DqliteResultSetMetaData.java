@@ -5,8 +5,8 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
-import io.github.dqlite4j.jdbc.metadata.CatalogType;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.ValueType;
 import org.jspecify.annotations.Nullable;

@@ -12,9 +12,9 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.Calendar;
 
-import io.github.dqlite4j.jdbc.internal.columns.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
-import io.github.dqlite4j.jdbc.metadata.CatalogType;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.jdbc.type.TemporalText;
 import io.github.dqlite4j.protocol.RowBatch;

@@ -4,6 +4,8 @@ import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
+import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
+
 /**
  * The declaration of a column.
  *

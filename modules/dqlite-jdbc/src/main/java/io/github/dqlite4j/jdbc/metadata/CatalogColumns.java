@@ -7,7 +7,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
-import io.github.dqlite4j.jdbc.internal.stored.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
+import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,15 +52,15 @@ public final class CatalogColumns {
 			)
 			"""
 		.formatted(EnumColumn.TYPE, EnumColumn.TYPE.length() + 3, EnumColumn.BREAK, CatalogType.BIGINT.jdbcType(),
-				CatalogType.numberSql());
+				CatalogTypes.numberSql());
 
 	private static final String SIZE = "iif(size is null or "
-			+ CatalogType.anySql((type) -> !type.isExact() && !type.isCharacter() && !type.isBinary()) + ", "
-			+ CatalogType.precisionSql() + ", size)";
+			+ CatalogTypes.anySql((type) -> !type.isExact() && !type.isCharacter() && !type.isBinary()) + ", "
+			+ CatalogTypes.precisionSql() + ", size)";
 
-	private static final String DIGITS = "case when " + CatalogType.anySql(CatalogType::isInteger) + " then 0 when "
-			+ CatalogType.anySql(CatalogType::isExact) + " then iif(size is null, null, ifnull(scale, 0)) when "
-			+ CatalogType.anySql(CatalogType::isTimeOfDay) + " then ifnull(size, 6) end";
+	private static final String DIGITS = "case when " + CatalogTypes.anySql(CatalogType::isInteger) + " then 0 when "
+			+ CatalogTypes.anySql(CatalogType::isExact) + " then iif(size is null, null, ifnull(scale, 0)) when "
+			+ CatalogTypes.anySql(CatalogType::isTimeOfDay) + " then ifnull(size, 6) end";
 
 	private static final String COLUMNS = """
 			select null as TABLE_CAT, null as TABLE_SCHEM, table_name as TABLE_NAME, name as COLUMN_NAME,
@@ -72,8 +73,8 @@ public final class CatalogColumns {
 				null as SCOPE_CATALOG, null as SCOPE_SCHEMA, null as SCOPE_TABLE, null as SOURCE_DATA_TYPE,
 				iif(is_rowid, 'YES', 'NO') as IS_AUTOINCREMENT, iif(hidden, 'YES', 'NO') as IS_GENERATEDCOLUMN
 			from typed order by TABLE_NAME, ORDINAL_POSITION""".formatted(SIZE, DIGITS,
-			CatalogType.anySql(CatalogType::isNumeric),
-			CatalogType.anySql((type) -> type.isCharacter() || type.isBinary()));
+			CatalogTypes.anySql(CatalogType::isNumeric),
+			CatalogTypes.anySql((type) -> type.isCharacter() || type.isBinary()));
 
 	private static final String DESCRIPTION = """
 			select table_name, name, jdbc_type, type_name, %s, %s, not (not_null or is_rowid), is_rowid, hidden"""

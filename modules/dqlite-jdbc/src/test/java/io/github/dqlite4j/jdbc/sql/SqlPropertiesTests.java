@@ -2,8 +2,8 @@ package io.github.dqlite4j.jdbc.sql;
 
 import java.util.SplittableRandom;
 
+import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
-import io.github.dqlite4j.jdbc.internal.stored.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

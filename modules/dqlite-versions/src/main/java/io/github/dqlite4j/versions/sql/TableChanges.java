@@ -11,7 +11,7 @@ import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.definitions.Affected;
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
-import io.github.dqlite4j.jdbc.internal.stored.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.versions.history.TableChange;

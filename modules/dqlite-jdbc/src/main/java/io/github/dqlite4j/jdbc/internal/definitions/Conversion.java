@@ -1,7 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.definitions;
 
-import io.github.dqlite4j.jdbc.internal.columns.SqlType;
-import io.github.dqlite4j.jdbc.internal.stored.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 

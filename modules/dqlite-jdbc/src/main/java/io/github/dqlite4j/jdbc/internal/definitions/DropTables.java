@@ -5,8 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-import io.github.dqlite4j.jdbc.internal.schema.SchemaChange;
-import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.slf4j.Logger;

@@ -11,8 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import io.github.dqlite4j.jdbc.internal.stored.EnumColumn;
-import io.github.dqlite4j.jdbc.internal.stored.TimeTrigger;
+import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
+import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -20,7 +21,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.metadata.CatalogType;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +76,7 @@ final class ForeignColumn {
 
 	static boolean isText(TypeName type) {
 		CatalogType listed = CatalogType.named(type.name());
-		return listed != null && listed.isCharacter() && !type.name().startsWith("JSON");
+		return listed != null && listed.isCharacter() && listed != CatalogType.JSON;
 	}
 
 	String translate() throws SQLException {

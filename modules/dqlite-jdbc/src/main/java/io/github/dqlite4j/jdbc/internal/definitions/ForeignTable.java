@@ -4,9 +4,9 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
-import io.github.dqlite4j.jdbc.metadata.CatalogType;
 
 /**
  * A table, or one of its items, in the spelling of SQLite. Its expressions are not yet

@@ -3,7 +3,6 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 import java.sql.SQLException;
 import java.util.List;
 
-import io.github.dqlite4j.jdbc.internal.schema.SchemaSession;
 import org.jspecify.annotations.Nullable;
 
 /**

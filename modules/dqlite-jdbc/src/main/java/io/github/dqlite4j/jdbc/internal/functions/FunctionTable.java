@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction.Argument;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction.Nature;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 
 /**
  * The functions that SQLite lacks, and whose SQL follows from that of their arguments. An

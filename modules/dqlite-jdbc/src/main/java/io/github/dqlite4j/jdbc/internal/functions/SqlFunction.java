@@ -3,7 +3,7 @@ package io.github.dqlite4j.jdbc.internal.functions;
 import java.util.List;
 import java.util.function.Function;
 
-import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 
 /**
  * An entry of the {@link FunctionTable}.

@@ -1,6 +1,7 @@
 /**
- * Lets a statement that the engine lacks become several steps, which can read the schema.
- * Not for applications.
+ * The model of a table with its columns, keys and types, the forms in which a schema of
+ * SQLite holds what other databases have, and the conversion of values to what a column
+ * stores.
  */
 @NullMarked
 package io.github.dqlite4j.jdbc.internal.schema;

@@ -2,7 +2,7 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.util.List;
 
-import io.github.dqlite4j.jdbc.internal.columns.Slot;
+import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,12 +5,12 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import io.github.dqlite4j.jdbc.internal.columns.OtherSpellings;
-import io.github.dqlite4j.jdbc.internal.columns.Slot;
-import io.github.dqlite4j.jdbc.internal.columns.SqlType;
-import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
-import io.github.dqlite4j.jdbc.internal.columns.TimeValue;
-import io.github.dqlite4j.jdbc.internal.columns.TypedText;
+import io.github.dqlite4j.jdbc.internal.schema.OtherSpellings;
+import io.github.dqlite4j.jdbc.internal.schema.Slot;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
+import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import org.jspecify.annotations.Nullable;

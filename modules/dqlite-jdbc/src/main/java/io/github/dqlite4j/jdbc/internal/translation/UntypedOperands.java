@@ -2,9 +2,9 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.util.List;
 
-import io.github.dqlite4j.jdbc.internal.columns.SqlType;
-import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
-import io.github.dqlite4j.jdbc.internal.columns.Table;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.columns;
+package io.github.dqlite4j.jdbc.internal.schema;
 
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;

@@ -1,10 +1,9 @@
-package io.github.dqlite4j.jdbc.internal.columns;
+package io.github.dqlite4j.jdbc.internal.schema;
 
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import io.github.dqlite4j.jdbc.metadata.CatalogType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,31 +52,13 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText) {
 		CatalogType listed = CatalogType.named(name);
 		Kind kind = switch (name) {
 			case "DECIMAL_TEXT" -> Kind.DECIMAL;
-			case "JSON", "JSONB", "JSON_TEXT" -> Kind.JSON;
-			case "UUID", "UUID_TEXT" -> Kind.UUID;
-			case "BYTEA" -> Kind.BYTEA;
-			default -> (listed != null) ? kind(listed, size)
+			case "JSON_TEXT" -> Kind.JSON;
+			case "UUID_TEXT" -> Kind.UUID;
+			default -> (listed != null) ? ((listed == CatalogType.BIT && size > 1) ? Kind.UNKNOWN : listed.kind())
 					: INTEGER.matcher(name).find() ? Kind.INTEGER : keepsText ? Kind.TEXT : Kind.UNKNOWN;
 		};
 		return new SqlType(kind, (kind == Kind.INTEGER) ? bits(listed) : size, (kind == Kind.DECIMAL) ? scale : -1,
 				keepsText);
-	}
-
-	private static Kind kind(CatalogType type, int size) {
-		return switch (type) {
-			case BIT -> (size <= 1) ? Kind.BOOLEAN : Kind.UNKNOWN;
-			case BOOLEAN -> Kind.BOOLEAN;
-			case TINYINT, SMALLINT, INTEGER, BIGINT -> Kind.INTEGER;
-			case DOUBLE, FLOAT -> Kind.DOUBLE;
-			case NUMERIC, DECIMAL -> Kind.DECIMAL;
-			case DATE -> Kind.DATE;
-			case TIME -> Kind.TIME;
-			case TIMESTAMP -> Kind.TIMESTAMP;
-			case TIMESTAMP_WITH_TIMEZONE -> Kind.INSTANT;
-			case CHAR, NCHAR, VARCHAR, NVARCHAR, LONGVARCHAR -> Kind.TEXT;
-			case BINARY, VARBINARY, LONGVARBINARY, BLOB -> Kind.BINARY;
-			case TIME_WITH_TIMEZONE, OTHER -> Kind.UNKNOWN;
-		};
 	}
 
 	private static int bits(@Nullable CatalogType type) {

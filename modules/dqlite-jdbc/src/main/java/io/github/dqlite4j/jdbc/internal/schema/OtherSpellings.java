@@ -1,11 +1,11 @@
-package io.github.dqlite4j.jdbc.internal.columns;
+package io.github.dqlite4j.jdbc.internal.schema;
 
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**

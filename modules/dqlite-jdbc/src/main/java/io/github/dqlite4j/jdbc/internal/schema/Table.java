@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.columns;
+package io.github.dqlite4j.jdbc.internal.schema;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -11,9 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-import io.github.dqlite4j.jdbc.internal.stored.EnumColumn;
-import io.github.dqlite4j.jdbc.internal.stored.StoredDefault;
-import io.github.dqlite4j.jdbc.internal.stored.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.schema;
+package io.github.dqlite4j.jdbc.internal.definitions;
 
 import java.sql.SQLException;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.columns;
+package io.github.dqlite4j.jdbc.internal.schema;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
-import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.type.ColumnReader;

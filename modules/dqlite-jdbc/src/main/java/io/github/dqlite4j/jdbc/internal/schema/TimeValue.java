@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.columns;
+package io.github.dqlite4j.jdbc.internal.schema;
 
 import java.sql.SQLException;
 import java.time.DateTimeException;
@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
 import io.github.dqlite4j.jdbc.type.TemporalText;

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.columns;
+package io.github.dqlite4j.jdbc.internal.schema;
 
 import java.math.BigDecimal;
 import java.sql.Timestamp;
@@ -8,8 +8,7 @@ import java.time.temporal.TemporalAccessor;
 import java.util.Calendar;
 import java.util.List;
 
-import io.github.dqlite4j.jdbc.internal.columns.SqlType.Kind;
-import io.github.dqlite4j.jdbc.metadata.CatalogType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.stored;
+package io.github.dqlite4j.jdbc.internal.schema;
 
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.internal.stored;
+package io.github.dqlite4j.jdbc.internal.schema;
 
 import org.jspecify.annotations.Nullable;
 
