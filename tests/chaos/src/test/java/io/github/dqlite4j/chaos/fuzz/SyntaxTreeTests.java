@@ -72,7 +72,10 @@ class SyntaxTreeTests {
 
 	private static String changed(String sql, Dice dice) {
 		List<SqlToken> tokens = SqlTokens.all(sql);
-		int index = dice.between(Math.min(1, tokens.size() - 1), tokens.size() - 1);
+		if (tokens.size() < 2) {
+			return sql;
+		}
+		int index = dice.between(1, tokens.size() - 1);
 		SqlToken token = tokens.get(index);
 		int end = tokens.get(Math.min(index + dice.between(0, 6), tokens.size() - 1)).end();
 		return sql.substring(0, token.start()) + switch (dice.between(1, 4)) {
