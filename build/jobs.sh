@@ -60,20 +60,23 @@ await_jobs() {
 
 # failures_in LOG: repeats what has failed. Tests run side by side, so that is seldom at the end.
 failures_in() {
-	{ grep -a -A 12 -E -- '-- Time elapsed.*<<< |ERROR.*Failed to execute' "$1" || tail -n 40 "$1"; } |
-		grep -avE '^\s+at (java|jdk|org)\.' | cut -c 1-400 | sed -n 1,100p
+	{ grep -a -A 12 -E -- '-- Time elapsed.*<<< ' "$1" || grep -a -A 12 'ERROR.*Failed to execute' "$1" || tail -n 40 "$1"; } |
+		grep -avE '^\s+at (java|jdk|org)\.|^\[(INFO|TIME)\]' | cut -c 1-400 | sed -n 1,100p
 }
 
 # Waits for all jobs, prints the times of the test classes and then what has failed, and fails if a job did.
 end_jobs() {
 	await_jobs
 	build/test-times.sh "$jobs"/*.log
-	local status=0 unfinished
+	local failed=() unfinished
 	for unfinished in "$jobs"/*.unfinished; do
 		[ -e "$unfinished" ] || continue
-		status=1
+		failed+=("${unfinished%.*}.log")
 		printf '\nFAILED, see %s\n' "${unfinished%.*}.log"
 		failures_in "${unfinished%.*}.log"
 	done
-	return $status
+	[ ${#failed[@]} != 0 ] || return 0
+	printf '\nTests have FAILED after %s s. The logs are:\n' "$SECONDS"
+	printf '%s\n' "${failed[@]}"
+	return 1
 }

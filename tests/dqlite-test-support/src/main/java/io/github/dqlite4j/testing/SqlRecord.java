@@ -239,14 +239,15 @@ public final class SqlRecord implements AutoCloseable {
 		if (at >= 0) {
 			String title = Arrays.stream(actual, 0, at + 1)
 				.reduce("", (last, entry) -> entry.startsWith("#") ? entry.strip() : last);
+			int line = Arrays.mismatch(recorded[at].split("\n"), actual[at].split("\n")) + 1;
 			throw new AssertionError("""
-					%s differs, first in the case %s
+					%s differs. The first difference is in line %d of this statement, below "%s".
 					Recorded:
 					%s
 					Now:
 					%s
 					Write the files anew, and read all changes with git diff:
-					%s""".formatted(file, title, recorded[at], actual[at], REWRITE));
+					%s""".formatted(file, line, title, recorded[at], actual[at], REWRITE));
 		}
 	}
 
