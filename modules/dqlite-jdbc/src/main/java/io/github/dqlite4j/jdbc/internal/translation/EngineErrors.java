@@ -72,17 +72,6 @@ public final class EngineErrors {
 					row value misused => a row can only be compared with a row of the same size: name its columns
 					""");
 
-	/**
-	 * Advice for the definitions at which the engine reports a syntax error. The patterns
-	 * are searched in their {@link #outline}.
-	 */
-	private static final Remedies DEFINITIONS = new Remedies(Pattern::compile, """
-			^REFRESH MATERIALIZED => there are no materialized views: fill a table with DELETE and INSERT … SELECT
-			^ALTER VIEW => use CREATE OR REPLACE VIEW, or DROP VIEW and CREATE VIEW
-			^CREATE (?>.*?TRIGGER ).* SET NEW\\. => a trigger can't assign to NEW: declare the column with ON UPDATE \
-			CURRENT_TIMESTAMP or a DEFAULT, or write AFTER UPDATE … BEGIN UPDATE … ; END
-			""");
-
 	private EngineErrors() {
 	}
 
@@ -117,10 +106,7 @@ public final class EngineErrors {
 	 * what the driver could have translated.
 	 */
 	private static String ofSyntax(String message, SqlStatement statement) {
-		String advice = DEFINITIONS.find(outline(statement.sql()));
-		if (advice != null) {
-			return message + ". " + ForeignSql.PREFIX + advice;
-		}
+
 		if (statement.has(SqlStatement.Trait.VERBATIM)) {
 			return message;
 		}
@@ -131,21 +117,6 @@ public final class EngineErrors {
 		catch (SQLException ex) {
 			return String.valueOf(ex.getMessage());
 		}
-	}
-
-	/**
-	 * Return a text in upper case, with {@code ''} for each literal and a space for each
-	 * comment.
-	 */
-	private static String outline(String sql) {
-		StringBuilder outline = new StringBuilder(sql.length());
-		SqlTokens tokens = new SqlTokens(sql);
-		while (!tokens.isAtEnd()) {
-			outline.append((tokens.previousEnd() < tokens.start() && !outline.isEmpty()) ? " " : "")
-				.append((tokens.type() == SqlToken.Type.LITERAL) ? "''" : tokens.text().toUpperCase(Locale.ROOT));
-			tokens.next();
-		}
-		return outline.toString();
 	}
 
 	private static String withAdvice(String message, SqlStatement statement) {
