@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,26 +82,9 @@ public final class CatalogIndexes {
 	 * @return the condition of a partial index, or {@code null}
 	 */
 	private static @Nullable String readDeclaration(String sql, List<String> terms) {
-		SqlTokens tokens = new SqlTokens(sql);
-		while (!tokens.isAtEnd() && !tokens.is('(')) {
-			tokens.skipOne();
-		}
-		while (tokens.skip('(') || tokens.skip(',')) {
-			int start = tokens.start();
-			int end = start;
-			while (!tokens.isAtEndOfItem()) {
-				if (tokens.skip("COLLATE")) {
-					tokens.takeName();
-				}
-				else if (!tokens.skip("ASC") && !tokens.skip("DESC")) {
-					tokens.skipOne();
-					end = tokens.previousEnd();
-				}
-			}
-			terms.add(sql.substring(start, end));
-		}
-		tokens.skip(')');
-		return tokens.skip("WHERE") ? sql.substring(tokens.start()) : null;
+		Statement.Index index = Statement.Index.parse(sql);
+		index.list().forEach((term) -> terms.add(term.value().place().text()));
+		return (index.where() != null) ? index.where().place().text() : null;
 	}
 
 	/**

@@ -10,7 +10,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -82,8 +81,7 @@ final class Views {
 	private static void dropDependents(SchemaSession session, Set<String> dropped, boolean cascades)
 			throws SQLException {
 		for (SchemaObject view : new Catalog(session).objects("type = 'view'")) {
-			if (!dropped.contains(view.name())
-					&& SqlTokens.all(view.sql()).stream().anyMatch((token) -> dropped.contains(token.name()))
+			if (!dropped.contains(view.name()) && dropped.stream().anyMatch(view::selectsFrom)
 					&& !isReadable(session, view)) {
 				if (!cascades) {
 					throw SqlExceptions.syntax("The view \"" + view.name() + "\" depends on a view that would be "

@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-import org.jspecify.annotations.Nullable;
-
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.versions.ConstraintViolation;
 import io.github.dqlite4j.versions.ConstraintViolationException;
 import io.github.dqlite4j.versions.internal.storage.Database;
@@ -20,6 +18,7 @@ import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
 import io.github.dqlite4j.versions.internal.text.RowText;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the rows for which the engine rejects a merge. The transaction must be rolled
@@ -115,20 +114,10 @@ public final class Violations {
 	 * Find the rows for which a unique index could not be created.
 	 */
 	void findDuplicates(SchemaObject index, SQLException failure) throws SQLException {
-		SqlTokens tokens = new SqlTokens(index.sql());
-		while (!tokens.isAtEnd() && !tokens.skip('(')) {
-			tokens.next();
-		}
-		StringBuilder key = new StringBuilder();
-		for (int depth = 0; !tokens.isAtEnd() && (depth > 0 || !tokens.is(')')); tokens.next()) {
-			depth += tokens.is('(') ? 1 : tokens.is(')') ? -1 : 0;
-			if (!tokens.text().equalsIgnoreCase("ASC") && !tokens.text().equalsIgnoreCase("DESC")) {
-				key.append(index.sql(), tokens.previousEnd(), tokens.start()).append(tokens.text());
-			}
-		}
-		tokens.next();
-		String condition = tokens.skip("WHERE") ? index.sql().substring(tokens.start()) : "1";
-		String rows = " FROM " + Database.quote(index.table()) + " WHERE (" + condition + "\n)";
+		Statement.Index tree = Statement.Index.parse(index.sql());
+		String key = tree.terms().stream().map((term) -> term.place().text()).collect(Collectors.joining(", "));
+		String condition = (tree.where() != null) ? tree.where().place().text() : "1";
+		String rows = " FROM " + Database.quote(index.table()) + " WHERE (" + condition + ")";
 		List<String> all = columns(index.table());
 		this.database.forEach((row) -> add(index.table(), Row.read(row, all, 1), failure),
 				"SELECT " + Database.quote(all) + rows + " AND (" + key + ") IN (SELECT " + key + rows + " GROUP BY "
