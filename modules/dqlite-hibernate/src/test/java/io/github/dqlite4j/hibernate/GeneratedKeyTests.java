@@ -60,6 +60,18 @@ class GeneratedKeyTests {
 		factory.inSession((session) -> assertThat(session.find(Token.class, token.id)).isNotNull());
 	}
 
+	@Test
+	void readsAnIdThatADefaultGenerates(TestDatabase database) {
+		SessionFactory factory = observed(database, Voucher.class);
+		database.execute("create trigger stamp after insert on Voucher begin"
+				+ " update Voucher set state = 'stamped' where id = new.id; end");
+		List<Voucher> vouchers = List.of(new Voucher(), new Voucher());
+		factory.inTransaction((session) -> vouchers.forEach(session::persist));
+		assertThat(database.query("select id from Voucher"))
+			.containsExactlyInAnyOrderElementsOf(vouchers.stream().map((each) -> String.valueOf(each.id)).toList());
+		assertThat(vouchers).extracting((each) -> each.state).containsOnly("stamped");
+	}
+
 	private SessionFactory observed(TestDatabase database, Class<?>... entities) {
 		StatementInspector inspector = (sql) -> {
 			this.statements.add(sql);
@@ -74,6 +86,19 @@ class GeneratedKeyTests {
 		@Id
 		@GeneratedValue(strategy = GenerationType.IDENTITY)
 		int id;
+
+	}
+
+	@Entity(name = "Voucher")
+	static class Voucher {
+
+		@Id
+		@Generated
+		@ColumnDefault("gen_random_uuid()")
+		@Nullable UUID id;
+
+		@Generated
+		@Nullable String state;
 
 	}
 
