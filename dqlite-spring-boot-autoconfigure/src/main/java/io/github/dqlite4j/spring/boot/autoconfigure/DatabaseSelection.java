@@ -1,8 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure;
 
-import java.util.List;
-
 import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.Leftover;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.R2dbcUrl;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -35,16 +34,6 @@ record DatabaseSelection(Kind kind, String reason) {
 
 	static final String SSL_BUNDLE = DqliteProperties.PREFIX + ".ssl.bundle";
 
-	/**
-	 * Properties other than the URL that select another database. The type and the name
-	 * of the pool do not select one.
-	 */
-	private static final List<String> OTHER_CHOICES = List.of("spring.datasource.jndi-name",
-			"spring.datasource.driver-class-name", "spring.datasource.embedded-database-connection",
-			"spring.datasource.xa.data-source-class-name", "spring.datasource.hikari.jdbc-url",
-			"spring.datasource.hikari.data-source-class-name", "spring.datasource.hikari.data-source-j-n-d-i",
-			"spring.datasource.tomcat.url", "spring.datasource.dbcp2.url", "spring.datasource.oracleucp.url");
-
 	static DatabaseSelection of(Environment environment) {
 		Binder binder = Binder.get(environment);
 		String url = text(environment, URL);
@@ -66,7 +55,7 @@ record DatabaseSelection(Kind kind, String reason) {
 		if (isMember || !text(environment, DATABASE).isEmpty() || isBound(binder, NODE)) {
 			return new DatabaseSelection(Kind.CONFIGURED_NODE, DqliteProperties.PREFIX + " is set");
 		}
-		return OTHER_CHOICES.stream()
+		return Leftover.OTHER_CHOICES.stream()
 			.filter((name) -> !text(environment, name).isEmpty())
 			.findFirst()
 			.map((name) -> new DatabaseSelection(Kind.OTHER, name + " is set"))

@@ -76,6 +76,11 @@ public final class DqliteDataSourceAutoConfiguration {
 	}
 
 	@Bean
+	static DatabaseReport dqliteDatabaseReport() {
+		return new DatabaseReport();
+	}
+
+	@Bean
 	static DriverClassBeanPostProcessor dqliteDriverClassBeanPostProcessor(ConfigurableListableBeanFactory beans) {
 		return new DriverClassBeanPostProcessor(beans);
 	}

@@ -19,9 +19,7 @@ import org.springframework.jdbc.support.MetaDataAccessException;
  */
 final class VendorLocationCustomizer implements FlywayConfigurationCustomizer {
 
-	private static final String PLACEHOLDER = "{vendor}";
-
-	private static final String VENDOR = "dqlite";
+	private static final String PLACEHOLDER = VendorScripts.PLACEHOLDER;
 
 	@Override
 	public void customize(FluentConfiguration configuration) {
@@ -29,8 +27,9 @@ final class VendorLocationCustomizer implements FlywayConfigurationCustomizer {
 		Location[] callbackLocations = configuration.getCallbackLocations();
 		if ((hasPlaceholder(locations) || hasPlaceholder(callbackLocations))
 				&& isDqlite(configuration.getDataSource())) {
-			configuration.locations(replace(locations));
-			configuration.callbackLocations(replace(callbackLocations));
+			String vendor = new VendorScripts(configuration).vendor();
+			configuration.locations(replace(locations, vendor));
+			configuration.callbackLocations(replace(callbackLocations, vendor));
 		}
 	}
 
@@ -38,9 +37,9 @@ final class VendorLocationCustomizer implements FlywayConfigurationCustomizer {
 		return Arrays.stream(locations).anyMatch((location) -> location.getDescriptor().contains(PLACEHOLDER));
 	}
 
-	private static String[] replace(Location[] locations) {
+	private static String[] replace(Location[] locations, String vendor) {
 		return Arrays.stream(locations)
-			.map((location) -> location.getDescriptor().replace(PLACEHOLDER, VENDOR))
+			.map((location) -> location.getDescriptor().replace(PLACEHOLDER, vendor))
 			.toArray(String[]::new);
 	}
 
