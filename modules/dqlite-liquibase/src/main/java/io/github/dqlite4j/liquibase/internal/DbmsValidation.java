@@ -1,0 +1,72 @@
+package io.github.dqlite4j.liquibase.internal;
+
+import java.util.List;
+
+import io.github.dqlite4j.liquibase.DqliteDatabase;
+import io.github.dqlite4j.liquibase.internal.PostgreSqlReading.Omission;
+import liquibase.Scope;
+import liquibase.changelog.ChangeLogParameters;
+import liquibase.changelog.DatabaseChangeLog;
+import liquibase.changelog.RanChangeSet;
+import liquibase.changelog.visitor.ValidatingVisitor;
+import liquibase.changelog.visitor.ValidatingVisitorGenerator;
+import liquibase.database.Database;
+import liquibase.logging.Logger;
+
+/**
+ * Adds to Liquibase's validation that a dqlite database does not silently miss what a
+ * change log has for PostgreSQL.
+ */
+public final class DbmsValidation implements ValidatingVisitorGenerator {
+
+	@Override
+	public int getPriority() {
+		return PRIORITY_DEFAULT + 1;
+	}
+
+	@Override
+	public ValidatingVisitor generateValidatingVisitor(List<RanChangeSet> history) {
+		return new ValidatingVisitor(history) {
+
+			@Override
+			public void validate(Database database, DatabaseChangeLog changeLog) {
+				super.validate(database, changeLog);
+				if (database instanceof DqliteDatabase && changeLog.getChangeLogParameters() != null) {
+					errors(changeLog, database, history).forEach(getValidationErrors()::addError);
+				}
+			}
+
+		};
+	}
+
+	private static List<String> errors(DatabaseChangeLog changeLog, Database database, List<RanChangeSet> history) {
+		ChangeLogParameters parameters = changeLog.getChangeLogParameters();
+		// an update validates twice, which would repeat the work and the warnings
+		String passed = "dqlite.validated." + System.identityHashCode(changeLog) + "." + parameters.getContexts() + "."
+				+ parameters.getLabels();
+		if (parameters.hasValue(passed, changeLog)) {
+			return List.of();
+		}
+		Logger log = Scope.getCurrentScope().getLog(DbmsValidation.class);
+		List<Omission> omissions = List.of();
+		try {
+			PostgreSqlReading reading = new PostgreSqlReading(changeLog, database, history);
+			reading.acceptChecksums();
+			omissions = reading.omissions();
+		}
+		catch (Exception ex) {
+			// it may have been built in code, or need an extension for PostgreSQL
+			log.warning("The change log " + changeLog.getFilePath() + " can't be read as for PostgreSQL. What it has"
+					+ " with dbms=\"postgresql\" is left out: " + ex.getMessage());
+		}
+		omissions.stream()
+			.filter((omission) -> !omission.stops())
+			.forEach((omission) -> log.warning("Left out on dqlite: " + omission.message()));
+		List<String> errors = omissions.stream().filter(Omission::stops).map(Omission::message).toList();
+		if (errors.isEmpty()) {
+			parameters.set(passed, true);
+		}
+		return errors;
+	}
+
+}

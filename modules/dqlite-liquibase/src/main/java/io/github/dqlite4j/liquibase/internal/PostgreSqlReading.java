@@ -1,0 +1,215 @@
+package io.github.dqlite4j.liquibase.internal;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import liquibase.ChecksumVersion;
+import liquibase.Scope;
+import liquibase.change.Change;
+import liquibase.change.CheckSum;
+import liquibase.change.DbmsTargetedChange;
+import liquibase.changelog.ChangeLogParameters;
+import liquibase.changelog.ChangeSet;
+import liquibase.changelog.DatabaseChangeLog;
+import liquibase.changelog.RanChangeSet;
+import liquibase.changelog.filter.ChangeSetFilter;
+import liquibase.changelog.filter.ContextChangeSetFilter;
+import liquibase.changelog.filter.DbmsChangeSetFilter;
+import liquibase.changelog.filter.IgnoreChangeSetFilter;
+import liquibase.changelog.filter.LabelChangeSetFilter;
+import liquibase.database.Database;
+import liquibase.database.DatabaseList;
+import liquibase.database.core.PostgresDatabase;
+import liquibase.parser.ChangeLogParserFactory;
+import liquibase.precondition.Precondition;
+import liquibase.precondition.PreconditionLogic;
+import liquibase.precondition.core.DBMSPrecondition;
+import liquibase.precondition.core.PreconditionContainer;
+import liquibase.resource.ResourceAccessor;
+import liquibase.sql.visitor.SqlVisitor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A change log as PostgreSQL would read it, to find what Liquibase leaves out here. It is
+ * parsed once more, because the parsers drop what is meant for other databases.
+ * <p>
+ * Nothing of it runs: the history does not record a skipped change set, so a new one may
+ * look like one that a database has skipped for years.
+ */
+final class PostgreSqlReading {
+
+	private static final String DQLITE = "dqlite";
+
+	private final Database postgreSql = new PostgresDatabase();
+
+	private final DatabaseChangeLog ours;
+
+	private final PostgreSqlParameters parameters;
+
+	private final List<ChangeSet> changeSets;
+
+	private final boolean namesDqlite;
+
+	private final Map<String, RanChangeSet> history = new HashMap<>();
+
+	PostgreSqlReading(DatabaseChangeLog ours, Database database, List<RanChangeSet> history) throws Exception {
+		this.ours = ours;
+		ChangeLogParameters given = ours.getChangeLogParameters();
+		this.parameters = new PostgreSqlParameters(given);
+		String path = ours.getPhysicalFilePath();
+		ResourceAccessor files = Scope.getCurrentScope().getResourceAccessor();
+		DatabaseChangeLog theirs = Scope.child(Map.of(Scope.Attr.database.name(), database),
+				() -> ChangeLogParserFactory.getInstance().getParser(path, files).parse(path, this.parameters, files));
+		this.namesDqlite = Stream
+			.concat(Stream.of(theirs.getChangeSets(), ours.getChangeSets(), ours.getSkippedChangeSets())
+				.flatMap(List::stream)
+				.flatMap(PostgreSqlReading::conditions),
+					this.parameters.properties().stream().map(PostgreSqlParameters.Property::dbms))
+			.anyMatch(PostgreSqlReading::namesDqlite);
+		List<ChangeSetFilter> filters = List.of(new DbmsChangeSetFilter(this.postgreSql), new IgnoreChangeSetFilter(),
+				new ContextChangeSetFilter(given.getContexts()), new LabelChangeSetFilter(given.getLabels()));
+		this.changeSets = theirs.getChangeSets()
+			.stream()
+			.filter((changeSet) -> filters.stream().allMatch((filter) -> filter.accepts(changeSet).isAccepted()))
+			.toList();
+		history.forEach((ran) -> this.history.put(key(ran.getChangeLog(), ran.getId(), ran.getAuthor()), ran));
+	}
+
+	/**
+	 * Accept the checksums of a history that was copied from PostgreSQL. They cover what
+	 * is left out here.
+	 */
+	void acceptChecksums() throws Exception {
+		for (ChangeSet changeSet : this.changeSets) {
+			RanChangeSet ran = this.history.get(key(changeSet));
+			if (ran != null && differs(changeSet) && ranOnPostgreSql(changeSet, ran)) {
+				this.ours.getChangeSets(ran).forEach((same) -> same.addValidCheckSum(ran.getLastCheckSum().toString()));
+			}
+		}
+	}
+
+	private boolean differs(ChangeSet changeSet) {
+		return conditions(changeSet).findAny().isPresent()
+				|| this.parameters.properties().stream().anyMatch((property) -> property.dbms() != null);
+	}
+
+	private boolean ranOnPostgreSql(ChangeSet changeSet, RanChangeSet ran) throws Exception {
+		CheckSum stored = ran.getLastCheckSum();
+		return stored != null && stored.equals(Scope.child(Map.of(Scope.Attr.database.name(), this.postgreSql),
+				() -> changeSet.generateCheckSum(ChecksumVersion.enumFromChecksumVersion(stored.getVersion()))));
+	}
+
+	/**
+	 * Return what PostgreSQL gets and this database does not.
+	 */
+	List<Omission> omissions() throws Exception {
+		int lastRan = -1;
+		for (int i = 0; i < this.changeSets.size(); i++) {
+			lastRan = this.history.containsKey(key(this.changeSets.get(i))) ? i : lastRan;
+		}
+		// whether no earlier update can have come this far
+		boolean isNew = lastRan < 0;
+		List<Omission> omissions = new ArrayList<>();
+		for (PostgreSqlParameters.Property property : this.parameters.properties()) {
+			if (isLeftOut(property.dbms()) && this.parameters.differs(property)) {
+				omissions.add(new Omission(property.file().getFilePath(), "property " + property.name(),
+						isNew && !this.namesDqlite));
+			}
+		}
+		for (int i = 0; i < this.changeSets.size(); i++) {
+			ChangeSet changeSet = this.changeSets.get(i);
+			RanChangeSet ran = this.history.get(key(changeSet));
+			boolean isPending = ran == null && isAlwaysRecorded(changeSet);
+			isNew |= isPending && i > lastRan;
+			if (conditions(changeSet).anyMatch(PostgreSqlReading::isLeftOut) && (ran == null
+					|| ran.getExecType() == ChangeSet.ExecType.MARK_RAN || !ranOnPostgreSql(changeSet, ran))) {
+				omissions.add(new Omission(changeSet.getFilePath(),
+						"change set " + changeSet.getId() + " by " + changeSet.getAuthor(),
+						(isNew || isPending) && !this.namesDqlite));
+			}
+		}
+		return omissions;
+	}
+
+	/**
+	 * Return whether each successful update leaves the change set in the history.
+	 */
+	private static boolean isAlwaysRecorded(ChangeSet changeSet) {
+		PreconditionContainer preconditions = changeSet.getPreconditions();
+		return applies(changeSet.getDbmsSet()) && !Boolean.FALSE.equals(changeSet.getFailOnError())
+				&& changeSet.getChanges().stream().anyMatch((change) -> applies(dbms(change)))
+				&& (preconditions == null || preconditions.getOnFail() != PreconditionContainer.FailOption.CONTINUE
+						&& preconditions.getOnError() != PreconditionContainer.ErrorOption.CONTINUE);
+	}
+
+	/**
+	 * Return each list of databases that a change set has.
+	 */
+	private static Stream<Set<String>> conditions(ChangeSet changeSet) {
+		List<@Nullable Set<String>> lists = new ArrayList<>();
+		lists.add(changeSet.getDbmsSet());
+		changeSet.getChanges().forEach((change) -> lists.add(dbms(change)));
+		changeSet.getSqlVisitors().stream().map(SqlVisitor::getApplicableDbms).forEach(lists::add);
+		return Stream.concat(lists.stream().filter(Objects::nonNull), conditions(changeSet.getPreconditions()));
+	}
+
+	private static Stream<Set<String>> conditions(@Nullable Precondition precondition) {
+		if (precondition instanceof PreconditionLogic logic) {
+			return logic.getNestedPreconditions().stream().flatMap(PostgreSqlReading::conditions);
+		}
+		return (precondition instanceof DBMSPrecondition dbms)
+				? Stream.ofNullable(DatabaseList.toDbmsSet(dbms.getType())) : Stream.empty();
+	}
+
+	private static @Nullable Set<String> dbms(Change change) {
+		return (change instanceof DbmsTargetedChange targeted) ? DatabaseList.toDbmsSet(targeted.getDbms()) : null;
+	}
+
+	private static boolean applies(@Nullable Collection<String> dbms) {
+		return DatabaseList.definitionMatches(dbms, DQLITE, true);
+	}
+
+	private static boolean namesDqlite(@Nullable Collection<String> dbms) {
+		return dbms != null && (dbms.contains(DQLITE) || dbms.contains("!" + DQLITE));
+	}
+
+	private static boolean isLeftOut(@Nullable Collection<String> dbms) {
+		return DatabaseList.definitionMatches(dbms, PostgreSqlParameters.POSTGRESQL, true) && !applies(dbms)
+				&& !namesDqlite(dbms);
+	}
+
+	private static String key(ChangeSet changeSet) {
+		return key(changeSet.getFilePath(), changeSet.getId(), changeSet.getAuthor());
+	}
+
+	private static String key(String path, String id, String author) {
+		return (DatabaseChangeLog.normalizePath(path) + "::" + id + "::" + author).toLowerCase(Locale.ROOT);
+	}
+
+	/**
+	 * Something that is only meant for PostgreSQL.
+	 *
+	 * @param file the file of the change log
+	 * @param subject the change set or the property
+	 * @param stops whether the update must stop: the change log does not know dqlite, and
+	 * the database has not lived without it yet
+	 */
+	record Omission(String file, String subject, boolean stops) {
+
+		static final String ADVICE = "has a dbms that names postgresql, but not dqlite. Write \"postgresql,dqlite\""
+				+ " to do as on PostgreSQL, or \"postgresql,!dqlite\" to leave it out";
+
+		String message() {
+			return "The " + this.subject + " in " + this.file + " " + ADVICE;
+		}
+
+	}
+
+}

@@ -1,0 +1,168 @@
+package io.github.dqlite4j.liquibase;
+
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+
+import liquibase.ChecksumVersion;
+import liquibase.Liquibase;
+import liquibase.Scope;
+import liquibase.changelog.ChangeLogParameters;
+import liquibase.changelog.FastCheckService;
+import liquibase.database.core.PostgresDatabase;
+import liquibase.database.jvm.JdbcConnection;
+import liquibase.parser.core.xml.XMLChangeLogSAXParser;
+import liquibase.resource.DirectoryResourceAccessor;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+
+/**
+ * Tests for the parts of a change log that are only meant for PostgreSQL.
+ */
+@ExtendWith(TestDatabaseExtension.class)
+class DbmsTests {
+
+	private static final String FILE = "log.xml";
+
+	private static final String INDEX = "create unique index one on job (owner)";
+
+	private static final String JOB = set("job", "", "<sql>create table job (owner int)</sql>");
+
+	private static final String LATER = set("later", "", "<sql>create table later (id int)</sql>");
+
+	private static final String ONLY = set("only", "dbms='postgresql'", "<sql>" + INDEX + "</sql>");
+
+	private static final String MIXED = set("mixed", "",
+			"<sql>create table job (owner int)</sql><sql dbms='postgresql'>" + INDEX + "</sql>");
+
+	private final TestDatabase database;
+
+	DbmsTests(TestDatabase database) {
+		this.database = database;
+	}
+
+	@ParameterizedTest
+	@ValueSource(
+			strings = { "dbms='postgresql'><sql>" + INDEX + "</sql>", "><sql dbms='postgresql'>" + INDEX + "</sql>",
+					"><preConditions onFail='MARK_RAN'><or><dbms type='postgresql'/></or></preConditions><sql>" + INDEX
+							+ "</sql>",
+					"><sql>create index one on job (owner)</sql><modifySql dbms='postgresql'>"
+							+ "<replace replace='create' with='create unique'/></modifySql>" })
+	void stopsUntilTheChangeSetNamesDqlite(String rest) throws Exception {
+		String log = JOB + "<changeSet id='unique' author='ada' " + rest + "</changeSet>";
+		assertThatException().isThrownBy(() -> update(log))
+			.withMessageContaining("The change set unique by ada in log.xml has a dbms that names postgresql");
+		assertThat(objects()).isEmpty();
+		update(log.replace("postgresql", "postgresql,dqlite"));
+		assertThat(this.database.query("select \"unique\" from pragma_index_list('job')")).containsExactly("1");
+	}
+
+	@Test
+	void stopsAtAProperty() throws Exception {
+		String log = "<property name='stamp' value='timestamp' dbms='postgresql'/>"
+				+ set("job", "", "<sql>create table job (at ${stamp})</sql>");
+		assertThatException().isThrownBy(() -> update(log)).withMessageContaining("The property stamp in log.xml");
+		update(log, Map.of("stamp", "date"));
+		assertThat(objects()).containsExactly("job");
+	}
+
+	@Test
+	void stopsInAnIncludedFileOfFormattedSql() throws Exception {
+		Files.writeString(this.database.directory().resolve("more.sql"),
+				"--liquibase formatted sql\n--changeset ada:unique dbms:postgresql\n" + INDEX + ";\n");
+		assertThatException().isThrownBy(() -> update(JOB + "<include file='more.sql'/>"))
+			.withMessageContaining("The change set unique by ada in more.sql");
+	}
+
+	@Test
+	void leavesOutWhatPostgreSqlLeavesOut() throws Exception {
+		update(JOB + ONLY.replace("postgresql", "oracle") + set("test", "dbms='postgresql' context='test'", ""));
+		assertThat(objects()).containsExactly("job");
+	}
+
+	@Test
+	void keepsTheMeaningOfAChangeLogThatNamesDqlite() throws Exception {
+		update(JOB + ONLY + set("ours", "dbms='dqlite'", "<sql>create index ours on job (owner)</sql>"));
+		assertThat(objects()).containsExactly("job", "ours");
+	}
+
+	@Test
+	void keepsADatabaseThatHasSkippedTheLastChangeSet() throws Exception {
+		update(JOB);
+		update(JOB + ONLY);
+		update(JOB + ONLY + LATER);
+		update(JOB + ONLY + LATER);
+		assertThat(objects()).containsExactly("job", "later");
+	}
+
+	@Test
+	void keepsADatabaseThatHasSkippedAChange() throws Exception {
+		update(MIXED.replace("postgresql", "oracle"));
+		update(MIXED + LATER);
+		assertThat(objects()).containsExactly("job", "later");
+	}
+
+	@Test
+	void stopsAtAChangeSetThatNoUpdateHasSeen() throws Exception {
+		update(JOB);
+		assertThatException().isThrownBy(() -> update(JOB + LATER + ONLY)).withMessageContaining("change set only");
+		assertThat(objects()).containsExactly("job");
+	}
+
+	@Test
+	void goesOnWithAHistoryFromPostgreSql() throws Exception {
+		update(MIXED.replace("postgresql", "dqlite"));
+		write(MIXED);
+		PostgresDatabase postgreSql = new PostgresDatabase();
+		DirectoryResourceAccessor files = new DirectoryResourceAccessor(this.database.directory());
+		String checksum = Scope.child(Map.of(Scope.Attr.database.name(), postgreSql),
+				() -> new XMLChangeLogSAXParser().parse(FILE, new ChangeLogParameters(), files)
+					.getChangeSets()
+					.get(0)
+					.generateCheckSum(ChecksumVersion.latest())
+					.toString());
+		this.database.execute("update databasechangelog set md5sum = '" + checksum + "'");
+		update(MIXED + LATER);
+		assertThat(objects()).containsExactly("job", "later", "one");
+		assertThatException().isThrownBy(() -> update(MIXED.replace("owner int", "owner text")))
+			.withMessageContaining("check sum");
+	}
+
+	private static String set(String id, String attributes, String changes) {
+		return "<changeSet id='" + id + "' author='ada' " + attributes + ">" + changes + "</changeSet>";
+	}
+
+	private void write(String content) throws Exception {
+		Files.writeString(this.database.directory().resolve(FILE), """
+				<databaseChangeLog xmlns="http://www.liquibase.org/xml/ns/dbchangelog"
+					xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+					xsi:schemaLocation="http://www.liquibase.org/xml/ns/dbchangelog
+					http://www.liquibase.org/xml/ns/dbchangelog/dbchangelog-latest.xsd">
+				%s</databaseChangeLog>""".formatted(content));
+	}
+
+	private void update(String content) throws Exception {
+		update(content, Map.of());
+	}
+
+	private void update(String content, Map<String, String> parameters) throws Exception {
+		write(content);
+		// it would remember that the file has nothing to run
+		Scope.getCurrentScope().getSingleton(FastCheckService.class).clearCache();
+		try (Liquibase liquibase = new Liquibase(FILE, new DirectoryResourceAccessor(this.database.directory()),
+				new JdbcConnection(this.database.connect()))) {
+			parameters.forEach(liquibase::setChangeLogParameter);
+			liquibase.update("production");
+		}
+	}
+
+	private List<String> objects() throws Exception {
+		return this.database.query("select name from sqlite_schema where tbl_name in ('job', 'later') order by name");
+	}
+
+}
