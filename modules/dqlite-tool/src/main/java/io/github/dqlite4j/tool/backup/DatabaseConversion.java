@@ -80,6 +80,7 @@ final class DatabaseConversion {
 			}
 		}
 		createViews(this.source.views());
+		this.omissions.addAll(this.source.omissions());
 	}
 
 	/**

@@ -5,6 +5,7 @@ import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +37,25 @@ final class ForeignSchema {
 			JOIN information_schema.table_constraints t
 			ON t.constraint_schema = c.constraint_schema AND t.constraint_name = c.constraint_name
 			WHERE c.constraint_schema = ? ORDER BY t.table_name, c.constraint_name""";
+
+	/**
+	 * PostgreSQL shows the checks in its information schema only to their owner.
+	 */
+	private static final String POSTGRESQL_CHECKS = """
+			SELECT relname, conname, pg_get_expr(conbin, conrelid) FROM pg_constraint JOIN pg_class c ON c.oid = conrelid
+			JOIN pg_namespace n ON n.oid = relnamespace WHERE nspname = ? AND contype = 'c' AND relkind <> 'f' ORDER BY 1, 2""";
+
+	/**
+	 * The keys of a table's indexes. PostgreSQL's driver cuts the quotes off an
+	 * expression, and reports the columns of {@code INCLUDE} as keys.
+	 */
+	private static final String POSTGRESQL_INDEXES = """
+			SELECT i.relname, coalesce(a.attname::text, pg_get_indexdef(indexrelid, k, false)),
+			CASE indoption[k - 1] & 1 WHEN 1 THEN 'D' END, NOT indisunique, pg_get_expr(indpred, indrelid)
+			FROM pg_index JOIN pg_class i ON i.oid = indexrelid JOIN pg_class t ON t.oid = indrelid
+			JOIN pg_namespace n ON n.oid = t.relnamespace CROSS JOIN generate_series(1, indnkeyatts) k
+			LEFT JOIN pg_attribute a ON attrelid = indrelid AND attnum = indkey[k - 1]
+			WHERE nspname = ? AND t.relname = ? ORDER BY 1, k""";
 
 	private static final String VIEWS = """
 			SELECT table_name, view_definition FROM information_schema.views WHERE table_schema = ? ORDER BY table_name""";
@@ -100,6 +120,12 @@ final class ForeignSchema {
 		this.metaData = connection.getMetaData();
 		this.catalog = connection.getCatalog();
 		this.schema = connection.getSchema();
+		if (isPostgreSql()) {
+			// a policy that hides rows from this user then fails the query
+			try (Statement statement = connection.createStatement()) {
+				statement.execute("SET LOCAL row_security = off");
+			}
+		}
 	}
 
 	Connection connection() {
@@ -208,8 +234,8 @@ final class ForeignSchema {
 				.forEach((key) -> statements.add("ALTER TABLE " + ForeignTable.quote(table.name()) + " ADD " + key));
 		}
 		statements.addAll(counters(tables));
-		for (String[] check : query(CHECKS)) {
-			if (!NOT_NULL.matcher(check[2]).matches()) {
+		for (String[] check : query(isPostgreSql() ? POSTGRESQL_CHECKS : CHECKS)) {
+			if (isPostgreSql() || !NOT_NULL.matcher(check[2]).matches()) {
 				statements.add("ALTER TABLE " + ForeignTable.quote(check[0]) + " ADD CONSTRAINT "
 						+ ForeignTable.quote(check[1]) + " CHECK (" + check[2] + ")");
 			}
@@ -249,10 +275,10 @@ final class ForeignSchema {
 	}
 
 	private List<String> indexes(ForeignTable table) throws SQLException {
-		Map<String, List<String[]>> indexes = rows(
-				this.metaData.getIndexInfo(this.catalog, this.schema, table.name(), false, true), "INDEX_NAME",
-				"COLUMN_NAME", "ASC_OR_DESC", "NON_UNIQUE", "FILTER_CONDITION")
-			.stream()
+		List<String[]> keys = isPostgreSql() ? query(POSTGRESQL_INDEXES, table.name())
+				: rows(this.metaData.getIndexInfo(this.catalog, this.schema, table.name(), false, true), "INDEX_NAME",
+						"COLUMN_NAME", "ASC_OR_DESC", "NON_UNIQUE", "FILTER_CONDITION");
+		Map<String, List<String[]>> indexes = keys.stream()
 			.filter((row) -> row[0] != null)
 			.collect(Collectors.groupingBy((row) -> row[0], LinkedHashMap::new, Collectors.toList()));
 		List<String> statements = new ArrayList<>();
@@ -284,6 +310,26 @@ final class ForeignSchema {
 			.toList();
 	}
 
+	/**
+	 * Return a description of each object that the other methods leave out.
+	 */
+	List<String> omissions() throws SQLException {
+		String sql = Omissions.QUERIES.get(this.metaData.getDatabaseProductName());
+		List<String> omissions = new ArrayList<>();
+		if (sql != null) {
+			query(sql).forEach((row) -> omissions.add(row[0] + ": " + row[1]));
+		}
+		else {
+			omissions.add("sequences, triggers and stored code, if there are any: they can't be listed");
+		}
+		for (String[] table : rows(this.metaData.getTables(this.catalog, this.schema, "%", null), "TABLE_NAME")) {
+			if (!this.keepsHistory && table[0].equalsIgnoreCase(HISTORY)) {
+				omissions.add("TABLE " + HISTORY + ": use --keep-history to go on with the same scripts");
+			}
+		}
+		return omissions;
+	}
+
 	String selectSql(ForeignTable table) throws SQLException {
 		String quote = this.metaData.getIdentifierQuoteString();
 		UnaryOperator<String> quoted = (name) -> quote + name.replace(quote, quote + quote) + quote;
@@ -293,9 +339,12 @@ final class ForeignSchema {
 			.collect(Collectors.joining(", ", "SELECT ", " FROM " + quoted.apply(table.name())));
 	}
 
-	private List<String[]> query(String sql) throws SQLException {
+	private List<String[]> query(String sql, String... more) throws SQLException {
 		try (PreparedStatement statement = this.connection.prepareStatement(sql)) {
 			statement.setString(1, (this.schema != null) ? this.schema : this.catalog);
+			for (int i = 0; i < more.length; i++) {
+				statement.setString(i + 2, more[i]);
+			}
 			return rows(statement.executeQuery());
 		}
 	}

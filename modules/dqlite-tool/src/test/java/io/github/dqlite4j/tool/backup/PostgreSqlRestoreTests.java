@@ -1,0 +1,87 @@
+package io.github.dqlite4j.tool.backup;
+
+import java.io.BufferedReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+
+import io.github.dqlite4j.development.DevelopmentNode;
+import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.Sql;
+import io.github.dqlite4j.tool.testing.Tool;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.postgresql.Driver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/**
+ * Tests for the copy of a running PostgreSQL.
+ */
+@Tag("slow")
+class PostgreSqlRestoreTests {
+
+	private static final String SCHEMA = """
+			create domain amount as int check (value > 0);
+			create type pair as (a int, b int);
+			create table t (id uuid primary key, "Owner" text collate "ucs_basic", n int check (n is not null), span int4range,
+				exclude using gist (span with &&));
+			insert into t values (gen_random_uuid(), 'ada', 1, null);
+			create index short_id on t (substring(id::text, 1, 8));
+			create unique index one on t ("Owner" desc) include (n) where n > 0;
+			alter table t enable row level security;
+			create policy mine on t using ("Owner" = current_user);
+			create materialized view total as select count(*) from t;
+			create procedure tidy() language sql as 'delete from t';
+			create function twice(int) returns int language sql return $1 * 2;
+			create rule keep as on delete to t do instead nothing;
+			create table log (day int) partition by range (day);
+			create table log_1 partition of log for values from (1) to (9);
+			create schema audit;
+			create table audit.note (id int);
+			create role reader login;
+			grant select on all tables in schema public to reader""";
+
+	@Test
+	void copiesOrListsEachObject(@TempDir Path directory) throws Exception {
+		assumeTrue(Files.isDirectory(Path.of("/usr/lib/postgresql")), "PostgreSQL is not installed");
+		int port = FreePort.next();
+		Process server = new ProcessBuilder("sh", "../../build/run-postgresql.sh", Integer.toString(port))
+			.redirectErrorStream(true)
+			.start();
+		try (BufferedReader output = server.inputReader(StandardCharsets.UTF_8);
+				DevelopmentNode node = DevelopmentNode.start(directory)) {
+			assertThat(output.lines().anyMatch("ready"::equals)).isTrue();
+			String source = "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=";
+			String target = "jdbc:dqlite://" + node.address() + "/app";
+			Sql.execute(source + "benchmark", SCHEMA);
+			assertThat(restore(source + "reader", target).err()).contains("row-level security");
+			assertThat(restore(source + "benchmark", target).ok().err().lines().map((line) -> line.split(": ")[1]))
+				.containsExactlyInAnyOrder("COLLATE of t.Owner", "CONSTRAINT t_span_excl of t", "DOMAIN amount",
+						"FUNCTION twice(integer)", "GRANT", "MATERIALIZED VIEW total", "PARTITIONS of log",
+						"POLICY mine of t", "PROCEDURE tidy()", "ROW LEVEL SECURITY of t", "RULE keep of t",
+						"SCHEMA audit", "TYPE pair");
+			assertThat(Sql.rows(target, "select name from pragma_index_list('t')")).contains("short_id");
+			assertThatExceptionOfType(SQLException.class)
+				.isThrownBy(() -> Sql.execute(target, "insert into t values (gen_random_uuid(), 'ada', 2, null)"))
+				.withMessageContaining("UNIQUE");
+			assertThatExceptionOfType(SQLException.class)
+				.isThrownBy(() -> Sql.execute(target, "insert into t values (gen_random_uuid(), 'bob', null, null)"))
+				.withMessageContaining("t_n_check");
+		}
+		finally {
+			server.toHandle().destroy();
+			server.onExit().join();
+		}
+	}
+
+	private static Tool restore(String source, String target) throws Exception {
+		Path driver = Path.of(Driver.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+		return Tool.run("restore", "--url", target, "--driver", driver.toString(), source);
+	}
+
+}
