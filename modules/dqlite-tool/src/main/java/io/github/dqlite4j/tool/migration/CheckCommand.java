@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -89,6 +90,11 @@ public final class CheckCommand implements Callable<Integer> {
 			description = "The value of a placeholder of Flyway. Can be repeated.")
 	private Map<String, String> placeholders = new LinkedHashMap<>();
 
+	@Option(names = "--classpath", paramLabel = "PATH",
+			description = "The executable jar or the class path of an application with Liquibase."
+					+ " SOURCE is then a change log, and --placeholder gives its parameters.")
+	private @Nullable String classPath;
+
 	@Spec
 	private CommandSpec spec = CommandSpec.create();
 
@@ -102,6 +108,9 @@ public final class CheckCommand implements Callable<Integer> {
 		if (named && !this.sources.isEmpty()) {
 			throw usage("SOURCE can't be combined with --url or --nodes: check one at a time");
 		}
+		if (this.classPath != null) {
+			return checkChangeLog(this.classPath);
+		}
 		if (this.sources.isEmpty()) {
 			return checkDatabase(this.cluster.connectionOptions());
 		}
@@ -112,6 +121,10 @@ public final class CheckCommand implements Callable<Integer> {
 					throw usage("A database can't be checked together with other sources: check one at a time");
 				}
 				return url ? checkDatabase(this.cluster.connectionOptions(source)) : checkFile(Path.of(source));
+			}
+			if (ChangeLogCheck.FILE_NAME.matcher(source).matches()) {
+				throw usage(source + " is a change log, which needs the Liquibase of your application:"
+						+ " add --classpath with its executable jar or its class path");
 			}
 		}
 		return checkScripts();
@@ -171,6 +184,7 @@ public final class CheckCommand implements Callable<Integer> {
 			Path path = Path.of(source);
 			scripts.addAll(Files.isDirectory(path) ? scriptsIn(path) : List.of(path));
 		}
+		startAtBaseline(scripts);
 		List<Map<String, Object>> problems;
 		try (TemporaryDirectory data = TemporaryDirectory.create();
 				DevelopmentNode node = DevelopmentNode.start(data.path());
@@ -181,18 +195,35 @@ public final class CheckCommand implements Callable<Integer> {
 			}
 			problems = check.finish();
 		}
+		return report(problems, (problem) -> problem.get("line") + ": " + problem.get("sql"),
+				"Scripts: " + scripts.size());
+	}
+
+	private int checkChangeLog(String classPath) throws IOException, SQLException {
+		if (this.sources.size() != 1) {
+			throw usage("--classpath needs one change log as SOURCE");
+		}
+		try (TemporaryDirectory data = TemporaryDirectory.create();
+				DevelopmentNode node = DevelopmentNode.start(data.path());
+				Connection connection = connect(node)) {
+			return report(new ChangeLogCheck(classPath, this.placeholders).run(this.sources.get(0), connection),
+					(problem) -> " " + problem.get("subject"), "Change log: " + this.sources.get(0));
+		}
+	}
+
+	private int report(List<Map<String, Object>> problems, Function<Map<String, Object>, String> place, String extent) {
 		if (this.output.isJson()) {
 			this.output.rows(problems);
 		}
 		else {
-			problems.forEach((problem) -> this.output.say(problem.get("script") + ":" + problem.get("line") + ": "
-					+ problem.get("sql") + "\n    " + problem.get("problem")));
+			problems.forEach((problem) -> this.output
+				.say(problem.get("script") + ":" + place.apply(problem) + "\n    " + problem.get("problem")));
 		}
 		if (!problems.isEmpty()) {
 			throw new CommandFailure("Problems found: " + problems.size()
 					+ ". Correct them and check again, because some may hide others.");
 		}
-		this.output.say("No problems found. Scripts: " + scripts.size());
+		this.output.say("No problems found. " + extent);
 		return ExitStatus.OK;
 	}
 
@@ -230,6 +261,32 @@ public final class CheckCommand implements Callable<Integer> {
 			}
 			return scripts;
 		}
+	}
+
+	/**
+	 * Do as Flyway does in an empty database: begin with the newest baseline, and leave
+	 * out the migrations that it replaces.
+	 */
+	private static void startAtBaseline(List<Path> scripts) {
+		Path baseline = scripts.stream()
+			.filter((script) -> !version(script, "B").isEmpty())
+			.max(Comparator.comparing((script) -> version(script, "B")))
+			.orElse(null);
+		if (baseline != null) {
+			scripts.removeIf((script) -> !version(script, "[BV]").isEmpty()
+					&& version(script, "[BV]").compareTo(version(baseline, "B")) <= 0);
+			scripts.add(0, baseline);
+		}
+	}
+
+	/**
+	 * Return a text that sorts like the version of a script, or an empty one if its name
+	 * has another prefix.
+	 */
+	private static String version(Path script, String prefix) {
+		Matcher name = Pattern.compile(prefix + "(\\d+(?:[._]\\d+)*?)(?:[._]0+)*(?:__.*|\\.sql)")
+			.matcher(script.getFileName().toString());
+		return name.matches() ? order(name.group(1)) : "";
 	}
 
 	/**

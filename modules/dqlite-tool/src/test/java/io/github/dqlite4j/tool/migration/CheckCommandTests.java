@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.testing.Tool;
@@ -40,6 +42,54 @@ class CheckCommandTests {
 
 	private static String text(JsonNode row, String name) {
 		return row.get(name).asString();
+	}
+
+	@Test
+	void beginsWithTheNewestBaseline() throws IOException {
+		script("V1__a.sql", "create table t (a int);");
+		script("B1__old.sql", "create table t (a int);");
+		script("V2_0__b.sql", "alter table t add b int;");
+		script("B2__all.sql", "create table t (a int, b int);");
+		script("V2_1__c.sql", "alter table t add c int;");
+		script("V10__d.sql", "select a, b, c from t;\nselect d from t;");
+		assertThat(problems()).singleElement().asString().startsWith("2: select");
+	}
+
+	@Test
+	void reportsEachProblemOfAChangeLog() throws IOException {
+		Path resources = Files.createDirectories(this.directory.resolve("resources/db"));
+		Path log = Files.writeString(resources.resolve("master.yaml"), """
+				databaseChangeLog:
+				- include: {file: db/sets.sql}
+				- include: {file: db/packed.sql}
+				""");
+		Files.writeString(resources.resolve("sets.sql"), """
+				--liquibase formatted sql
+				--changeset ada:fine
+				create table ${name} (a int);
+				--changeset ada:theirs dbms:postgresql
+				create index i on t (a);
+				--changeset ada:broken
+				select missing from t;
+				""");
+		Path jar = this.directory.resolve("app.jar");
+		try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+			for (String name : List.of("packed.sql", "sets.sql")) {
+				zip.putNextEntry(new ZipEntry("BOOT-INF/classes/db/" + name));
+				zip.write("select a from nowhere;".getBytes(StandardCharsets.UTF_8));
+			}
+		}
+		Tool run = Tool.run("check", "--json", "--classpath", jar.toString(), "--placeholder", "name=t",
+				log.toString());
+		List<String> problems = run.json()
+			.valueStream()
+			.map((row) -> text(row, "script") + ": " + text(row, "subject") + ": " + text(row, "problem"))
+			.toList();
+		assertThat(problems).satisfiesExactly(
+				(first) -> assertThat(first).startsWith("db/sets.sql: change set theirs by ada: It has a dbms"),
+				(second) -> assertThat(second).contains("change set broken by ada", "missing"),
+				(third) -> assertThat(third).contains("db/packed.sql", "nowhere"));
+		assertThat(Tool.run("check", log.toString()).err()).contains("add --classpath");
 	}
 
 	@Test
