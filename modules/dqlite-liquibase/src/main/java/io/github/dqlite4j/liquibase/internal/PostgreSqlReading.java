@@ -118,7 +118,8 @@ final class PostgreSqlReading {
 		boolean isNew = lastRan < 0;
 		List<Omission> omissions = new ArrayList<>();
 		for (PostgreSqlParameters.Property property : this.parameters.properties()) {
-			if (isLeftOut(property.dbms()) && this.parameters.differs(property)) {
+			if (isLeftOut(property.dbms()) && this.parameters.differs(property)
+					&& !isDeclaredForDqlite(property.name())) {
 				omissions.add(new Omission(property.file().getFilePath(), "property " + property.name(),
 						isNew && !this.namesDqlite));
 			}
@@ -135,7 +136,14 @@ final class PostgreSqlReading {
 						(isNew || isPending) && !this.namesDqlite));
 			}
 		}
-		return omissions;
+		// the parser of YAML declares each property twice
+		return omissions.stream().distinct().toList();
+	}
+
+	private boolean isDeclaredForDqlite(String name) {
+		return this.parameters.properties()
+			.stream()
+			.anyMatch((property) -> name.equalsIgnoreCase(property.name()) && namesDqlite(property.dbms()));
 	}
 
 	/**

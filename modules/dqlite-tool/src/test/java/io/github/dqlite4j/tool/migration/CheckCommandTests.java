@@ -60,6 +60,9 @@ class CheckCommandTests {
 		Path resources = Files.createDirectories(this.directory.resolve("resources/db"));
 		Path log = Files.writeString(resources.resolve("master.yaml"), """
 				databaseChangeLog:
+				- property: {name: stamp, value: timestamp, dbms: postgresql}
+				- property: {name: now, value: now(), dbms: postgresql}
+				- property: {name: now, value: current_timestamp, dbms: dqlite}
 				- include: {file: db/sets.sql}
 				- include: {file: db/packed.sql}
 				""");
@@ -86,6 +89,7 @@ class CheckCommandTests {
 			.map((row) -> text(row, "script") + ": " + text(row, "subject") + ": " + text(row, "problem"))
 			.toList();
 		assertThat(problems).satisfiesExactly(
+				(property) -> assertThat(property).startsWith("db/master.yaml: property stamp: It has a dbms"),
 				(first) -> assertThat(first).startsWith("db/sets.sql: change set theirs by ada: It has a dbms"),
 				(second) -> assertThat(second).contains("change set broken by ada", "missing"),
 				(third) -> assertThat(third).contains("db/packed.sql", "nowhere"));
