@@ -15,6 +15,7 @@ import org.hibernate.HibernateException;
 import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.boot.model.TypeContributions;
 import org.hibernate.dialect.DatabaseVersion;
+import org.hibernate.dialect.NullOrdering;
 import org.hibernate.dialect.aggregate.AggregateSupport;
 import org.hibernate.dialect.identity.IdentityColumnSupport;
 import org.hibernate.dialect.sequence.SequenceSupport;
@@ -59,12 +60,15 @@ public class DqliteDialect extends TextTemporalDialect {
 
 	private final boolean verbatim;
 
+	private final NullOrdering nullOrdering;
+
 	/**
 	 * Create a dialect for the oldest supported version of SQLite.
 	 */
 	public DqliteDialect() {
 		super(MINIMUM_VERSION);
 		this.verbatim = false;
+		this.nullOrdering = NullOrdering.SMALLEST;
 	}
 
 	/**
@@ -74,6 +78,16 @@ public class DqliteDialect extends TextTemporalDialect {
 	public DqliteDialect(DialectResolutionInfo info) {
 		super(info);
 		this.verbatim = isVerbatim(info.getDatabaseMetadata());
+		this.nullOrdering = nullOrdering(info.getDatabaseMetadata());
+	}
+
+	private static NullOrdering nullOrdering(@Nullable DatabaseMetaData database) {
+		try {
+			return (database != null && database.nullsAreSortedHigh()) ? NullOrdering.GREATEST : NullOrdering.SMALLEST;
+		}
+		catch (SQLException ex) {
+			throw new HibernateException("The metadata of the connection can't be read", ex);
+		}
 	}
 
 	private static boolean isVerbatim(@Nullable DatabaseMetaData database) {
@@ -88,6 +102,11 @@ public class DqliteDialect extends TextTemporalDialect {
 	@Override
 	protected DatabaseVersion getMinimumSupportedVersion() {
 		return MINIMUM_VERSION;
+	}
+
+	@Override
+	public NullOrdering getNullOrdering() {
+		return this.nullOrdering;
 	}
 
 	@Override

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.sql.GlobPattern;
+import jakarta.persistence.criteria.Nulls;
+import org.hibernate.dialect.NullOrdering;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.query.SortDirection;
 import org.hibernate.query.common.FetchClauseType;
 import org.hibernate.query.sqm.BinaryArithmeticOperator;
 import org.hibernate.query.sqm.ComparisonOperator;
@@ -37,6 +40,7 @@ import org.hibernate.sql.exec.internal.JdbcOperationQueryInsertImpl;
 import org.hibernate.sql.exec.spi.JdbcOperation;
 import org.hibernate.sql.exec.spi.JdbcOperationQueryInsert;
 import org.hibernate.sql.model.internal.TableInsertStandard;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Generates SQL for SQLite.
@@ -76,6 +80,23 @@ final class DqliteSqlAstTranslator<T extends JdbcOperation> extends TextValueSql
 	private boolean needsFetchEmulation(QueryPart queryPart) {
 		return getQueryPartForRowNumbering() != queryPart && queryPart.getFetchClauseExpression() != null
 				&& queryPart.getFetchClauseType() != FetchClauseType.ROWS_ONLY;
+	}
+
+	/**
+	 * Hibernate leaves out the place of NULL where it expects the database to choose it.
+	 * That depends on {@code strict}, which a dialect without metadata does not know.
+	 */
+	@Override
+	protected void visitSortSpecification(Expression expression, SortDirection direction, @Nullable Nulls nulls,
+			boolean ignoreCase) {
+		super.visitSortSpecification(expression, direction, nulls, ignoreCase);
+		Nulls wanted = (nulls != null && nulls != Nulls.NONE) ? nulls
+				: getSessionFactory().getSessionFactoryOptions().getDefaultNullPrecedence();
+		boolean first = (direction == SortDirection.DESCENDING) == (getDialect()
+			.getNullOrdering() == NullOrdering.GREATEST);
+		if (wanted == (first ? Nulls.FIRST : Nulls.LAST)) {
+			appendSql(first ? " nulls first" : " nulls last");
+		}
 	}
 
 	@Override

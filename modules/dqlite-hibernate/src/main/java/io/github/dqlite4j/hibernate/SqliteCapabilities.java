@@ -8,7 +8,6 @@ import org.hibernate.dialect.DatabaseVersion;
 import org.hibernate.dialect.Dialect;
 import org.hibernate.dialect.DmlTargetColumnQualifierSupport;
 import org.hibernate.dialect.NationalizationSupport;
-import org.hibernate.dialect.NullOrdering;
 import org.hibernate.dialect.lock.PessimisticLockStyle;
 import org.hibernate.dialect.lock.internal.LockingSupportSimple;
 import org.hibernate.dialect.lock.spi.ConnectionLockTimeoutStrategy;
@@ -93,11 +92,6 @@ abstract class SqliteCapabilities extends Dialect {
 	@Override
 	public String getReadLockString(Timeout timeout) {
 		return getWriteLockString(timeout);
-	}
-
-	@Override
-	public NullOrdering getNullOrdering() {
-		return NullOrdering.SMALLEST;
 	}
 
 	@Override

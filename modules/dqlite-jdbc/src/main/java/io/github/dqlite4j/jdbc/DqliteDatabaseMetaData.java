@@ -500,12 +500,12 @@ final class DqliteDatabaseMetaData implements DatabaseMetaData, DqliteWrapper {
 
 	@Override
 	public boolean nullsAreSortedHigh() {
-		return false;
+		return this.connection.options().strict();
 	}
 
 	@Override
 	public boolean nullsAreSortedLow() {
-		return true;
+		return !nullsAreSortedHigh();
 	}
 
 	@Override

@@ -137,6 +137,31 @@ class AnswerTests {
 	}
 
 	@Test
+	void indexesGiveTheOrderWithNullAboveAllValues() throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url + "sorted?strict=true")) {
+			check(connection, "create table t (id bigint primary key, shop int not null, due date, name text)");
+			for (String key : List.of("due, id", "shop, due", "lower(name)")) {
+				check(connection, "create index on t (" + key + ")");
+			}
+			check(connection, "create view v as select id, due from t");
+			for (String query : List.of("t order by id desc", "t order by due", "t order by due desc, id desc",
+					"t order by due, id", "t where shop = 1 order by due desc", "t order by lower(name)",
+					"t where due > ?[date 2024-01-01] order by due, id", "v order by due, id",
+					"t left join t o on o.id = t.shop order by t.due, t.id")) {
+				assertThat(run(connection, "explain query plan select * from " + query + " limit 3")).as(query)
+					.contains("INDEX")
+					.doesNotContain("TEMP B-TREE");
+			}
+			for (String limit : List.of("", " limit 3", " limit ?[long 3] offset ?[long 3]")) {
+				assertThat(run(connection, "explain query plan select * from t order by shop, due" + limit)).as(limit)
+					.contains("USING INDEX", "TEMP B-TREE FOR LAST TERM");
+			}
+			assertThat(connection.getMetaData().nullsAreSortedHigh()).isTrue();
+			assertThat(connection.getMetaData().nullsAreSortedLow()).isFalse();
+		}
+	}
+
+	@Test
 	void everyKeyOfALargeInsertIsFoundInItsOldSpelling() throws SQLException {
 		String rows = IntStream.range(0, 5000)
 			.mapToObj((minute) -> "('" + LocalDateTime.of(2026, 3, 1, 0, 0, 30).plusMinutes(minute) + "')")

@@ -96,7 +96,10 @@ final class Cases {
 	}
 
 	private String direction() {
-		return this.dice.of("asc", "desc") + this.dice.of(" nulls first", " nulls last");
+		String direction = this.dice.of("asc", "desc");
+		String nulls = this.dice.of(" nulls first", " nulls last");
+		boolean usual = direction.equals("asc") == nulls.endsWith("last");
+		return (usual && this.strict) ? direction : direction + nulls;
 	}
 
 	private String from() {

@@ -63,9 +63,10 @@ enum Difference {
 	HALF_BEFORE_2000,
 
 	/**
-	 * NULL sorts first. Every generated order says where it wants NULL.
+	 * Without strict, NULL sorts first, so every generated order says where it wants
+	 * NULL.
 	 */
-	NULL_ORDER,
+	NULL_ORDER_WITHOUT_STRICT,
 
 	/**
 	 * Texts sort by code point, as they do in the oracle's database.

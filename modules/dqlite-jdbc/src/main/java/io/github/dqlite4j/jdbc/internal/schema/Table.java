@@ -66,7 +66,7 @@ public final class Table {
 	public Table(TableDefinition definition, Map<String, String> others) throws SQLException {
 		this(definition, null, List.of());
 		others.forEach((other, type) -> this.columns.add(new Column(this.name, other, type, SqlType.declared(type),
-				null, false, false, Use.NONE, false, List.of(), null)));
+				null, false, false, false, Use.NONE, false, List.of(), null)));
 	}
 
 	private Table(TableDefinition table, Statement.@Nullable Derived view, List<String> indexDefinitions)
@@ -189,8 +189,8 @@ public final class Table {
 		String value = (expression != null) ? expression.place().text() : null;
 		return new Column(this.name, column.name(), column.declaredType(), type(column, rowid),
 				(value != null) ? Objects.requireNonNullElse(StoredDefault.original(value), value) : null,
-				column.generated() != null, key && !rowid && !column.notNull(), use, leads, EnumColumn.labels(column),
-				EnumColumn.name(column.declaredType()));
+				column.generated() != null, key && !rowid && !column.notNull(), key || column.notNull(), use, leads,
+				EnumColumn.labels(column), EnumColumn.name(column.declaredType()));
 	}
 
 	/**
@@ -292,13 +292,14 @@ public final class Table {
 	 * @param generated whether the engine calculates it
 	 * @param nullableKey whether it is a part of the primary key in which the engine
 	 * accepts NULL
+	 * @param required whether it is NOT NULL or a part of the primary key
 	 * @param use its place in indexes
 	 * @param leads whether an index begins with it
 	 * @param labels those of its enum in their order; none for other types
 	 * @param enumName the name of its type, if CREATE TYPE has defined it
 	 */
 	public record Column(String table, String name, String declaredType, SqlType type, @Nullable String defaultValue,
-			boolean generated, boolean nullableKey, Use use, boolean leads, List<String> labels,
+			boolean generated, boolean nullableKey, boolean required, Use use, boolean leads, List<String> labels,
 			@Nullable String enumName) {
 
 		/**
@@ -307,6 +308,15 @@ public final class Table {
 		 */
 		public String fullName() {
 			return this.table + "." + this.name;
+		}
+
+		/**
+		 * Return this column as an outer join gives it.
+		 * @return the column, which may be NULL
+		 */
+		public Column optional() {
+			return new Column(this.table, this.name, this.declaredType, this.type, this.defaultValue, this.generated,
+					this.nullableKey, false, this.use, this.leads, this.labels, this.enumName);
 		}
 
 		/**

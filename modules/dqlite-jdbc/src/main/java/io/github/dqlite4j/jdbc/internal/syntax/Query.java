@@ -42,6 +42,16 @@ public record Query(Place place, List<CommonTable> with, List<Part> parts, List<
 	}
 
 	/**
+	 * Return the empty place behind a term of ORDER BY and its ASC or DESC.
+	 */
+	public static Place behindDirection(Expression term) {
+		String sql = term.place().sql();
+		SqlTokens tokens = new SqlTokens(sql.substring(term.place().end()));
+		int end = term.place().end() + (tokens.skipAny(Set.of("ASC", "DESC")) ? tokens.previousEnd() : 0);
+		return new Place(sql, end, end);
+	}
+
+	/**
 	 * A SELECT or VALUES.
 	 */
 	public sealed interface Part {

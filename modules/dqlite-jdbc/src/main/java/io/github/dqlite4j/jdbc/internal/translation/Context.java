@@ -197,6 +197,14 @@ final class Context {
 	}
 
 	/**
+	 * Return whether this is a query or write of a strict connection. What a schema
+	 * stores must not depend on that.
+	 */
+	boolean isStrictStatement() {
+		return this.translator.strict() && !isDefinition();
+	}
+
+	/**
 	 * Return whether the node has the functions whose names begin with {@code dqlite_}.
 	 */
 	boolean hasFunctions() {

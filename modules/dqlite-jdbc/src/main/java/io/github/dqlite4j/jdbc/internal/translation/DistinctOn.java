@@ -55,9 +55,8 @@ final class DistinctOn {
 	private String orderBy(List<String> terms) {
 		List<String> directed = new ArrayList<>();
 		for (int i = 0; i < terms.size(); i++) {
-			String direction = Query.direction(this.written.order().get(i));
-			directed.add(terms.get(i) + direction
-					+ (direction.contains("NULLS") ? "" : direction.contains("DESC") ? " NULLS FIRST" : " NULLS LAST"));
+			Expression term = this.written.order().get(i);
+			directed.add(terms.get(i) + Query.direction(term) + NullOrder.highest(term));
 		}
 		return terms.isEmpty() ? "" : " ORDER BY " + String.join(", ", directed);
 	}

@@ -111,6 +111,7 @@ final class Expressions {
 			Value value = of(term);
 			this.context.falseFriends().ordered(term, value);
 			text.put(term, Comparisons.noPosition(term, value, Comparisons.order(this.context, value)));
+			NullOrder.put(this.context, text, term, value);
 		}
 	}
 
@@ -125,6 +126,7 @@ final class Expressions {
 					window.hasRangeOffset() ? DecimalSql.number(this.context, value)
 							: (EnumOrder.forSorting(value) != null) ? Comparisons.order(this.context, value)
 									: Comparisons.group(this.context, value));
+			NullOrder.put(this.context, text, term, value);
 		}
 	}
 

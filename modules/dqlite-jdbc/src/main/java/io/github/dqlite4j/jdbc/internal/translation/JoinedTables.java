@@ -124,8 +124,18 @@ final class JoinedTables {
 		this.shares |= !shared.isEmpty();
 		if (join.keepsRight()) {
 			this.merged.addAll(shared);
+			makeOptional();
+		}
+		if (join.words().contains("LEFT") || join.words().contains("FULL")) {
+			right.makeOptional();
 		}
 		addAll(right, right.columns.stream().filter((column) -> column.positionIn(shared) == shared.size()).toList());
+	}
+
+	private void makeOptional() {
+		this.sources.replaceAll((source) -> new Source(source.name, source.relation.optional()));
+		this.columns.replaceAll((column) -> new Column(column.table, column.output.optional()));
+		this.joins.values().forEach(JoinedTables::makeOptional);
 	}
 
 	private void addAll(JoinedTables other, List<Column> added) {

@@ -60,6 +60,13 @@ record Relation(List<Output> columns, boolean complete) {
 	}
 
 	/**
+	 * Return these columns where each may be NULL.
+	 */
+	Relation optional() {
+		return new Relation(this.columns.stream().map(Output::optional).toList(), this.complete);
+	}
+
+	/**
 	 * Give the columns the names of a view or a table of WITH, if it has any.
 	 */
 	Relation named(List<String> names) {
@@ -80,6 +87,10 @@ record Relation(List<Output> columns, boolean complete) {
 
 		Output(String name, Value value) {
 			this(name, value, 1);
+		}
+
+		Output optional() {
+			return new Output(this.name, this.value.optional(), this.copies);
 		}
 
 	}

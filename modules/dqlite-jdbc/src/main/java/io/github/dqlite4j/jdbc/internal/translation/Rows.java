@@ -52,6 +52,11 @@ final class Rows {
 
 	private boolean multiplies;
 
+	/**
+	 * Whether an index may give the order of the first terms, but not of a later one.
+	 */
+	private boolean sortsRest;
+
 	private Rows(Context context, Query query) {
 		this.context = context;
 		this.query = query;
@@ -91,7 +96,10 @@ final class Rows {
 			String sql = DecimalSql.number(context, count);
 			// NULL is no limit, which the engine writes as -1
 			boolean mayBeNull = count.is(Kind.NULL) || count.known() == null;
-			rows.text.put(limit, (mayBeNull && !context.isDefinition()) ? "coalesce(" + sql + ", -1)" : sql);
+			// the engine would rather read all rows than sort the rest for a small limit
+			// that it knows
+			boolean hidden = mayBeNull || rows.sortsRest;
+			rows.text.put(limit, (hidden && !context.isDefinition()) ? "coalesce(" + sql + ", -1)" : sql);
 		}
 		context.sequences().number(numbering);
 		rows.random = context.randomValues() > randomValues;
@@ -133,11 +141,15 @@ final class Rows {
 		for (Expression.Window window : select.windows()) {
 			expressions.put(this.text, window);
 		}
+		boolean indexed = false;
 		for (Expression term : (this.query.parts().size() == 1) ? this.query.order() : List.<Expression>of()) {
 			Value item = item(term, results, scope, true);
 			Value value = (item != null) ? item : expressions.of(term);
 			this.context.falseFriends().ordered(select.meant(term), value);
 			this.text.put(term, key(term, value, item != null, Comparisons.order(this.context, value)));
+			NullOrder.put(this.context, this.text, term, value);
+			this.sortsRest |= indexed && !NullOrder.words(this.context, term, value).isEmpty();
+			indexed |= value.isIndexedColumn() || value.indexed() != null;
 		}
 		if (select.distinct()) {
 			distinct(results);
@@ -177,7 +189,9 @@ final class Rows {
 	private String windowOrder(Query.Select select, Expressions expressions) throws SQLException {
 		List<String> terms = new ArrayList<>();
 		for (Expression term : this.query.order()) {
-			terms.add(Comparisons.order(this.context, expressions.of(select.meant(term))) + Query.direction(term));
+			Value value = expressions.of(select.meant(term));
+			terms.add(Comparisons.order(this.context, value) + Query.direction(term)
+					+ NullOrder.words(this.context, term, value));
 		}
 		return terms.isEmpty() ? "" : "ORDER BY " + String.join(", ", terms);
 	}
@@ -245,6 +259,24 @@ final class Rows {
 		if (this.query.parts().size() > 1) {
 			refuseOrderByEnum();
 			orderByPosition();
+			placeNulls(aligned);
+			this.relation = this.relation.optional();
+		}
+	}
+
+	/**
+	 * A column of a compound query is never NULL only if it is so in each part.
+	 */
+	private void placeNulls(boolean aligned) {
+		List<String> names = this.relation.columns().stream().map(Relation.Output::name).toList();
+		for (Expression term : this.query.order()) {
+			int index = (term instanceof Expression.Name name && name.qualifier() == null) ? names.indexOf(name.name())
+					: position(term);
+			boolean required = aligned && index >= 0 && index < names.size()
+					&& this.parts.stream().allMatch((part) -> NullOrder.isNeverNull(part.values().get(index)));
+			if (!required) {
+				NullOrder.put(this.context, this.text, term, Value.untyped(""));
+			}
 		}
 	}
 

@@ -107,6 +107,14 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 		return (this.column != null) ? this : picked("");
 	}
 
+	/**
+	 * Return this value where NULL may take its place, as in an outer join.
+	 */
+	Value optional() {
+		return (this.column == null) ? this : new Value(this.sql, this.type, this.form, this.soft,
+				this.column.optional(), this.known, this.inner, this.indexed, this.interval, this.labels);
+	}
+
 	Value softIf(boolean isSoft) {
 		return new Value(this.sql, this.type, this.form, isSoft, this.column, this.known, this.inner, this.indexed,
 				this.interval, this.labels);

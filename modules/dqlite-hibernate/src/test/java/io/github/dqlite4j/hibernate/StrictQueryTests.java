@@ -1,0 +1,52 @@
+package io.github.dqlite4j.hibernate;
+
+import java.util.List;
+import java.util.Map;
+
+import org.hibernate.SessionFactory;
+import org.hibernate.dialect.NullOrdering;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Queries on a strict connection have the order and the classes of PostgreSQL.
+ */
+@ExtendWith(DqliteExtension.class)
+class StrictQueryTests {
+
+	@Test
+	void nullIsAboveAllValues(TestDatabase database) {
+		SessionFactory factory = ItemTable.WRITTEN.create(database, true);
+		assertThat(factory.unwrap(SessionFactoryImplementor.class).getJdbcServices().getDialect().getNullOrdering())
+			.isEqualTo(NullOrdering.GREATEST);
+		checkOrder(database, factory);
+	}
+
+	@Test
+	void aDialectWithoutMetadataKeepsThePlaceOfNull(TestDatabase database) {
+		ItemTable.WRITTEN.create(database, true);
+		checkOrder(database, database.build("none",
+				Map.of("hibernate.connection.url", database.url(true), "hibernate.dialect", new DqliteDialect()),
+				Item.class));
+	}
+
+	private static void checkOrder(TestDatabase database, SessionFactory factory) {
+		database.execute("insert into Item (id, due) values (1, '2024-03-01'), (2, null)");
+		for (String order : List.of("asc", "asc nulls last", "desc nulls last")) {
+			assertThat(ids(factory, order)).as(order).containsExactly(1L, 2L);
+		}
+		for (String order : List.of("desc", "desc nulls first", "asc nulls first")) {
+			assertThat(ids(factory, order)).as(order).containsExactly(2L, 1L);
+		}
+	}
+
+	private static List<Long> ids(SessionFactory factory, String order) {
+		return factory.fromSession(
+				(session) -> session.createSelectionQuery("select id from Item order by due " + order, Long.class)
+					.list());
+	}
+
+}

@@ -1,0 +1,48 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.util.regex.Pattern;
+
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+
+/**
+ * Sorts NULL above all values, as PostgreSQL does. The engine reads an index in that
+ * order only for the first term that varies, so a term that can't be NULL is left alone.
+ */
+final class NullOrder {
+
+	private static final Pattern ROWID = Pattern.compile("(?i)rowid|_rowid_");
+
+	private NullOrder() {
+	}
+
+	/**
+	 * Add the place of NULL to a term of ORDER BY, if it needs one.
+	 */
+	static void put(Context context, Splice text, Expression term, Value value) {
+		String words = words(context, term, value);
+		if (!words.isEmpty()) {
+			text.put(Query.behindDirection(term), words);
+		}
+	}
+
+	static String words(Context context, Expression term, Value value) {
+		return (context.isStrictStatement() && !isNeverNull(value)) ? highest(term) : "";
+	}
+
+	/**
+	 * Return the words that follow the direction of a term; none if it has its own.
+	 */
+	static String highest(Expression term) {
+		String direction = Query.direction(term);
+		return direction.contains("NULLS") ? "" : direction.contains("DESC") ? " NULLS FIRST" : " NULLS LAST";
+	}
+
+	static boolean isNeverNull(Value value) {
+		Table.Column column = value.column();
+		return (column != null) ? column.required() : ROWID.matcher(value.sql()).matches();
+	}
+
+}
