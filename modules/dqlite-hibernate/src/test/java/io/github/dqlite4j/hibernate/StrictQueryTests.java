@@ -1,13 +1,18 @@
 package io.github.dqlite4j.hibernate;
 
+import java.time.LocalDate;
+import java.time.LocalTime;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
 import org.hibernate.SessionFactory;
 import org.hibernate.dialect.NullOrdering;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,6 +36,23 @@ class StrictQueryTests {
 		checkOrder(database, database.build("none",
 				Map.of("hibernate.connection.url", database.url(true), "hibernate.dialect", new DqliteDialect()),
 				Item.class));
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void nativeQueriesReturnTheClassesOfTheirTypes(ItemTable table, TestDatabase database) {
+		SessionFactory factory = table.create(database, true);
+		Item item = new Item();
+		item.due = LocalDate.parse("2024-03-01");
+		item.opens = LocalTime.parse("09:00");
+		item.created = item.due.atTime(item.opens);
+		item.ref = UUID.randomUUID();
+		factory.inTransaction((session) -> session.persist(item));
+		Object[] row = factory.fromSession((session) -> session.createNativeQuery(
+				"select exists (select 1 from Item), max(created), max(due), max(opens), ref from Item group by ref",
+				Object[].class)
+			.getSingleResult());
+		assertThat(row).containsExactly(true, item.created, item.due, item.opens, item.ref);
 	}
 
 	private static void checkOrder(TestDatabase database, SessionFactory factory) {

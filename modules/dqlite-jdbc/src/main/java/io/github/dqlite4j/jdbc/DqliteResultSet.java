@@ -294,7 +294,18 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 		return (declared != null) ? declared.convert(value) : value;
 	}
 
+	private boolean isTimeOfDay(int column) {
+		return this.query != null && this.query.isTimeOfDay(column - 1);
+	}
+
 	private Object text(RowBatch row, int column) throws SQLException {
+		SqlType known = type(column);
+		if (known != null && known.kind() == SqlType.Kind.UUID) {
+			return TypedValues.uuid(row.getText(column - 1));
+		}
+		if (isTimeOfDay(column)) {
+			return TypedValues.timeOfDay(row.getText(column - 1));
+		}
 		CatalogColumn declared = origins().get(column - 1);
 		Class<?> type = (declared != null) ? declared.type().javaType() : String.class;
 		return (type == Date.class || type == Timestamp.class)
@@ -515,13 +526,17 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 
 	@Override
 	public int findColumn(String label) throws SQLException {
-		return this.cursor.findColumn(label);
+		return this.cursor.findColumn(label, this::labels);
+	}
+
+	private List<String> labels() {
+		return (this.query != null) ? this.query.labels(this.cursor.columnNames()) : this.cursor.columnNames();
 	}
 
 	@Override
 	public ResultSetMetaData getMetaData() throws SQLException {
 		ValueType[] types = this.cursor.typesOfFirstRow();
-		return new DqliteResultSetMetaData(this.cursor.columnNames(), types, this::origins);
+		return new DqliteResultSetMetaData(labels(), types, this::origins, this::isTimeOfDay);
 	}
 
 	/**

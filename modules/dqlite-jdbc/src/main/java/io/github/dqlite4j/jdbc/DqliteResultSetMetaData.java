@@ -2,8 +2,10 @@ package io.github.dqlite4j.jdbc;
 
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.Time;
 import java.sql.Types;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
@@ -27,16 +29,20 @@ final class DqliteResultSetMetaData implements ResultSetMetaData, DqliteWrapper 
 
 	private final Origins origins;
 
+	private final IntPredicate timesOfDay;
+
 	/**
 	 * Create metadata.
 	 * @param names the labels of the columns
 	 * @param types the types of the values in the first row; NULL if there is no row
 	 * @param origins finds the table columns of the result's columns
+	 * @param timesOfDay tells the columns that are read as a {@link Time}
 	 */
-	DqliteResultSetMetaData(List<String> names, ValueType[] types, Origins origins) {
+	DqliteResultSetMetaData(List<String> names, ValueType[] types, Origins origins, IntPredicate timesOfDay) {
 		this.names = names;
 		this.types = types;
 		this.origins = origins;
+		this.timesOfDay = timesOfDay;
 	}
 
 	private int index(int column) throws SQLException {
@@ -114,7 +120,8 @@ final class DqliteResultSetMetaData implements ResultSetMetaData, DqliteWrapper 
 
 	@Override
 	public String getColumnClassName(int column) throws SQLException {
-		return type(column).javaType().getName();
+		CatalogType type = type(column);
+		return ((type == CatalogType.TIME && this.timesOfDay.test(column)) ? Time.class : type.javaType()).getName();
 	}
 
 	@Override

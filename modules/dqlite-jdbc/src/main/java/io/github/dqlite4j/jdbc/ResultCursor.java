@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Supplier;
 
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.RowBatch;
@@ -120,19 +121,24 @@ abstract class ResultCursor {
 		return row;
 	}
 
-	final int findColumn(String label) throws SQLException {
+	final int findColumn(String label, Supplier<List<String>> labels) throws SQLException {
 		requireOpen();
 		Map<String, Integer> columns = this.columnByLabel;
 		if (columns == null) {
 			columns = new HashMap<>();
-			for (int i = this.columnNames.size(); i > 0; i--) {
-				columns.put(this.columnNames.get(i - 1).toLowerCase(Locale.ROOT), i);
+			List<String> shown = labels.get();
+			for (int i = shown.size(); i > 0; i--) {
+				columns.put(shown.get(i - 1).toLowerCase(Locale.ROOT), i);
+			}
+			// programs for earlier releases ask for the text of an expression
+			for (int i = 0; shown != this.columnNames && i < shown.size(); i++) {
+				columns.putIfAbsent(this.columnNames.get(i).toLowerCase(Locale.ROOT), i + 1);
 			}
 			this.columnByLabel = columns;
 		}
 		Integer column = columns.get(label.toLowerCase(Locale.ROOT));
 		if (column == null) {
-			throw SqlExceptions.state("There is no column '" + label + "': the result has " + this.columnNames,
+			throw SqlExceptions.state("There is no column '" + label + "': the result has " + labels.get(),
 					"42703");
 		}
 		return column;

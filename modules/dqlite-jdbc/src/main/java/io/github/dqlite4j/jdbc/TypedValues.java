@@ -11,6 +11,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.Calendar;
+import java.util.UUID;
 
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 final class TypedValues {
 
 	private static final int LOCAL_LENGTH = "2026-11-21 14:30:00.000000000".length();
+
+	private static final int UUID_LENGTH = 36;
 
 	private TypedValues() {
 	}
@@ -83,6 +86,30 @@ final class TypedValues {
 		return isLocal(type) ? type.cast(value) : null;
 	}
 
+	/**
+	 * Return a UUID, or the text if it is none.
+	 */
+	static Object uuid(String text) {
+		try {
+			return (text.length() == UUID_LENGTH) ? UUID.fromString(text) : text;
+		}
+		catch (IllegalArgumentException ex) {
+			return text;
+		}
+	}
+
+	/**
+	 * Return a {@link Time}, or the text if it is no local time of day.
+	 */
+	static Object timeOfDay(String text) {
+		try {
+			return new ExactTime(LocalTime.parse(text));
+		}
+		catch (DateTimeException ex) {
+			return text;
+		}
+	}
+
 	static boolean isLocal(Class<?> type) {
 		return type == LocalDateTime.class || type == LocalDate.class || type == LocalTime.class;
 	}
@@ -107,6 +134,11 @@ final class TypedValues {
 	 * @param origin the column of a table that the engine names
 	 */
 	static @Nullable CatalogColumn declaration(@Nullable SqlType type, @Nullable CatalogColumn origin, String name) {
+		if (type != null && type.kind() == SqlType.Kind.UUID) {
+			return new CatalogColumn((origin != null) ? origin.table() : "", (origin != null) ? origin.name() : name,
+					CatalogType.UUID, "UUID", UUID_LENGTH, 0, origin != null && origin.nullable(), false,
+					origin != null && origin.generated());
+		}
 		if (type == null || origin != null && (type.kind() != SqlType.Kind.DECIMAL || origin.type().isNumeric())) {
 			return origin;
 		}
@@ -114,7 +146,7 @@ final class TypedValues {
 			case BOOLEAN -> CatalogType.BOOLEAN;
 			case DATE -> CatalogType.DATE;
 			case TIME -> CatalogType.TIME;
-			case TIMESTAMP -> CatalogType.TIMESTAMP;
+			case TIMESTAMP, MOMENT -> CatalogType.TIMESTAMP;
 			case INSTANT -> CatalogType.TIMESTAMP_WITH_TIMEZONE;
 			default -> CatalogType.NUMERIC;
 		};
@@ -125,6 +157,27 @@ final class TypedValues {
 				: new CatalogColumn("", name, declared,
 						declared.name().replace("_TIMEZONE", " TIME ZONE").replace('_', ' '), size, type.leastScale(),
 						false, false, false);
+	}
+
+	/**
+	 * A time that keeps all its digits for {@link #toLocalTime()}.
+	 */
+	private static final class ExactTime extends Time {
+
+		private static final long serialVersionUID = 1;
+
+		private final int nanos;
+
+		ExactTime(LocalTime time) {
+			super(LocalDate.EPOCH.atTime(time).atZone(ZoneId.systemDefault()).toInstant().toEpochMilli());
+			this.nanos = time.getNano() % 1_000_000;
+		}
+
+		@Override
+		public LocalTime toLocalTime() {
+			return super.toLocalTime().withNano(Math.floorMod(getTime(), 1000) * 1_000_000 + this.nanos);
+		}
+
 	}
 
 }

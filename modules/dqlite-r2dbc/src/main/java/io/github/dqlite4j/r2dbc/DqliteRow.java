@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.sql.Time;
 import java.sql.Timestamp;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -117,6 +118,9 @@ final class DqliteRow implements Row, Result.RowSegment {
 		}
 		if (value instanceof java.sql.Date) {
 			return this.rows.getObject(number, LocalDate.class);
+		}
+		if (value instanceof Time time) {
+			return time.toLocalTime();
 		}
 		if (value instanceof Timestamp time) {
 			boolean instant = declared == OffsetDateTime.class

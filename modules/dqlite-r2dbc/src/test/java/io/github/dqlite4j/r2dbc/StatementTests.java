@@ -11,6 +11,7 @@ import java.time.OffsetTime;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 
@@ -197,6 +198,18 @@ class StatementTests {
 			.satisfies((ex) -> assertThat(ex.getSql()).isEqualTo("select * from nothing"));
 		await(this.connection.close());
 		assertFails(query(this.connection, "select 1"), R2dbcNonTransientResourceException.class, "08003");
+	}
+
+	@Test
+	void strictResultsHaveTheOrderAndClassesOfPostgreSql() {
+		Connection strict = this.database.connect(this.database.url() + "&strict=true");
+		UUID ref = UUID.randomUUID();
+		for (Object value : List.of(LocalTime.parse("09:00:00.123456"), ref, true)) {
+			String type = (value instanceof UUID) ? "uuid" : (value instanceof Boolean) ? "boolean" : "time";
+			assertThat(all(query(strict,
+					"select v from (select null as v union all select '" + value + "'::" + type + ") as t order by v limit 1")))
+				.containsExactly(value);
+		}
 	}
 
 	private Statement statement(String sql) {

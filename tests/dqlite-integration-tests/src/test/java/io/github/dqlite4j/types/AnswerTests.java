@@ -44,7 +44,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * A case is a title with its options, and a statement on each line. After {@code =>} come
  * the rows, the update count, or {@code !} with an SQLState and a part of the message.
  * {@code ?[class value]} is a parameter. {@code old:} runs a statement as earlier
- * releases did, and {@code text:} reads with {@code getString}.
+ * releases did, and {@code text:} reads with {@code getString}. {@code class:} gives the
+ * classes of the values, and {@code label:} the labels of their columns.
  */
 @RestoresTimeZone
 class AnswerTests {
@@ -191,7 +192,7 @@ class AnswerTests {
 	}
 
 	static PreparedStatement prepare(Connection connection, String step) throws SQLException {
-		String sql = step.replaceFirst("^text:", "").replaceFirst("^old:", SqlParser.VERBATIM);
+		String sql = step.replaceFirst("^(text|class|label):", "").replaceFirst("^old:", SqlParser.VERBATIM);
 		PreparedStatement statement = connection.prepareStatement(PARAMETER.matcher(sql).replaceAll("?"));
 		Matcher parameter = PARAMETER.matcher(sql);
 		for (int i = 1; parameter.find(); i++) {
@@ -210,12 +211,28 @@ class AnswerTests {
 			while (result.next()) {
 				List<String> row = new ArrayList<>();
 				for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
-					row.add(text(step.startsWith("text:") ? result.getString(i) : result.getObject(i)));
+					row.add(cell(step, result, i));
 				}
 				rows.add(String.join(",", row));
 			}
 			return String.join("; ", rows);
 		}
+	}
+
+	private static String cell(String step, ResultSet result, int column) throws SQLException {
+		if (step.startsWith("class:")) {
+			Object value = result.getObject(column);
+			String name = result.getMetaData().getColumnClassName(column);
+			boolean agree = value.getClass().getName().equals(name)
+					|| value.getClass().getSuperclass().getName().equals(name);
+			return agree ? name.substring(name.lastIndexOf('.') + 1) : name + " for " + value.getClass();
+		}
+		if (step.startsWith("label:")) {
+			String label = result.getMetaData().getColumnLabel(column);
+			assertThat(result.findColumn(label)).isLessThanOrEqualTo(column);
+			return label;
+		}
+		return text(step.startsWith("text:") ? result.getString(column) : result.getObject(column));
 	}
 
 	private static Object value(String type, String text) {

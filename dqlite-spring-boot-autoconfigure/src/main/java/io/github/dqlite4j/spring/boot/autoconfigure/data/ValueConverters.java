@@ -1,6 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.data;
 
 import java.sql.JDBCType;
+import java.sql.Time;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -40,6 +41,7 @@ final class ValueConverters {
 			text(OffsetDateTime.class, (text) -> TemporalText.parse(text).offsetDateTime()),
 			text(ZonedDateTime.class, (text) -> TemporalText.parse(text).offsetDateTime().toZonedDateTime()),
 			text(OffsetTime.class, OffsetTime::parse),
+			ConverterBuilder.reading(Time.class, LocalTime.class, Time::toLocalTime),
 			ConverterBuilder.reading(Timestamp.class, OffsetDateTime.class,
 					(value) -> value.toInstant().atOffset(ZoneOffset.UTC)),
 			ConverterBuilder.reading(Timestamp.class, ZonedDateTime.class,

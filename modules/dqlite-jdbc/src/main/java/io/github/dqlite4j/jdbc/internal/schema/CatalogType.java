@@ -155,7 +155,7 @@ public enum CatalogType {
 			case NULL -> true;
 			case INTEGER -> isInteger() || isExact() || this.kind == Kind.BOOLEAN;
 			case FLOAT -> isExact() || this.kind == Kind.DOUBLE;
-			case TEXT -> isCharacter() || isTemporal();
+			case TEXT -> isCharacter() || isTemporal() || this == UUID;
 			case BLOB -> isBinary();
 			case ISO8601, UNIXTIME -> isTemporal();
 			case BOOLEAN -> this == BOOLEAN;
@@ -171,6 +171,7 @@ public enum CatalogType {
 			case INTEGER -> (this == BIGINT) ? Long.class : Integer.class;
 			case DOUBLE -> Double.class;
 			case DECIMAL -> BigDecimal.class;
+			case UUID -> java.util.UUID.class;
 			case DATE -> Date.class;
 			case TIMESTAMP, INSTANT -> Timestamp.class;
 			default -> (isCharacter() || isTimeOfDay()) ? String.class : isBinary() ? byte[].class : Object.class;

@@ -55,7 +55,7 @@ record Relation(List<Output> columns, boolean complete) {
 	 */
 	Relation withCopies(IntUnaryOperator copies) {
 		return new Relation(IntStream.range(0, this.columns.size())
-			.mapToObj((i) -> new Output(this.columns.get(i).name, this.columns.get(i).value, copies.applyAsInt(i)))
+			.mapToObj((i) -> new Output(this.columns.get(i).name, this.columns.get(i).value, copies.applyAsInt(i), this.columns.get(i).label))
 			.toList(), this.complete);
 	}
 
@@ -82,15 +82,20 @@ record Relation(List<Output> columns, boolean complete) {
 	 * @param value its value
 	 * @param copies how often it has one stored column, once the engine has merged the
 	 * queries that it comes from
+	 * @param label what PostgreSQL calls it, if its name is only the text of an expression
 	 */
-	record Output(String name, Value value, int copies) {
+	record Output(String name, Value value, int copies, @Nullable String label) {
+
+		Output(String name, Value value, int copies) {
+			this(name, value, copies, null);
+		}
 
 		Output(String name, Value value) {
 			this(name, value, 1);
 		}
 
 		Output optional() {
-			return new Output(this.name, this.value.optional(), this.copies);
+			return new Output(this.name, this.value.optional(), this.copies, this.label);
 		}
 
 	}

@@ -11,6 +11,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result columns of a SELECT, a row of VALUES or RETURNING.
@@ -26,7 +27,7 @@ final class Results {
 
 	private final List<Value> values = new ArrayList<>();
 
-	private final List<String> names = new ArrayList<>();
+	private final List<Relation.Output> columns = new ArrayList<>();
 
 	private final boolean named;
 
@@ -45,11 +46,11 @@ final class Results {
 				this.context.falseFriends().inItem(item, expression);
 			}
 			Relation columns = (expression == null) ? scope.star(item.name()) : new Relation(
-					List.of(new Relation.Output(name(item, expression), expressions.of(expression))), true);
+					List.of(new Relation.Output(name(item, expression), expressions.of(expression), 1, label(item, expression))), true);
 			this.written.add(columns);
 			for (Relation.Output column : columns.columns()) {
 				this.values.add(column.value());
-				this.names.add(column.name());
+				this.columns.add(column);
 			}
 			if (this.values.size() > Limits.COLUMNS) {
 				throw Limits.exceeded("has a result with more than " + Limits.COLUMNS + " columns");
@@ -68,6 +69,11 @@ final class Results {
 		return (bare instanceof Expression.Name column) ? column.name() : expression.place().text();
 	}
 
+	private static @Nullable String label(Query.Item item, Expression expression) {
+		boolean column = expression.bare() instanceof Expression.Name name && !name.isWord("TRUE") && !name.isWord("FALSE");
+		return (item.name() != null || column) ? null : Labels.of(expression);
+	}
+
 	boolean isComplete() {
 		return this.written.stream().allMatch(Relation::complete);
 	}
@@ -81,7 +87,7 @@ final class Results {
 
 	Relation relation() {
 		return new Relation(IntStream.range(0, this.values.size())
-			.mapToObj((i) -> new Relation.Output(this.names.get(i), this.values.get(i).fromOutside()))
+			.mapToObj((i) -> new Relation.Output(this.columns.get(i).name(), this.values.get(i).fromOutside(), 1, this.columns.get(i).label()))
 			.toList(), isComplete());
 	}
 

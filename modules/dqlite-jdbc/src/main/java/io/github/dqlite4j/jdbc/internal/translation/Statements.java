@@ -69,7 +69,7 @@ final class Statements {
 			sequences.surround(rows.written(query.place().start(), select.items().get(0).place().start()),
 					rows.written(select.items().get(select.items().size() - 1).place().end(), query.place().end()));
 		}
-		return types(rows.firstValues(), rows.relation().complete());
+		return types(rows.firstValues(), rows.relation());
 	}
 
 	private String deliver(int index, Value value) throws SQLException {
@@ -87,14 +87,16 @@ final class Statements {
 		return value.is(Kind.DECIMAL) && (!value.soft() || this.context.isStrict());
 	}
 
-	private List<Translation.Result> types(List<Value> values, boolean complete) {
+	private List<Translation.Result> types(List<Value> values, Relation relation) {
+		boolean strict = this.context.isStrictStatement();
 		List<Translation.Result> types = new ArrayList<>();
-		for (Value value : complete ? values : List.<Value>of()) {
+		for (Value value : relation.complete() ? values : List.<Value>of()) {
 			boolean time = value.is(Kind.INSTANT) || value.kind().isTemporal() && value.column() != null;
-			boolean calculated = this.context.isForeign() && value.known() == null
+			boolean calculated = (strict || this.context.isForeign() && value.known() == null)
 					&& (value.kind().isTemporal() || value.is(Kind.BOOLEAN));
-			types.add(new Translation.Result((isDecimal(value) || time || calculated) ? value.type() : null,
-					value.kind().isTemporal()));
+			boolean typed = isDecimal(value) || time || calculated || strict && value.is(Kind.UUID);
+			types.add(new Translation.Result(typed ? value.type() : null, value.kind().isTemporal(),
+					strict ? relation.columns().get(types.size()).label() : null));
 		}
 		return types;
 	}
@@ -179,7 +181,7 @@ final class Statements {
 		Results results = new Results(new Expressions(this.context, scope), scope, items, true);
 		changes.inReturning(items, mark);
 		results.write(this.text, this::deliver);
-		return types(results.values(), results.isComplete());
+		return types(results.values(), results.relation());
 	}
 
 }

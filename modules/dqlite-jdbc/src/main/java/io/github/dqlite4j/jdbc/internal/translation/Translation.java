@@ -26,6 +26,10 @@ public final class Translation {
 
 	private final List<Result> results;
 
+	private final boolean strict;
+
+	private final boolean relabels;
+
 	private final @Nullable Kind[] kinds;
 
 	private final @Nullable ZoneId zone;
@@ -40,6 +44,8 @@ public final class Translation {
 		this.statement = statement;
 		this.slots = slots.toArray(Slot[]::new);
 		this.results = results;
+		this.strict = context.isStrictStatement();
+		this.relabels = results.stream().anyMatch((result) -> result.label != null);
 		this.kinds = context.usedKinds();
 		this.zone = context.usedZone();
 		this.generation = context.sequences().generation();
@@ -54,6 +60,8 @@ public final class Translation {
 		this.statement = statement;
 		this.slots = slots.toArray(Slot[]::new);
 		this.results = List.of();
+		this.strict = false;
+		this.relabels = false;
 		this.kinds = new Kind[0];
 		this.zone = null;
 		this.generation = Generation.NONE;
@@ -100,10 +108,34 @@ public final class Translation {
 	/**
 	 * Return the type that a result column is read as, if the engine can't tell it.
 	 * @param column the index, from 0
-	 * @return a decimal, a boolean, a date or a time, or {@code null}
+	 * @return a decimal, a boolean, a UUID, a date or a time, or {@code null}
 	 */
 	public @Nullable SqlType resultType(int column) {
 		return (column < this.results.size()) ? this.results.get(column).type : null;
+	}
+
+	/**
+	 * Return whether a result column is read as a time of day, and not as its text.
+	 */
+	public boolean isTimeOfDay(int column) {
+		SqlType type = resultType(column);
+		return this.strict && type != null && type.kind() == Kind.TIME;
+	}
+
+	/**
+	 * Return the labels of the result columns.
+	 * @param names those that the engine gives them
+	 */
+	public List<String> labels(List<String> names) {
+		if (!this.relabels || names.size() != this.results.size()) {
+			return names;
+		}
+		String[] labels = new String[names.size()];
+		for (int i = 0; i < labels.length; i++) {
+			String label = this.results.get(i).label;
+			labels[i] = (label != null) ? label : names.get(i);
+		}
+		return List.of(labels);
 	}
 
 	/**
@@ -172,7 +204,7 @@ public final class Translation {
 	/**
 	 * How a result column is read.
 	 */
-	record Result(@Nullable SqlType type, boolean time) {
+	record Result(@Nullable SqlType type, boolean time, @Nullable String label) {
 	}
 
 }
