@@ -19,6 +19,11 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText) {
 
 	public static final SqlType UNKNOWN = of(Kind.UNKNOWN);
 
+	/**
+	 * The type of integers that are known to have 64 bits.
+	 */
+	public static final SqlType BIGINT = new SqlType(Kind.INTEGER, Long.SIZE, -1, false);
+
 	private static final Pattern SIZE = Pattern.compile("\\(\\s*+(\\d{1,9})\\s*+(?:,\\s*+(\\d{1,4})\\s*+)?\\)");
 
 	private static final Pattern INTEGER = Pattern.compile("\\b(TINY|SMALL|MEDIUM|BIG)?INT(EGER)?\\b");

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
@@ -51,6 +52,9 @@ final class Arithmetic {
 		}
 		String second = DecimalSql.number(context, right);
 		String sql = plain.with(DecimalSql.number(context, left), checked(context, left, operator, right, second));
+		if (isWhole(left) && isWhole(right) && (left.isBigint() || right.isBigint())) {
+			return Value.of(sql, SqlType.BIGINT, Form.STORED);
+		}
 		return Value.of(sql,
 				approximate ? Kind.DOUBLE : (isWhole(left) && isWhole(right)) ? Kind.INTEGER : Kind.UNKNOWN);
 	}

@@ -25,7 +25,7 @@ final class Calls {
 	private static final Set<String> OF_TEXTS = Set.of("CONCAT", "CONCAT_WS", "GROUP_CONCAT", "STRING_AGG", "LTRIM",
 			"RTRIM", "TRIM", "REPLACE", "SUBSTR", "SUBSTRING");
 
-	private static final Set<String> INTEGERS = Set.of("COUNT", "LENGTH", "INSTR", "ROW_NUMBER", "RANK", "DENSE_RANK",
+	private static final Set<String> INTEGERS = Set.of("LENGTH", "INSTR", "ROW_NUMBER", "RANK", "DENSE_RANK",
 			"NTILE", "SIGN", "UNICODE", "OCTET_LENGTH");
 
 	private static final Set<String> DOUBLES = Set.of("SQRT", "POW", "POWER", "EXP", "LN", "LOG", "LOG2", "LOG10", "PI",
@@ -119,6 +119,9 @@ final class Calls {
 					? TextSql.substring(sql.get(0), sql.get(1), (sql.size() == 3) ? sql.get(2) : null) : write(sql);
 			return Value.of(part, first().is(Kind.BYTEA) ? Kind.BYTEA : Kind.TEXT);
 		}
+		if (name.equals("COUNT")) {
+			return Value.of(write(sql), SqlType.BIGINT, Form.STORED);
+		}
 		return Value.of(write(sql), textual ? Kind.TEXT
 				: INTEGERS.contains(name) ? Kind.INTEGER : DOUBLES.contains(name) ? Kind.DOUBLE : Kind.UNKNOWN);
 	}
@@ -155,8 +158,13 @@ final class Calls {
 		if (this.arguments.size() > 1 || !value.isNumber()) {
 			return null;
 		}
-		if (value.is(Kind.DOUBLE) || value.is(Kind.INTEGER) && (sums || !this.context.hasFunctions())) {
-			return Value.of(write(List.of(value.sql())), sums ? value.kind() : Kind.DOUBLE);
+		if (sums && value.is(Kind.INTEGER)) {
+			// in PostgreSQL, a sum has the next wider type
+			boolean decimal = value.isBigint() && this.context.isStrictStatement();
+			return Value.of(write(List.of(value.sql())), decimal ? SqlType.decimal(0) : SqlType.BIGINT, Form.STORED);
+		}
+		if (value.is(Kind.DOUBLE) || value.is(Kind.INTEGER) && !this.context.hasFunctions()) {
+			return Value.of(write(List.of(value.sql())), Kind.DOUBLE);
 		}
 		int scale = sums ? DecimalSql.scale(value) : -1;
 		if (!this.context.hasFunctions()) {

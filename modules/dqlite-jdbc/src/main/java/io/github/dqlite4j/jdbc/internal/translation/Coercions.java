@@ -161,7 +161,7 @@ final class Coercions {
 		Value value = withoutTimeWord(context, given, type);
 		return switch (type.kind()) {
 			case DECIMAL -> castToDecimal(context, value, type, plain);
-			case INTEGER -> Value.of(plain.of(whole(context, value, type)), Kind.INTEGER);
+			case INTEGER -> Value.of(plain.of(whole(context, value, type)), castType(type), Form.STORED);
 			case TEXT -> {
 				String text = plain
 					.of(value.kind().isTemporal() ? TimeSql.text(context, value) : Texts.text(context, value));
@@ -206,7 +206,7 @@ final class Coercions {
 								: stored(context, value.like(value.sql()), type, CAST);
 				boolean rounds = type.kind() == Kind.INTEGER && value.is(Kind.DOUBLE) && !context.hasFunctions();
 				return Value.of("CAST(" + (rounds ? "round(" + sql + ")" : sql)
-						+ ((type.kind() == Kind.DOUBLE) ? " AS REAL)" : " AS INTEGER)"), type.kind());
+						+ ((type.kind() == Kind.DOUBLE) ? " AS REAL)" : " AS INTEGER)"), castType(type), Form.STORED);
 			}
 			String name = (type.kind() == Kind.TEXT) ? "TEXT" : declared;
 			return cast(context, value, declared.matches("(?i)char(acter)?") ? SqlType.declared("char(1)") : type,
@@ -309,7 +309,8 @@ final class Coercions {
 					|| converts && value.known() != null
 							&& (value.is(Kind.TEXT) || widest.is(Kind.BOOLEAN) && value.is(Kind.INTEGER)
 									|| widest.is(Kind.BYTEA) && value.is(Kind.BINARY)));
-		Value common = alike ? Value.of("", SqlType.of(widest.kind()), widest.form()) : mixed(typed);
+		SqlType type = typed.stream().anyMatch(Value::isBigint) ? SqlType.BIGINT : SqlType.of(widest.kind());
+		Value common = alike ? Value.of("", type, widest.form()) : mixed(typed);
 		common = common.sortedBy(EnumOrder.forChoice(values));
 		List<Value> unified = new ArrayList<>();
 		for (Value value : values) {
@@ -329,6 +330,10 @@ final class Coercions {
 			.allMatch((value) -> value.is(Kind.INTEGER) || value.is(Kind.DOUBLE) || value.is(Kind.BOOLEAN));
 		return (numbers || values.stream().anyMatch((value) -> value.is(Kind.UNKNOWN) && !value.is(Form.UNTYPED)))
 				? Value.of("", Kind.UNKNOWN) : Value.untyped("");
+	}
+
+	private static SqlType castType(SqlType number) {
+		return number.equals(SqlType.BIGINT) ? number : SqlType.of(number.kind());
 	}
 
 	private static List<Value> typed(List<Value> values) {

@@ -64,6 +64,10 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 		return is(Kind.DECIMAL) || is(Kind.INTEGER) || is(Kind.DOUBLE);
 	}
 
+	boolean isBigint() {
+		return is(Kind.INTEGER) && this.type.size() == Long.SIZE;
+	}
+
 	boolean isIndexedColumn() {
 		return this.column != null && this.column.use() != Table.Use.NONE;
 	}
