@@ -77,6 +77,25 @@ class DoubtTests {
 	}
 
 	@Test
+	void theCollationOfALanguageIsWarnedOf() throws SQLException {
+		Logger collations = (Logger) LoggerFactory.getLogger("io.github.dqlite4j.jdbc.internal.definitions.Collations");
+		collations.addAppender(this.log);
+		try {
+			Sql.execute(cluster + "collated", "create table t (code text collate \"C\", name text collate \"sv-FI-x-icu\")");
+		}
+		finally {
+			collations.detachAppender(this.log);
+		}
+		assertThat(this.log.list).map(ILoggingEvent::getFormattedMessage)
+			.singleElement()
+			.asString()
+			.startsWith("The collation sv-FI-x-icu of the column name has no effect");
+		assertThatExceptionOfType(SQLException.class)
+			.isThrownBy(() -> Sql.execute(cluster + "collated", "select name from t order by name collate \"de-x-icu\""))
+			.withMessageContaining("de-x-icu");
+	}
+
+	@Test
 	void debugLogShowsTranslationsAndSteps() throws SQLException {
 		this.logger.setLevel(Level.DEBUG);
 		Sql.execute(cluster + "debug", "create table t (price numeric(8, 2))", "select price / 4 as p from t",

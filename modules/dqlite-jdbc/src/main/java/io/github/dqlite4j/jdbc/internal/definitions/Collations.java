@@ -2,9 +2,12 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Translates the names of collations. Those of PostgreSQL only sort: equal texts are the
@@ -18,7 +21,24 @@ final class Collations {
 
 	private static final Pattern FOREIGN = Pattern.compile("DEFAULT|C|POSIX|UNICODE|.*[-_.].*");
 
+	private static final Pattern BY_CODE_POINT = Pattern.compile("DEFAULT|POSIX|UCS_BASIC|PG_C_UTF8|C(\\..*)?|.*_BIN");
+
+	private static final Logger logger = LoggerFactory.getLogger(Collations.class);
+
+	private static final Set<String> warned = ConcurrentHashMap.newKeySet();
+
 	private Collations() {
+	}
+
+	/**
+	 * Warn once of a collation of a language, whose order is lost.
+	 */
+	static void warnOfOrder(String column, Constraint.Collation collation) {
+		if (stored(collation).isEmpty() && !BY_CODE_POINT.matcher(collation.name().toUpperCase(Locale.ROOT)).matches() && warned.add(collation.name())) {
+			logger.warn("The collation {} of the column {} has no effect: texts are sorted by code point, so Z comes "
+					+ "before a. Sort by lower({}), or by a column with the bytes of a java.text.CollationKey",
+					collation.name(), column, column);
+		}
 	}
 
 	/**

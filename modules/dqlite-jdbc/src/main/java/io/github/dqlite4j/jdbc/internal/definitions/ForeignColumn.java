@@ -204,6 +204,7 @@ final class ForeignColumn {
 			ForeignConstraint.reference(reference, this.edits);
 		}
 		else if (clause.detail() instanceof Constraint.Collation collation) {
+			Collations.warnOfOrder(this.name, collation);
 			replace(clause.main(), Collations.stored(collation));
 		}
 		else if (clause.detail() instanceof Constraint.Identity identity) {
