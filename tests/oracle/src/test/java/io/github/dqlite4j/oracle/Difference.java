@@ -41,7 +41,7 @@ enum Difference {
 	ORDER_OF_INDEXED_CASE,
 
 	/**
-	 * JSON is kept and compared as it is written. Answers are compared without spaces and
+	 * JSON is kept as it is written, and without strict compared so. Answers are compared without spaces and
 	 * the order of keys, and {@code =} gets only documents that have one spelling.
 	 */
 	JSON_TEXT,

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Cursor {
 
 	private static final List<String> LONG_OPERATORS = List.of("->>", "->", "||", "<=", ">=", "<>", "!=", "==", "<<",
-			">>", "::", "!~~*", "!~~", "!~*", "!~", "~~*", "~~", "~*");
+			">>", "::", "!~~*", "!~~", "!~*", "!~", "~~*", "~~", "~*", "#>>", "#>", "@>", "<@");
 
 	/**
 	 * Words that are never a name.

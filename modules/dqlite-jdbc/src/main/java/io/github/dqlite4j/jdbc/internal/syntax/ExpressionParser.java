@@ -56,11 +56,11 @@ final class ExpressionParser {
 			case "||" -> 7;
 			case "+", "-" -> 8;
 			case "*", "/", "%" -> 9;
-			case "->", "->>" -> 10;
+			case "->", "->>", "#>", "#>>" -> 10;
 			case "COLLATE" -> 11;
 			case "AT" -> (this.cursor.is(1, "TIME") && this.cursor.is(2, "ZONE")) ? 11 : 0;
 			case "SIMILAR" -> this.cursor.is(1, "TO") ? EQUALITY : 0;
-			case "~", "~*", "!~", "!~*", "~~", "~~*", "!~~", "!~~*" -> 6;
+			case "~", "~*", "!~", "!~*", "~~", "~~*", "!~~", "!~~*", "@>", "<@" -> 6;
 			case "::" -> SIGN + 1;
 			default -> 0;
 		};
@@ -196,6 +196,9 @@ final class ExpressionParser {
 		if (operator.equals("AT")) {
 			this.cursor.expect("TIME", "ZONE");
 			return this.foreign.inZone(left, above(precedence));
+		}
+		if (operator.contains("@") || operator.contains("#")) {
+			return this.foreign.json(left, operator, above(precedence));
 		}
 		if (operator.contains("~")) {
 			return this.foreign.match(left, operator.startsWith("!"), operator.replace("!", ""), above(precedence));

@@ -62,6 +62,12 @@ public sealed interface ForeignExpression extends Expression, Spelling {
 	}
 
 	/**
+	 * A path or a test for containment.
+	 */
+	record JsonOperation(Place place, Expression left, String operator, Expression right) implements ForeignExpression {
+	}
+
+	/**
 	 * ANY or ALL behind an operator. It has either a query or an array.
 	 */
 	record Quantified(Place place, Expression value, String operator, boolean all, @Nullable Query query,

@@ -69,6 +69,10 @@ final class ForeignExpressions {
 		return this.cursor.foreign(new ForeignExpression.Match(from(value), value, negated, operator, pattern));
 	}
 
+	Expression json(Expression left, String operator, Expression right) {
+		return this.cursor.foreign(new ForeignExpression.JsonOperation(from(left), left, operator, right));
+	}
+
 	boolean isAtQuantifier() {
 		return this.cursor.is(1, '(') && QUANTIFIERS.contains(this.cursor.operator());
 	}

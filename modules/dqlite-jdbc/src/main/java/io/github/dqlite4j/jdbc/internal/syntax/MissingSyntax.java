@@ -53,10 +53,8 @@ final class MissingSyntax {
 					§ \\[]|\\[] § => A subscript => keep a list as JSON, and write value ->> 0 or value ->> 'key'
 					\\. § \\*\\S*|\\* § ::\\S*|\\) § \\.\\S* => ROW_AS_VALUE
 					§ \\^ => The operator ^ => write power(a, b)
-					§ #>>? => The operator #> => write document -> 'a' ->> 'b'
-					§ @>|< § @ => The operator @> or <@ => compare document ->> 'key', or search json_each(document) with EXISTS
 					§ @@ => The operator @@ => search words with MATCH in a table of FTS5
-					§ \\?\\d* (\\?\\d*|''|[|&]) => The operator ? => write document -> 'key' IS NOT NULL
+					§ \\?\\d* (\\?\\d*|''|[|&]) => The operator ? => write jsonb_exists(document, 'key')
 					§ [#@^|&]\\S*|[-<>|&*~]+ § [-<>=]\\S* => This operator => use a function, or calculate in the application
 					(INT[248]?|INTEGER|(BIG|SMALL)INT|FLOAT[48]?|REAL|PRECISION|DECIMAL|BOOL|TEXT|(VAR)?CHAR|BYTEA|INET|TIMETZ|NAME) (§ ''|'' §) \
 					=> A literal behind the name of this type => write 'value'::type

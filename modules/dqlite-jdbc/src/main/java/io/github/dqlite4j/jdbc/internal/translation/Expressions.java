@@ -275,7 +275,7 @@ final class Expressions {
 		String sql = plain.with(left.sql(), right.sql());
 		return switch (operator) {
 			case "->>" -> Texts.jsonPart(this.context, left, right, sql);
-			case "->" -> Value.of(sql, Kind.UNKNOWN);
+			case "->" -> Documents.part(this.context, right, sql);
 			default -> Value.of(sql, (operator.equals("AND") || operator.equals("OR")) ? Kind.BOOLEAN : Kind.INTEGER);
 		};
 	}

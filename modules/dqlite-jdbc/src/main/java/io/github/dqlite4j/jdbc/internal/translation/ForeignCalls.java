@@ -67,6 +67,11 @@ final class ForeignCalls {
 		add("TO_JSON TO_JSONB", 1, 1, (call) -> Value.of(
 				"iif((" + call.sql(0) + ") IS NULL, NULL, json_quote(" + call.jsonValue(call.arguments.get(0)) + "))",
 				Kind.JSON));
+		add("JSON_AGG JSONB_AGG", 1, 1,
+				ForeignCalls::jsonList);
+		add("JSONB_CONTAINS", 2, 2,
+				(call) -> Documents.contains(call.context, call.call, call.arguments.get(0), call.arguments.get(1)));
+		add("JSONB_EXISTS", 2, 2, (call) -> Documents.exists(call.call, call.sql(0), call.text(1)));
 		add("JSONB_SET", 3, 3, ForeignCalls::jsonSet);
 		add("UUID_TO_BIN BIN_TO_UUID", 1, 1,
 				(call) -> Coercions.exactCast(call.context, call.arguments.get(0), "uuid"));
@@ -313,6 +318,11 @@ final class ForeignCalls {
 			values.add(jsonValue(value));
 		}
 		return Value.of(renamed(function, values), Kind.JSON);
+	}
+
+	private Value jsonList() throws SQLException {
+		String item = (this.call.distinct() ? "DISTINCT " : "") + jsonValue(this.arguments.get(0));
+		return Value.of("nullif(" + renamed("json_group_array", List.of(item)) + ", '[]')", Kind.JSON);
 	}
 
 	private String jsonValue(Value value) throws SQLException {

@@ -51,8 +51,8 @@ final class Labels {
 					: name.isWord(name.name()) ? name.name().toLowerCase(Locale.ROOT) : name.name();
 		}
 		if (bare instanceof Expression.Call call) {
-			// the operators for patterns are respelled as calls in parentheses
-			boolean operator = call.name().equals("PG_SIMILAR") || call.name().equals("REGEXP_LIKE") && bare != expression;
+			// operators that SQLite lacks are respelled as calls in parentheses
+			boolean operator = call.name().equals("PG_SIMILAR") || bare != expression && (call.name().equals("REGEXP_LIKE") || call.name().equals("JSONB_CONTAINS"));
 			return isCast(call) ? name(call.arguments().get(0)) : operator ? ""
 					: call.name().equals("PG_SUBSTRING") ? "substring" : call.name().toLowerCase(Locale.ROOT);
 		}

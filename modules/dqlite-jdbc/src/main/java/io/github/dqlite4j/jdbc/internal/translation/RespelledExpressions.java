@@ -35,6 +35,9 @@ final class RespelledExpressions {
 		if (expression instanceof ForeignExpression.Match match) {
 			return (match.negated() ? "(NOT " : "(") + test(match) + ")";
 		}
+		if (expression instanceof ForeignExpression.JsonOperation json) {
+			return Documents.respelled(json, this.text.of(json.left()), this.text.of(json.right()));
+		}
 		if (expression instanceof ForeignExpression.Quantified quantified) {
 			return quantified(quantified);
 		}
