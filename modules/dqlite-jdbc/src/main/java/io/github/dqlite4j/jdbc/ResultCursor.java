@@ -138,8 +138,7 @@ abstract class ResultCursor {
 		}
 		Integer column = columns.get(label.toLowerCase(Locale.ROOT));
 		if (column == null) {
-			throw SqlExceptions.state("There is no column '" + label + "': the result has " + labels.get(),
-					"42703");
+			throw SqlExceptions.state("There is no column '" + label + "': the result has " + labels.get(), "42703");
 		}
 		return column;
 	}

@@ -206,8 +206,8 @@ class StatementTests {
 		UUID ref = UUID.randomUUID();
 		for (Object value : List.of(LocalTime.parse("09:00:00.123456"), ref, true)) {
 			String type = (value instanceof UUID) ? "uuid" : (value instanceof Boolean) ? "boolean" : "time";
-			assertThat(all(query(strict,
-					"select v from (select null as v union all select '" + value + "'::" + type + ") as t order by v limit 1")))
+			assertThat(all(query(strict, "select v from (select null as v union all select '" + value + "'::" + type
+					+ ") as t order by v limit 1")))
 				.containsExactly(value);
 		}
 	}

@@ -81,7 +81,8 @@ class DoubtTests {
 		Logger collations = (Logger) LoggerFactory.getLogger("io.github.dqlite4j.jdbc.internal.definitions.Collations");
 		collations.addAppender(this.log);
 		try {
-			Sql.execute(cluster + "collated", "create table t (code text collate \"C\", name text collate \"sv-FI-x-icu\")");
+			Sql.execute(cluster + "collated",
+					"create table t (code text collate \"C\", name text collate \"sv-FI-x-icu\")");
 		}
 		finally {
 			collations.detachAppender(this.log);
@@ -91,7 +92,8 @@ class DoubtTests {
 			.asString()
 			.startsWith("The collation sv-FI-x-icu of the column name has no effect");
 		assertThatExceptionOfType(SQLException.class)
-			.isThrownBy(() -> Sql.execute(cluster + "collated", "select name from t order by name collate \"de-x-icu\""))
+			.isThrownBy(
+					() -> Sql.execute(cluster + "collated", "select name from t order by name collate \"de-x-icu\""))
 			.withMessageContaining("de-x-icu");
 	}
 

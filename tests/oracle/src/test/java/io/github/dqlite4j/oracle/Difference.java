@@ -41,8 +41,9 @@ enum Difference {
 	ORDER_OF_INDEXED_CASE,
 
 	/**
-	 * JSON is kept as it is written, and without strict compared so. Answers are compared without spaces and
-	 * the order of keys, and {@code =} gets only documents that have one spelling.
+	 * JSON is kept as it is written, and without strict compared so. Answers are compared
+	 * without spaces and the order of keys, and {@code =} gets only documents that have
+	 * one spelling.
 	 */
 	JSON_TEXT,
 

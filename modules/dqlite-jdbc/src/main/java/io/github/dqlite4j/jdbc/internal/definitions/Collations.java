@@ -34,9 +34,11 @@ final class Collations {
 	 * Warn once of a collation of a language, whose order is lost.
 	 */
 	static void warnOfOrder(String column, Constraint.Collation collation) {
-		if (stored(collation).isEmpty() && !BY_CODE_POINT.matcher(collation.name().toUpperCase(Locale.ROOT)).matches() && warned.add(collation.name())) {
-			logger.warn("The collation {} of the column {} has no effect: texts are sorted by code point, so Z comes "
-					+ "before a. Sort by lower({}), or by a column with the bytes of a java.text.CollationKey",
+		if (stored(collation).isEmpty() && !BY_CODE_POINT.matcher(collation.name().toUpperCase(Locale.ROOT)).matches()
+				&& warned.add(collation.name())) {
+			logger.warn(
+					"The collation {} of the column {} has no effect: texts are sorted by code point, so Z comes "
+							+ "before a. Sort by lower({}), or by a column with the bytes of a java.text.CollationKey",
 					collation.name(), column, column);
 		}
 	}

@@ -65,8 +65,8 @@ public final class JsonSql {
 	 * {@code json_each}.
 	 */
 	private static String test(String left, String right, String condition) {
-		return "(SELECT CASE WHEN dqlite_left NOTNULL AND dqlite_right NOTNULL THEN " + condition
-				+ " END FROM (SELECT " + left + " AS dqlite_left, " + right + " AS dqlite_right))";
+		return "(SELECT CASE WHEN dqlite_left NOTNULL AND dqlite_right NOTNULL THEN " + condition + " END FROM (SELECT "
+				+ left + " AS dqlite_left, " + right + " AS dqlite_right))";
 	}
 
 }

@@ -25,8 +25,8 @@ final class Calls {
 	private static final Set<String> OF_TEXTS = Set.of("CONCAT", "CONCAT_WS", "GROUP_CONCAT", "STRING_AGG", "LTRIM",
 			"RTRIM", "TRIM", "REPLACE", "SUBSTR", "SUBSTRING");
 
-	private static final Set<String> INTEGERS = Set.of("LENGTH", "INSTR", "ROW_NUMBER", "RANK", "DENSE_RANK",
-			"NTILE", "SIGN", "UNICODE", "OCTET_LENGTH");
+	private static final Set<String> INTEGERS = Set.of("LENGTH", "INSTR", "ROW_NUMBER", "RANK", "DENSE_RANK", "NTILE",
+			"SIGN", "UNICODE", "OCTET_LENGTH");
 
 	private static final Set<String> DOUBLES = Set.of("SQRT", "POW", "POWER", "EXP", "LN", "LOG", "LOG2", "LOG10", "PI",
 			"SIN", "COS", "TAN", "TOTAL", "PERCENT_RANK", "CUME_DIST");

@@ -205,8 +205,10 @@ final class Coercions {
 						: (type.kind() == Kind.DOUBLE && (number || value.is(Kind.DOUBLE))) ? value.sql()
 								: stored(context, value.like(value.sql()), type, CAST);
 				boolean rounds = type.kind() == Kind.INTEGER && value.is(Kind.DOUBLE) && !context.hasFunctions();
-				return Value.of("CAST(" + (rounds ? "round(" + sql + ")" : sql)
-						+ ((type.kind() == Kind.DOUBLE) ? " AS REAL)" : " AS INTEGER)"), castType(type), Form.STORED);
+				return Value.of(
+						"CAST(" + (rounds ? "round(" + sql + ")" : sql)
+								+ ((type.kind() == Kind.DOUBLE) ? " AS REAL)" : " AS INTEGER)"),
+						castType(type), Form.STORED);
 			}
 			String name = (type.kind() == Kind.TEXT) ? "TEXT" : declared;
 			return cast(context, value, declared.matches("(?i)char(acter)?") ? SqlType.declared("char(1)") : type,
@@ -306,7 +308,8 @@ final class Coercions {
 		boolean converts = times || StoredValues.hasSpellings(widest.kind());
 		boolean alike = typed.stream()
 			.allMatch((value) -> value.kind() == widest.kind() || times && value.kind().isTemporal()
-					|| widest.is(Kind.JSON) && context.isStrictStatement() && value.is(Kind.TEXT) && value.known() != null
+					|| widest.is(Kind.JSON) && context.isStrictStatement() && value.is(Kind.TEXT)
+							&& value.known() != null
 					|| converts && value.known() != null
 							&& (value.is(Kind.TEXT) || widest.is(Kind.BOOLEAN) && value.is(Kind.INTEGER)
 									|| widest.is(Kind.BYTEA) && value.is(Kind.BINARY)));

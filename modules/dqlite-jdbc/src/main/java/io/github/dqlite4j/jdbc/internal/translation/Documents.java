@@ -23,7 +23,8 @@ final class Documents {
 
 	private static final Set<String> EQUALITIES = Set.of("=", "<>", "IS", "IS NOT");
 
-	private static final Pattern AGGREGATES = Pattern.compile("COUNT|SUM|TOTAL|AVG|MIN|MAX|EVERY|BOOL_.*|.*_AGG|.*GROUP_.*");
+	private static final Pattern AGGREGATES = Pattern
+		.compile("COUNT|SUM|TOTAL|AVG|MIN|MAX|EVERY|BOOL_.*|.*_AGG|.*GROUP_.*");
 
 	private Documents() {
 	}
@@ -37,7 +38,8 @@ final class Documents {
 			return "(jsonb_contains(" + (operator.equals("@>") ? left + ", " + right : right + ", " + left) + "))";
 		}
 		if (!PATH.matcher(right).matches()) {
-			throw Unsupported.of("The operator " + operator + " with a path that is no literal of plain keys and positions",
+			throw Unsupported.of(
+					"The operator " + operator + " with a path that is no literal of plain keys and positions",
 					"Write document -> 'a' ->> 'b'");
 		}
 		String[] steps = right.replaceAll("['{}\\s]", "").split(",");
@@ -63,9 +65,11 @@ final class Documents {
 	/**
 	 * Return a test for equality by value, or {@code null} if it is none of documents.
 	 */
-	static @Nullable String compare(Context context, Expression.Binary binary, Value left, Value right) throws SQLException {
+	static @Nullable String compare(Context context, Expression.Binary binary, Value left, Value right)
+			throws SQLException {
 		String operator = binary.operator();
-		if (!context.isStrictStatement() || !EQUALITIES.contains(operator) || !(left.is(Kind.JSON) && fits(right) || right.is(Kind.JSON) && fits(left))) {
+		if (!context.isStrictStatement() || !EQUALITIES.contains(operator)
+				|| !(left.is(Kind.JSON) && fits(right) || right.is(Kind.JSON) && fits(left))) {
 			return null;
 		}
 		requireOneRow(binary);
@@ -104,7 +108,8 @@ final class Documents {
 	static Value contains(Context context, Expression.Call call, Value whole, Value part) throws SQLException {
 		boolean ofParts = call.arguments()
 			.stream()
-			.anyMatch((argument) -> argument.bare() instanceof Expression.Binary binary && binary.operator().equals("->"));
+			.anyMatch((argument) -> argument.bare() instanceof Expression.Binary binary
+					&& binary.operator().equals("->"));
 		if (!whole.is(Kind.JSON) && !part.is(Kind.JSON) && !ofParts) {
 			throw Unsupported.of("The operator @> or <@ on anything but JSON", "Cast a document with ::jsonb");
 		}

@@ -67,8 +67,7 @@ final class ForeignCalls {
 		add("TO_JSON TO_JSONB", 1, 1, (call) -> Value.of(
 				"iif((" + call.sql(0) + ") IS NULL, NULL, json_quote(" + call.jsonValue(call.arguments.get(0)) + "))",
 				Kind.JSON));
-		add("JSON_AGG JSONB_AGG", 1, 1,
-				ForeignCalls::jsonList);
+		add("JSON_AGG JSONB_AGG", 1, 1, ForeignCalls::jsonList);
 		add("JSONB_CONTAINS", 2, 2,
 				(call) -> Documents.contains(call.context, call.call, call.arguments.get(0), call.arguments.get(1)));
 		add("JSONB_EXISTS", 2, 2, (call) -> Documents.exists(call.call, call.sql(0), call.text(1)));

@@ -234,8 +234,10 @@ final class JoinedTables {
 
 	private Relation.Output reference(Column column, boolean isMerged) {
 		boolean bare = column.table.isEmpty() || this.sources.size() == 1 || isMerged;
-		return new Relation.Output(column.name(), column.output.value()
-			.at((bare ? "" : Quoting.identifier(column.table) + ".") + Quoting.identifier(column.name())), 1, column.output.label());
+		return new Relation.Output(column.name(),
+				column.output.value()
+					.at((bare ? "" : Quoting.identifier(column.table) + ".") + Quoting.identifier(column.name())),
+				1, column.output.label());
 	}
 
 	private record Source(String name, Relation relation) {

@@ -55,7 +55,8 @@ record Relation(List<Output> columns, boolean complete) {
 	 */
 	Relation withCopies(IntUnaryOperator copies) {
 		return new Relation(IntStream.range(0, this.columns.size())
-			.mapToObj((i) -> new Output(this.columns.get(i).name, this.columns.get(i).value, copies.applyAsInt(i), this.columns.get(i).label))
+			.mapToObj((i) -> new Output(this.columns.get(i).name, this.columns.get(i).value, copies.applyAsInt(i),
+					this.columns.get(i).label))
 			.toList(), this.complete);
 	}
 
@@ -82,7 +83,8 @@ record Relation(List<Output> columns, boolean complete) {
 	 * @param value its value
 	 * @param copies how often it has one stored column, once the engine has merged the
 	 * queries that it comes from
-	 * @param label what PostgreSQL calls it, if its name is only the text of an expression
+	 * @param label what PostgreSQL calls it, if its name is only the text of an
+	 * expression
 	 */
 	record Output(String name, Value value, int copies, @Nullable String label) {
 

@@ -45,8 +45,9 @@ final class Results {
 			if (expression != null) {
 				this.context.falseFriends().inItem(item, expression);
 			}
-			Relation columns = (expression == null) ? scope.star(item.name()) : new Relation(
-					List.of(new Relation.Output(name(item, expression), expressions.of(expression), 1, label(item, expression))), true);
+			Relation columns = (expression == null) ? scope.star(item.name())
+					: new Relation(List.of(new Relation.Output(name(item, expression), expressions.of(expression), 1,
+							label(item, expression))), true);
 			this.written.add(columns);
 			for (Relation.Output column : columns.columns()) {
 				this.values.add(column.value());
@@ -70,7 +71,8 @@ final class Results {
 	}
 
 	private static @Nullable String label(Query.Item item, Expression expression) {
-		boolean column = expression.bare() instanceof Expression.Name name && !name.isWord("TRUE") && !name.isWord("FALSE");
+		boolean column = expression.bare() instanceof Expression.Name name && !name.isWord("TRUE")
+				&& !name.isWord("FALSE");
 		return (item.name() != null || column) ? null : Labels.of(expression);
 	}
 
@@ -87,7 +89,8 @@ final class Results {
 
 	Relation relation() {
 		return new Relation(IntStream.range(0, this.values.size())
-			.mapToObj((i) -> new Relation.Output(this.columns.get(i).name(), this.values.get(i).fromOutside(), 1, this.columns.get(i).label()))
+			.mapToObj((i) -> new Relation.Output(this.columns.get(i).name(), this.values.get(i).fromOutside(), 1,
+					this.columns.get(i).label()))
 			.toList(), isComplete());
 	}
 
