@@ -2,6 +2,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.data;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.sql.Time;
 import java.sql.Timestamp;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
+import org.springframework.data.core.TypeInformation;
+import org.springframework.data.jdbc.core.convert.JdbcConverter;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.annotation.Propagation;
@@ -65,6 +68,17 @@ class ValueMappingTests {
 	@AfterEach
 	void resetZone() {
 		TimeZone.setDefault(this.zone);
+	}
+
+	@Test
+	void aTimeKeepsItsDigitsIfStrict(@Autowired JdbcConnectionDetails database, @Autowired JdbcConverter converter) {
+		Object time = JdbcClient.create(new DriverManagerDataSource(database.getJdbcUrl() + "?strict=true"))
+			.sql("select time '09:00:00.123456'")
+			.query()
+			.singleValue();
+		assertThat(time).isInstanceOf(Time.class);
+		assertThat(converter.readValue(time, TypeInformation.of(LocalTime.class)))
+			.isEqualTo(LocalTime.parse("09:00:00.123456"));
 	}
 
 	@Test

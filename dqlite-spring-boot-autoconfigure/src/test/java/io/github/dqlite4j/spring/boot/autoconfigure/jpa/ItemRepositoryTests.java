@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TimeZone;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 import io.github.dqlite4j.testing.RestoresTimeZone;
 import jakarta.persistence.EntityManager;
@@ -137,6 +138,30 @@ class ItemRepositoryTests {
 	@Test
 	@Tag("slow")
 	void findsTheDefaultTimeIfStrict(@Autowired JdbcConnectionDetails database) {
+		inStrictDatabase(database, (strict) -> {
+			strict.persist(new Item());
+			LocalDateTime now = LocalDateTime.now();
+			assertThat(repository(strict).findByCreatedBetween(now.minusMinutes(5), now.plusMinutes(5))).hasSize(1);
+		});
+	}
+
+	@Test
+	@Tag("slow")
+	void sortsNullAboveAllValuesIfStrict(@Autowired JdbcConnectionDetails database) {
+		inStrictDatabase(database, (strict) -> {
+			strict.createNativeQuery("insert into item (id, name) values (1, 'a'), (2, null), (3, 'b')")
+				.executeUpdate();
+			ItemRepository sorted = repository(strict);
+			assertThat(ids(sorted.findAll(Sort.by("name")))).containsExactly(1L, 3L, 2L);
+			List<Item> scrolled = new ArrayList<>();
+			WindowIterator.of((position) -> sorted.findFirst2By(position, Sort.by("name").descending()))
+				.startingAt(ScrollPosition.keyset())
+				.forEachRemaining(scrolled::add);
+			assertThat(ids(scrolled)).containsExactly(2L, 3L, 1L);
+		});
+	}
+
+	private void inStrictDatabase(JdbcConnectionDetails database, Consumer<EntityManager> work) {
 		String url = database.getJdbcUrl().replaceFirst("/[^/?]*(\\?.*)?$", "/" + UUID.randomUUID() + "?strict=true");
 		if (!this.generated) {
 			JdbcClient.create(new DriverManagerDataSource(url)).sql(TABLE).update();
@@ -145,13 +170,12 @@ class ItemRepositoryTests {
 			.property(PersistenceConfiguration.JDBC_URL, url)
 			.property("hibernate.hbm2ddl.auto", this.generated ? "create" : "validate")
 			.createEntityManagerFactory()) {
-			factory.runInTransaction((strict) -> {
-				strict.persist(new Item());
-				LocalDateTime now = LocalDateTime.now();
-				assertThat(new JpaRepositoryFactory(strict).getRepository(ItemRepository.class)
-					.findByCreatedBetween(now.minusMinutes(5), now.plusMinutes(5))).hasSize(1);
-			});
+			factory.runInTransaction(work);
 		}
+	}
+
+	private static ItemRepository repository(EntityManager entities) {
+		return new JpaRepositoryFactory(entities).getRepository(ItemRepository.class);
 	}
 
 	private void execute(String sql) {
