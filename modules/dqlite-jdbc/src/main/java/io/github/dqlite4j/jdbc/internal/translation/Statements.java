@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -19,6 +20,11 @@ import org.jspecify.annotations.Nullable;
  * Translates a query or a write.
  */
 final class Statements {
+
+	/**
+	 * A plus before a column asks for its stored value.
+	 */
+	private static final Pattern AS_STORED = Pattern.compile("\\+\\s*+(?:[\\p{L}\\w.]|`[^`]*+`)++");
 
 	private final Context context;
 
@@ -91,10 +97,11 @@ final class Statements {
 		boolean strict = this.context.isStrictStatement();
 		List<Translation.Result> types = new ArrayList<>();
 		for (Value value : relation.complete() ? values : List.<Value>of()) {
+			boolean exact = strict && !AS_STORED.matcher(value.sql()).matches();
 			boolean time = value.is(Kind.INSTANT) || value.kind().isTemporal() && value.column() != null;
-			boolean calculated = (strict || this.context.isForeign() && value.known() == null)
+			boolean calculated = (exact || this.context.isForeign() && value.known() == null)
 					&& (value.kind().isTemporal() || value.is(Kind.BOOLEAN));
-			boolean typed = isDecimal(value) || time || calculated || strict && value.is(Kind.UUID);
+			boolean typed = isDecimal(value) || time || calculated || exact && value.is(Kind.UUID);
 			types.add(new Translation.Result(typed ? value.type() : null, value.kind().isTemporal(),
 					strict ? relation.columns().get(types.size()).label() : null));
 		}
