@@ -81,7 +81,7 @@ class ArchitectureTests {
 					"jdbc.internal.syntax jdbc.internal.schema protocol client.net client jdbc.type jdbc.sql "
 							+ "jdbc.internal.text jdbc.execution jdbc.internal.nesting"),
 			Map.entry("jdbc.internal.running",
-					"protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution "
+					"jdbc.internal.session protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution "
 							+ "jdbc.internal.nesting jdbc.internal.identity jdbc.internal.hook jdbc.internal.schema "
 							+ "jdbc.internal.syntax jdbc.internal.translation jdbc.internal.definitions"),
 			Map.entry("jdbc",

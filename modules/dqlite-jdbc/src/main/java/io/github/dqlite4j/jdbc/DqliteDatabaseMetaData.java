@@ -14,7 +14,6 @@ import io.github.dqlite4j.jdbc.metadata.CatalogIndexes;
 import io.github.dqlite4j.jdbc.metadata.CatalogKeys;
 import io.github.dqlite4j.jdbc.metadata.CatalogQuery;
 import io.github.dqlite4j.jdbc.metadata.CatalogRows;
-import io.github.dqlite4j.jdbc.metadata.CatalogTypes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -192,7 +191,7 @@ final class DqliteDatabaseMetaData implements DatabaseMetaData, DqliteWrapper {
 
 	@Override
 	public ResultSet getTypeInfo() throws SQLException {
-		return CatalogTypes.describe(this.connection);
+		return CatalogColumns.types(this.connection);
 	}
 
 	@Override

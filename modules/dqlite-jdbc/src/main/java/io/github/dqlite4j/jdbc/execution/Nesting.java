@@ -14,6 +14,7 @@ import io.github.dqlite4j.jdbc.internal.nesting.Aside;
 import io.github.dqlite4j.jdbc.internal.nesting.Exchanges;
 import io.github.dqlite4j.jdbc.internal.nesting.NotRepeatableException;
 import io.github.dqlite4j.jdbc.internal.nesting.ReservedKeys;
+import io.github.dqlite4j.jdbc.internal.session.Writers;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -75,14 +76,15 @@ final class Nesting {
 	 * Return the transactions of the current thread that are aside.
 	 */
 	private List<Nesting> outerOnes() {
-		return this.sessions.writers().suspended();
+		List<Transaction> aside = this.sessions.writers().suspended();
+		return aside.isEmpty() ? List.of() : aside.stream().map(Transaction::nesting).toList();
 	}
 
 	/**
 	 * Note that the current thread has got the write permit for the transaction.
 	 */
 	void permitted() {
-		this.permit = this.sessions.writers().permit(this);
+		this.permit = this.sessions.writers().permit(this.transaction);
 	}
 
 	void forbid() {
@@ -126,7 +128,7 @@ final class Nesting {
 	}
 
 	private void register() {
-		this.suspension = this.sessions.writers().suspend(this);
+		this.suspension = this.sessions.writers().suspend(this.transaction);
 	}
 
 	/**
@@ -175,7 +177,8 @@ final class Nesting {
 	 * outer transaction has lost its lock
 	 */
 	void makeRoom(Deadline deadline) throws SQLException {
-		Nesting holder = this.sessions.writers().permitted();
+		Transaction writer = this.sessions.writers().permitted();
+		Nesting holder = (writer != null) ? writer.nesting() : null;
 		Nesting leaving = (holder == this || this.forbidden) ? null : holder;
 		String refusal = (leaving != null) ? leaving.stepAside(deadline) : null;
 		if (refusal != null) {

@@ -11,6 +11,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.UnsentException;
 import io.github.dqlite4j.jdbc.internal.session.SessionCheck;
+import io.github.dqlite4j.jdbc.internal.session.Writers;
 import io.github.dqlite4j.jdbc.sql.Pragma;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ public final class SessionHolder {
 
 	private volatile Cluster cluster;
 
-	private volatile Writers writers;
+	private volatile Writers<Transaction> writers;
 
 	private volatile @Nullable Session session;
 
@@ -64,7 +65,7 @@ public final class SessionHolder {
 
 	private volatile boolean closedByCancel;
 
-	public SessionHolder(Cluster cluster, Writers writers) {
+	public SessionHolder(Cluster cluster, Writers<Transaction> writers) {
 		this.cluster = cluster;
 		this.writers = writers;
 		this.readTimeout = cluster.options().readTimeout();
@@ -77,7 +78,7 @@ public final class SessionHolder {
 		return this.cluster;
 	}
 
-	Writers writers() {
+	Writers<Transaction> writers() {
 		return this.writers;
 	}
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.jdbc.internal.session.SchemaChanges;
 import io.github.dqlite4j.jdbc.sql.Pragma;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;

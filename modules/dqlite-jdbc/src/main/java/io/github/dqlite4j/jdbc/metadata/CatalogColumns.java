@@ -105,6 +105,13 @@ public final class CatalogColumns {
 	private CatalogColumns() {
 	}
 
+	/**
+	 * Return the types that a column can have.
+	 */
+	public static ResultSet types(Connection connection) throws SQLException {
+		return CatalogTypes.describe(connection);
+	}
+
 	public static ResultSet columns(Connection connection, CatalogAdditions additions, @Nullable String catalog,
 			@Nullable String schemaPattern, @Nullable String tablePattern, @Nullable String columnPattern)
 			throws SQLException {

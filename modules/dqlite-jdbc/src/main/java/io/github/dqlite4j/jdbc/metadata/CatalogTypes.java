@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Tells the types that a column can have, and writes the SQL by which the queries of the
  * catalog find that of a column.
  */
-public final class CatalogTypes {
+final class CatalogTypes {
 
 	private CatalogTypes() {
 	}
@@ -66,7 +66,7 @@ public final class CatalogTypes {
 	 * Return the types that any column can have. This excludes {@code SERIAL} and similar
 	 * types, which only a primary key can have.
 	 */
-	public static ResultSet describe(Connection connection) throws SQLException {
+	static ResultSet describe(Connection connection) throws SQLException {
 		CatalogRows rows = new CatalogRows("TYPE_NAME", "DATA_TYPE", "PRECISION", "LITERAL_PREFIX", "LITERAL_SUFFIX",
 				"CREATE_PARAMS", "NULLABLE", "CASE_SENSITIVE", "SEARCHABLE", "UNSIGNED_ATTRIBUTE", "FIXED_PREC_SCALE",
 				"AUTO_INCREMENT", "LOCAL_TYPE_NAME", "MINIMUM_SCALE", "MAXIMUM_SCALE", "SQL_DATA_TYPE",

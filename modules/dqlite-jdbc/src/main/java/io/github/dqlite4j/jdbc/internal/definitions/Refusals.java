@@ -5,7 +5,7 @@ import java.sql.SQLFeatureNotSupportedException;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
-import io.github.dqlite4j.jdbc.sql.ForeignSql;
+import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 
 /**

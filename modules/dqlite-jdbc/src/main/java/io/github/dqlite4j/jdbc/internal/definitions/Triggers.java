@@ -16,8 +16,8 @@ import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
+import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.ForeignSql;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 

@@ -12,11 +12,11 @@ import java.util.function.Supplier;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
-import io.github.dqlite4j.jdbc.execution.SchemaChanges;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.session.SchemaChanges;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.RowBatch;

@@ -7,7 +7,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.dqlite4j.client.Cluster;
-import io.github.dqlite4j.jdbc.execution.Writers;
+import io.github.dqlite4j.jdbc.execution.Transaction;
+import io.github.dqlite4j.jdbc.internal.session.Writers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +19,7 @@ final class SharedState {
 
 	private static final Map<Cluster, SharedState> ofClusters = Collections.synchronizedMap(new WeakHashMap<>());
 
-	private final Writers writers = new Writers();
+	private final Writers<Transaction> writers = new Writers<>();
 
 	private final AtomicReference<@Nullable String> firstSchema = new AtomicReference<>();
 
@@ -37,7 +38,7 @@ final class SharedState {
 		return ofClusters.computeIfAbsent(cluster, (key) -> new SharedState());
 	}
 
-	Writers writers() {
+	Writers<Transaction> writers() {
 		return this.writers;
 	}
 

@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
-import io.github.dqlite4j.jdbc.sql.ForeignSql;
+import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,6 @@
 /**
- * What an extension can add to the sessions of a connection.
+ * What sessions ask their connection, and what they share with others. Not for
+ * applications.
  */
 @NullMarked
 package io.github.dqlite4j.jdbc.internal.session;

@@ -4,7 +4,7 @@ import java.sql.SQLException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import io.github.dqlite4j.jdbc.sql.ForeignSql;
+import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 
 /**

@@ -6,9 +6,9 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import io.github.dqlite4j.jdbc.sql.ForeignSql;
 
 /**
  * Calculates with values whose type is not known. A whole number gives the same answer as

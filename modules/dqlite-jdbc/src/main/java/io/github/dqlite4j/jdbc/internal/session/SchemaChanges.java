@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.execution;
+package io.github.dqlite4j.jdbc.internal.session;
 
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -15,7 +15,10 @@ public final class SchemaChanges {
 	private SchemaChanges() {
 	}
 
-	static void add() {
+	/**
+	 * Count a change.
+	 */
+	public static void add() {
 		inJvm.incrementAndGet();
 	}
 

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.sql;
+package io.github.dqlite4j.jdbc.internal.text;
 
 /**
  * The words of advice for statements of PostgreSQL, MySQL or H2.

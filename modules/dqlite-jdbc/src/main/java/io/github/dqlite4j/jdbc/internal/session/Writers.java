@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.execution;
+package io.github.dqlite4j.jdbc.internal.session;
 
 import java.util.List;
 import java.util.Map;
@@ -9,24 +9,26 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The write transactions of the connections to one URL, by their threads.
+ *
+ * @param <T> the class of a transaction
  */
-public final class Writers {
+public final class Writers<T> {
 
-	private final Map<Thread, Nesting> permitted = new ConcurrentHashMap<>();
+	private final Map<Thread, T> permitted = new ConcurrentHashMap<>();
 
-	private final Map<Thread, List<Nesting>> suspended = new ConcurrentHashMap<>();
+	private final Map<Thread, List<T>> suspended = new ConcurrentHashMap<>();
 
 	/**
 	 * Return the transaction of the current thread that has the write permit.
 	 */
-	@Nullable Nesting permitted() {
+	public @Nullable T permitted() {
 		return this.permitted.get(Thread.currentThread());
 	}
 
 	/**
 	 * Return the transactions of the current thread that are aside, outermost first.
 	 */
-	List<Nesting> suspended() {
+	public List<T> suspended() {
 		return this.suspended.isEmpty() ? List.of() : this.suspended.getOrDefault(Thread.currentThread(), List.of());
 	}
 
@@ -34,7 +36,7 @@ public final class Writers {
 	 * Note that a transaction of the current thread has the write permit.
 	 * @return what ends that, on any thread
 	 */
-	Runnable permit(Nesting transaction) {
+	public Runnable permit(T transaction) {
 		Thread thread = Thread.currentThread();
 		this.permitted.put(thread, transaction);
 		return () -> this.permitted.remove(thread, transaction);
@@ -44,12 +46,12 @@ public final class Writers {
 	 * Note that a transaction of the current thread is aside.
 	 * @return what ends that, on any thread
 	 */
-	Runnable suspend(Nesting transaction) {
+	public Runnable suspend(T transaction) {
 		Thread thread = Thread.currentThread();
 		this.suspended.merge(thread, List.of(transaction),
 				(ones, one) -> Stream.concat(ones.stream(), one.stream()).toList());
 		return () -> this.suspended.computeIfPresent(thread, (key, ones) -> {
-			List<Nesting> others = ones.stream().filter((one) -> one != transaction).toList();
+			List<T> others = ones.stream().filter((one) -> one != transaction).toList();
 			return others.isEmpty() ? null : others;
 		});
 	}
