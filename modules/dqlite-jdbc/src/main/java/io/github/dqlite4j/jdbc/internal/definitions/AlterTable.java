@@ -34,6 +34,9 @@ record AlterTable(Definition.AlterTable tree, String sql) implements SchemaChang
 		if (table == null) {
 			runWithoutTable(catalog);
 		}
+		else if (table.object().is("view")) {
+			throw Refusals.of("ALTER VIEW", this.sql);
+		}
 		else if (!table.object().isPlainTable()) {
 			session.executeWithoutRules(this.sql);
 		}

@@ -113,6 +113,18 @@ final class Clause {
 	}
 
 	/**
+	 * Return whether it is a CHECK or a generated column with arithmetic on a column.
+	 */
+	boolean calculatesWith(String column) {
+		Expression expression = this.node.expression();
+		return !is(Kind.DEFAULT) && expression != null
+				&& expression.walk()
+					.stream()
+					.anyMatch((part) -> part instanceof Expression.Binary operation
+							&& "+-*/%".contains(operation.operator()) && part.uses(column));
+	}
+
+	/**
 	 * Return the name that it declares; empty if there is none.
 	 */
 	String name() {

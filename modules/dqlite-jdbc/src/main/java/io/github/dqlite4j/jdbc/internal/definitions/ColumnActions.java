@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -13,6 +14,9 @@ import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Placeholders;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -105,6 +109,10 @@ final class ColumnActions {
 	static void drop(Alteration alteration, String name, boolean cascade) throws SQLException {
 		Column column = alteration.column(name);
 		Draft draft = alteration.draft();
+		if (draft.columns().size() == 1) {
+			throw Refusals.unsupported("Dropping the last column of " + alteration.name(),
+					"a table needs a column: add the new one first, or drop the table");
+		}
 		for (Clause clause : draft.clauses()) {
 			boolean goesWithIt = column.clauses().contains(clause) && !clause.isKey();
 			if (clause.uses(name) && !goesWithIt) {
@@ -119,6 +127,7 @@ final class ColumnActions {
 		alteration.apply();
 		dropTimeTriggers(alteration, name, true);
 		dropItself(alteration, column, cascade);
+		dropViewsThatQuote(alteration, column.name(), cascade);
 		Identities.dropSequence(alteration, column);
 	}
 
@@ -132,14 +141,45 @@ final class ColumnActions {
 			if (view == null) {
 				throw ex;
 			}
-			if (!cascade) {
-				throw new SQLSyntaxErrorException(ex.getMessage() + ". Drop the view first, or add CASCADE", "2BP01",
-						ex);
-			}
-			Set<SchemaObject> views = alteration.catalog().viewsOf(view.name());
-			views.add(view);
-			alteration.session().executeStored(views.stream().map(SchemaObject::drop).toList());
+			dropView(alteration, view, cascade, ex);
 			dropItself(alteration, column, true);
+		}
+	}
+
+	private static void dropView(Alteration alteration, SchemaObject view, boolean cascade, SQLException failure)
+			throws SQLException {
+		if (!cascade) {
+			throw new SQLSyntaxErrorException(failure.getMessage() + ". Drop the view first, or add CASCADE", "2BP01",
+					failure);
+		}
+		Set<SchemaObject> views = alteration.catalog().viewsOf(view.name());
+		views.add(view);
+		alteration.session().executeStored(views.stream().map(SchemaObject::drop).toList());
+	}
+
+	/**
+	 * A view may have the name of a dropped column in double quotes, as after RENAME
+	 * COLUMN. The engine accepts that, and takes it for a text from then on.
+	 */
+	private static void dropViewsThatQuote(Alteration alteration, String column, boolean cascade) throws SQLException {
+		for (SchemaObject view : alteration.catalog().viewsOf(alteration.name())) {
+			if (view.sql().toLowerCase(Locale.ROOT).contains(Quoting.name(column).toLowerCase(Locale.ROOT))
+					&& alteration.catalog().named(new Name(view.schema(), view.name())) != null
+					&& StatementParser.parse(view.sql()) instanceof Statement.Derived tree) {
+				try {
+					alteration.session()
+						.rows("SELECT 1 FROM (" + Placeholders.numbered(tree.query().place().text(), true)
+								+ ") WHERE 0");
+				}
+				catch (SQLSyntaxErrorException ex) {
+					if (String.valueOf(ex.getMessage())
+						.toLowerCase(Locale.ROOT)
+						.startsWith("no such column: " + column.toLowerCase(Locale.ROOT) + " ")) {
+						dropView(alteration, view, cascade,
+								new SQLException("The view " + view.name() + " needs the column " + column, ex));
+					}
+				}
+			}
 		}
 	}
 
@@ -162,6 +202,10 @@ final class ColumnActions {
 	static void setType(Alteration alteration, String name, TableAction.SetType change) throws SQLException {
 		Column column = alteration.columnToConvert(name);
 		String value = column.defaultValue();
+		if (value != null && SqlType.declared(column.type()).kind() == SqlType.Kind.BOOLEAN
+				&& Conversion.isText(change.type().text())) {
+			value = value.matches("(?i)true|1") ? "'true'" : value.matches("(?i)false|0") ? "'false'" : value;
+		}
 		Column translated = alteration.translateColumn(column,
 				change.type().text() + ((value != null) ? " DEFAULT " + value : ""));
 		if (translated.has(Kind.DEFAULT)) {
@@ -201,6 +245,7 @@ final class ColumnActions {
 		boolean staysRowid = column == alteration.draft().rowidAlias()
 				&& SqlType.declared(translated.type()).kind() == SqlType.Kind.INTEGER;
 		boolean converts = using != null || !staysRowid && !column.type().equalsIgnoreCase(translated.type());
+		requireNoCalculation(alteration, column, translated);
 		if (converts && !column.isGenerated()) {
 			alteration.convert(column, (using != null) ? using : Conversion.value(column, translated.type()));
 		}
@@ -211,6 +256,29 @@ final class ColumnActions {
 			Identities.drop(alteration, column);
 			column.takeType(translated);
 			alteration.needsRebuild();
+		}
+	}
+
+	/**
+	 * The stored form of a calculation has the scale that its decimals had, and no longer
+	 * tells how it was written.
+	 */
+	private static void requireNoCalculation(Alteration alteration, Column column, Column translated)
+			throws SQLException {
+		SqlType old = SqlType.declared(column.type());
+		SqlType type = SqlType.declared(translated.type());
+		if (old.kind() != SqlType.Kind.DECIMAL && type.kind() != SqlType.Kind.DECIMAL
+				|| old.kind() == type.kind() && old.scale() == type.scale()) {
+			return;
+		}
+		for (Clause clause : alteration.draft().clauses()) {
+			if (clause.calculatesWith(column.name())) {
+				String part = clause.is(Kind.CHECK) ? "constraint " + ConstraintNames.of(alteration.draft()).get(clause)
+						: "generated column " + clause.columns().get(0);
+				Refusals.unlessTolerated(alteration.session().isStrict(),
+						"Changing the decimals of " + column.name() + " while the " + part + " calculates with it",
+						"that keeps the rules of the old type: drop it first, and add it again afterwards");
+			}
 		}
 	}
 

@@ -75,7 +75,8 @@ final class ConstraintActions {
 
 	private static @Nullable SchemaObject uniqueIndex(Alteration alteration, String name) throws SQLException {
 		SchemaObject index = IndexActions.find(alteration, name);
-		return (index != null && !index.keyColumns().isEmpty()) ? index : null;
+		return (index != null && index.isUniqueIndex() && (!index.keyColumns().isEmpty() || index.treatsNullsAsEqual()))
+				? index : null;
 	}
 
 	static void requireNoPrimaryKey(Alteration alteration) throws SQLException {
@@ -156,7 +157,7 @@ final class ConstraintActions {
 	static void addUsingIndex(Alteration alteration, String name, boolean primary, String indexName)
 			throws SQLException {
 		SchemaObject index = uniqueIndex(alteration, indexName);
-		if (index == null) {
+		if (index == null || index.keyColumns().isEmpty()) {
 			throw SqlExceptions.syntax("The table " + alteration.name() + " has no index " + indexName
 					+ " that is unique, not partial and without expressions", "42704");
 		}

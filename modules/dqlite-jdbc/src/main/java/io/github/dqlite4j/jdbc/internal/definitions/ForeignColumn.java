@@ -145,6 +145,10 @@ final class ForeignColumn {
 			throw Refusals.unsupported("The array " + Place.shown(this.name + " " + written),
 					"there are no arrays: store a list as JSON in a column of the type JSON, or as the rows of another table");
 		}
+		if (this.type.words().stream().anyMatch((word) -> word.is("TO"))) {
+			throw Refusals.unsupported("The type " + Place.shown(written),
+					"an interval has no fields: declare INTERVAL, or keep a number of seconds");
+		}
 		List<String> arguments = this.type.arguments().stream().map(Place::text).toList();
 		List<String> sizes = arguments.stream()
 			.filter((size) -> !size.equalsIgnoreCase("MAX"))

@@ -29,6 +29,9 @@ record ForeignTable(String sql, List<String> before, List<String> after, boolean
 				&& CatalogType.named(first.type().name()) == null) {
 			throw Refusals.of("CREATE TABLE with LIKE", whole.text());
 		}
+		if (table.items().size() == 1 && table.items().get(0).place().isEmpty() && table.body().end() < whole.end()) {
+			throw Refusals.unsupported("A table without columns", "declare its first column in CREATE TABLE");
+		}
 		if (table.body().end() == whole.end() || lacksItem(table, surroundings)) {
 			// the engine names the mistake
 			return new ForeignTable(whole.text(), List.of(), List.of(), false);

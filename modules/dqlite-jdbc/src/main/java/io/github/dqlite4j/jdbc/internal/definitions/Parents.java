@@ -58,6 +58,7 @@ record Parents(Catalog catalog) {
 	 * @param indexes the indexes of that table
 	 */
 	void require(Reference key, Draft own, List<SchemaObject> indexes) throws SQLException {
+		requireSimpleMatch(key);
 		SQLException fault = key.parent().equalsIgnoreCase(own.table().name()) ? fault(key, own, indexes) : fault(key);
 		if (fault != null) {
 			throw fault;
@@ -69,6 +70,7 @@ record Parents(Catalog catalog) {
 	 * later, so only a strict connection refuses that.
 	 */
 	void checkDeclared(Reference key) throws SQLException {
+		requireSimpleMatch(key);
 		SQLException fault = fault(key);
 		if (fault != null && (this.catalog.session().isStrict() || "42703".equals(fault.getSQLState()))) {
 			throw fault;
@@ -120,6 +122,13 @@ record Parents(Catalog catalog) {
 			throw Violations.ofForeignKey(orphans + " rows of " + key.child().name() + " refer to missing rows of "
 					+ key.parent() + ", such as (" + String.join(", ", key.columns()) + ") = ("
 					+ String.join(", ", example) + "). Change or delete them first");
+		}
+	}
+
+	private void requireSimpleMatch(Reference key) throws SQLException {
+		if (key.columns().size() > 1 && key.clause().node().reference().matchesFully()) {
+			Refusals.unlessTolerated(this.catalog.session().isStrict(), "MATCH FULL in the foreign key " + key,
+					"a key with one NULL is never checked: remove MATCH FULL, and add CHECK ((a IS NULL) = (b IS NULL))");
 		}
 	}
 

@@ -7,11 +7,15 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
 import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates the errors for definitions. Nothing has changed when one is thrown.
  */
 final class Refusals {
+
+	private static final Logger logger = LoggerFactory.getLogger(Refusals.class);
 
 	private Refusals() {
 	}
@@ -23,6 +27,18 @@ final class Refusals {
 	 */
 	static SQLException unsupported(String construct, String remedy) {
 		return SqlExceptions.syntax(construct + " is not supported. " + ForeignSql.PREFIX + remedy, "42000");
+	}
+
+	/**
+	 * Refuse a construct that has another effect than in PostgreSQL, or without
+	 * {@code strict} warn of it.
+	 */
+	static void unlessTolerated(boolean strict, String construct, String remedy) throws SQLException {
+		SQLException refusal = unsupported(construct, remedy);
+		if (strict) {
+			throw refusal;
+		}
+		logger.warn("{}. The statement runs all the same, which strict=true prevents", refusal.getMessage());
 	}
 
 	/**
@@ -39,6 +55,15 @@ final class Refusals {
 					"use CREATE VIEW, or CREATE TABLE name AS SELECT … for a table that the application refreshes");
 			case "REFRESH MATERIALIZED VIEW", "ALTER MATERIALIZED" ->
 				unsupported(command, "there are no materialized views: fill a table with DELETE and INSERT … SELECT");
+			case "VACUUM with options" -> unsupported(Place.shown(sql),
+					"write VACUUM for the whole database, and ANALYZE name for the statistics of a table");
+			case "ANALYZE with options", "REINDEX with options" -> unsupported(Place.shown(sql),
+					"write " + command.split(" ")[0] + " alone, or with the name of one table or index");
+			case "A word before SEQUENCE" ->
+				unsupported(command, "every sequence lasts until it is dropped: remove that word");
+			case "DISCARD" -> unsupported(command,
+					"a session has nothing to discard but its temporary tables: drop those, or remove the statement");
+			case "CREATE RECURSIVE VIEW" -> unsupported(command, "write CREATE VIEW name AS WITH RECURSIVE …");
 			case "ALTER VIEW" -> unsupported(command, "use CREATE OR REPLACE VIEW, or DROP VIEW and CREATE VIEW");
 			case "ALTER TRIGGER", "ALTER FUNCTION" -> unsupported(command, "drop it and create it again");
 			case "CREATE POLICY" ->
@@ -62,8 +87,10 @@ final class Refusals {
 				"drop a trigger and create it again afterwards. To check foreign keys only at the commit, run PRAGMA defer_foreign_keys = ON";
 			case "ENABLE ROW", "FORCE ROW" -> "there are no users. Filter the rows in the application, or in a view";
 			case "SET SCHEMA" -> "there is only one schema. Remove the statement";
-			default -> words.matches("(ATTACH|DETACH|(NO )?INHERIT|PARTITION)\\b.*")
-					? "there are no partitions and no inheritance. Use one table with an index" : null;
+			default -> action.place().text().matches("(?is).*\\s(DROP|SET)\\s+EXPRESSION\\b.*")
+					? "add a new column, fill it with UPDATE, and drop the generated one"
+					: words.matches("(ATTACH|DETACH|(NO )?INHERIT|PARTITION)\\b.*")
+							? "there are no partitions and no inheritance. Use one table with an index" : null;
 		};
 		if (remedy != null) {
 			return new SQLFeatureNotSupportedException(

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
@@ -90,6 +91,15 @@ record SchemaObject(String schema, String type, String name, String table, Strin
 	 */
 	List<String> columns() {
 		return index().list().stream().map(Term::name).toList();
+	}
+
+	/**
+	 * Return whether an index has the form in which NULLS NOT DISTINCT is stored.
+	 */
+	boolean treatsNullsAsEqual() {
+		Statement.Index index = index();
+		return index.where() == null && index.terms().get(0) instanceof Expression.Binary test
+				&& test.operator().equals("IS");
 	}
 
 	/**

@@ -124,9 +124,10 @@ public record Constraint(Place place, @Nullable Label label, Kind kind, Place ma
 	 * @param parent the table that it refers to
 	 * @param parentColumns its columns, if they are listed
 	 * @param changesChildren whether its ON DELETE deletes or changes rows
+	 * @param matchesFully whether it says MATCH FULL
 	 */
 	public record Reference(String index, int headEnd, List<Identifier> columns, Identifier parent,
-			List<Identifier> parentColumns, boolean changesChildren) implements Detail {
+			List<Identifier> parentColumns, boolean changesChildren, boolean matchesFully) implements Detail {
 
 		/**
 		 * Return the names of the parent's columns.

@@ -240,8 +240,10 @@ final class ConstraintParser {
 		Identifier parent = this.cursor.identifier();
 		List<Identifier> parentColumns = columns();
 		boolean changesChildren = false;
+		boolean matchesFully = false;
 		while (this.cursor.is(0, "MATCH")
 				|| this.cursor.is(0, "ON") && ACTIONS.stream().anyMatch((word) -> this.cursor.is(2, word))) {
+			matchesFully |= this.cursor.isAt("MATCH", "FULL");
 			boolean onDelete = this.cursor.is(1, "DELETE");
 			this.cursor.skip("ON");
 			this.cursor.skipOne();
@@ -249,7 +251,7 @@ final class ConstraintParser {
 			this.cursor.skipAny(Set.of("SET", "NO"));
 			this.cursor.skipOne();
 		}
-		return new Constraint.Reference(index, headEnd, columns, parent, parentColumns, changesChildren);
+		return new Constraint.Reference(index, headEnd, columns, parent, parentColumns, changesChildren, matchesFully);
 	}
 
 	private List<Identifier> columns() {

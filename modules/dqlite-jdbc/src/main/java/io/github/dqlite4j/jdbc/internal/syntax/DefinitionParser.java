@@ -4,7 +4,9 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -18,7 +20,8 @@ final class DefinitionParser {
 	 * Statements of other databases of which only these words matter.
 	 */
 	private static final List<String> OTHERS = List.of("GRANT", "REVOKE", "RESET", "USE", "CLUSTER", "COMMENT ON",
-			"FLUSH PRIVILEGES", "UNLOCK TABLES", "LOCK", "DO", "ALTER DEFAULT PRIVILEGES", "REFRESH MATERIALIZED VIEW");
+			"FLUSH PRIVILEGES", "UNLOCK TABLES", "LOCK", "DO", "DISCARD", "ALTER DEFAULT PRIVILEGES",
+			"REFRESH MATERIALIZED VIEW");
 
 	/**
 	 * What CREATE, ALTER and DROP can name in one of the databases.
@@ -38,6 +41,23 @@ final class DefinitionParser {
 	DefinitionParser(Cursor cursor, QueryParser queries) {
 		this.cursor = cursor;
 		this.queries = queries;
+	}
+
+	/**
+	 * Read VACUUM, ANALYZE or REINDEX if it has a form that SQLite lacks, or reads as the
+	 * name of a schema.
+	 */
+	@Nullable Statement maintenance() {
+		int words = this.cursor.remaining();
+		boolean foreign = this.cursor.is(0, "VACUUM")
+				? words > 1 && Stream.of("MAIN", "TEMP", "INTO").noneMatch((word) -> isName(1, word))
+				: this.cursor.isAny(Set.of("ANALYZE", "REINDEX")) && words > 2
+						&& !(words == 4 && this.cursor.is(2, '.'));
+		return foreign ? other(this.cursor.operator() + " with options") : null;
+	}
+
+	private boolean isName(int ahead, String name) {
+		return Objects.requireNonNull(this.cursor.peek(ahead)).name().equalsIgnoreCase(name);
 	}
 
 	/**
@@ -94,10 +114,11 @@ final class DefinitionParser {
 	private Statement create(String object) throws SQLException {
 		return switch (object) {
 			case "TABLE" -> table();
-			case "SEQUENCE" -> throw new NotUnderstoodException();
+			case "SEQUENCE" -> other("A word before SEQUENCE");
 			case "VIRTUAL" -> new Statement.Command();
 			case "INDEX" -> new IndexParser(this.cursor, this.queries.expressions()).index();
-			case "VIEW" -> view(head(object));
+			case "VIEW" -> IntStream.range(0, 4).anyMatch((i) -> this.cursor.isAt(i, "RECURSIVE", "VIEW"))
+					? other("CREATE RECURSIVE VIEW") : view(head(object));
 			case "TRIGGER" -> new TriggerParser(this.cursor).trigger(head(object));
 			case "TYPE", "DOMAIN" -> type(head(object));
 			case "FUNCTION" -> function(head(object));

@@ -106,7 +106,8 @@ public final class StatementParser {
 			Cursor.require(!measures && (!this.cursor.is(0, '(') || this.cursor.isAtQuery(1)));
 		}
 		if (COMMANDS.contains(this.cursor.operator())) {
-			return new Statement.Command();
+			return Objects.requireNonNullElseGet(new DefinitionParser(this.cursor, this.queries).maintenance(),
+					Statement.Command::new);
 		}
 		Statement definition = new DefinitionParser(this.cursor, this.queries).statement();
 		return (definition != null) ? definition : queryOrWrite();

@@ -61,7 +61,10 @@ final class StoredSql {
 	 * Note the doubt of a rule. Its place may be in a respelled copy of a part.
 	 */
 	private void note(Context context, Place part) {
-		Doubt found = context.firstDoubt();
+		note(context.firstDoubt(), part);
+	}
+
+	private void note(@Nullable Doubt found, Place part) {
 		if (this.doubt == null && found != null) {
 			int offset = found.place().sql().equals(part.text()) ? found.place().start() : 0;
 			this.doubt = new Doubt(found.problem(), part.part(part.start() + offset, part.end()), found.remedy());
@@ -79,6 +82,10 @@ final class StoredSql {
 	 */
 	String ofRow(Expression written, Table table, Table.@Nullable Column column) throws SQLException {
 		String sql = Placeholders.numbered(written.place().text(), this.strict);
+		String exact = exact(sql, written.place(), table, column);
+		if (exact != null) {
+			return exact;
+		}
 		String foreign = foreign(Context.stored(NO_TABLES, NOW_IN_CHECK), sql, written.place(),
 				scope(table.name(), Relation.of(table)), column);
 		Expression expression = foreign.equals(sql) ? StatementParser.expression(sql) : null;
@@ -87,12 +94,43 @@ final class StoredSql {
 		}
 		Context context = new Context(new Translator(NO_TABLES, false, false));
 		Value value = new Expressions(context, scope(table.name(), decimalsAndSpellings(table))).of(expression);
-		String translated = (column != null && column.type().kind() == SqlType.Kind.DECIMAL
+		boolean rounds = column != null && column.type().kind() == SqlType.Kind.INTEGER
+				&& value.is(SqlType.Kind.DECIMAL);
+		if (rounds && !this.strict) {
+			context.doubt("A generated column of whole numbers keeps a fraction", expression.place(),
+					"round the value");
+		}
+		String translated = (column != null && (column.type().kind() == SqlType.Kind.DECIMAL || rounds && this.strict)
 				&& value.is(SqlType.Kind.DECIMAL)) ? Coercions.stored(context, value, column.type(), column.fullName())
 						: value.sql();
 		note(context, written.place());
 		return context.slots().isEmpty()
 				? new Splice(new Place(sql, 0, sql.length())).put(expression, translated).text() : sql;
+	}
+
+	/**
+	 * Translate an expression that SQLite would calculate in another way. Programs
+	 * without {@code strict} may rely on that way, so for them it is only a doubt.
+	 * @return {@code null} if it is left to the other rules
+	 */
+	private @Nullable String exact(String sql, Place part, Table table, Table.@Nullable Column column)
+			throws SQLException {
+		String respelled = Respelling.expression(sql);
+		Expression expression = StatementParser.expression(respelled);
+		Doubt difference = (expression != null) ? new StoredMeaning(table).in(expression) : null;
+		boolean foreign = isForeign(sql, respelled);
+		if (expression == null || difference == null
+				|| foreign && expression.walk().stream().noneMatch(Expression.Like.class::isInstance)) {
+			return null;
+		}
+		if (!this.strict) {
+			note(difference, part);
+			return null;
+		}
+		Context context = Context.stored(NO_TABLES, NOW_IN_CHECK);
+		Value value = context
+			.strictly(() -> new Expressions(context, scope(table.name(), Relation.of(table))).of(expression));
+		return stored(context, value, part, column);
 	}
 
 	/**
@@ -120,7 +158,10 @@ final class StoredSql {
 		if (expression == null) {
 			return sql;
 		}
-		Value value = new Expressions(context, scope).of(expression);
+		return stored(context, new Expressions(context, scope).of(expression), part, column);
+	}
+
+	private String stored(Context context, Value value, Place part, Table.@Nullable Column column) throws SQLException {
 		String translated = (column != null) ? Coercions.stored(context, value, column.type(), column.fullName())
 				: value.sql();
 		note(context, part);
@@ -226,7 +267,9 @@ final class StoredSql {
 			return;
 		}
 		for (Expression part : Stream.concat(index.terms().stream(), Stream.ofNullable(index.where())).toList()) {
-			text.put(part, condition(Context.stored(NO_TABLES, NOW_IN_CHECK), part.place(),
+			this.doubt = (this.doubt != null) ? this.doubt : new StoredMeaning(table).booleanAsText(part);
+			String exact = index.unique() ? exact(part.place().text(), part.place(), table, null) : null;
+			text.put(part, (exact != null) ? exact : condition(Context.stored(NO_TABLES, NOW_IN_CHECK), part.place(),
 					scope(table.name(), Relation.of(table))));
 		}
 		this.doubt = index.unique() ? this.doubt : null;

@@ -117,6 +117,9 @@ final class Texts {
 					+ pattern.sql() + ")" + (none ? "" : " ESCAPE " + character) + ")";
 		}
 		if (!like.operator().equals("LIKE") || !context.isStrict()) {
+			if (StoredMeaning.hasOtherPattern(like)) {
+				context.doubtIfLeftAsWritten(StoredMeaning.LIKE, StoredMeaning.FOR_LIKE);
+			}
 			return null;
 		}
 		Object character = (escape == null) ? BACKSLASH : (escape.known() != null) ? escape.known().literal() : null;

@@ -34,7 +34,7 @@ final class UniqueCase {
 	/**
 	 * The literals of this statement, which can't see its own rows, by their folded form.
 	 */
-	private final Map<String, String> literals = new HashMap<>();
+	private final Map<List<String>, String> literals = new HashMap<>();
 
 	UniqueCase(Context context, @Nullable Table table) {
 		this.context = context;
@@ -78,8 +78,8 @@ final class UniqueCase {
 			String written = columns.stream().filter(values::containsKey).findFirst().orElse(null);
 			if (written != null) {
 				String message = "UNIQUE constraint failed: index '" + index.name() + "'";
-				if (target == null && columns.size() == 1 && index.where() == null) {
-					requireNew(index, String.valueOf(values.get(written)), message);
+				if (target == null) {
+					requireNew(index, values, message);
 				}
 				row.put(written, "CASE WHEN " + conflict(index, columns, values, target) + " THEN dqlite_fail('23505', "
 						+ Quoting.literal(message) + ") ELSE " + row.get(written) + " END");
@@ -103,17 +103,31 @@ final class UniqueCase {
 			.toList();
 	}
 
-	private void requireNew(Statement.Index index, String sql, String message) throws SQLException {
-		if (StatementParser.expression(sql) instanceof Expression.Literal literal
-				&& literal.kind() == Expression.Literal.Kind.TEXT) {
-			String text = literal.value();
-			boolean lower = index.terms().get(0) instanceof Expression.Call call && call.name().equals("LOWER");
-			String earlier = this.literals
-				.putIfAbsent(index.name() + " " + (lower ? Cases.lower(text) : Cases.upper(text)), text);
-			if (earlier != null && !earlier.replaceAll("\\p{ASCII}", "").equals(text.replaceAll("\\p{ASCII}", ""))) {
-				throw new SQLIntegrityConstraintViolationException(message, "23505");
+	private void requireNew(Statement.Index index, Map<String, String> values, String message) throws SQLException {
+		List<String> key = new ArrayList<>(List.of(index.name()));
+		StringBuilder beyondAscii = new StringBuilder();
+		for (Expression term : index.terms()) {
+			if (!(StatementParser
+				.expression(values.getOrDefault(column(term), "NULL")) instanceof Expression.Literal literal)
+					|| literal.kind() == Expression.Literal.Kind.NULL) {
+				return;
 			}
+			String text = literal.value();
+			key.add(!(term instanceof Expression.Call call) ? text
+					: call.name().equals("LOWER") ? Cases.lower(text) : Cases.upper(text));
+			beyondAscii.append(text.replaceAll("\\p{ASCII}", ""));
 		}
+		String earlier = this.literals.putIfAbsent(key, beyondAscii.toString());
+		if (earlier == null || earlier.contentEquals(beyondAscii)) {
+			return;
+		}
+		Expression condition = index.where();
+		if (condition == null) {
+			throw new SQLIntegrityConstraintViolationException(message, "23505");
+		}
+		this.context.doubt(
+				"Two rows differ only in the case of letters that the index " + index.name() + " does not know",
+				condition.place(), "insert them in statements of their own");
 	}
 
 	private String conflict(Statement.Index index, List<String> columns, Map<String, String> values,
