@@ -149,6 +149,9 @@ public class DqliteDialect extends TextTemporalDialect {
 	@Override
 	public JdbcType resolveSqlTypeDescriptor(String columnTypeName, int jdbcTypeCode, int precision, int scale,
 			JdbcTypeRegistry jdbcTypeRegistry) {
+		if (jdbcTypeCode == SqlTypes.ARRAY) {
+			return DqliteTypes.array(columnTypeName, jdbcTypeRegistry);
+		}
 		return switch (columnTypeName.toLowerCase(Locale.ROOT)) {
 			case "uuid" -> jdbcTypeRegistry.getDescriptor(SqlTypes.UUID);
 			case "json", "jsonb" -> jdbcTypeRegistry.getDescriptor(SqlTypes.JSON);

@@ -1,5 +1,8 @@
 package io.github.dqlite4j.hibernate;
 
+import java.util.Locale;
+
+import io.github.dqlite4j.hibernate.internal.ArrayColumnJdbcType;
 import io.github.dqlite4j.hibernate.type.DecimalDdlType;
 import io.github.dqlite4j.hibernate.type.DurationJdbcType;
 import io.github.dqlite4j.hibernate.type.ExactDecimalJdbcType;
@@ -8,12 +11,14 @@ import io.github.dqlite4j.hibernate.type.TextInstantJdbcType;
 import io.github.dqlite4j.hibernate.type.TextOffsetTimeJdbcType;
 import io.github.dqlite4j.hibernate.type.TextTimeJdbcType;
 import io.github.dqlite4j.hibernate.type.TextTimestampJdbcType;
+import io.github.dqlite4j.jdbc.internal.schema.ElementType;
 import org.hibernate.boot.model.TypeContributions;
 import org.hibernate.dialect.Dialect;
+import org.hibernate.tool.schema.extract.spi.ColumnTypeInformation;
 import org.hibernate.type.SqlTypes;
 import org.hibernate.type.descriptor.jdbc.BlobJdbcType;
 import org.hibernate.type.descriptor.jdbc.ClobJdbcType;
-import org.hibernate.type.descriptor.jdbc.JsonArrayJdbcTypeConstructor;
+import org.hibernate.type.descriptor.jdbc.JdbcType;
 import org.hibernate.type.descriptor.jdbc.JsonJdbcType;
 import org.hibernate.type.descriptor.jdbc.UUIDJdbcType;
 import org.hibernate.type.descriptor.jdbc.VarcharJdbcType;
@@ -48,7 +53,7 @@ final class DqliteTypes {
 		// an enum of CREATE TYPE is a text
 		registry.addDescriptor(SqlTypes.NAMED_ENUM, VarcharJdbcType.INSTANCE);
 		registry.addDescriptor(JsonJdbcType.INSTANCE);
-		registry.addTypeConstructor(JsonArrayJdbcTypeConstructor.INSTANCE);
+		registry.addTypeConstructor(new ArrayColumnJdbcType.Constructor());
 	}
 
 	static void registerColumnTypes(TypeContributions contributions, Dialect dialect) {
@@ -59,6 +64,21 @@ final class DqliteTypes {
 		registry.addDescriptor(text(SqlTypes.NAMED_ENUM, ColumnTypes.TEXT, dialect));
 		registry.addDescriptor(text(SqlTypes.JSON, ColumnTypes.JSON, dialect));
 		registry.addDescriptor(text(SqlTypes.JSON_ARRAY, ColumnTypes.JSON, dialect));
+	}
+
+	/**
+	 * Return the type of an array column, which has a name such as {@code _int4}.
+	 */
+	static JdbcType array(String name, JdbcTypeRegistry registry) {
+		ElementType element = ElementType.valueOf(name.substring(1).toUpperCase(Locale.ROOT));
+		int code = switch (element) {
+			case BOOL -> SqlTypes.BOOLEAN;
+			case UUID -> SqlTypes.UUID;
+			case TIMESTAMPTZ -> SqlTypes.TIMESTAMP_UTC;
+			default -> element.jdbcType();
+		};
+		return registry.resolveTypeConstructorDescriptor(SqlTypes.JSON_ARRAY, registry.getDescriptor(code),
+				ColumnTypeInformation.EMPTY);
 	}
 
 	private static DdlTypeImpl text(int typeCode, String name, Dialect dialect) {

@@ -48,6 +48,7 @@ import io.github.dqlite4j.jdbc.internal.running.GeneratedKeys;
 import io.github.dqlite4j.jdbc.internal.running.HookedStatements;
 import io.github.dqlite4j.jdbc.internal.running.Preview;
 import io.github.dqlite4j.jdbc.internal.running.Runner;
+import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.session.SessionCheck;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
@@ -864,7 +865,8 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 
 	@Override
 	public Array createArrayOf(String typeName, Object[] elements) throws SQLException {
-		throw SqlExceptions.unsupported("createArrayOf");
+		requireOpen();
+		return DqliteArray.of(ArrayType.written(typeName), elements);
 	}
 
 	@Override

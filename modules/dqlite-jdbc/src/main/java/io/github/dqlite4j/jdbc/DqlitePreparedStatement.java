@@ -22,6 +22,7 @@ import java.sql.SQLType;
 import java.sql.SQLXML;
 import java.sql.Time;
 import java.sql.Timestamp;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Calendar;
@@ -266,11 +267,16 @@ public class DqlitePreparedStatement extends DqliteStatement implements Prepared
 
 	@Override
 	public void setObject(int parameter, @Nullable Object value) throws SQLException {
-		set(parameter, TypedText.of(value, ParameterConverter.convert(value)));
+		set(parameter, (value != null && DqliteArray.isArray(value)) ? DqliteArray.parameter(value)
+				: TypedText.of(value, ParameterConverter.convert(value)));
 	}
 
 	@Override
 	public void setObject(int parameter, @Nullable Object value, int type) throws SQLException {
+		if ((type == Types.ARRAY || type == Types.OTHER) && DqliteArray.isArray(value)) {
+			setObject(parameter, value);
+			return;
+		}
 		set(parameter, TypedText.of(value, ParameterConverter.convert(value, type), type));
 	}
 

@@ -28,6 +28,7 @@ import java.util.Calendar;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
@@ -154,6 +155,9 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 	@Override
 	public @Nullable String getString(int column) throws SQLException {
 		RowBatch row = value(column);
+		if (isArray(column)) {
+			return Objects.toString(array(column), null);
+		}
 		BigDecimal decimal = TypedValues.decimal(type(column), row, column - 1);
 		return (decimal != null && Math.abs(decimal.scale()) < Short.MAX_VALUE) ? decimal.toPlainString()
 				: (row.type(column - 1) == ValueType.TEXT) ? shown(row, column)
@@ -275,6 +279,9 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 	@Override
 	public @Nullable Object getObject(int column) throws SQLException {
 		RowBatch row = value(column);
+		if (isArray(column)) {
+			return array(column);
+		}
 		Instant instant = instant(column);
 		Object typed = (instant != null) ? Timestamp.from(instant) : TypedValues.decimal(type(column), row, column - 1);
 		return (typed != null) ? typed : switch (row.type(column - 1)) {
@@ -325,6 +332,10 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 
 	@Override
 	public <T> @Nullable T getObject(int column, Class<T> type) throws SQLException {
+		if (type == Array.class || type.isArray() && type != byte[].class) {
+			DqliteArray array = array(column);
+			return type.cast((array != null && type.isArray()) ? array.as(type.getComponentType()) : array);
+		}
 		Instant instant = TypedValues.isLocal(type) ? instant(column) : null;
 		return (instant != null) ? TypedValues.local(instant, type)
 				: ObjectReader.read(this, value(column), column, type);
@@ -648,12 +659,22 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 	}
 
 	@Override
-	public Array getArray(int column) throws SQLException {
-		throw SqlExceptions.unsupported("getArray");
+	public @Nullable Array getArray(int column) throws SQLException {
+		return array(column);
+	}
+
+	private @Nullable DqliteArray array(int column) throws SQLException {
+		RowBatch row = value(column);
+		return TypedValues.array(type(column), row, column - 1);
+	}
+
+	private boolean isArray(int column) {
+		SqlType type = type(column);
+		return type != null && type.array() != null;
 	}
 
 	@Override
-	public Array getArray(String label) throws SQLException {
+	public @Nullable Array getArray(String label) throws SQLException {
 		return getArray(findColumn(label));
 	}
 

@@ -13,10 +13,12 @@ import java.time.ZoneId;
 import java.util.Calendar;
 import java.util.UUID;
 
+import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumn;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.jdbc.type.TemporalText;
 import io.github.dqlite4j.protocol.RowBatch;
 import io.github.dqlite4j.protocol.ValueType;
@@ -110,6 +112,16 @@ final class TypedValues {
 		}
 	}
 
+	static @Nullable DqliteArray array(@Nullable SqlType type, RowBatch row, int column) throws SQLException {
+		String text = ColumnReader.getString(row, column);
+		ArrayType array = (type != null) ? type.array() : null;
+		if (text != null && array == null) {
+			throw SqlExceptions.data("The value '" + ColumnReader.shorten(text)
+					+ "' is not an array: declare its column with brackets, like text[]", "42804");
+		}
+		return (text != null && array != null) ? new DqliteArray(array, text) : null;
+	}
+
 	static boolean isLocal(Class<?> type) {
 		return type == LocalDateTime.class || type == LocalDate.class || type == LocalTime.class;
 	}
@@ -141,6 +153,11 @@ final class TypedValues {
 		}
 		if (type == null || origin != null && (type.kind() != SqlType.Kind.DECIMAL || origin.type().isNumeric())) {
 			return origin;
+		}
+		ArrayType array = type.array();
+		if (array != null) {
+			return new CatalogColumn("", name, CatalogType.ARRAY, "_" + array.element().typeName(),
+					CatalogType.ARRAY.precision(), 0, false, false, false);
 		}
 		CatalogType declared = switch (type.kind()) {
 			case BOOLEAN -> CatalogType.BOOLEAN;

@@ -3,12 +3,14 @@ package io.github.dqlite4j.r2dbc;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.Reader;
+import java.lang.reflect.Array;
 import java.nio.ByteBuffer;
 import java.sql.JDBCType;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 
+import io.github.dqlite4j.jdbc.internal.schema.ElementType;
 import io.github.dqlite4j.jdbc.type.ParameterConverter;
 import io.r2dbc.spi.Blob;
 import io.r2dbc.spi.Clob;
@@ -56,6 +58,9 @@ record Argument(@Nullable Object value, @Nullable JDBCType type) {
 				|| value instanceof java.sql.Blob || value instanceof java.sql.Clob) {
 			return value;
 		}
+		if (value.getClass().isArray() && ElementType.of(value.getClass().getComponentType()) != null) {
+			return copy(value);
+		}
 		try {
 			ParameterConverter.convert(value);
 		}
@@ -66,6 +71,16 @@ record Argument(@Nullable Object value, @Nullable JDBCType type) {
 			// a value that can't be stored is reported by the execution
 		}
 		return value;
+	}
+
+	/**
+	 * The statement runs later, when the caller may have changed its array.
+	 */
+	private static Object copy(Object array) {
+		int length = Array.getLength(array);
+		Object copy = Array.newInstance(array.getClass().getComponentType(), length);
+		System.arraycopy(array, 0, copy, 0, length);
+		return copy;
 	}
 
 	private static byte[] bytes(ByteBuffer buffer) {

@@ -4,7 +4,13 @@ import java.sql.JDBCType;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Types;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.util.Locale;
 
+import io.github.dqlite4j.jdbc.internal.schema.ElementType;
 import io.r2dbc.spi.ColumnMetadata;
 import io.r2dbc.spi.Nullability;
 import io.r2dbc.spi.R2dbcType;
@@ -19,9 +25,25 @@ record Column(String name, Type type, int precision, int scale, boolean nullable
 	private static final Type UNKNOWN = new Unknown();
 
 	static Column of(ResultSetMetaData metadata, int number) throws SQLException {
-		return new Column(metadata.getColumnLabel(number), type(metadata.getColumnType(number)),
+		return new Column(metadata.getColumnLabel(number),
+				(metadata.getColumnType(number) == Types.ARRAY) ? array(metadata.getColumnTypeName(number))
+						: type(metadata.getColumnType(number)),
 				metadata.getPrecision(number), metadata.getScale(number),
 				metadata.isNullable(number) == ResultSetMetaData.columnNullable);
+	}
+
+	/**
+	 * Return the type for a name such as {@code _int4}.
+	 */
+	private static Type array(String name) {
+		ElementType element = ElementType.valueOf(name.substring(1).toUpperCase(Locale.ROOT));
+		return new ArrayOf(name, switch (element) {
+			case DATE -> LocalDate.class;
+			case TIME -> LocalTime.class;
+			case TIMESTAMP -> LocalDateTime.class;
+			case TIMESTAMPTZ -> OffsetDateTime.class;
+			default -> element.javaType();
+		});
 	}
 
 	private static Type type(int jdbcType) {
@@ -101,6 +123,20 @@ record Column(String name, Type type, int precision, int scale, boolean nullable
 		@Override
 		public String getName() {
 			return "ANY";
+		}
+
+	}
+
+	private record ArrayOf(String name, Class<?> element) implements Type {
+
+		@Override
+		public Class<?> getJavaType() {
+			return this.element.arrayType();
+		}
+
+		@Override
+		public String getName() {
+			return this.name;
 		}
 
 	}

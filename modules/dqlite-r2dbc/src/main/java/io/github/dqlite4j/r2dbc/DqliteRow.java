@@ -1,6 +1,7 @@
 package io.github.dqlite4j.r2dbc;
 
 import java.nio.ByteBuffer;
+import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
@@ -113,6 +114,9 @@ final class DqliteRow implements Row, Result.RowSegment {
 	private @Nullable Object natural(int number, Column column) throws SQLException {
 		Object value = this.rows.getObject(number);
 		Class<?> declared = column.getJavaType();
+		if (value instanceof Array) {
+			return this.rows.getObject(number, declared);
+		}
 		if (value instanceof byte[] bytes) {
 			return ByteBuffer.wrap(bytes);
 		}

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
+import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,8 @@ public final class CatalogColumns {
 			), split as (
 				select *, case when type glob '%1$s "*"' then replace(substr(type, %2$d, length(type) - %2$d), '%3$s', '')
 						when type = '%1$s' then 'ENUM' when type in ('OID_BLOB', 'XML_TEXT') then substr(type, 1, 3)
-						when open then rtrim(substr(type, 1, open - 1)) else type end as type_name,
+						when %6$s then '_' || lower(substr(iif(open, substr(type, 1, open - 1), type), %7$d))
+					when open then rtrim(substr(type, 1, open - 1)) else type end as type_name,
 					iif(open, rtrim(substr(type, open + 1), ') '), '') as arguments
 				from declared
 			), based as (
@@ -52,7 +54,7 @@ public final class CatalogColumns {
 			)
 			"""
 		.formatted(EnumColumn.TYPE, EnumColumn.TYPE.length() + 3, EnumColumn.BREAK, CatalogType.BIGINT.jdbcType(),
-				CatalogTypes.numberSql());
+				CatalogTypes.numberSql(), CatalogTypes.IS_ARRAY, ArrayType.PREFIX.length() + 1);
 
 	private static final String SIZE = "iif(size is null or "
 			+ CatalogTypes.anySql((type) -> !type.isExact() && !type.isCharacter() && !type.isBinary()) + ", "

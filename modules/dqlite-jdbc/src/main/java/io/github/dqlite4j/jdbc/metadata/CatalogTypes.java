@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,11 @@ import org.jspecify.annotations.Nullable;
  * catalog find that of a column.
  */
 final class CatalogTypes {
+
+	/**
+	 * The condition that the declared {@code type} is that of an array.
+	 */
+	static final String IS_ARRAY = "type glob '" + ArrayType.PREFIX + "*'";
 
 	private CatalogTypes() {
 	}
@@ -26,7 +32,7 @@ final class CatalogTypes {
 	 * SQLite, in their order.
 	 */
 	static String numberSql() {
-		return "case "
+		return "case when " + IS_ARRAY + " then " + CatalogType.ARRAY.jdbcType() + " "
 				+ Arrays.stream(CatalogType.values())
 					.map((type) -> "when base in ("
 							+ type.names().stream().map((name) -> "'" + name + "'").collect(Collectors.joining(", "))

@@ -54,7 +54,7 @@ class DumpTests {
 		Sql.execute(node.url("kept"), "create table old (a)");
 		String dump = Files.readString(DUMP);
 		Map<String, String> reasons = Map.of(dump.substring(0, dump.indexOf("ADD CONSTRAINT")), "it is cut off",
-				"create table a (b);\ncreate table c (d text[]);", "bad.sql, line 2", "PGDMP\1\16\0", "pg_restore -f",
+				"create table a (b);\ncreate table c (d text[][]);", "bad.sql, line 2", "PGDMP\1\16\0", "pg_restore -f",
 				"", "creates no table");
 		for (Map.Entry<String, String> reason : reasons.entrySet()) {
 			Path file = Files.writeString(directory.resolve("bad.sql"), reason.getKey());

@@ -105,7 +105,7 @@ class CheckCommandTests {
 					ref uuid not null default gen_random_uuid(),
 					name varchar(100) not null,
 					zip zip_code,
-					tags text[],
+					tags text[][],
 					created timestamptz not null default now(),
 					constraint name_given check (name <> ''::text)
 				);

@@ -1,9 +1,11 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.data;
 
+import java.sql.SQLType;
 import java.util.Collection;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.RelationalDialect;
 
+import org.springframework.data.jdbc.core.dialect.JdbcArrayColumns;
 import org.springframework.data.jdbc.core.dialect.JdbcDialect;
 import org.springframework.data.relational.core.dialect.IdGeneration;
 import org.springframework.data.relational.core.dialect.LimitClause;
@@ -34,6 +36,11 @@ public sealed class DqliteJdbcDialect extends RelationalDialect implements JdbcD
 		return Limit.INSTANCE;
 	}
 
+	@Override
+	public JdbcArrayColumns getArraySupport() {
+		return ArraySupport.INSTANCE;
+	}
+
 	/**
 	 * {@inheritDoc}
 	 * <p>
@@ -48,6 +55,26 @@ public sealed class DqliteJdbcDialect extends RelationalDialect implements JdbcD
 	@Override
 	public Collection<Object> getConverters() {
 		return ValueConverters.ALL;
+	}
+
+	private enum ArraySupport implements JdbcArrayColumns {
+
+		INSTANCE;
+
+		@Override
+		public boolean isSupported() {
+			return true;
+		}
+
+		/**
+		 * The driver converts the elements to the type of their column, and texts lose
+		 * nothing on the way.
+		 */
+		@Override
+		public String getArrayTypeName(SQLType type) {
+			return "text";
+		}
+
 	}
 
 	/**

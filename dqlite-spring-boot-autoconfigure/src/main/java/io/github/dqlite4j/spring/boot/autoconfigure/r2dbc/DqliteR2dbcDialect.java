@@ -25,6 +25,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.internal.RelationalDialect;
 import org.springframework.data.convert.ConverterBuilder;
 import org.springframework.data.r2dbc.dialect.R2dbcDialect;
 import org.springframework.data.relational.core.dialect.AnsiDialect;
+import org.springframework.data.relational.core.dialect.ArrayColumns;
 import org.springframework.data.relational.core.dialect.IdGeneration;
 import org.springframework.data.relational.core.dialect.LimitClause;
 import org.springframework.data.relational.core.sql.SqlIdentifier;
@@ -68,6 +69,11 @@ public sealed class DqliteR2dbcDialect extends RelationalDialect implements R2db
 	@Override
 	public LimitClause limit() {
 		return AnsiDialect.INSTANCE.limit();
+	}
+
+	@Override
+	public ArrayColumns getArraySupport() {
+		return AnsiDialect.INSTANCE.getArraySupport();
 	}
 
 	@Override

@@ -39,9 +39,9 @@ class RefusedStatementTests {
 		AtomicReference<Connection> used = new AtomicReference<>();
 		assertThatException().isThrownBy(() -> new TransactionTemplate(transactions).executeWithoutResult((status) -> {
 			entities.unwrap(Session.class).doWork((pooled) -> used.set(pooled.unwrap(DqliteConnection.class)));
-			entities.createNativeQuery("select array[1, 2]").getResultList();
+			entities.createNativeQuery("select array[array[1]]").getResultList();
 		}))
-			.withMessageContaining("An array as a value is not supported")
+			.withMessageContaining("An array of several dimensions is not supported")
 			.havingRootCause()
 			.isInstanceOfSatisfying(SQLException.class, (ex) -> assertThat(ex.getSQLState()).isEqualTo("0A500"));
 		assertThat(used.get().isClosed()).isFalse();
@@ -61,8 +61,8 @@ class RefusedStatementTests {
 			}
 		});
 		try (HikariDataSource pool = new HikariDataSource(config); Connection connection = pool.getConnection()) {
-			assertThatException().isThrownBy(() -> connection.createStatement().executeQuery("select array[1, 2]"))
-				.withMessageContaining("An array as a value is not supported");
+			assertThatException().isThrownBy(() -> connection.createStatement().executeQuery("select array[array[1]]"))
+				.withMessageContaining("An array of several dimensions is not supported");
 			assertThat(connection.isClosed()).isFalse();
 		}
 	}

@@ -54,7 +54,7 @@ class PlainPoolTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-			select array[1, 2]                                      | An array as a value
+			select array[array[1]]                                  | An array of several dimensions
 			alter table item enable row level security              | no users
 			truncate item                                           | add CASCADE
 			select nextval('numbers'), currval('numbers') from item | for each row
@@ -79,8 +79,8 @@ class PlainPoolTests {
 		JdbcTemplate jdbc = new JdbcTemplate(this.pool);
 		TransactionTemplate transaction = new TransactionTemplate(new JdbcTransactionManager(this.pool));
 		assertThatExceptionOfType(InvalidDataAccessApiUsageException.class)
-			.isThrownBy(() -> transaction.executeWithoutResult((status) -> jdbc.execute("select array[1, 2]")))
-			.withMessageContaining("An array as a value");
+			.isThrownBy(() -> transaction.executeWithoutResult((status) -> jdbc.execute("select array[array[1]]")))
+			.withMessageContaining("An array of several dimensions");
 	}
 
 	@Test

@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
@@ -104,6 +105,10 @@ final class ForeignColumn {
 	}
 
 	private String storedType() throws SQLException {
+		// without a size, SQLite has always accepted the word ARRAY, and stored any value
+		if (this.type.array() && (this.type.irregular() || !this.type.name().endsWith(" ARRAY"))) {
+			return arrayType();
+		}
 		String ofSerial = this.type.ofSerial();
 		if (ofSerial != null) {
 			return serialType(ofSerial);
@@ -120,6 +125,15 @@ final class ForeignColumn {
 			this.added.add("CHECK (" + Quoting.identifier(this.name) + " >= 0)");
 		}
 		return plainType();
+	}
+
+	private String arrayType() throws SQLException {
+		for (Constraint clause : this.column.constraints()) {
+			if (clause.detail() instanceof Constraint.Collation collation && !Collations.stored(collation).isEmpty()) {
+				throw Refusals.unsupported("A collation of the array " + this.name, "remove it");
+			}
+		}
+		return ArrayType.written(this.type.place().text()).declaration();
 	}
 
 	/**
@@ -139,11 +153,9 @@ final class ForeignColumn {
 	 */
 	private String plainType() throws SQLException {
 		String written = this.type.place().text();
-		// without a size, SQLite has always accepted the word ARRAY
-		if (this.type.array() && (this.type.irregular() || !this.type.name().endsWith(" ARRAY"))
-				|| this.type.name().equals("SET") && this.type.hasSize()) {
+		if (this.type.name().equals("SET") && this.type.hasSize()) {
 			throw Refusals.unsupported("The array " + Place.shown(this.name + " " + written),
-					"there are no arrays: store a list as JSON in a column of the type JSON, or as the rows of another table");
+					"declare it as text[], or store the values as the rows of another table");
 		}
 		if (this.type.words().stream().anyMatch((word) -> word.is("TO"))) {
 			throw Refusals.unsupported("The type " + Place.shown(written),

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.schema;
 
 import java.math.BigDecimal;
+import java.sql.Array;
 import java.sql.Date;
 import java.sql.Timestamp;
 import java.sql.Types;
@@ -85,6 +86,11 @@ public enum CatalogType {
 			"LONGBLOB"),
 
 	/**
+	 * An array. Its names are those of {@link ArrayType}.
+	 */
+	ARRAY(Kind.ARRAY, Types.ARRAY, CatalogType.MAX_LENGTH),
+
+	/**
 	 * {@code ANY} and columns without a type hold all storage classes.
 	 */
 	OTHER(Kind.UNKNOWN, Types.OTHER, CatalogType.MAX_LENGTH, "ANY", ""),
@@ -155,7 +161,7 @@ public enum CatalogType {
 			case NULL -> true;
 			case INTEGER -> isInteger() || isExact() || this.kind == Kind.BOOLEAN;
 			case FLOAT -> isExact() || this.kind == Kind.DOUBLE;
-			case TEXT -> isCharacter() || isTemporal() || this == UUID;
+			case TEXT -> isCharacter() || isTemporal() || this == UUID || this == ARRAY;
 			case BLOB -> isBinary();
 			case ISO8601, UNIXTIME -> isTemporal();
 			case BOOLEAN -> this == BOOLEAN;
@@ -173,6 +179,7 @@ public enum CatalogType {
 			case DECIMAL -> BigDecimal.class;
 			case UUID -> java.util.UUID.class;
 			case DATE -> Date.class;
+			case ARRAY -> Array.class;
 			case TIMESTAMP, INSTANT -> Timestamp.class;
 			default -> (isCharacter() || isTimeOfDay()) ? String.class : isBinary() ? byte[].class : Object.class;
 		};

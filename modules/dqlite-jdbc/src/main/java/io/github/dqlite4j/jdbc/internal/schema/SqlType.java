@@ -14,8 +14,10 @@ import org.jspecify.annotations.Nullable;
  * or the digits after the seconds; -1 if there is no limit
  * @param scale the scale of a decimal, or -1 if it is not fixed
  * @param keepsText whether a column of this type stores a numeric text as text
+ * @param array the type of an array, or {@code null}; also for a bound array, which gets
+ * it from its use
  */
-public record SqlType(Kind kind, int size, int scale, boolean keepsText) {
+public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullable ArrayType array) {
 
 	public static final SqlType UNKNOWN = of(Kind.UNKNOWN);
 
@@ -29,6 +31,13 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText) {
 	private static final Pattern INTEGER = Pattern.compile("\\b(TINY|SMALL|MEDIUM|BIG)?INT(EGER)?\\b");
 
 	private static final Pattern TEXT = Pattern.compile("CHAR|CLOB|TEXT");
+
+	/**
+	 * Create a type that is no array.
+	 */
+	public SqlType(Kind kind, int size, int scale, boolean keepsText) {
+		this(kind, size, scale, keepsText, null);
+	}
 
 	/**
 	 * Return the type of a kind without any limit.
@@ -48,6 +57,10 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText) {
 	 * Return the type for a declaration such as {@code numeric(12, 2)}.
 	 */
 	public static SqlType declared(String declaration) {
+		ArrayType array = ArrayType.declared(declaration);
+		if (array != null) {
+			return array.sqlType();
+		}
 		Matcher sizes = SIZE.matcher(declaration);
 		boolean sized = sizes.find();
 		int size = sized ? Integer.parseInt(sizes.group(1)) : -1;
@@ -86,7 +99,7 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText) {
 	 */
 	public enum Kind {
 
-		UNKNOWN, NULL, BOOLEAN, INTEGER, DECIMAL, DOUBLE, TEXT, UUID, JSON, BINARY,
+		UNKNOWN, NULL, BOOLEAN, INTEGER, DECIMAL, DOUBLE, TEXT, UUID, JSON, ARRAY, BINARY,
 
 		/** Bytes, for which any literal stands for bytes too. */
 		BYTEA,

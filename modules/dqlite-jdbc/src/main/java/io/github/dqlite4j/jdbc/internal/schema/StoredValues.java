@@ -48,6 +48,13 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 
 	@Override
 	public @Nullable Object apply(Object value) throws SQLException {
+		ArrayType array = this.type.array();
+		if (array != null) {
+			return array.stored(value, this.name);
+		}
+		if (TypedText.kindOf(value) == Kind.ARRAY) {
+			throw ArrayType.notAnArray(this.name);
+		}
 		Object plain = TypedText.plain(value);
 		return switch (this.type.kind()) {
 			case DECIMAL -> decimal(value);

@@ -99,6 +99,13 @@ public record TypedText(Kind kind, String text, @Nullable Instant instant) {
 	}
 
 	/**
+	 * Return an array, in PostgreSQL's spelling.
+	 */
+	public static TypedText array(List<@Nullable String> elements) {
+		return new TypedText(Kind.ARRAY, ArrayText.literal(elements), null);
+	}
+
+	/**
 	 * Return a value as the engine gets it.
 	 */
 	public static Object plain(Object value) {

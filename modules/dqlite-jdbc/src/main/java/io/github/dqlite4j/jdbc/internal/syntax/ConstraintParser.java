@@ -200,7 +200,7 @@ final class ConstraintParser {
 				|| this.cursor.readsForeign() && !this.types.isAtClause())) {
 			cases += this.cursor.is(0, "CASE") ? 1 : (cases > 0 && this.cursor.is(0, "END")) ? -1 : 0;
 			needsOperand = this.cursor.is(0, SqlToken.Type.SYMBOL) && !this.cursor.is(0, '(')
-					&& !this.cursor.is(0, ']');
+					&& this.cursor.length(0) == 1;
 			this.cursor.skipOne();
 		}
 		int length = before - this.cursor.remaining();

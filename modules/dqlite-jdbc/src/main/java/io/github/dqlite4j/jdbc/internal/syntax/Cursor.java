@@ -90,6 +90,7 @@ final class Cursor {
 	private static int[] closings(List<SqlToken> tokens) {
 		int[] closings = new int[tokens.size()];
 		Deque<Integer> open = new ArrayDeque<>();
+		Deque<Integer> arrays = new ArrayDeque<>();
 		for (int i = 0; i < closings.length; i++) {
 			if (tokens.get(i).is('(')) {
 				closings[i] = closings.length;
@@ -97,6 +98,12 @@ final class Cursor {
 			}
 			else if (tokens.get(i).is(')') && !open.isEmpty()) {
 				closings[open.pop()] = i;
+			}
+			else if (tokens.get(i).text().equalsIgnoreCase("ARRAY[")) {
+				arrays.push(i);
+			}
+			else if (tokens.get(i).is(']') && !arrays.isEmpty()) {
+				closings[arrays.pop()] = i;
 			}
 		}
 		return closings;
@@ -217,7 +224,8 @@ final class Cursor {
 	 */
 	int length(int ahead) {
 		int index = this.position + ahead;
-		return is(ahead, '(') ? Math.min(this.closings[index] + 1, this.end) - index : 1;
+		boolean encloses = is(ahead, '(') || is(ahead, SqlToken.Type.SYMBOL) && this.closings[index] > 0;
+		return encloses ? Math.min(this.closings[index] + 1, this.end) - index : 1;
 	}
 
 	/**

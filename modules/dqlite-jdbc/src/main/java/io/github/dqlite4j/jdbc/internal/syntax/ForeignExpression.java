@@ -75,6 +75,25 @@ public sealed interface ForeignExpression extends Expression, Spelling {
 	}
 
 	/**
+	 * {@code = ANY}, or its negation {@code <> ALL}, of a parameter, a column or another
+	 * array whose items are not written out.
+	 */
+	record Membership(Place place, Expression value, boolean negated, Expression array) implements ForeignExpression {
+	}
+
+	/**
+	 * {@code ARRAY[…]} as a value.
+	 */
+	record Constructed(Place place, Array array) implements ForeignExpression {
+
+		@Override
+		public String label() {
+			return "array";
+		}
+
+	}
+
+	/**
 	 * An array that is only written to pick one of its items. The scanner takes the
 	 * subscript for a name, so it is a text.
 	 */

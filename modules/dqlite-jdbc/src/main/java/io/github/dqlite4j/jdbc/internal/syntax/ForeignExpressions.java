@@ -88,6 +88,11 @@ final class ForeignExpressions {
 			throw this.cursor.unsupported(operator + (all ? " ALL" : " ANY") + " with a query",
 					"Use EXISTS, or compare with min or max");
 		}
+		if (membership && !this.cursor.isAtQuery(0) && !isAtItems()) {
+			Expression array = this.expressions.expression();
+			this.cursor.expect(')');
+			return this.cursor.foreign(new ForeignExpression.Membership(from(value), value, all, array));
+		}
 		Query query = this.cursor.isAtQuery(0) ? this.queries.query() : null;
 		ForeignExpression.Array array = (query == null) ? array() : null;
 		Cursor.require(membership || array == null || !array.isEmpty());
@@ -126,6 +131,20 @@ final class ForeignExpressions {
 		return array;
 	}
 
+	private boolean isAtItems() {
+		int depth = 0;
+		while (this.cursor.is(depth, '(')) {
+			depth++;
+		}
+		SqlToken first = this.cursor.peek(depth);
+		return first != null
+				&& (first.text().equalsIgnoreCase("ARRAY[") || PLAIN_ARRAY.matcher(first.text()).matches());
+	}
+
+	private static boolean isSubscript(@Nullable SqlToken token) {
+		return token != null && token.text().startsWith("[");
+	}
+
 	private boolean isAtArray() {
 		return this.cursor.is(0, SqlToken.Type.SYMBOL) && this.cursor.operator().equalsIgnoreCase("ARRAY[");
 	}
@@ -135,7 +154,8 @@ final class ForeignExpressions {
 	 */
 	@Nullable Expression operand(String word) throws SQLException {
 		int start = this.cursor.start();
-		if (isAtArray() || word.equals("(") && this.cursor.is(1, SqlToken.Type.SYMBOL)
+		if (isAtArray() || word.equals("(") && isSubscript(this.cursor.peek(this.cursor.length(0)))
+				&& this.cursor.is(1, SqlToken.Type.SYMBOL)
 				&& Objects.requireNonNull(this.cursor.peek(1)).text().equalsIgnoreCase("ARRAY[")) {
 			return element(start);
 		}
@@ -171,15 +191,17 @@ final class ForeignExpressions {
 	}
 
 	/**
-	 * Read an array, which must be followed by a subscript.
+	 * Read an array, and its subscript if it has one.
 	 */
 	private Expression element(int start) throws SQLException {
 		Cursor.require(this.cursor.readsForeign());
 		ForeignExpression.Array array = array();
 		SqlToken subscript = this.cursor.peek(0);
-		if (subscript == null || !subscript.text().startsWith("[") || subscript.text().contains("?")
-				|| array.isEmpty()) {
-			throw Unsupported.array();
+		if (subscript == null || !isSubscript(subscript)) {
+			return this.cursor.foreign(new ForeignExpression.Constructed(this.cursor.since(start), array));
+		}
+		if (subscript.text().contains("?") || array.isEmpty()) {
+			throw Unsupported.subscript();
 		}
 		this.cursor.take();
 		return this.cursor.foreign(new ForeignExpression.Element(this.cursor.since(start), array, subscript.name()));

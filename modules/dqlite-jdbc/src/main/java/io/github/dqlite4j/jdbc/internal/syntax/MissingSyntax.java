@@ -51,7 +51,7 @@ final class MissingSyntax {
 					= § >|§ := => A named argument => give the arguments in their order
 					INTERVAL (\\S+ ){0,3}§ (TO|YEAR|MONTH|DAY|HOUR|MINUTE|SECOND)|INTERVAL '' SECOND § => An interval with fields => write it like interval '1 day 02:03:04'
 					ARRAY \\( §|§ ARRAY\\[ => An array => keep a list as JSON: write json_array or json_group_array, and read it with json_each
-					§ \\[]|\\[] § => A subscript => keep a list as JSON, and write value ->> 0 or value ->> 'key'
+					§ \\[]|\\[] § => A subscript => search an array with = ANY; for JSON, write value ->> 0 or value ->> 'key'
 					\\. § \\*\\S*|\\* § ::\\S*|\\) § \\.\\S* => ROW_AS_VALUE
 					§ \\^ => The operator ^ => write power(a, b)
 					§ @@ => The operator @@ => search words with MATCH in a table of FTS5

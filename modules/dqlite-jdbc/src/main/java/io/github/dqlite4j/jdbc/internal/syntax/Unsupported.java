@@ -24,10 +24,10 @@ public final class Unsupported {
 	}
 
 	/**
-	 * Return the exception for an array.
+	 * Return the exception for a subscript.
 	 */
-	public static SQLException array() {
-		return of("An array as a value", "Keep a list as JSON: write json_array(1, 2), and read it with json_each");
+	public static SQLException subscript() {
+		return of("A subscript of an array", "Read the whole array, or search it with = ANY");
 	}
 
 }

@@ -53,7 +53,7 @@ final class Assignments {
 			return defaultSql(column);
 		}
 		if (!(expression instanceof Expression.Parameter parameter)) {
-			return sql(column, expressions.of(expression));
+			return sql(column, expressions.orArray(expression));
 		}
 		if (column == null) {
 			return parameter.place().text();
@@ -68,6 +68,7 @@ final class Assignments {
 
 	String sql(Table.@Nullable Column column, Value value) throws SQLException {
 		if (column == null) {
+			ArrayValues.refuse(value, "A view or an unknown column that is given");
 			return DecimalSql.loose(this.context, value);
 		}
 		String sql = this.spellings.note(column, value,
@@ -93,7 +94,7 @@ final class Assignments {
 	@Nullable Value defaultValue(Table.Column column) throws SQLException {
 		String sql = Objects.requireNonNullElse(column.defaultValue(), "NULL");
 		Expression expression = StatementParser.expression(Respelling.expression(sql));
-		return (expression != null) ? new Expressions(this.context, new Scope()).of(expression) : null;
+		return (expression != null) ? new Expressions(this.context, new Scope()).orArray(expression) : null;
 	}
 
 	String defaultSql(Table.Column column) throws SQLException {

@@ -64,6 +64,9 @@ final class Coercions {
 	 * Return the SQL that stores a value in a column.
 	 */
 	static String stored(Context context, Value given, SqlType type, String name) throws SQLException {
+		if (given.is(Kind.ARRAY) || type.kind() == Kind.ARRAY) {
+			return ArrayValues.stored(context, given, type, name);
+		}
 		Value value = withoutTimeWord(context, given, type);
 		if (value.known() != null) {
 			return known(context, value, type, name);
@@ -221,8 +224,7 @@ final class Coercions {
 	 * take for a number.
 	 */
 	static boolean isOfOtherDatabase(String declared, SqlType type) {
-		return declared.endsWith("]")
-				|| type.kind() == Kind.UNKNOWN && !declared.isEmpty() && !OF_NUMBERS.matcher(declared).matches();
+		return type.kind() == Kind.UNKNOWN && !declared.isEmpty() && !OF_NUMBERS.matcher(declared).matches();
 	}
 
 	/**
@@ -230,9 +232,7 @@ final class Coercions {
 	 * them.
 	 */
 	static Value unchanged(Context context, Value value, String declared) throws SQLException {
-		if (declared.endsWith("]")) {
-			throw Unsupported.array();
-		}
+
 		if (WITH_OWN_OPERATORS.matcher(declared).matches()) {
 			throw Unsupported.of("The type " + declared,
 					"Keep such values as TEXT or JSON, and calculate in the application");
@@ -283,6 +283,9 @@ final class Coercions {
 	 * form.
 	 */
 	static List<Value> unify(Context context, List<Value> given) throws SQLException {
+		if (ArrayValues.occurIn(given)) {
+			return ArrayValues.unify(context, given);
+		}
 		List<Value> values = (context.isStrict() && !context.isDefinition()) ? Literals.besideNumbers(given) : given;
 		if (values.stream().anyMatch((value) -> value.is(Kind.DECIMAL))) {
 			return unifyNumbers(context, values.stream().map(Literals::unquoted).toList());

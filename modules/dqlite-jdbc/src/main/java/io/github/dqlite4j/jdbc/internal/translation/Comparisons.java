@@ -138,6 +138,9 @@ final class Comparisons {
 	 * USING and NATURAL compare columns as they are stored.
 	 */
 	static void requireOneForm(String name, Value column, @Nullable Value other) throws SQLException {
+		if (other != null && (column.is(Kind.ARRAY) || other.is(Kind.ARRAY))) {
+			throw ArrayValues.refusal("USING or NATURAL with the array " + name);
+		}
 		boolean differ = other != null && (column.is(Form.DIGITS) && other.is(Form.DIGITS)
 				? column.type().scale() != other.type().scale() || column.type().scale() < 0
 				: column.kind().isTemporal() && other.kind().isTemporal() && column.kind() != other.kind());
@@ -231,6 +234,7 @@ final class Comparisons {
 	 * Return a value in a form that the engine groups by value.
 	 */
 	static String group(Context context, Value value) throws SQLException {
+		ArrayValues.requireOneSpelling(value);
 		if (value.is(Form.DIGITS)) {
 			return context.hasFunctions() ? value.sql() + DecimalSql.COLLATION : DecimalSql.number(context, value);
 		}
@@ -245,6 +249,7 @@ final class Comparisons {
 	 * sorted.
 	 */
 	static String order(Context context, Value value) throws SQLException {
+		ArrayValues.refuse(value, "Sorting by");
 		EnumOrder labels = EnumOrder.forSorting(value);
 		if (labels != null) {
 			return labels.position(value.sql());
@@ -271,6 +276,7 @@ final class Comparisons {
 	 * Return a result column in a form in which DISTINCT and UNION find equal values.
 	 */
 	static Value distinct(Context context, Value value) throws SQLException {
+		ArrayValues.requireOneSpelling(value);
 		if (!value.is(Form.DIGITS)) {
 			return TimeSql.stored(context, value);
 		}

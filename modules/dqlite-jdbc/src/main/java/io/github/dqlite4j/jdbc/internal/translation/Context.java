@@ -73,6 +73,8 @@ final class Context {
 
 	private boolean foreign;
 
+	private boolean arrays;
+
 	private int randomValues;
 
 	private int depth;
@@ -174,6 +176,14 @@ final class Context {
 	Value foreign(Value value) {
 		this.foreign = true;
 		return value;
+	}
+
+	void noteArray() {
+		this.arrays = true;
+	}
+
+	boolean hasArrays() {
+		return this.arrays;
 	}
 
 	boolean isForeign() {

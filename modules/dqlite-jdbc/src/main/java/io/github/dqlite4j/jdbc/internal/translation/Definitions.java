@@ -90,6 +90,13 @@ final class Definitions {
 				text.put(generated, this.stored.ofRow(generated, table, column));
 			}
 		}
+		for (List<String> key : table.keys()) {
+			for (Table.Column column : table.columns()) {
+				if (key.stream().anyMatch(column.name()::equalsIgnoreCase)) {
+					ArrayValues.requireOneSpelling(Value.of(column));
+				}
+			}
+		}
 		for (Expression check : definition.checks()) {
 			text.put(check, this.stored.ofRow(check, table, null));
 		}

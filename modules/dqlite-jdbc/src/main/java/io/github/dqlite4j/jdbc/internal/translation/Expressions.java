@@ -10,11 +10,13 @@ import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.functions.JdbcEscapes;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
+import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
@@ -40,10 +42,29 @@ final class Expressions {
 	}
 
 	/**
+	 * Translate an expression for a rule that knows nothing of arrays.
+	 */
+	Value of(Expression expression) throws SQLException {
+		Value value = orArray(expression);
+		if (value.is(Kind.ARRAY)) {
+			throw ArrayValues.refusal("This use of the array " + Place.shown(expression.place().text()));
+		}
+		return value;
+	}
+
+	List<Value> orArrays(List<Expression> expressions) throws SQLException {
+		List<Value> values = new ArrayList<>(expressions.size());
+		for (Expression expression : expressions) {
+			values.add(orArray(expression));
+		}
+		return values;
+	}
+
+	/**
 	 * Translate an expression. A chain such as {@code a OR b OR c} is as deep as it is
 	 * long, so it is done in a loop. Other levels count more, because they need stack.
 	 */
-	Value of(Expression expression) throws SQLException {
+	Value orArray(Expression expression) throws SQLException {
 		Deque<Expression.Binary> chain = new ArrayDeque<>();
 		Expression first = expression;
 		while (first instanceof Expression.Binary binary && !Comparisons.isOperator(binary.operator())) {
@@ -74,6 +95,9 @@ final class Expressions {
 
 	private Value checked(Expression expression, int mark, Value translated) throws SQLException {
 		this.context.falseFriends().inExpression(expression);
+		if (translated.is(Kind.ARRAY)) {
+			this.context.noteArray();
+		}
 		Value value = this.operands.writeOnce(mark, expression, translated);
 		Limits.requireProportion(value.sql().length(), expression.place().sql());
 		// the engine passes a collation on from any operand, however deep
@@ -170,7 +194,10 @@ final class Expressions {
 			return this.context.foreign(Intervals.cast(this.context, this, cast.operand()));
 		}
 		SqlType type = SqlType.declared(declared);
-		Value value = of(cast.operand());
+		Value value = orArray(cast.operand());
+		if (value.is(Kind.ARRAY) || ArrayType.isWritten(declared)) {
+			return ArrayValues.cast(this.context, value, declared);
+		}
 		return Coercions.isOfOtherDatabase(declared, type) ? Coercions.unchanged(this.context, value, declared)
 				: Coercions.cast(this.context, value, type,
 						(operand) -> new Splice(cast.place()).put(cast.operand(), operand).text());
@@ -224,7 +251,7 @@ final class Expressions {
 	private Value group(Expression.Group group) throws SQLException {
 		Splice text = new Splice(group.place());
 		if (group.items().size() == 1) {
-			Value value = of(group.items().get(0));
+			Value value = orArray(group.items().get(0));
 			if (value.is(Kind.INSTANT)
 					&& group.place().sql().startsWith(JdbcEscapes.LOCAL_TIME, group.place().start())) {
 				value = Value.of(TimeSql.local(this.context, value), Kind.TIMESTAMP);
@@ -238,7 +265,7 @@ final class Expressions {
 	}
 
 	private Value unary(Expression.Unary unary) throws SQLException {
-		Value value = of(unary.operand());
+		Value value = unary.operator().equals("ISNULL") ? orArray(unary.operand()) : of(unary.operand());
 		String sql = new Splice(unary.place()).put(unary.operand(), value.sql()).text();
 		return switch (unary.operator()) {
 			case "-" -> Arithmetic.negated(this.context, value, sql);
@@ -254,7 +281,10 @@ final class Expressions {
 
 	private Value binary(Expression.Binary binary, Value left) throws SQLException {
 		String operator = binary.operator();
-		Value right = of(binary.right());
+		Value right = orArray(binary.right());
+		if (left.is(Kind.ARRAY) || right.is(Kind.ARRAY)) {
+			throw ArrayValues.refusal("The operator " + operator + " with an array");
+		}
 		this.context.falseFriends().inOperation(binary, left, right);
 		Arithmetic.Operation plain = (first,
 				second) -> new Splice(binary.place()).put(binary.left(), first).put(binary.right(), second).text();
@@ -301,8 +331,12 @@ final class Expressions {
 			if (type.value().equalsIgnoreCase("interval")) {
 				return this.context.foreign(Intervals.cast(this.context, this, operand));
 			}
+			Value given = orArray(operand);
+			if (given.is(Kind.ARRAY) || ArrayType.isWritten(type.value())) {
+				return ArrayValues.cast(this.context, given, type.value());
+			}
 			Value value = this.context
-				.foreign(Coercions.exactCast(this.context, fraction(operand, of(operand)), type.value()));
+				.foreign(Coercions.exactCast(this.context, fraction(operand, given), type.value()));
 			return value.sql().startsWith("-") ? value.at("(" + value.sql() + ")") : value;
 		}
 		Splice text = new Splice(call.place());
@@ -311,7 +345,11 @@ final class Expressions {
 		if (call.window() != null) {
 			put(text, call.window());
 		}
-		List<Value> arguments = of(call.arguments());
+		List<Value> arguments = orArrays(call.arguments());
+		Value ofArrays = new ArrayCalls(this.context).translate(call, arguments, text);
+		if (ofArrays != null) {
+			return this.context.foreign(ofArrays);
+		}
 		this.context.falseFriends().inCall(call, arguments);
 		Value foreign = new ForeignCalls(this.context, call, arguments, text).translate();
 		if (foreign != null) {
@@ -351,7 +389,7 @@ final class Expressions {
 				put(text, condition);
 			}
 		}
-		List<Value> given = of(choice.results());
+		List<Value> given = orArrays(choice.results());
 		if (given.stream().allMatch((value) -> value.interval() != null)) {
 			return Intervals.choice(given, (parts) -> text.copy().put(choice.results(), parts).text());
 		}
@@ -368,6 +406,9 @@ final class Expressions {
 					+ ") SELECT CASE WHEN count(*) > 1 THEN dqlite_fail('21000', "
 					+ "'A subquery that is used as a value has more than one row. Narrow it, or add LIMIT 1') "
 					+ "ELSE dqlite_value END FROM (SELECT dqlite_value FROM dqlite_rows LIMIT 2)";
+		}
+		if (!single && !subquery.exists() && ArrayValues.occurIn(rows.firstValues())) {
+			throw ArrayValues.refusal("A row with an array as a value");
 		}
 		String text = new Splice(subquery.place()).put(subquery.query().place(), sql).text();
 		return subquery.exists() ? Value.of(text, Kind.BOOLEAN)

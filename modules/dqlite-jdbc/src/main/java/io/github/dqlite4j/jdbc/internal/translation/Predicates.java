@@ -44,7 +44,7 @@ final class Predicates {
 		String operator = binary.operator();
 		if (operator.startsWith("IS") && (binary.right() instanceof Expression.Literal literal
 				&& literal.kind() == Expression.Literal.Kind.NULL)) {
-			return text.put(binary.left(), this.expressions.of(binary.left()).sql()).text();
+			return text.put(binary.left(), this.expressions.orArray(binary.left()).sql()).text();
 		}
 		boolean orders = !operator.equals("<>") && "<>".indexOf(operator.charAt(0)) >= 0;
 		List<Value> values = operands(text, List.of(binary.left(), binary.right()), orders, false);
@@ -89,7 +89,11 @@ final class Predicates {
 			for (Expression operand : operands) {
 				column.add(items(operand).get(i));
 			}
-			List<Value> values = this.expressions.of(column);
+			List<Value> values = this.expressions.orArrays(column);
+			if (ArrayValues.occurIn(values)) {
+				text.put(column, new ArrayCalls(this.context).forms(values, orders));
+				continue;
+			}
 			this.context.falseFriends().compared(column, values, orders);
 			if (orders && values.size() == 2 && values.get(1).is(Kind.DECIMAL) && values.get(1).known() != null) {
 				values.set(0, this.expressions.fraction(column.get(0), values.get(0)));
@@ -135,6 +139,7 @@ final class Predicates {
 	}
 
 	private List<String> pair(Value value, Value item) throws SQLException {
+		ArrayValues.refuse(item, "IN with a query of");
 		return Comparisons.forms(this.context, List.of(value, item), false);
 	}
 

@@ -41,6 +41,13 @@ final class RespelledExpressions {
 		if (expression instanceof ForeignExpression.Quantified quantified) {
 			return quantified(quantified);
 		}
+		if (expression instanceof ForeignExpression.Membership test) {
+			return (test.negated() ? "(NOT " : "(") + "pg_any(" + this.text.of(test.value()) + ", "
+					+ this.text.of(test.array()) + "))";
+		}
+		if (expression instanceof ForeignExpression.Constructed constructed) {
+			return constructed(constructed.array());
+		}
 		if (expression instanceof ForeignExpression.Element element) {
 			return element(element);
 		}
@@ -129,6 +136,15 @@ final class RespelledExpressions {
 			items.replaceAll((item) -> cast(item, type.place().text().replaceFirst("\\[.*", "")));
 		}
 		return items;
+	}
+
+	private String constructed(ForeignExpression.Array array) throws SQLException {
+		String sql = "pg_array("
+				+ String.join(", ", items(new ForeignExpression.Array(array.items(), array.texts(), List.of()))) + ")";
+		for (TypeName type : array.casts()) {
+			sql = cast(sql, type.place().text());
+		}
+		return sql;
 	}
 
 	private String element(ForeignExpression.Element element) throws SQLException {

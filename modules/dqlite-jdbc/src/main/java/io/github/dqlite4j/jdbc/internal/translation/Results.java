@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
 
@@ -46,8 +48,13 @@ final class Results {
 				this.context.falseFriends().inItem(item, expression);
 			}
 			Relation columns = (expression == null) ? scope.star(item.name())
-					: new Relation(List.of(new Relation.Output(name(item, expression), expressions.of(expression), 1,
-							label(item, expression))), true);
+					: new Relation(List.of(new Relation.Output(name(item, expression), expressions.orArray(expression),
+							1, label(item, expression))), true);
+			// SQLite takes a subscript for an alias
+			if (expression != null && columns.at(0).is(Kind.ARRAY) && item.place().text().endsWith("]")
+					&& item.name() != null) {
+				throw Unsupported.subscript();
+			}
 			this.written.add(columns);
 			for (Relation.Output column : columns.columns()) {
 				this.values.add(column.value());

@@ -134,7 +134,7 @@ final class Rows {
 		expressions.put(this.text, select.where());
 		for (Expression term : select.groups()) {
 			Value item = item(term, results, scope, false);
-			Value value = (item != null) ? item : expressions.of(term);
+			Value value = (item != null) ? item : expressions.orArray(term);
 			this.text.put(term, key(term, value, item != null, Comparisons.group(this.context, value)));
 		}
 		expressions.put(this.text, select.having());
@@ -252,6 +252,7 @@ final class Rows {
 		}
 		for (Results part : (this.parts.size() > 1 && !aligned) ? this.parts : List.<Results>of()) {
 			for (int i = 0; i < part.values().size(); i++) {
+				ArrayValues.refuse(part.values().get(i), "A UNION of unknown columns with");
 				part.values().set(i, Value.untyped(DecimalSql.number(this.context, part.values().get(i))));
 			}
 		}
@@ -287,6 +288,9 @@ final class Rows {
 		for (Expression term : this.query.order()) {
 			Value value = (term instanceof Expression.Name name) ? this.relation.find(name.name())
 					: (position(term) >= 0) ? this.relation.at(position(term)) : null;
+			if ((value != null) ? value.is(Kind.ARRAY) : ArrayValues.occurIn(firstValues())) {
+				throw ArrayValues.refusal("Sorting by an array, or by an expression in a UNION with arrays,");
+			}
 			if (value != null && value.labels() != null) {
 				throw SqlExceptions.state(
 						"ORDER BY " + term.place().text() + " can't sort the enum of a UNION, INTERSECT "

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -12,6 +13,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import org.jspecify.annotations.Nullable;
@@ -52,8 +54,11 @@ final class Statements {
 			return query(query);
 		}
 		if (statement instanceof Statement.Derived table && !table.view()) {
-			this.text.put(table.query().place(), Rows.of(this.context, table.query(), this.outermost)
-				.write((index, value) -> DecimalSql.loose(this.context, value)));
+			this.text.put(table.query().place(),
+					Rows.of(this.context, table.query(), this.outermost).write((index, value) -> {
+						ArrayValues.refuse(value, "CREATE TABLE … AS with");
+						return DecimalSql.loose(this.context, value);
+					}));
 		}
 		if (statement instanceof Statement.Insert insert) {
 			return insert(insert);
@@ -79,6 +84,9 @@ final class Statements {
 	}
 
 	private String deliver(int index, Value value) throws SQLException {
+		if (value.is(Kind.ARRAY) && index < 0) {
+			throw Unsupported.of("An array beside a * of unknown columns", "List the columns");
+		}
 		if (value.is(Form.DIGITS) && (index < 0 || !isDecimal(value))) {
 			return value.soft() ? "CAST(" + value.sql() + " AS REAL)" : DecimalSql.loose(this.context, value);
 		}
@@ -93,7 +101,7 @@ final class Statements {
 		return value.is(Kind.DECIMAL) && (!value.soft() || this.context.isStrict());
 	}
 
-	private List<Translation.Result> types(List<Value> values, Relation relation) {
+	private List<Translation.Result> types(List<Value> values, Relation relation) throws SQLException {
 		boolean strict = this.context.isStrictStatement();
 		List<Translation.Result> types = new ArrayList<>();
 		for (Value value : relation.complete() ? values : List.<Value>of()) {
@@ -102,7 +110,8 @@ final class Statements {
 			boolean calculated = (exact || this.context.isForeign() && value.known() == null)
 					&& (value.kind().isTemporal() || value.is(Kind.BOOLEAN));
 			boolean typed = isDecimal(value) || time || calculated || exact && value.is(Kind.UUID);
-			types.add(new Translation.Result(typed ? value.type() : null, value.kind().isTemporal(),
+			SqlType type = value.is(Kind.ARRAY) ? ArrayValues.type(value).sqlType() : typed ? value.type() : null;
+			types.add(new Translation.Result(type, value.kind().isTemporal(),
 					strict ? relation.columns().get(types.size()).label() : null));
 		}
 		return types;

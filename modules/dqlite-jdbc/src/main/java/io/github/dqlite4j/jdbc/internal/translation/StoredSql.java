@@ -20,6 +20,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Term;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +95,9 @@ final class StoredSql {
 		}
 		Context context = new Context(new Translator(NO_TABLES, false, false));
 		Value value = new Expressions(context, scope(table.name(), decimalsAndSpellings(table))).of(expression);
+		if (column != null && column.type().array() != null) {
+			return ArrayValues.stored(context, value, column.type(), column.fullName());
+		}
 		boolean rounds = column != null && column.type().kind() == SqlType.Kind.INTEGER
 				&& value.is(SqlType.Kind.DECIMAL);
 		if (rounds && !this.strict) {
@@ -158,7 +162,7 @@ final class StoredSql {
 		if (expression == null) {
 			return sql;
 		}
-		return stored(context, new Expressions(context, scope).of(expression), part, column);
+		return stored(context, new Expressions(context, scope).orArray(expression), part, column);
 	}
 
 	private String stored(Context context, Value value, Place part, Table.@Nullable Column column) throws SQLException {
@@ -192,6 +196,12 @@ final class StoredSql {
 			return literal.value().strip().matches("(?i)now(\\(\\))?") ? sql : converted;
 		}
 		String meant = Respelling.expression(sql);
+		Expression array = (column.type().array() != null) ? StatementParser.expression(meant) : null;
+		if (array != null) {
+			Context context = Context.stored(NO_TABLES, NOW);
+			Value given = new Expressions(context, new Scope()).orArray(array);
+			return "(" + ArrayValues.stored(context, given, column.type(), column.fullName()) + ")";
+		}
 		if (StoredDefault.original(sql) != null || !isForeign(sql, meant)) {
 			return sql;
 		}
@@ -320,7 +330,7 @@ final class StoredSql {
 	 * Apply the rules to a part that is stored as it is written, only for their doubts.
 	 * What a rule refuses is one too.
 	 */
-	private void check(Context context, Place part, Trial rules) {
+	private void check(Context context, Place part, Trial rules) throws SQLException {
 		context.leaveAsWritten();
 		try {
 			rules.run();
@@ -328,6 +338,11 @@ final class StoredSql {
 		catch (SQLException ex) {
 			context.doubt("A query would be refused for this (" + ex.getMessage() + ")", part,
 					"write it as a query would need it");
+		}
+		Doubt found = context.firstDoubt();
+		if (found != null && context.hasArrays()) {
+			// as it is written, it would run on their JSON
+			throw SqlExceptions.state(found.problem() + ": " + found.remedy(), SqlExceptions.NOT_SUPPORTED);
 		}
 		note(context, part);
 	}

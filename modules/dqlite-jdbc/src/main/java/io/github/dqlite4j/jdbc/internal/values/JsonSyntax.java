@@ -3,7 +3,7 @@ package io.github.dqlite4j.jdbc.internal.values;
 /**
  * Checks a text against the grammar of RFC 8259.
  */
-final class JsonSyntax {
+public final class JsonSyntax {
 
 	/**
 	 * The depth that the JSON functions of SQLite support.
@@ -25,7 +25,10 @@ final class JsonSyntax {
 		this.text = text;
 	}
 
-	static boolean isValid(String text) {
+	/**
+	 * Return whether a text is JSON.
+	 */
+	public static boolean isValid(String text) {
 		return new JsonSyntax(text).document();
 	}
 

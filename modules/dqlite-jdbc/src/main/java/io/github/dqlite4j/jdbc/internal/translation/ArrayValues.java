@@ -1,0 +1,227 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.jdbc.internal.schema.ArrayText;
+import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
+import io.github.dqlite4j.jdbc.internal.schema.ElementType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.TypedText;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes, converts and stores arrays. The engine sees them as JSON, so a rule must ask for
+ * an array with {@link Expressions#orArray}. All others refuse it.
+ */
+final class ArrayValues {
+
+	private static final Pattern CONSTANT = Pattern.compile("\\(*+'([^']*+)'\\)*+");
+
+	private ArrayValues() {
+	}
+
+	static boolean occurIn(List<Value> values) {
+		return values.stream().anyMatch((value) -> value.is(Kind.ARRAY));
+	}
+
+	static SQLException refusal(String construct) {
+		return Unsupported.of(construct, "An array can be stored, read, compared with = and <>, searched with "
+				+ "= ANY, and counted with cardinality. Do the rest in the application");
+	}
+
+	/**
+	 * Refuse a value if it is an array.
+	 * @param use what is done with it, such as "Sorting by"
+	 */
+	static void refuse(Value value, String use) throws SQLException {
+		if (value.is(Kind.ARRAY)) {
+			throw refusal(use + " an array");
+		}
+	}
+
+	/**
+	 * Refuse an array whose equal values may be stored as different texts.
+	 */
+	static void requireOneSpelling(Value value) throws SQLException {
+		ArrayType type = value.type().array();
+		if (type != null && type.element() == ElementType.NUMERIC && type.size().isEmpty()) {
+			throw Unsupported.of("Comparing arrays of numeric without a scale", "Declare one, as in numeric(12,2)[]");
+		}
+	}
+
+	static ArrayType type(Value value) throws SQLException {
+		ArrayType type = value.type().array();
+		if (type == null) {
+			throw Unsupported.of("An array of unknown type", "Cast it, as in CAST(? AS text[])");
+		}
+		return type;
+	}
+
+	/**
+	 * Return the value of {@code ARRAY[…]}.
+	 */
+	static Value of(List<Value> items) throws SQLException {
+		if (occurIn(items)) {
+			throw ArrayText.severalDimensions();
+		}
+		List<Value> typed = items.stream().filter((item) -> !item.is(Kind.NULL)).toList();
+		List<@Nullable String> constants = constants(items);
+		if (constants == null) {
+			return calculated(items, typed);
+		}
+		// a text takes the type of the others
+		Value widest = typed.stream()
+			.filter((item) -> !item.is(Kind.TEXT))
+			.max(Comparator.comparing(Value::kind))
+			.orElse(Literals.text(""));
+		return constant(TypedText.array(constants),
+				widest.is(Kind.INTEGER) ? new ArrayType(integers(typed), "") : like(widest));
+	}
+
+	private static @Nullable List<@Nullable String> constants(List<Value> items) {
+		List<@Nullable String> constants = new ArrayList<>();
+		for (Value item : items) {
+			Value.Known known = item.known();
+			Matcher cast = CONSTANT.matcher(item.sql());
+			if (item.is(Kind.BOOLEAN) && item.column() == null && item.sql().matches("(?i)true|false")) {
+				constants.add(String.valueOf(item.sql().equalsIgnoreCase("true")));
+			}
+			else if (known != null && known.parameter() == 0) {
+				constants.add((known.literal() != null) ? TypedText.plain(known.literal()).toString() : null);
+			}
+			else if ((item.is(Kind.UUID) || item.kind().isTemporal()) && cast.matches()) {
+				constants.add(cast.group(1));
+			}
+			else {
+				return null;
+			}
+		}
+		return constants;
+	}
+
+	private static ElementType integers(List<Value> items) {
+		boolean small = items.stream()
+			.allMatch((item) -> (item.known() != null && item.known().literal() instanceof Long number)
+					? number == number.intValue() : item.text() != null || item.type().size() == Integer.SIZE);
+		return small ? ElementType.INT4 : ElementType.INT8;
+	}
+
+	private static Value constant(Object given, ArrayType type) throws SQLException {
+		String json = type.stored(given, "the array");
+		// as a text, it is converted like any other literal
+		Object literal = (type.elements().kind() == Kind.TEXT) ? json : TypedText.array(ArrayText.parse(json));
+		return Value.of(Quoting.literal(json), type.sqlType(), Form.STORED).knownAs(new Value.Known(0, literal));
+	}
+
+	private static Value calculated(List<Value> items, List<Value> typed) throws SQLException {
+		boolean texts = typed.stream().allMatch((item) -> item.is(Kind.TEXT) && !item.is(Form.JSON_PART));
+		if (!texts && !typed.stream().allMatch((item) -> item.is(Kind.INTEGER))) {
+			throw Unsupported.of("ARRAY[…] of calculated values that are not all texts or all integers",
+					"Bind the whole array with setArray");
+		}
+		return Value.of(
+				items.stream()
+					.map((item) -> texts ? "(" + item.sql() + ") || ''" : item.sql())
+					.collect(Collectors.joining(", ", "json_array(", ")")),
+				new ArrayType(texts ? ElementType.TEXT : integers(typed), "").sqlType(), Form.STORED);
+	}
+
+	static Value cast(Context context, Value value, String declared) throws SQLException {
+		if (!ArrayType.isWritten(declared)) {
+			throw refusal("The cast of an array to " + Place.shown(declared));
+		}
+		ArrayType type = ArrayType.written(declared);
+		Value.Known known = value.known();
+		Value cast = Value.of(converted(context, value, type, "the cast"), type.sqlType(), Form.STORED);
+		if (known != null && known.literal() != null) {
+			return constant(known.literal(), type);
+		}
+		// a parameter can still be converted to the type of its column
+		boolean loses = !type.size().isEmpty() || type.element() == ElementType.DATE
+				|| type.element() == ElementType.FLOAT4;
+		return (known != null && !loses) ? cast.knownAs(known) : cast;
+	}
+
+	/**
+	 * Return the SQL that stores a value, if either it or its column is an array.
+	 */
+	static String stored(Context context, Value value, SqlType type, String name) throws SQLException {
+		ArrayType array = type.array();
+		if (array == null) {
+			throw ArrayType.notAnArray(name);
+		}
+		return converted(context, value, array, name);
+	}
+
+	static String converted(Context context, Value value, ArrayType type, String name) throws SQLException {
+		context.noteArray();
+		if (value.known() != null) {
+			String sql = context.derive(value, (given) -> type.stored(given, name));
+			if (!sql.equals(value.sql())) {
+				context.doubtIfLeftAsWritten("An array that is written as a text is not supported here",
+						"write it as ARRAY[…]");
+			}
+			return sql;
+		}
+		if (value.is(Kind.NULL) || value.is(Kind.ARRAY) && type.includes(type(value))) {
+			return value.sql();
+		}
+		throw SqlExceptions.syntax("Converting " + (value.is(Kind.ARRAY) ? type(value) : "a value that is no array")
+				+ " to " + type + " for " + name + " is not supported. Bind the whole array with setArray", "42804");
+	}
+
+	/**
+	 * Give values one type of array: the widest of those that are not in hand.
+	 */
+	static List<Value> unify(Context context, List<Value> values) throws SQLException {
+		List<Value> typed = values.stream().filter((value) -> value.type().array() != null).toList();
+		if (typed.isEmpty()) {
+			throw refusal("Combining arrays of unknown type");
+		}
+		List<Value> fixed = typed.stream().filter((value) -> value.known() == null).toList();
+		ArrayType widest = null;
+		for (Value value : fixed.isEmpty() ? typed : fixed) {
+			widest = (widest == null || type(value).includes(widest)) ? type(value) : widest;
+		}
+		ArrayType common = Objects.requireNonNull(widest);
+		List<Value> unified = new ArrayList<>();
+		for (Value value : values) {
+			unified.add(Value.of(converted(context, value, common, "the array"), common.sqlType(), Form.STORED));
+		}
+		return unified;
+	}
+
+	/**
+	 * Return the type of an array of values like one.
+	 */
+	static ArrayType like(Value value) throws SQLException {
+		return new ArrayType(switch (value.kind()) {
+			case BOOLEAN -> ElementType.BOOL;
+			case INTEGER -> ElementType.INT8;
+			case DECIMAL -> ElementType.NUMERIC;
+			case DOUBLE -> ElementType.FLOAT8;
+			case TEXT, NULL -> ElementType.TEXT;
+			case UUID -> ElementType.UUID;
+			case DATE -> ElementType.DATE;
+			case TIME -> ElementType.TIME;
+			case TIMESTAMP, MOMENT -> ElementType.TIMESTAMP;
+			case INSTANT -> ElementType.TIMESTAMPTZ;
+			default -> throw Unsupported.of("An array of bytes, of JSON or for a value of unknown type",
+					"Cast the value, or list the values: IN (?, ?, ?)");
+		}, "");
+	}
+
+}
