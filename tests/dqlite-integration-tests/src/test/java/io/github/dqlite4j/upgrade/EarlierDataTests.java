@@ -234,7 +234,7 @@ class EarlierDataTests {
 				"create view worth as select upper(name) as name, sum(price * qty) as amount from item group by 1",
 				"create table summary as select name, price * qty as amount from item", """
 						create trigger noted after insert on item begin
-							insert into summary values (lower(new.name), new.price * new.qty);
+							insert into summary values (lower(new.name), new.price::numeric * new.qty);
 						end""", "insert into line (name, due) values ('Özil', '2024-03-01')",
 				"insert into item (id, name, price, qty, total) values (9, 'ÉMILE', 23.7881, 2, 23.7881)",
 				"insert into item select id + 10, upper(name), price / 3, qty, total * 2, created, seen, doc from item",
