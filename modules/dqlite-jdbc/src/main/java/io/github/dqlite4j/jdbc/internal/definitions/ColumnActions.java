@@ -107,6 +107,7 @@ final class ColumnActions {
 	 * step, because it knows whether a view or trigger needs the column.
 	 */
 	static void drop(Alteration alteration, String name, boolean cascade) throws SQLException {
+		dropGeneratedFrom(alteration, name, cascade);
 		Column column = alteration.column(name);
 		Draft draft = alteration.draft();
 		if (draft.columns().size() == 1) {
@@ -129,6 +130,21 @@ final class ColumnActions {
 		dropItself(alteration, column, cascade);
 		dropViewsThatQuote(alteration, column.name(), cascade);
 		Identities.dropSequence(alteration, column);
+	}
+
+	private static void dropGeneratedFrom(Alteration alteration, String name, boolean cascade) throws SQLException {
+		for (Clause clause : alteration.draft().clauses()) {
+			Expression value = clause.is(Kind.GENERATED) ? clause.node().expression() : null;
+			String other = (value != null && value.uses(name)) ? clause.columns().get(0) : name;
+			if (!other.equalsIgnoreCase(name) && alteration.draft().find(other) != null) {
+				if (!cascade) {
+					throw SqlExceptions.syntax(
+							"The column " + other + " is generated from " + name + ". Drop that first, or add CASCADE",
+							"2BP01");
+				}
+				drop(alteration, other, true);
+			}
+		}
 	}
 
 	private static void dropItself(Alteration alteration, Column column, boolean cascade) throws SQLException {

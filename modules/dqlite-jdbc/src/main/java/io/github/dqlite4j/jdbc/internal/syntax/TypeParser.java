@@ -93,6 +93,7 @@ final class TypeParser {
 			this.cursor.take();
 			start = this.cursor.start();
 		}
+		Cursor.require(!this.cursor.isText(0));
 		List<SqlToken> words = new ArrayList<>(List.of(this.cursor.token()));
 		this.cursor.name();
 		if (!takeWords(words, "VARYING")) {

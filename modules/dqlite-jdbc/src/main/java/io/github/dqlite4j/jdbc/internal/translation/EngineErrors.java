@@ -64,6 +64,7 @@ public final class EngineErrors {
 					json_object\\(\\) labels => cast the keys to text
 					no such collation sequence => texts are sorted by code point: remove COLLATE, or use COLLATE NOCASE
 					(table|index|view) \\S+ already exists|duplicate column name => names are equal in any case, also in double quotes: choose another one, or drop the old one first
+					generated columns cannot be part of the PRIMARY KEY => declare the key as UNIQUE, and its columns as NOT NULL
 					cannot modify \\S+ because it is a view => change its table, or create a trigger with INSTEAD OF
 					circular reference => a query of WITH hides a table of its name, and reads itself only behind UNION: give it another name
 					RETURNING may not use => write RETURNING * or list the columns
