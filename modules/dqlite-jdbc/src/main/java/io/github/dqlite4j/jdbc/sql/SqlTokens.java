@@ -169,28 +169,10 @@ public final class SqlTokens {
 	}
 
 	/**
-	 * Go back to an earlier {@link #position()}.
-	 */
-	public void returnTo(int earlier) {
-		this.position = earlier;
-	}
-
-	/**
 	 * Return the text from an earlier {@link #start()} to the last token that was read.
 	 */
 	public String since(int start) {
 		return this.sql.substring(start, Math.max(start, previousEnd()));
-	}
-
-	/**
-	 * Return the text of all remaining tokens, and skip them.
-	 */
-	public String takeRest() {
-		int start = start();
-		while (!isAtEnd()) {
-			next();
-		}
-		return since(start);
 	}
 
 	/**
