@@ -2,6 +2,8 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -232,14 +234,9 @@ final class StoredSql {
 	 */
 	static boolean needsTables(Parsed<Statement> parsed) {
 		Statement tree = parsed.tree();
-		return tree instanceof Definition.Trigger
-				|| tree instanceof Statement.Index index && index.unique() && isCalculated(index)
+		return tree instanceof Definition.Trigger || tree instanceof Statement.Index index && index.unique()
 				|| (tree instanceof Statement.Derived || tree instanceof Statement.Index)
 						&& (!parsed.spellings().isEmpty() || ForeignCalls.occurIn(parsed.sql()));
-	}
-
-	private static boolean isCalculated(Statement.Index index) {
-		return index.where() != null || !index.list().stream().allMatch(Term::isWholeColumn);
 	}
 
 	/**
@@ -276,7 +273,17 @@ final class StoredSql {
 		if (table == null) {
 			return;
 		}
-		for (Expression part : Stream.concat(index.terms().stream(), Stream.ofNullable(index.where())).toList()) {
+		List<Expression> calculated = new ArrayList<>();
+		for (Term term : index.list()) {
+			Table.Column column = term.isWholeColumn() ? table.column(term.name()) : null;
+			if (column == null) {
+				calculated.add(term.expression());
+			}
+			else if (index.unique()) {
+				ArrayValues.requireOneSpelling(Value.of(column));
+			}
+		}
+		for (Expression part : Stream.concat(calculated.stream(), Stream.ofNullable(index.where())).toList()) {
 			this.doubt = (this.doubt != null) ? this.doubt : new StoredMeaning(table).booleanAsText(part);
 			String exact = index.unique() ? exact(part.place().text(), part.place(), table, null) : null;
 			text.put(part, (exact != null) ? exact : condition(Context.stored(NO_TABLES, NOW_IN_CHECK), part.place(),
