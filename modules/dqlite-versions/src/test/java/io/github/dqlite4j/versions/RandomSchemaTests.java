@@ -207,7 +207,7 @@ class RandomSchemaTests {
 			}
 		}
 		catch (SQLException ex) {
-			assertThat(ex.getMessage()).containsAnyOf("PRIMARY KEY", "UNIQUE", "no other columns", "after drop column",
+			assertThat(ex.getMessage()).containsAnyOf("PRIMARY KEY", "UNIQUE", "the last column", "after drop column",
 					"NOT NULL");
 		}
 	}
