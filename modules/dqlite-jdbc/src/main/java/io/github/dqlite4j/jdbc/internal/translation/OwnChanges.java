@@ -108,11 +108,12 @@ final class OwnChanges {
 	 * Return rows that fail if two of them have the same key.
 	 * @param columns those that the rows have values for
 	 */
-	String withoutRepeatedKey(String rows, List<String> columns, Statement.Upsert upsert, Table table) {
+	String withoutRepeatedKey(String rows, List<String> columns, Statement.Upsert upsert, @Nullable String condition,
+			Table table) {
 		List<String> key = upsert.key().stream().map((term) -> term.place().text()).toList();
 		List<String> tests = new ArrayList<>(key.stream().map((term) -> "(" + term + ") NOTNULL").toList());
-		if (upsert.condition() != null) {
-			tests.add("(" + upsert.condition().place().text() + ")");
+		if (condition != null) {
+			tests.add("(" + condition + ")");
 		}
 		String keys = "SELECT 1 FROM (SELECT *" + omitted(columns, upsert, table) + " FROM dqlite_new) AS "
 				+ Quoting.identifier(Sources.name(this.target)) + " WHERE " + String.join(" AND ", tests) + " GROUP BY "

@@ -131,9 +131,13 @@ final class Statements {
 		Query query = insert.query();
 		Inserts inserts = new Inserts(this.context, this.text, insert, table, outer);
 		inserts.translate();
+		if (table != null) {
+			insert.upserts().forEach((upsert) -> StoredSql.putTarget(this.text, upsert, table));
+		}
 		if (checked != null && query != null && table != null && !inserts.columns().isEmpty()) {
+			String condition = (checked.condition() != null) ? this.text.text(checked.condition().place()) : null;
 			this.text.wrap(query.place(),
-					(rows) -> changes.withoutRepeatedKey(rows, inserts.columns(), checked, table));
+					(rows) -> changes.withoutRepeatedKey(rows, inserts.columns(), checked, condition, table));
 		}
 		String name = Sources.name(insert.target());
 		Scope scope = scope(name, table, outer);

@@ -285,11 +285,50 @@ final class StoredSql {
 		}
 		for (Expression part : Stream.concat(calculated.stream(), Stream.ofNullable(index.where())).toList()) {
 			this.doubt = (this.doubt != null) ? this.doubt : new StoredMeaning(table).booleanAsText(part);
-			String exact = index.unique() ? exact(part.place().text(), part.place(), table, null) : null;
-			text.put(part, (exact != null) ? exact : condition(Context.stored(NO_TABLES, NOW_IN_CHECK), part.place(),
-					scope(table.name(), Relation.of(table))));
+			text.put(part, ofIndex(part.place(), table, index.unique()));
 		}
 		this.doubt = index.unique() ? this.doubt : null;
+	}
+
+	private String ofIndex(Place part, Table table, boolean unique) throws SQLException {
+		String exact = unique ? exact(part.text(), part, table, null) : null;
+		return (exact != null) ? exact
+				: condition(Context.stored(NO_TABLES, NOW_IN_CHECK), part, scope(table.name(), Relation.of(table)));
+	}
+
+	/**
+	 * Write the key and the condition of an upsert as the table's unique indexes have
+	 * them, because the engine compares the texts.
+	 */
+	static void putTarget(Splice text, Statement.Upsert upsert, Table table) {
+		List<Expression> calculated = Stream
+			.concat(upsert.key().stream().filter((term) -> !(term instanceof Expression.Name)),
+					Stream.ofNullable(upsert.condition()))
+			.toList();
+		for (Expression part : calculated) {
+			if (isInUniqueIndex(part, table)) {
+				continue;
+			}
+			try {
+				String sql = new StoredSql(NO_TABLES, true).ofIndex(part.place(), table, true);
+				Expression stored = StatementParser.expression(sql);
+				if (stored != null && isInUniqueIndex(stored, table)) {
+					text.put(part, sql);
+				}
+			}
+			catch (SQLException ex) {
+				// no index has a translation of it, so the engine judges it as written
+			}
+		}
+	}
+
+	private static boolean isInUniqueIndex(Expression part, Table table) {
+		return table.indexes()
+			.stream()
+			.filter(Statement.Index::unique)
+			.flatMap((index) -> Stream.concat(index.terms().stream(), Stream.ofNullable(index.where())))
+			.map(Table::signature)
+			.anyMatch(Table.signature(part)::equals);
 	}
 
 	private String trigger(String sql, Definition.Trigger trigger) throws SQLException {
