@@ -125,6 +125,21 @@ final class Clause {
 	}
 
 	/**
+	 * Return whether it is a CHECK or a generated column that compares a column with
+	 * another value.
+	 */
+	boolean compares(String column) {
+		Expression expression = this.node.expression();
+		return !is(Kind.DEFAULT) && expression != null
+				&& expression.walk().stream().anyMatch((part) -> isComparison(part) && part.uses(column));
+	}
+
+	private static boolean isComparison(Expression part) {
+		return part instanceof Expression.Between || part instanceof Expression.In
+				|| part instanceof Expression.Binary operation && "<=>".indexOf(operation.operator().charAt(0)) >= 0;
+	}
+
+	/**
 	 * Return the name that it declares; empty if there is none.
 	 */
 	String name() {

@@ -277,22 +277,23 @@ final class ColumnActions {
 
 	/**
 	 * The stored form of a calculation has the scale that its decimals had, and no longer
-	 * tells how it was written.
+	 * tells how it was written. That of a comparison tells a date from its midnight.
 	 */
 	private static void requireNoCalculation(Alteration alteration, Column column, Column translated)
 			throws SQLException {
 		SqlType old = SqlType.declared(column.type());
 		SqlType type = SqlType.declared(translated.type());
-		if (old.kind() != SqlType.Kind.DECIMAL && type.kind() != SqlType.Kind.DECIMAL
-				|| old.kind() == type.kind() && old.scale() == type.scale()) {
-			return;
-		}
+		boolean decimals = (old.kind() == SqlType.Kind.DECIMAL || type.kind() == SqlType.Kind.DECIMAL)
+				&& (old.kind() != type.kind() || old.scale() != type.scale());
+		boolean days = old.kind().isTemporal() && type.kind().isTemporal()
+				&& (old.kind() == SqlType.Kind.DATE) != (type.kind() == SqlType.Kind.DATE);
 		for (Clause clause : alteration.draft().clauses()) {
-			if (clause.calculatesWith(column.name())) {
+			if (decimals && clause.calculatesWith(column.name()) || days && clause.compares(column.name())) {
 				String part = clause.is(Kind.CHECK) ? "constraint " + ConstraintNames.of(alteration.draft()).get(clause)
 						: "generated column " + clause.columns().get(0);
 				Refusals.unlessTolerated(alteration.session().isStrict(),
-						"Changing the decimals of " + column.name() + " while the " + part + " calculates with it",
+						"Changing the " + (days ? "type" : "decimals") + " of " + column.name() + " while the " + part
+								+ (days ? " compares it" : " calculates with it"),
 						"that keeps the rules of the old type: drop it first, and add it again afterwards");
 			}
 		}
