@@ -218,6 +218,7 @@ final class Calls {
 	}
 
 	private Value nullIf() throws SQLException {
+		Documents.doubtAmong(this.context, this.arguments, this.call.place());
 		List<String> forms = Comparisons.forms(this.context, this.arguments, false);
 		return first().picked(forms.get(0).equals(first().sql()) ? write(forms)
 				: "CASE WHEN (" + forms.get(0) + ") = (" + forms.get(1) + ") THEN NULL ELSE " + first().sql() + " END");

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -9,6 +10,7 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.ForeignExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +83,16 @@ final class Documents {
 			case "IS" -> same;
 			default -> "(NOT " + same + ")";
 		};
+	}
+
+	/**
+	 * Note a comparison other than an operator, which would see the texts of documents.
+	 */
+	static void doubtAmong(Context context, List<Value> values, Place place) {
+		if (context.isStrictStatement() && values.stream().anyMatch((value) -> value.is(Kind.JSON))) {
+			context.doubt("This compares the texts of JSON, and not its values", place,
+					"compare the documents with =, or cast them to text");
+		}
 	}
 
 	static Value exists(Expression.Call call, String document, String key) throws SQLException {

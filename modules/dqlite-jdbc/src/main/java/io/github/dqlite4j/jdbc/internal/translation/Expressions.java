@@ -381,6 +381,7 @@ final class Expressions {
 			List<Expression> operands = new ArrayList<>(List.of(choice.subject()));
 			operands.addAll(choice.conditions());
 			List<Value> values = of(operands);
+			Documents.doubtAmong(this.context, values, choice.place());
 			text.put(operands,
 					EqualSpellings.forms(this.context, values, Comparisons.forms(this.context, values, false), false));
 		}

@@ -95,6 +95,9 @@ final class Predicates {
 				continue;
 			}
 			this.context.falseFriends().compared(column, values, orders);
+			if (listed || width > 1) {
+				Documents.doubtAmong(this.context, values, column.get(0).place());
+			}
 			if (orders && values.size() == 2 && values.get(1).is(Kind.DECIMAL) && values.get(1).known() != null) {
 				values.set(0, this.expressions.fraction(column.get(0), values.get(0)));
 			}
