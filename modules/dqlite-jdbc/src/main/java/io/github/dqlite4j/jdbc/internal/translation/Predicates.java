@@ -89,6 +89,11 @@ final class Predicates {
 			for (Expression operand : operands) {
 				column.add(items(operand).get(i));
 			}
+			List<String> infinite = InfiniteTimes.forms(this.expressions, column, orders);
+			if (infinite != null) {
+				text.put(column, infinite);
+				continue;
+			}
 			List<Value> values = this.expressions.orArrays(column);
 			if (ArrayValues.occurIn(values)) {
 				text.put(column, new ArrayCalls(this.context).forms(values, orders));
