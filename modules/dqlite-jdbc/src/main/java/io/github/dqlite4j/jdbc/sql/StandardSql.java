@@ -17,6 +17,8 @@ final class StandardSql {
 	private static final Set<String> BEHIND_TARGET = Set.of("SET", "WHERE", "INDEXED", "NOT", "FROM", "ORDER", "LIMIT",
 			"RETURNING", "USING");
 
+	private static final Set<String> VERBS = Set.of("SELECT", "VALUES", "INSERT", "UPDATE", "DELETE");
+
 	private static final Set<String> SELECT = Set.of("SELECT");
 
 	private static final Set<String> BEHIND_ITEM = Set.of("AS", "FROM");
@@ -49,6 +51,12 @@ final class StandardSql {
 		boolean inserts = original.skip("INSERT");
 		this.sql = inserts ? withAggregate(sql, original) : sql;
 		this.tokens = inserts ? new SqlTokens(this.sql) : original;
+		if (this.tokens.skip("WITH")) {
+			do {
+				nextUntil(VERBS);
+			}
+			while (this.tokens.skip(','));
+		}
 		if (this.tokens.skip("UPDATE") || this.tokens.skip("DELETE", "FROM")) {
 			target();
 		}
