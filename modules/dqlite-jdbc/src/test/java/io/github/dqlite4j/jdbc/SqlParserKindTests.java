@@ -34,7 +34,7 @@ class SqlParserKindTests {
 			EXPLAIN INSERT INTO t VALUES (1)                                | QUERY
 			EXPLAIN QUERY PLAN SELECT 1                                     | QUERY
 			WITH a AS (SELECT 1) SELECT * FROM a                            | QUERY
-			WITH a AS (DELETE FROM t) VALUES (1)                            | QUERY
+			WITH a AS (DELETE FROM t) VALUES (1)                            | RETURNING
 			WITH RECURSIVE a(b) AS (SELECT 1 UNION SELECT b FROM a) SELECT b FROM a | QUERY
 			WITH a AS NOT MATERIALIZED (SELECT 1), b(x) AS (VALUES (2)) SELECT replace(x, 1, 2) FROM b | QUERY
 			WITH replace AS (SELECT 1 x) SELECT x FROM replace              | QUERY

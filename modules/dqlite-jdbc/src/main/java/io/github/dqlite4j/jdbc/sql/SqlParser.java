@@ -29,6 +29,8 @@ public final class SqlParser {
 
 	private static final int KEPT_WORDS = 6;
 
+	private static final Set<String> WRITES = Set.of("INSERT", "UPDATE", "DELETE");
+
 	private static final SqlToken NO_TOKEN = new SqlToken(" ", SqlToken.Type.SYMBOL, 0, 1);
 
 	private static final List<String> START_TRANSACTION = List.of("START", "TRANSACTION");
@@ -261,6 +263,10 @@ public final class SqlParser {
 			this.hasClauses |= CLAUSES.contains(word);
 			this.hasReservedName |= ReservedNames.COMMON.contains(word);
 			if (this.depth != 0) {
+				addTrait(SqlStatement.Trait.WRITES_INSIDE_WITH,
+						this.depth == 1 && this.mainVerb == null && WRITES.contains(word)
+								&& (isBehind('(') || isBehind(')')) && this.words.indexOf("WITH") == 0
+								&& !SqlParser.this.verbatim);
 				return;
 			}
 			switch (word) {
@@ -382,7 +388,8 @@ public final class SqlParser {
 		private StatementKind manipulation() {
 			String verb = (this.mainVerb != null) ? this.mainVerb : "";
 			if (verb.equals("SELECT") || verb.equals("VALUES")) {
-				return StatementKind.QUERY;
+				return this.traits.contains(SqlStatement.Trait.WRITES_INSIDE_WITH) ? StatementKind.RETURNING
+						: StatementKind.QUERY;
 			}
 			if (this.returning) {
 				return StatementKind.RETURNING;

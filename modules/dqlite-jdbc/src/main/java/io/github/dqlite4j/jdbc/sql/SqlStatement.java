@@ -81,6 +81,12 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 		LOCKS_ROWS,
 
 		/**
+		 * Has an INSERT, UPDATE or DELETE as a table of its WITH, which the driver runs
+		 * in steps.
+		 */
+		WRITES_INSIDE_WITH,
+
+		/**
 		 * Calls {@code optimize()}, the only function that writes (to an FTS4 index).
 		 */
 		OPTIMIZES,

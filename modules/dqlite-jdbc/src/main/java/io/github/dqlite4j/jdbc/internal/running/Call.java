@@ -34,8 +34,12 @@ public record Call(Origin origin, @Nullable Object[] arguments, GeneratedKeys ke
 		return new Call(this.origin, values, this.keys, this.deadline, this.hook, this.cursors);
 	}
 
-	Call inBatch() {
-		return new Call(Origin.BATCH, this.arguments, this.keys, this.deadline, this.hook, this.cursors);
+	Call withoutKeys() {
+		return new Call(this.origin, this.arguments, GeneratedKeys.none(), this.deadline, this.hook, this.cursors);
+	}
+
+	Call from(Origin sender) {
+		return new Call(sender, this.arguments, this.keys, this.deadline, this.hook, this.cursors);
 	}
 
 	/**
@@ -78,6 +82,11 @@ public record Call(Origin origin, @Nullable Object[] arguments, GeneratedKeys ke
 		 * The application, with others that are committed together.
 		 */
 		BATCH,
+
+		/**
+		 * A WITH that writes, which must be undone if any row of its result fails.
+		 */
+		END_OF_WITH,
 
 		/**
 		 * A hook, which reads the rows itself.

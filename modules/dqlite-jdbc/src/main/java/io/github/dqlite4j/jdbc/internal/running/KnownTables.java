@@ -121,6 +121,14 @@ final class KnownTables {
 		return this.generation != before;
 	}
 
+	/**
+	 * Ask for the version of the schema, and use only its tables from now on.
+	 */
+	void readVersion(Deadline deadline) throws SQLException {
+		check(deadline);
+		read("", deadline);
+	}
+
 	@Nullable Table find(@Nullable String schema, String name, Deadline deadline) throws SQLException {
 		String key = name.toLowerCase(Locale.ROOT);
 		Map<String, Table> found = this.tables.get(key);

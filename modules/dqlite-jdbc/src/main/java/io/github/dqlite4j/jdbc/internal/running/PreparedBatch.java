@@ -66,7 +66,8 @@ final class PreparedBatch {
 		if (this.call.hookFor(original) != null) {
 			return runHooked(original, executions);
 		}
-		if (!original.kind().countsRows() && original.kind() != StatementKind.RETURNING) {
+		if (!original.kind().countsRows() && original.kind() != StatementKind.RETURNING
+				|| original.has(SqlStatement.Trait.WRITES_INSIDE_WITH)) {
 			return runInTurn(original, executions);
 		}
 		return this.runner.translations()

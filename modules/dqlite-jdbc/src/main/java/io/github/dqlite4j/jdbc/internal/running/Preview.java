@@ -82,6 +82,9 @@ public record Preview(Runner runner, @Nullable HookedStatements hook) {
 		if (SchemaStatements.plan(statement) == SchemaChange.NOTHING) {
 			return WITHOUT_EFFECT;
 		}
+		if (statement.has(SqlStatement.Trait.WRITES_INSIDE_WITH)) {
+			return "-- The driver runs each part of this WITH as a statement of its own.";
+		}
 		if (this.hook != null && this.hook.concerns(statement) || statement.kind() == StatementKind.SEQUENCE_QUERY
 				|| statement.kind() == StatementKind.SEQUENCE_DEFINITION) {
 			return "-- This concerns sequences or versions, for which the driver runs statements of its own.";

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
@@ -105,7 +106,7 @@ public final class Runner {
 			return;
 		}
 		Atomically.run(this.executor, call.deadline(), () -> {
-			runEach(text, call.inBatch(), results);
+			runEach(text, call.from(Call.Origin.BATCH), results);
 			return true;
 		});
 	}
@@ -206,6 +207,9 @@ public final class Runner {
 	 * statement needs no savepoint
 	 */
 	Result dispatch(SqlStatement statement, Call call, @Nullable SchemaStatements outer) throws SQLException {
+		if (statement.has(SqlStatement.Trait.WRITES_INSIDE_WITH)) {
+			return WritingWith.run(this, statement, call);
+		}
 		HookedStatements hook = call.hookFor(statement);
 		if (hook != null) {
 			return hook.run(this, statement, call);
@@ -232,13 +236,22 @@ public final class Runner {
 	 * The rows of a write can't change between their count for a sequence and the write.
 	 * Values that a failed execution has taken are skipped.
 	 */
-	private Result bindAndSend(Translations.Translated translated, Call call) throws SQLException {
+	Result bindAndSend(Translations.Translated translated, Call call) throws SQLException {
 		SequenceValues values = this.sequences.values();
 		if (translated.statement().kind().writes() && translated.translation().generation().asksDatabase()) {
 			return Atomically.writing(this.executor, translated.statement(), call.deadline(),
 					() -> send(translated, values.bind(translated, call.arguments(), call.deadline()), call));
 		}
 		return send(translated, values.bind(translated, call.arguments(), call.deadline()), call);
+	}
+
+	/**
+	 * Run a statement whose rows the driver reads itself. The caller has the write lock.
+	 */
+	RowStream rows(Translations.Translated translated, Call call) throws SQLException {
+		Parameters parameters = this.sequences.values().bind(translated, call.arguments(), call.deadline());
+		this.sequences.values().inserted(translated.translation().generation(), null);
+		return this.executor.query(translated.statement(), parameters, call.deadline());
 	}
 
 	private Result send(Translations.Translated translated, Parameters parameters, Call call) throws SQLException {
@@ -269,8 +282,14 @@ public final class Runner {
 		this.sequences.values().inserted(generation, null);
 		keys.useByDefault(generation.keys());
 		if (statement.kind().returnsRows() && !(keys.areReturned() && statement.kind().writes())) {
-			return call.open(statement.kind().readsTables() ? translated.translation() : null,
-					this.executor.query(statement, parameters, call.deadline()));
+			RowStream rows = this.executor.query(statement, parameters, call.deadline());
+			if (call.origin() == Call.Origin.END_OF_WITH) {
+				this.executor.reading(() -> {
+					rows.bufferWrite();
+					return true;
+				});
+			}
+			return call.open(statement.kind().readsTables() ? translated.translation() : null, rows);
 		}
 		SqlStatement adapted = keys.adapt(statement, this.executor, call.deadline());
 		if (adapted.kind() == StatementKind.RETURNING) {

@@ -20,7 +20,9 @@ import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.translation.EarlierParts;
 import io.github.dqlite4j.jdbc.internal.translation.EngineErrors;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
@@ -104,10 +106,46 @@ final class Translations {
 	 */
 	<T> T run(SqlStatement statement, @Nullable Object[] arguments, boolean strictly, Deadline deadline,
 			Execution<T> execution) throws SQLException {
+		return run(statement, () -> strictly ? strictly(statement, deadline) : of(statement, arguments, deadline),
+				execution);
+	}
+
+	/**
+	 * Run a part of a WITH that writes. Its translation has the rows of earlier parts,
+	 * and is not kept.
+	 */
+	<T> T runPart(SqlStatement part, Call call, EarlierParts earlier, Execution<T> execution) throws SQLException {
+		return run(part, () -> {
+			refresh(call.deadline());
+			Reading catalog = new Reading(this.tables, call.deadline());
+			catalog.earlier = earlier;
+			Translation translation = translator(catalog).translate(part, call.arguments(), null);
+			Doubt doubt = translation.doubt();
+			if (doubt != null) {
+				throw doubt.refusal();
+			}
+			return accept(translation, part, -1);
+		}, execution);
+	}
+
+	/**
+	 * Forget the tables if the schema has changed. It stays as it is while the caller has
+	 * the write lock.
+	 */
+	void checkSchema(Deadline deadline) throws SQLException {
+		this.tables.readVersion(deadline);
+	}
+
+	@Nullable Table table(Query.Source source, Deadline deadline) throws SQLException {
+		return this.tables.find(source.schema(), source.name(), deadline);
+	}
+
+	private <T> T run(SqlStatement statement, Action<Translated> translation, Execution<T> execution)
+			throws SQLException {
 		for (int attempts = 1;; attempts++) {
 			Translated translated = null;
 			try {
-				translated = strictly ? strictly(statement, deadline) : of(statement, arguments, deadline);
+				translated = translation.run();
 				T result = execution.run(translated);
 				SqlLog.once(translated.warning);
 				return result;
@@ -132,12 +170,7 @@ final class Translations {
 		if (!Translator.concerns(statement)) {
 			return new Translated(Translation.none(statement, arguments.length), statement, false, -1, null);
 		}
-		this.tables.check(deadline);
-		if (this.generation != this.tables.generation() || this.functions != this.sessions.hasFunctions()) {
-			this.cache.clear();
-			this.generation = this.tables.generation();
-			this.functions = this.sessions.hasFunctions();
-		}
+		refresh(deadline);
 		List<Translated> variants = this.cache.getOrDefault(statement.sql(), List.of());
 		for (int i = 0; i < variants.size(); i++) {
 			Translated known = variants.get(i);
@@ -183,6 +216,15 @@ final class Translations {
 				-1);
 		SqlLog.once(translated.warning);
 		return translated.statement().sql();
+	}
+
+	private void refresh(Deadline deadline) throws SQLException {
+		this.tables.check(deadline);
+		if (this.generation != this.tables.generation() || this.functions != this.sessions.hasFunctions()) {
+			this.cache.clear();
+			this.generation = this.tables.generation();
+			this.functions = this.sessions.hasFunctions();
+		}
 	}
 
 	private Translator translator(Translator.Catalog catalog) {
@@ -294,6 +336,8 @@ final class Translations {
 
 		private boolean used;
 
+		private @Nullable EarlierParts earlier;
+
 		Reading(KnownTables tables, Deadline deadline) {
 			this.tables = tables;
 			this.deadline = deadline;
@@ -309,6 +353,11 @@ final class Translations {
 		public List<String> labels(String type) throws SQLException {
 			this.used = true;
 			return this.tables.labels(type, this.deadline);
+		}
+
+		@Override
+		public @Nullable EarlierParts earlierParts() {
+			return this.earlier;
 		}
 
 	}

@@ -113,8 +113,9 @@ final class QueryParser {
 				this.cursor.skip("MATERIALIZED");
 				this.cursor.expect('(');
 				if (Set.of("INSERT", "UPDATE", "DELETE").contains(this.cursor.operator())) {
-					throw this.cursor.unsupported(this.cursor.operator() + " inside WITH",
-							"Run it as a statement of its own, and find its rows again by a unique column or currval");
+					throw this.cursor.unsupported(
+							this.cursor.operator() + " inside WITH of a subquery, a definition or EXPLAIN",
+							"Begin the statement with that WITH");
 				}
 				tables.add(new Query.CommonTable(name, columns, query(), recursive));
 				this.cursor.expect(')');

@@ -252,6 +252,10 @@ final class Context {
 		return this.sources;
 	}
 
+	@Nullable EarlierParts earlierParts() {
+		return this.translator.catalog().earlierParts();
+	}
+
 	List<String> labels(String type) throws SQLException {
 		return this.translator.catalog().labels(type);
 	}

@@ -75,6 +75,10 @@ final class Scope {
 		return new Scope(null, this, name);
 	}
 
+	boolean isInView() {
+		return this.user != null || this.outer != null && this.outer.isInView();
+	}
+
 	boolean isInView(String name) {
 		Scope next = (this.outer != null) ? this.outer : this.user;
 		return this.view.equalsIgnoreCase(name) || next != null && next.isInView(name);

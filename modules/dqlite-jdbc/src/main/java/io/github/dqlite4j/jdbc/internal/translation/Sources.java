@@ -201,6 +201,10 @@ final class Sources {
 			this.context.doubt("The query " + source.name() + " of WITH is used before it is defined", source.place(),
 					"define it first, and under a name that no table has");
 		}
+		EarlierParts earlier = this.context.earlierParts();
+		if (common == null && earlier != null) {
+			common = earlier.replace(this.context, this.text, source, scope);
+		}
 		if (common != null) {
 			return common;
 		}

@@ -84,6 +84,10 @@ final class Statements {
 	}
 
 	private String deliver(int index, Value value) throws SQLException {
+		EarlierParts parts = this.context.earlierParts();
+		if (parts != null && parts.keepsRows()) {
+			return value.is(Form.NOW) ? TimeSql.now(this.context) : value.sql();
+		}
 		if (value.is(Kind.ARRAY) && index < 0) {
 			throw Unsupported.of("An array beside a * of unknown columns", "List the columns");
 		}
@@ -102,6 +106,10 @@ final class Statements {
 	}
 
 	private List<Translation.Result> types(List<Value> values, Relation relation) throws SQLException {
+		EarlierParts parts = this.context.earlierParts();
+		if (parts != null) {
+			parts.returns(relation);
+		}
 		boolean strict = this.context.isStrictStatement();
 		List<Translation.Result> types = new ArrayList<>();
 		for (Value value : relation.complete() ? values : List.<Value>of()) {

@@ -168,6 +168,14 @@ public record Translator(Catalog catalog, boolean functions, boolean strict, boo
 			return List.of();
 		}
 
+		/**
+		 * Return what has run before the statement, if it is a part of a WITH that
+		 * writes.
+		 */
+		default @Nullable EarlierParts earlierParts() {
+			return null;
+		}
+
 	}
 
 }

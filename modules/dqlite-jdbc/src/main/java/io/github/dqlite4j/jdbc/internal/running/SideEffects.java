@@ -1,0 +1,90 @@
+package io.github.dqlite4j.jdbc.internal.running;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+
+/**
+ * Finds the tables that a write may reach through foreign keys and triggers.
+ */
+final class SideEffects {
+
+	private static final String CHILDREN = """
+			SELECT s.name, k.on_delete, k.on_update FROM (SELECT * FROM sqlite_schema UNION ALL
+			SELECT * FROM sqlite_temp_schema) s, pragma_foreign_key_list(s.name) k
+			WHERE s.type = 'table' AND k."table" = ? COLLATE NOCASE""";
+
+	private static final String TRIGGERS = """
+			SELECT sql FROM (SELECT * FROM sqlite_schema UNION ALL SELECT * FROM sqlite_temp_schema)
+			WHERE type IN ('trigger', 'view') AND tbl_name = ? COLLATE NOCASE AND name NOT GLOB 'vc_[0-9]*'""";
+
+	private static final String NAMES = """
+			SELECT name FROM sqlite_schema UNION SELECT name FROM sqlite_temp_schema""";
+
+	private static final Set<String> WITHOUT_EFFECT = Set.of("NO ACTION", "RESTRICT");
+
+	private static final Set<String> BODY = Set.of("WHEN", "BEGIN", "AS");
+
+	private final SchemaSession session;
+
+	private final Set<String> tables = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+	private SideEffects(SchemaSession session) {
+		this.session = session;
+	}
+
+	/**
+	 * Return the tables that may be changed or read besides the rows of a write.
+	 */
+	static Set<String> of(SchemaSession session, String table, boolean deletes, boolean changesKey)
+			throws SQLException {
+		SideEffects effects = new SideEffects(session);
+		effects.follow(table, deletes, changesKey);
+		return effects.tables;
+	}
+
+	private void follow(String table, boolean deletes, boolean changesKey) throws SQLException {
+		if (deletes || changesKey) {
+			for (List<String> key : this.session.rows(CHILDREN, table)) {
+				if (deletes && !WITHOUT_EFFECT.contains(key.get(1))
+						|| changesKey && !WITHOUT_EFFECT.contains(key.get(2))) {
+					add(key.get(0));
+				}
+			}
+		}
+		for (List<String> trigger : this.session.rows(TRIGGERS, table)) {
+			if (TimeTrigger.parse(trigger.get(0)) == null) {
+				addNamed(trigger.get(0));
+			}
+		}
+	}
+
+	/**
+	 * Any word counts, so that a body that the parser lacks hides no table.
+	 */
+	private void addNamed(String definition) throws SQLException {
+		SqlTokens tokens = new SqlTokens(definition);
+		tokens.skipTo(BODY);
+		List<SqlToken> body = SqlTokens.all(definition.substring(tokens.start()));
+		for (List<String> name : this.session.rows(NAMES)) {
+			if (body.stream()
+				.anyMatch((token) -> token.type() != SqlToken.Type.LITERAL
+						&& token.name().equalsIgnoreCase(name.get(0)))) {
+				add(name.get(0));
+			}
+		}
+	}
+
+	private void add(String table) throws SQLException {
+		if (this.tables.add(table)) {
+			follow(table, true, true);
+		}
+	}
+
+}
