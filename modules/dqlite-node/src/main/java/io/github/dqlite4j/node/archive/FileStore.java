@@ -1,0 +1,148 @@
+package io.github.dqlite4j.node.archive;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.function.ObjLongConsumer;
+
+/**
+ * A store in a directory. A volume that is not mounted must not pass for an empty store.
+ * So only the directory itself is created, not its parents, and not again once it has
+ * been seen.
+ */
+final class FileStore implements ArchiveStore {
+
+	private static final String UNFINISHED = ".unfinished";
+
+	private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
+
+	private final Path root;
+
+	private volatile boolean seen;
+
+	private FileStore(Path root) {
+		this.root = root.toAbsolutePath().normalize();
+	}
+
+	static FileStore of(String url) {
+		String path = url.substring("file:".length());
+		if (path.isBlank() || path.startsWith("~") || path.startsWith("//") && !path.startsWith("///")
+				|| path.contains("?")) {
+			throw new IllegalArgumentException("The archive '" + url
+					+ "' names no directory of this machine: write file:/DIRECTORY, without a host, '~' or '?'");
+		}
+		try {
+			return new FileStore(Path.of(new URI(url.replace("#", "%23")).getSchemeSpecificPart()));
+		}
+		catch (URISyntaxException ex) {
+			// a path as it is typed, such as one with spaces
+			return new FileStore(Path.of(path));
+		}
+	}
+
+	@Override
+	public void put(String name, Path file) throws IOException {
+		checkRoot();
+		Path target = this.root.resolve(name);
+		Path folder = target.resolveSibling("");
+		Path unfinished = this.root.resolve(UNFINISHED);
+		create(folder);
+		create(unfinished);
+		removeAbandoned(unfinished);
+		Path temporary = unfinished.resolve(UUID.randomUUID().toString());
+		try {
+			Files.copy(file, temporary);
+			sync(temporary);
+			Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
+			sync(folder);
+		}
+		finally {
+			Files.deleteIfExists(temporary);
+		}
+	}
+
+	private static void create(Path folder) throws IOException {
+		Path parent = folder.getParent();
+		if (parent != null && !Files.isDirectory(folder)) {
+			create(parent);
+			Files.createDirectories(folder);
+			sync(parent);
+		}
+	}
+
+	private static void removeAbandoned(Path unfinished) throws IOException {
+		long limit = System.currentTimeMillis() - ABANDONED_AFTER.toMillis();
+		try (DirectoryStream<Path> files = Files.newDirectoryStream(unfinished)) {
+			for (Path file : files) {
+				if (file.toFile().lastModified() < limit) {
+					Files.deleteIfExists(file);
+				}
+			}
+		}
+	}
+
+	private static void sync(Path path) throws IOException {
+		try (FileChannel channel = FileChannel.open(path)) {
+			channel.force(true);
+		}
+	}
+
+	@Override
+	public void get(String name, Path file) throws IOException {
+		checkRoot();
+		Files.copy(this.root.resolve(name), file, StandardCopyOption.REPLACE_EXISTING);
+	}
+
+	@Override
+	public void list(String folder, String after, ObjLongConsumer<String> each) throws IOException {
+		checkRoot();
+		try (DirectoryStream<Path> files = Files.newDirectoryStream(this.root.resolve(folder))) {
+			for (Path file : files) {
+				String name = file.getFileName().toString();
+				if (name.compareTo(after) > 0 && !Files.isDirectory(file)) {
+					each.accept(name, file.toFile().length());
+				}
+			}
+		}
+		catch (NoSuchFileException ex) {
+			checkRoot();
+		}
+		catch (DirectoryIteratorException ex) {
+			throw new IOException("The folder " + folder + " of " + this + " can't be listed", ex);
+		}
+	}
+
+	@Override
+	public void delete(String name) throws IOException {
+		checkRoot();
+		Files.deleteIfExists(this.root.resolve(name));
+	}
+
+	private void checkRoot() throws IOException {
+		boolean wasSeen = this.seen;
+		if (Files.isDirectory(this.root)) {
+			this.seen = true;
+		}
+		else if (Files.isRegularFile(this.root)) {
+			throw new IOException(this.root + " is a file. Name a directory for the archive");
+		}
+		else if (wasSeen || !Files.isDirectory(this.root.resolveSibling(""))) {
+			throw new IOException("The directory " + this.root + " does not exist. Mount its volume, or create it");
+		}
+	}
+
+	@Override
+	public String toString() {
+		return "file:" + this.root;
+	}
+
+}

@@ -1,0 +1,7 @@
+/**
+ * Where a node keeps its archive, and how far that has come.
+ */
+@NullMarked
+package io.github.dqlite4j.node.archive;
+
+import org.jspecify.annotations.NullMarked;
