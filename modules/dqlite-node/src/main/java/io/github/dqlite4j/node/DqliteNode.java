@@ -20,6 +20,7 @@ import io.github.dqlite4j.node.directory.DiskWatch;
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.engine.Engine;
 import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.internal.archive.NodeStore;
 import io.github.dqlite4j.node.membership.Handover;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.protocol.NodeInfo;
@@ -71,6 +72,8 @@ public final class DqliteNode implements RunningNode {
 	private volatile @Nullable String problem;
 
 	private volatile boolean closed;
+
+	private volatile NodeStore store = new NodeStore(null, false);
 
 	private DqliteNode(DataDirectory directory, Engine engine, NodeIdentity identity, @Nullable DiskReserve reserve,
 			NodeStartup restart) {
@@ -354,6 +357,7 @@ public final class DqliteNode implements RunningNode {
 		if (!isAbandoned()) {
 			this.directory.close();
 		}
+		this.store.close();
 		this.exitHook.cancel();
 		logger.info("Stopped dqlite node {} at {}", this.identity.displayId(), address());
 	}
@@ -492,7 +496,16 @@ public final class DqliteNode implements RunningNode {
 		 * @throws NodeStartException if it cannot be started
 		 */
 		DqliteNode start(DiskSpace.Finder disks) throws NodeStartException {
-			DqliteNode node = NodeStartup.run(options(), this.tls, disks);
+			NodeStore store = NodeStore.of(archiveStore(), options().get(NodeKey.ARCHIVE));
+			DqliteNode node;
+			try {
+				node = NodeStartup.run(options(), this.tls, store.store(), disks);
+			}
+			catch (NodeStartException | RuntimeException ex) {
+				store.close();
+				throw ex;
+			}
+			node.store = store;
 			if (this.stopAtExit) {
 				node.exitHook.register();
 			}

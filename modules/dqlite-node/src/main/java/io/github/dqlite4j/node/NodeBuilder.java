@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 
 import io.github.dqlite4j.node.ValueType.Entries;
+import io.github.dqlite4j.node.archive.ArchiveStore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
 	private NodeOptions options;
+
+	private @Nullable ArchiveStore archiveStore;
 
 	/**
 	 * Create a builder with default settings.
@@ -176,6 +179,25 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 	 */
 	public B library(@Nullable Path file) {
 		return set(NodeKey.LIBRARY, file);
+	}
+
+	/**
+	 * Set the store to which the node archives all commits.
+	 * @param store a store that the caller closes after the node, or {@code null} for
+	 * that of {@link NodeKey#ARCHIVE}
+	 * @return this builder
+	 */
+	public B archiveStore(@Nullable ArchiveStore store) {
+		this.archiveStore = store;
+		return self();
+	}
+
+	/**
+	 * Return the store that the caller has set.
+	 * @return the store, or {@code null}
+	 */
+	protected final @Nullable ArchiveStore archiveStore() {
+		return this.archiveStore;
 	}
 
 	/**

@@ -101,7 +101,27 @@ public enum NodeKey {
 					+ " writers wait, 0 for no limit."),
 
 	SHARED_COMMIT("shared-commit", ValueType.flag(), "true",
-			"Whether the next writer begins while a commit is replicated, so that transactions share a disk write.");
+			"Whether the next writer begins while a commit is replicated, so that transactions share a disk write."),
+
+	ARCHIVE("archive", ValueType.text("URL"), null,
+			"Where all commits are archived, such as file:/mnt/archive or s3://bucket/folder; the same for all nodes."),
+
+	ARCHIVE_INTERVAL("archive-interval",
+			ValueType.time(
+					(time) -> time.compareTo(Duration.ofMillis(100)) >= 0 && time.compareTo(Duration.ofHours(1)) <= 0,
+					"The archive interval must be between 100 ms and 1 hour"),
+			"2s", "How long the leader gathers commits before it sends them to the archive."),
+
+	ARCHIVE_RETENTION("archive-retention", ValueType.time(
+			(time) -> time.isZero()
+					|| time.compareTo(Duration.ofSeconds(1)) >= 0 && time.compareTo(Duration.ofDays(36500)) <= 0,
+			"The archive retention must be 0, or between 1 s and 36500 days"), "7d",
+			"How far back the archive reaches at least, 0 to delete nothing."),
+
+	ARCHIVE_SPOOL("archive-spool",
+			ValueType.size((bytes) -> bytes >= 1024 * 1024, "The archive spool must be at least 1 MB"), "1GB",
+			"Size of the log that the node keeps on its disk while the archive lacks it. Beyond this size, the archive"
+					+ " gets a gap.");
 
 	private final String key;
 

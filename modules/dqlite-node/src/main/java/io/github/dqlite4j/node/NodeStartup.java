@@ -11,6 +11,7 @@ import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.TlsOptions;
+import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.node.directory.DataDirectory;
 import io.github.dqlite4j.node.directory.DiskReserve;
 import io.github.dqlite4j.node.directory.DiskSpace;
@@ -59,6 +60,8 @@ final class NodeStartup {
 
 	private final @Nullable TlsOptions tls;
 
+	private final @Nullable ArchiveStore store;
+
 	private final Engine engine;
 
 	private final DataDirectory directory;
@@ -66,9 +69,11 @@ final class NodeStartup {
 	/** The replacement of a damaged member, until the new one has joined. */
 	private @Nullable Rejoin rejoin;
 
-	private NodeStartup(NodeOptions settings, @Nullable TlsOptions tls, Engine engine, DataDirectory directory) {
+	private NodeStartup(NodeOptions settings, @Nullable TlsOptions tls, @Nullable ArchiveStore store, Engine engine,
+			DataDirectory directory) {
 		this.settings = settings;
 		this.tls = tls;
+		this.store = store;
 		this.engine = engine;
 		this.directory = directory;
 	}
@@ -77,19 +82,20 @@ final class NodeStartup {
 	 * Start a node.
 	 * @param settings its settings
 	 * @param tls the TLS options, or {@code null} for plain text
+	 * @param store the store of its archive, or {@code null} for none
 	 * @param disks finds the disk of its directory
 	 * @return the node, which runs unless it waits for its data
 	 * @throws NodeStartException if it cannot be started; nothing is left behind
 	 */
-	static DqliteNode run(NodeOptions settings, @Nullable TlsOptions tls, DiskSpace.Finder disks)
-			throws NodeStartException {
+	static DqliteNode run(NodeOptions settings, @Nullable TlsOptions tls, @Nullable ArchiveStore store,
+			DiskSpace.Finder disks) throws NodeStartException {
 		Engine engine = EngineLoader.shared().load(settings.file(NodeKey.LIBRARY));
 		DataDirectory directory = DataDirectory.open(settings.dataDirectory());
 		boolean started = false;
 		try {
 			DirectoryCheck check = DirectoryCheck.of(directory, settings);
 			DiskReserve reserve = directory.reserve(DiskReserve.sizeFor(settings.number(NodeKey.DISK_RESERVE)), disks);
-			DqliteNode node = new NodeStartup(settings, tls, engine, directory).startFirst(check, reserve);
+			DqliteNode node = new NodeStartup(settings, tls, store, engine, directory).startFirst(check, reserve);
 			started = true;
 			return node;
 		}
@@ -119,7 +125,7 @@ final class NodeStartup {
 
 	private NodeStartup again(NodeIdentity identity) {
 		NodeStartup again = new NodeStartup(this.settings.with(NodeKey.ADDRESS, identity.address()), this.tls,
-				this.engine, this.directory);
+				this.store, this.engine, this.directory);
 		again.rejoin = this.rejoin;
 		return again;
 	}

@@ -2,6 +2,9 @@ package io.github.dqlite4j.node;
 
 import java.nio.file.Path;
 
+import io.github.dqlite4j.node.archive.ArchiveStatus;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A node started by this application, either in its own process ({@link DqliteNode}) or
  * in another one. Thread-safe.
@@ -43,6 +46,15 @@ public interface RunningNode extends AutoCloseable {
 	 * @throws IllegalArgumentException if the name is invalid
 	 */
 	void holdBackWritersOf(String name);
+
+	/**
+	 * Return how far the archive has come. This does not ask the store.
+	 * @return the status, or {@code null} if the node has no archive, or has not begun to
+	 * run
+	 */
+	default @Nullable ArchiveStatus archiveStatus() {
+		return null;
+	}
 
 	/**
 	 * Hand over leadership and stop the node. Does nothing if the node is already closed.

@@ -152,6 +152,28 @@ public class DqliteNodeProperties {
 	private boolean sharedCommit = true;
 
 	/**
+	 * URL at which all commits are archived, such as file:/mnt/archive or
+	 * s3://bucket/folder. The same for all nodes.
+	 */
+	private @Nullable String archive;
+
+	/**
+	 * How long the leader gathers commits before it sends them to the archive.
+	 */
+	private Duration archiveInterval = Duration.ofSeconds(2);
+
+	/**
+	 * How far back the archive reaches at least. Zero deletes nothing.
+	 */
+	private Duration archiveRetention = Duration.ofDays(7);
+
+	/**
+	 * Size of the log that the node keeps on its disk while the archive lacks it. Beyond
+	 * this size, the archive gets a gap.
+	 */
+	private DataSize archiveSpool = DataSize.ofGigabytes(1);
+
+	/**
 	 * Path of the engine's shared library. When not set, the library in dqlite-native is
 	 * used, or else the one of the system.
 	 */
@@ -348,6 +370,38 @@ public class DqliteNodeProperties {
 
 	public void setSharedCommit(boolean sharedCommit) {
 		this.sharedCommit = sharedCommit;
+	}
+
+	public @Nullable String getArchive() {
+		return this.archive;
+	}
+
+	public void setArchive(@Nullable String archive) {
+		this.archive = archive;
+	}
+
+	public Duration getArchiveInterval() {
+		return this.archiveInterval;
+	}
+
+	public void setArchiveInterval(Duration archiveInterval) {
+		this.archiveInterval = archiveInterval;
+	}
+
+	public Duration getArchiveRetention() {
+		return this.archiveRetention;
+	}
+
+	public void setArchiveRetention(Duration archiveRetention) {
+		this.archiveRetention = archiveRetention;
+	}
+
+	public DataSize getArchiveSpool() {
+		return this.archiveSpool;
+	}
+
+	public void setArchiveSpool(DataSize archiveSpool) {
+		this.archiveSpool = archiveSpool;
 	}
 
 	public @Nullable String getLibrary() {

@@ -61,6 +61,10 @@ record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeI
 			case KEEPALIVE -> properties.getKeepalive();
 			case LOST_WRITER_TIMEOUT -> properties.getLostWriterTimeout();
 			case SHARED_COMMIT -> properties.isSharedCommit();
+			case ARCHIVE -> properties.getArchive();
+			case ARCHIVE_INTERVAL -> properties.getArchiveInterval();
+			case ARCHIVE_RETENTION -> properties.getArchiveRetention();
+			case ARCHIVE_SPOOL -> properties.getArchiveSpool();
 		};
 	}
 

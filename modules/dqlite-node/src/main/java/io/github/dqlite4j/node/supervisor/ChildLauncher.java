@@ -130,6 +130,7 @@ final class ChildLauncher implements AutoCloseable {
 
 	@Override
 	public void close() throws IOException {
+		this.settings.archive().close();
 		this.classPath.close();
 	}
 

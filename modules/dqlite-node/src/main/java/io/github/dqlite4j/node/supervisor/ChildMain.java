@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import io.github.dqlite4j.client.tls.RenewableSslContext;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.node.archive.ArchiveStatus;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -76,12 +77,13 @@ public final class ChildMain {
 			return 0;
 		}
 		Runtime.getRuntime().addShutdownHook(new Thread(this::awaitStopped, "dqlite-node-exit"));
-		ChildSettings settings = ChildSettings.of(start);
-		Thread reader = new Thread(() -> readMessages(settings.tls()), "dqlite-node-input");
+		ChildSettings settings = ChildSettings.of(start, this::send);
+		Thread reader = new Thread(() -> readMessages(settings), "dqlite-node-input");
 		reader.setDaemon(true);
 		reader.start();
 		try (DqliteNode node = settings.builder().start()) {
 			this.node = node;
+			reportArchive(node);
 			send(Message.of(Message.Kind.READY, Long.toUnsignedString(node.id()), node.address(),
 					node.dataDirectory().toString(), node.engineVersion()));
 			reportUntilStopRequested(node);
@@ -105,11 +107,20 @@ public final class ChildMain {
 	private void reportUntilStopRequested(DqliteNode node) throws InterruptedException {
 		String reported = "";
 		while (!this.stopRequested.await(REPORT_MILLIS, TimeUnit.MILLISECONDS)) {
+			reportArchive(node);
 			String problem = Objects.requireNonNullElse(node.problem(), "");
 			if (!problem.equals(reported)) {
 				reported = problem;
 				send(Message.of(Message.Kind.PROBLEM, problem));
 			}
+		}
+	}
+
+	private void reportArchive(DqliteNode node) {
+		ArchiveStatus status = node.archiveStatus();
+		if (status != null) {
+			send(Message.of(Message.Kind.ARCHIVE, status.lag().toString(), Long.toString(status.spoolBytes()),
+					Long.toString(status.gaps()), Objects.toString(status.problem(), "")));
 		}
 	}
 
@@ -128,16 +139,25 @@ public final class ChildMain {
 	 * has not started by then, the process ends immediately, because there is nothing to
 	 * hand over.
 	 */
-	private void readMessages(@Nullable RenewableSslContext tls) {
+	private void readMessages(ChildSettings settings) {
+		RenewableSslContext tls = settings.tls();
 		try {
 			Message message = read();
-			while (message != null && message.kind() != Message.Kind.STOP) {
+			while (message != null && (message.kind() != Message.Kind.STOP || this.node != null)) {
 				DqliteNode running = this.node;
 				if (message.kind() == Message.Kind.DATABASE && running != null) {
 					running.holdBackWritersOf(message.field(0));
 				}
 				else if (message.kind() == Message.Kind.CERTIFICATES && tls != null) {
 					renew(tls, message.field(0));
+				}
+				else if (message.kind() == Message.Kind.STORE_ANSWER
+						&& settings.archive().store() instanceof ParentStore store) {
+					store.take(message);
+				}
+				else if (message.kind() == Message.Kind.STOP) {
+					// a stopping node still needs the answers of the store
+					this.stopRequested.countDown();
 				}
 				message = read();
 			}
@@ -148,6 +168,7 @@ public final class ChildMain {
 		catch (IOException ex) {
 			logger.warn("The connection to the application is lost: stopping its dqlite node", ex);
 		}
+		settings.archive().close();
 		if (this.node == null) {
 			Runtime.getRuntime().halt(0);
 		}

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -19,6 +20,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
+import io.github.dqlite4j.node.archive.ArchiveStatus;
+import io.github.dqlite4j.node.archive.ArchiveStore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,7 +62,12 @@ final class ChildProcess {
 
 	private volatile @Nullable String problem;
 
-	private ChildProcess(Process process) {
+	private final @Nullable ArchiveStore store;
+
+	private volatile @Nullable ArchiveStatus archiveStatus;
+
+	private ChildProcess(Process process, @Nullable ArchiveStore store) {
+		this.store = store;
 		this.process = process;
 		this.reader = new Thread(this::read, "dqlite-node-output-" + process.pid());
 		this.reader.setDaemon(true);
@@ -95,7 +103,7 @@ final class ChildProcess {
 		ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
 		Map<String, String> environment = builder.environment();
 		FOREIGN_OPTIONS.forEach(environment::remove);
-		ChildProcess child = new ChildProcess(builder.start());
+		ChildProcess child = new ChildProcess(builder.start(), settings.archive().store());
 		child.send(settings.message());
 		return child;
 	}
@@ -126,6 +134,16 @@ final class ChildProcess {
 		}
 		else if (message.kind() == Message.Kind.PROBLEM) {
 			this.problem = message.field(0).isEmpty() ? null : message.field(0);
+		}
+		else if (message.kind() == Message.Kind.ARCHIVE) {
+			this.archiveStatus = new ArchiveStatus(Duration.parse(message.field(0)), Long.parseLong(message.field(1)),
+					Long.parseLong(message.field(2)), message.field(3).isEmpty() ? null : message.field(3));
+		}
+		else if (message.kind() == Message.Kind.STORE_CALL) {
+			Thread call = new Thread(() -> send(ParentStore.serve(Objects.requireNonNull(this.store), message)),
+					"dqlite-archive-store");
+			call.setDaemon(true);
+			call.start();
 		}
 		else {
 			this.answer.complete(message);
@@ -203,6 +221,12 @@ final class ChildProcess {
 	 */
 	@Nullable String problem() {
 		return this.problem;
+	}
+
+	@Nullable ArchiveStatus archiveStatus() {
+		ArchiveStatus last = this.archiveStatus;
+		return (last == null || isAlive()) ? last : new ArchiveStatus(last.lag(), last.spoolBytes(), last.gaps(),
+				"The process of the node is not running.");
 	}
 
 	long pid() {

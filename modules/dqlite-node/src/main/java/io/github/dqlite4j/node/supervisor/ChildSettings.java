@@ -4,6 +4,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 
 import io.github.dqlite4j.client.tls.RenewableSslContext;
 import io.github.dqlite4j.client.tls.TlsException;
@@ -11,6 +13,7 @@ import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.NodeOptions;
+import io.github.dqlite4j.node.internal.archive.NodeStore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,14 +21,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param node the options, with an absolute data directory
  * @param tls the TLS context of the node, or {@code null} for plain text
+ * @param archive the store of the archive
  */
-record ChildSettings(NodeOptions node, @Nullable RenewableSslContext tls) {
+record ChildSettings(NodeOptions node, @Nullable RenewableSslContext tls, NodeStore archive) {
 
 	/**
 	 * Read the settings from a message.
 	 * @throws TlsException if the certificates can't be used
 	 */
-	static ChildSettings of(Message message) throws TlsException {
+	static ChildSettings of(Message message, Consumer<Message> parent) throws TlsException {
 		Iterator<String> fields = message.fields().iterator();
 		NodeOptions node = NodeOptions.of(Path.of(fields.next()));
 		for (NodeKey key : NodeKey.values()) {
@@ -35,7 +39,9 @@ record ChildSettings(NodeOptions node, @Nullable RenewableSslContext tls) {
 			}
 		}
 		String tls = fields.next();
-		return new ChildSettings(node, tls.isEmpty() ? null : new RenewableSslContext(KeyMaterialText.decode(tls)));
+		String store = fields.next();
+		return new ChildSettings(node, tls.isEmpty() ? null : new RenewableSslContext(KeyMaterialText.decode(tls)),
+				new NodeStore(store.isEmpty() ? null : new ParentStore(store, parent), !store.isEmpty()));
 	}
 
 	/**
@@ -49,6 +55,7 @@ record ChildSettings(NodeOptions node, @Nullable RenewableSslContext tls) {
 			fields.add(this.node.get(key));
 		}
 		fields.add((this.tls != null) ? KeyMaterialText.encode(this.tls.material()) : "");
+		fields.add(Objects.toString(this.archive.store(), ""));
 		return new Message(Message.Kind.START, fields);
 	}
 
@@ -57,7 +64,7 @@ record ChildSettings(NodeOptions node, @Nullable RenewableSslContext tls) {
 	 * @param address the address
 	 */
 	ChildSettings at(String address) {
-		return new ChildSettings(this.node.with(NodeKey.ADDRESS, address), this.tls);
+		return new ChildSettings(this.node.with(NodeKey.ADDRESS, address), this.tls, this.archive);
 	}
 
 	/**
@@ -66,6 +73,7 @@ record ChildSettings(NodeOptions node, @Nullable RenewableSslContext tls) {
 	 */
 	DqliteNode.Builder builder() {
 		return DqliteNode.builder(this.node)
+			.archiveStore(this.archive.store())
 			.tls((this.tls != null) ? TlsOptions.of(this.tls) : null)
 			// ChildMain stops the node
 			.stopAtExit(false);

@@ -94,6 +94,22 @@ record Message(Kind kind, List<String> fields) {
 		/** From the node: why it is suspended, or an empty text if it is running. */
 		PROBLEM,
 
+		/**
+		 * To the application: the fields of the status of the archive.
+		 */
+		ARCHIVE,
+
+		/**
+		 * To the application: the number of a call of its store, the operation, a name, a
+		 * file, and where a list begins.
+		 */
+		STORE_CALL,
+
+		/**
+		 * To the node: the number of that call, its outcome, and the text of a failure.
+		 */
+		STORE_ANSWER,
+
 		/** From the node: a log message. Contains level, logger and text. */
 		LOG
 

@@ -17,6 +17,7 @@ import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.node.NodeOptions;
 import io.github.dqlite4j.node.NodeSettings;
 import io.github.dqlite4j.node.RunningNode;
+import io.github.dqlite4j.node.archive.ArchiveStatus;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -137,6 +138,11 @@ public final class SupervisedNode implements RunningNode {
 		Objects.requireNonNull(database, "database");
 		this.databases.add(database);
 		this.child.send(Message.of(Message.Kind.DATABASE, database));
+	}
+
+	@Override
+	public @Nullable ArchiveStatus archiveStatus() {
+		return this.child.archiveStatus();
 	}
 
 	private void renew(KeyMaterial material) throws TlsException {

@@ -6,10 +6,12 @@ import java.nio.file.Path;
 import io.github.dqlite4j.client.tls.RenewableSslContext;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.node.NodeBuilder;
+import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.NodeOptions;
 import io.github.dqlite4j.node.NodeSettings;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.archive.NodeStore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,7 +80,17 @@ public final class SupervisedNodeBuilder extends NodeBuilder<SupervisedNodeBuild
 	 * @throws NodeStartException if it cannot be started; nothing is left behind
 	 */
 	public SupervisedNode start() throws NodeStartException {
-		ChildSettings settings = new ChildSettings(options(), this.tls);
+		NodeStore archive = NodeStore.of(archiveStore(), options().get(NodeKey.ARCHIVE));
+		try {
+			return start(new ChildSettings(options(), this.tls, archive));
+		}
+		catch (NodeStartException | RuntimeException ex) {
+			archive.close();
+			throw ex;
+		}
+	}
+
+	private SupervisedNode start(ChildSettings settings) throws NodeStartException {
 		requireMessage(settings);
 		ChildClassPath classPath = classPath();
 		ChildLauncher launcher = new ChildLauncher(this.java, classPath, settings);

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.NodeOptions;
 import io.github.dqlite4j.node.NodeOptionsTests;
+import io.github.dqlite4j.node.internal.archive.NodeStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,10 +38,11 @@ class MessageTests {
 		for (NodeKey key : NodeKey.values()) {
 			options = options.with(key, NodeOptionsTests.otherThanDefault(key));
 		}
-		ChildSettings all = new ChildSettings(options.with(NodeKey.FAILURE_DOMAIN, "zone a"), null);
-		ChildSettings few = new ChildSettings(NodeOptions.of(Path.of("/a")), null);
-		assertThat(ChildSettings.of(all.message())).isEqualTo(all);
-		assertThat(ChildSettings.of(few.message())).isEqualTo(few);
+		NodeStore none = new NodeStore(null, false);
+		ChildSettings all = new ChildSettings(options.with(NodeKey.FAILURE_DOMAIN, "zone a"), null, none);
+		ChildSettings few = new ChildSettings(NodeOptions.of(Path.of("/a")), null, none);
+		assertThat(ChildSettings.of(all.message(), Message::line)).isEqualTo(all);
+		assertThat(ChildSettings.of(few.message(), Message::line)).isEqualTo(few);
 	}
 
 }
