@@ -63,17 +63,9 @@ spec:
           command: ["/bin/sh", "-c"]
           args:
             - |
-              data=/var/lib/dqlite/data
-              address="$POD_NAME.dqlite:9001"
-              # A pod that has lost its volume joins as a new member, in place of the one with its address. If the
-              # others have no leader now, its start fails once they have one, and the next start gets here again.
-              if ! [ -e "$data/dqlite-node.properties" ] && ! [ -e "$data/metadata1" ]; then
-                echo "The volume is empty. Removing $address from the cluster, if there is one."
-                dqlite remove "$address" --timeout 5s || echo "Nothing was removed, as is normal for a new cluster."
-              fi
               # the pod's own name is in /etc/hosts, while DNS may still have the IP address of its predecessor
-              exec dqlite server --data-dir "$data" --address "$address" --bind "$POD_NAME:9001" \
-                --join "$DQLITE_NODES" --join-timeout 50m
+              exec dqlite server --data-dir /var/lib/dqlite/data --address "$POD_NAME.dqlite:9001" \
+                --bind "$POD_NAME:9001" --join "$DQLITE_NODES" --join-timeout 50m
           ports:
             - name: dqlite
               containerPort: 9001

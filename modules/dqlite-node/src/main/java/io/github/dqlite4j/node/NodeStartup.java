@@ -69,6 +69,8 @@ final class NodeStartup {
 	/** The replacement of a damaged member, until the new one has joined. */
 	private @Nullable Rejoin rejoin;
 
+	private @Nullable MemberCheck memberCheck;
+
 	private NodeStartup(NodeOptions settings, @Nullable TlsOptions tls, @Nullable ArchiveStore store, Engine engine,
 			DataDirectory directory) {
 		this.settings = settings;
@@ -95,7 +97,8 @@ final class NodeStartup {
 		try {
 			DirectoryCheck check = DirectoryCheck.of(directory, settings);
 			DiskReserve reserve = directory.reserve(DiskReserve.sizeFor(settings.number(NodeKey.DISK_RESERVE)), disks);
-			DqliteNode node = new NodeStartup(settings, tls, store, engine, directory).startFirst(check, reserve);
+			DqliteNode node = new NodeStartup(settings, tls, store, engine, directory).startFirst(check.repair(),
+					reserve);
 			started = true;
 			return node;
 		}
@@ -106,8 +109,7 @@ final class NodeStartup {
 		}
 	}
 
-	private DqliteNode startFirst(DirectoryCheck check, @Nullable DiskReserve reserve) throws NodeStartException {
-		Rejoin needed = check.repair();
+	private DqliteNode startFirst(@Nullable Rejoin needed, @Nullable DiskReserve reserve) throws NodeStartException {
 		this.rejoin = needed;
 		try {
 			NodeService service = startChecked();
@@ -115,6 +117,9 @@ final class NodeStartup {
 			return DqliteNode.running(this.directory, this.engine, service, reserve, again(service.identity()));
 		}
 		catch (NodeStartException ex) {
+			if (needed == null && this.memberCheck != null && this.memberCheck.isSuperseded()) {
+				return startFirst(Rejoin.superseded(this.directory), reserve);
+			}
 			if (needed == null || ex.reason() != Reason.JOIN_FAILED) {
 				throw ex;
 			}
@@ -245,10 +250,17 @@ final class NodeStartup {
 				transport);
 		setWeight(identity, own);
 		if (identity.state() == State.MEMBER) {
-			new MemberCheck(identity, this.directory, membership).run(own);
+			this.memberCheck = new MemberCheck(identity, this.directory, membership);
+			this.memberCheck.run(own);
+			if (peers.isEmpty() && membership.members().size() > 1) {
+				logger.warn(
+						"The dqlite node at {} has no addresses to join, so it would found a second cluster if it"
+								+ " lost its disk. Set 'join' to the other members: {}",
+						identity.address(), membership.others(List.of()));
+			}
 		}
 		else {
-			join(identity, membership, peers, deadline, transport);
+			join(identity, own, membership, peers, deadline, transport);
 			indexes.skip();
 		}
 		LeaderTakeover takeover = new LeaderTakeover(identity, own, this.directory.path(), membership, transport,
@@ -279,8 +291,8 @@ final class NodeStartup {
 		}
 	}
 
-	private void join(NodeIdentity identity, Membership membership, List<NodeAddress> peers, Deadline deadline,
-			Transport transport) throws NodeStartException {
+	private void join(NodeIdentity identity, NodeEndpoint own, Membership membership, List<NodeAddress> peers,
+			Deadline deadline, Transport transport) throws NodeStartException {
 		if (identity.id() != NodeIdentity.FOUNDER) {
 			if (peers.isEmpty()) {
 				throw new NodeStartException(Reason.JOIN_FAILED,
@@ -289,7 +301,7 @@ final class NodeStartup {
 						"Configure the addresses of members to join, or choose an empty data directory for a node that"
 								+ " founds a cluster.");
 			}
-			ClusterJoin join = new ClusterJoin(identity, membership.cluster(), peers, this.settings.rolePolicy(),
+			ClusterJoin join = new ClusterJoin(identity, own, membership.cluster(), peers, this.settings.rolePolicy(),
 					transport);
 			try {
 				membership.update(join.run(deadline, this.settings.time(NodeKey.JOIN_TIMEOUT)));

@@ -93,6 +93,18 @@ final class Rejoin {
 		return joining ? new Rejoin(directory, node, node.id(), true) : null;
 	}
 
+	/**
+	 * Return the replacement of a sound node whose place another member has taken.
+	 */
+	static Rejoin superseded(DataDirectory directory) throws NodeStartException {
+		try {
+			return new Rejoin(directory, StoppedNode.read(directory.path(), null), NodeStartup.newId(), true);
+		}
+		catch (IOException ex) {
+			throw DataDirectory.notWritable(directory.path(), ex);
+		}
+	}
+
 	boolean replacesFiles() {
 		return !this.replaced;
 	}
@@ -202,9 +214,10 @@ final class Rejoin {
 		this.directory.writeIdentity(this.successor);
 		this.replaced = true;
 		logger.warn(
-				"The damaged dqlite node {} at {} was removed from its cluster, and joins it again as node {}.{}"
+				"The {} dqlite node {} at {} was removed from its cluster, and joins it again as node {}.{}"
 						+ " Check the disk.",
-				this.node.identity().displayId(), this.node.address(), this.successor.displayId(), repair.describe());
+				condition(), this.node.identity().displayId(), this.node.address(), this.successor.displayId(),
+				repair.describe());
 	}
 
 	/**
@@ -220,9 +233,13 @@ final class Rejoin {
 		}
 	}
 
+	private String condition() {
+		return this.node.isWhole() ? "outdated" : "damaged";
+	}
+
 	String damage() {
-		return ("The data directory " + this.directory.path() + (this.replaced ? " was" : " is") + " damaged. "
-				+ String.join(" ", this.node.problems()))
+		return ("The data directory " + this.directory.path() + (this.replaced ? " was" : " is") + " " + condition()
+				+ ". " + String.join(" ", this.node.problems()))
 			.strip();
 	}
 

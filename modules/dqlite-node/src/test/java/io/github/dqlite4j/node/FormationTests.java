@@ -152,15 +152,12 @@ class FormationTests {
 		start(addresses.get(1), addresses);
 		start(addresses.get(2), addresses);
 		founder.close();
-		assertThatExceptionOfType(NodeStartException.class)
-			.isThrownBy(() -> DqliteNode.builder(this.directory.resolve("new-disk"))
-				.address(addresses.get(0))
-				.join(addresses)
-				.start())
-			.satisfies((ex) -> {
-				assertThat(ex.reason()).isEqualTo(Reason.JOIN_FAILED);
-				assertThat(ex.remedy()).contains("If its data directory is lost, remove the member 1 from the cluster");
-			});
+		DqliteNode again = DqliteNode.builder(this.directory.resolve("new-disk"))
+			.address(addresses.get(0))
+			.join(addresses)
+			.start();
+		this.nodes.add(again);
+		assertThat(again.members()).hasSize(NODES).extracting(NodeInfo::id).doesNotContain(NodeIdentity.FOUNDER);
 	}
 
 	@Test

@@ -16,10 +16,13 @@ import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.internal.cluster.OwnCluster;
+import io.github.dqlite4j.node.transport.NodeClient;
+import io.github.dqlite4j.node.transport.NodeEndpoint;
 import io.github.dqlite4j.node.transport.Parallel.Answer;
 import io.github.dqlite4j.node.transport.Transport;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +30,10 @@ import org.slf4j.LoggerFactory;
  * Makes a running node a member of a cluster. The node is added as a spare, and the
  * leader gives it a role. The join can be repeated after a failure, also by a later
  * start.
+ * <p>
+ * A member that has the address of the node has lost its disk, and is removed first. The
+ * node has another id, so nothing that it answers counts for that member. The removal is
+ * only committed by a majority of the others, which then has all data.
  */
 public final class ClusterJoin {
 
@@ -38,7 +45,11 @@ public final class ClusterJoin {
 
 	private static final Duration LOG_INTERVAL = Duration.ofSeconds(10);
 
+	private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
+
 	private final NodeIdentity identity;
+
+	private final NodeClient node;
 
 	private final OwnCluster cluster;
 
@@ -52,17 +63,22 @@ public final class ClusterJoin {
 
 	private boolean added;
 
+	/** What to do if the join fails, once a cluster has been seen. */
+	private @Nullable String remedy;
+
 	/**
 	 * Create the join.
 	 * @param identity the identity of the running node
+	 * @param node where it listens
 	 * @param cluster its cluster, which it learns here unless it has had one before
 	 * @param peers the nodes to ask for the cluster; not empty
 	 * @param policy the expected role policy of the leader
 	 * @param transport how the nodes are reached
 	 */
-	public ClusterJoin(NodeIdentity identity, OwnCluster cluster, List<NodeAddress> peers, RolePolicy policy,
-			Transport transport) {
+	public ClusterJoin(NodeIdentity identity, NodeEndpoint node, OwnCluster cluster, List<NodeAddress> peers,
+			RolePolicy policy, Transport transport) {
 		this.identity = identity;
+		this.node = new NodeClient(node, ANSWER_TIMEOUT);
 		this.cluster = cluster;
 		this.address = NodeAddress.parse(identity.address());
 		this.peers = peers;
@@ -105,14 +121,19 @@ public final class ClusterJoin {
 			}
 			LockSupport.parkNanos(PAUSE.toNanos());
 		}
+		if (failure instanceof AddressTakenException) {
+			this.remedy = "Give this node an address of its own. If it replaces that member and can't reach itself at"
+					+ " its address, run 'dqlite remove " + this.address + "' first.";
+		}
 		throw new NodeStartException(Reason.JOIN_FAILED,
 				"The dqlite node at " + this.address + " could not join the cluster of " + this.peers + " within "
 						+ timeout.toSeconds() + " s: " + failure.getMessage(),
-				"Start the nodes to join. If there is no cluster yet and each node is configured with the addresses of"
-						+ " all others, the node with the lowest address (here "
-						+ Formation.founder(this.address, this.peers)
-						+ ") founds the cluster once all of them are running. A node without nodes to join founds a"
-						+ " cluster immediately.",
+				(this.remedy != null) ? this.remedy
+						: "Start the nodes to join. If there is no cluster yet and each node is configured with the addresses of"
+								+ " all others, the node with the lowest address (here "
+								+ Formation.founder(this.address, this.peers)
+								+ ") founds the cluster once all of them are running. A node without nodes to join founds a"
+								+ " cluster immediately.",
 				failure);
 	}
 
@@ -139,6 +160,9 @@ public final class ClusterJoin {
 			if (first == null) {
 				first = entry.getKey();
 				members = named;
+				this.remedy = "Start the other members of " + addresses(named)
+						+ ", with their data directories. If half of the"
+						+ " voters or more have lost their data, stop all nodes and run 'dqlite recover' with the remaining directories.";
 			}
 		}
 	}
@@ -166,7 +190,7 @@ public final class ClusterJoin {
 			self = Optional.empty();
 		}
 		if (self.isEmpty()) {
-			requireFreeAddress(members);
+			freeAddress(administration, members);
 		}
 		this.cluster.learn(joined);
 		if (self.isEmpty()) {
@@ -198,16 +222,22 @@ public final class ClusterJoin {
 		return members.stream().filter((member) -> member.id() == this.identity.id()).findFirst();
 	}
 
-	private void requireFreeAddress(List<NodeInfo> members) throws NodeStartException {
+	private void freeAddress(ClusterAdministration administration, List<NodeInfo> members)
+			throws IOException, EngineException {
 		for (NodeInfo member : members) {
-			if (member.address().equals(this.identity.address())) {
-				String id = Long.toUnsignedString(member.id());
-				throw new NodeStartException(Reason.JOIN_FAILED,
-						"The cluster already has a member with the address " + this.address
-								+ " of this dqlite node: the member " + id + ".",
-						"If its data directory is lost, remove the member " + id + " from the cluster; otherwise start"
-								+ " it from that directory, or give this node another address.");
+			if (!member.address().equals(this.identity.address())) {
+				continue;
 			}
+			String id = Long.toUnsignedString(member.id());
+			// worth another attempt: a name may still resolve to the lost machine
+			if (!this.node.isAlsoAt(this.transport.endpointOf(this.address))) {
+				throw new AddressTakenException(
+						"The member " + id + " has that address, which does not lead to this node.");
+			}
+			administration.remove(member.id());
+			logger.warn("The dqlite node at {} lacks the data of the member {} that had its address. That member was"
+					+ " removed, and the node joins as member {}. If the disk was not replaced, check that its"
+					+ " volume is mounted.", this.address, id, this.identity.displayId());
 		}
 	}
 
@@ -216,6 +246,19 @@ public final class ClusterJoin {
 	 */
 	public boolean mayHaveAdded() {
 		return this.added;
+	}
+
+	/**
+	 * A member has the address of the node, and may still exist.
+	 */
+	private static final class AddressTakenException extends IOException {
+
+		private static final long serialVersionUID = 1L;
+
+		AddressTakenException(String message) {
+			super(message);
+		}
+
 	}
 
 }

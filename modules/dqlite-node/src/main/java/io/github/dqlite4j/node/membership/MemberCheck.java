@@ -33,6 +33,8 @@ public final class MemberCheck {
 
 	private final Membership membership;
 
+	private boolean superseded;
+
 	public MemberCheck(NodeIdentity identity, DataDirectory directory, Membership membership) {
 		this.identity = identity;
 		this.directory = directory;
@@ -50,6 +52,9 @@ public final class MemberCheck {
 		if (current.isPresent()) {
 			Optional<NodeRole> role = this.membership.role(current.get());
 			if (role.isEmpty()) {
+				this.superseded = this.membership.cluster().identity() != null && current.get()
+					.stream()
+					.anyMatch((member) -> member.address().equals(this.identity.address()));
 				throw removed(current.get());
 			}
 			requireLog(logged, role.get());
@@ -60,6 +65,14 @@ public final class MemberCheck {
 			logger.info("The dqlite node {} in {} is running, but none of {} knows a leader yet",
 					this.identity.displayId(), this.directory.path(), this.membership.others(logged));
 		}
+	}
+
+	/**
+	 * Return whether the check has failed because another member of the same cluster has
+	 * taken the address, as after a start without the volume.
+	 */
+	public boolean isSuperseded() {
+		return this.superseded;
 	}
 
 	private List<NodeInfo> askOwnNode(NodeEndpoint own) throws NodeStartException {

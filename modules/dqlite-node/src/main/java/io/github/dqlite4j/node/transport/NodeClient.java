@@ -3,6 +3,7 @@ package io.github.dqlite4j.node.transport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
@@ -87,6 +88,28 @@ public final class NodeClient {
 	 */
 	public void transferLeadership(long id) throws IOException {
 		ask(Request.transfer(id), Response.Empty.class);
+	}
+
+	/**
+	 * Return whether another endpoint leads to this node too. No request tells the id of
+	 * a node, so the node has a random weight for a moment.
+	 * @param other the endpoint
+	 * @return {@code false} if another node answers there, or none
+	 * @throws IOException if this node does not answer
+	 */
+	public boolean isAlsoAt(NodeEndpoint other) throws IOException {
+		long weight = describe().weight();
+		long mark = ThreadLocalRandom.current().nextLong(Integer.MAX_VALUE, Long.MAX_VALUE);
+		setWeight(mark);
+		try {
+			return new NodeClient(other, this.timeout).describe().weight() == mark;
+		}
+		catch (IOException ex) {
+			return false;
+		}
+		finally {
+			setWeight(weight);
+		}
 	}
 
 	public <T extends Response> T ask(Request request, Class<T> type) throws IOException {
