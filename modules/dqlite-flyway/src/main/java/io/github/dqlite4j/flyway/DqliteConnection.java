@@ -1,9 +1,14 @@
 package io.github.dqlite4j.flyway;
 
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 
+import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import org.flywaydb.core.internal.database.base.Connection;
 import org.flywaydb.core.internal.database.base.Table;
+import org.flywaydb.core.internal.exception.FlywaySqlException;
 
 /**
  * A connection of Flyway to dqlite.
@@ -12,9 +17,17 @@ public class DqliteConnection extends Connection<DqliteDatabase> {
 
 	private final MigrationLock lock;
 
+	private final List<String> originalPath;
+
 	DqliteConnection(DqliteDatabase database, java.sql.Connection connection, MigrationLock lock) {
 		super(database, connection);
 		this.lock = lock;
+		try {
+			this.originalPath = SchemaName.driver(this.jdbcTemplate).searchPath().names();
+		}
+		catch (SQLException ex) {
+			throw new FlywaySqlException("Unable to read the schemas", ex);
+		}
 	}
 
 	MigrationLock lock() {
@@ -24,6 +37,19 @@ public class DqliteConnection extends Connection<DqliteDatabase> {
 	@Override
 	protected String getCurrentSchemaNameOrSearchPath() {
 		return DqliteSchema.MAIN;
+	}
+
+	/**
+	 * Put a schema before those that the connection came with, as Flyway does for
+	 * PostgreSQL.
+	 */
+	@Override
+	protected void doChangeCurrentSchemaOrSearchPathTo(String name) throws SQLException {
+		List<String> path = new ArrayList<>(this.originalPath.isEmpty() ? List.of(Schemas.PUBLIC) : this.originalPath);
+		if (!name.equals(DqliteSchema.MAIN)) {
+			path.add(0, name.strip());
+		}
+		SchemaName.driver(this.jdbcTemplate).setSearchPath(path);
 	}
 
 	@Override

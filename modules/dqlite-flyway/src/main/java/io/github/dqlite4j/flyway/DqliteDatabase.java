@@ -70,7 +70,7 @@ public class DqliteDatabase extends Database<DqliteConnection> {
 	public void ensureSupported(Configuration configuration) {
 		SchemaName schema = SchemaName.of(configuration);
 		try {
-			schema.use(getMainConnection().getJdbcTemplate(), configuration.getTable());
+			SchemaName.prepare(getMainConnection().getJdbcTemplate(), configuration);
 		}
 		catch (SQLException ex) {
 			throw new FlywaySqlException("Unable to use the schema " + schema.name(), ex);
@@ -134,6 +134,7 @@ public class DqliteDatabase extends Database<DqliteConnection> {
 	@Override
 	@SuppressWarnings("rawtypes")
 	public String getRawCreateScript(Table table, boolean baseline) {
+		SchemaName schema = SchemaName.of(this.configuration);
 		String script = """
 				CREATE TABLE IF NOT EXISTS %1$s (
 					"installed_rank" INTEGER NOT NULL PRIMARY KEY,
@@ -148,8 +149,8 @@ public class DqliteDatabase extends Database<DqliteConnection> {
 					"success" INTEGER %5$sNOT NULL
 				);
 				CREATE INDEX IF NOT EXISTS %3$s ON %4$s ("success");
-				""".formatted(table, now(""), quote(DqliteSchema.MAIN, table.getName() + "_s_idx"),
-				quote(table.getName()), SchemaName.of(this.configuration).mark());
+				""".formatted(schema.isPublic() ? table : quote(schema.name(), table.getName()), now(""),
+				quote(DqliteSchema.MAIN, table.getName() + "_s_idx"), quote(table.getName()), schema.mark());
 		return baseline ? script + getBaselineStatement(table) + ";\n" : script;
 	}
 

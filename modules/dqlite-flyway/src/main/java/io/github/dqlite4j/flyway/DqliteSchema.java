@@ -2,14 +2,21 @@ package io.github.dqlite4j.flyway;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.schema.Schemas;
+import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.flywaydb.core.internal.database.base.Schema;
+import org.flywaydb.core.internal.exception.FlywaySqlException;
 import org.flywaydb.core.internal.jdbc.JdbcTemplate;
 
 /**
- * The single schema of a dqlite database, by any of {@linkplain SchemaName its names}.
+ * A schema of a dqlite database. It is created when Flyway connects.
  */
 public class DqliteSchema extends Schema<DqliteDatabase, DqliteTable> {
 
@@ -29,8 +36,7 @@ public class DqliteSchema extends Schema<DqliteDatabase, DqliteTable> {
 
 	@Override
 	protected boolean doEmpty() throws SQLException {
-		// the driver keeps its tables after the last sequence or type is dropped
-		return List.of("dqlite_sequence", "dqlite_definition").containsAll(find("('table', 'view', 'virtual')"));
+		return members("('table', 'view', 'virtual')").isEmpty();
 	}
 
 	@Override
@@ -47,12 +53,62 @@ public class DqliteSchema extends Schema<DqliteDatabase, DqliteTable> {
 	}
 
 	/**
+	 * Drop the objects of this schema. The tables of the driver and of versions go too,
+	 * unless there are other schemas.
+	 */
+	@Override
+	protected void doClean() throws SQLException {
+		SearchPath path = SchemaName.driver(this.jdbcTemplate).searchPath();
+		Set<String> own = own(path);
+		Set<String> cleaned = new HashSet<>(own);
+		SchemaName.all(this.database.getConfiguration()).forEach((schema) -> cleaned.add(schema.name()));
+		if (path.schemas().objects().stream().map(path.schemas()::of).allMatch(cleaned::contains)) {
+			dropAll();
+			return;
+		}
+		for (String history : members("('table')")) {
+			if (history.endsWith(this.database.getConfiguration().getTable())) {
+				this.jdbcTemplate.execute("DROP TABLE " + this.database.quote(MAIN, history) + " CASCADE");
+			}
+		}
+		for (String schema : own) {
+			this.jdbcTemplate.execute("DROP SCHEMA IF EXISTS " + Quoting.name(schema) + " CASCADE");
+			this.jdbcTemplate.execute("CREATE SCHEMA " + Quoting.name(schema));
+		}
+	}
+
+	/**
+	 * Return the schemas that this one stands for, with {@code public} first.
+	 */
+	private Set<String> own(SearchPath path) throws SQLException {
+		String schema = this.name.equals(MAIN) ? path.current() : new SchemaName(this.name).name();
+		Set<String> own = new LinkedHashSet<>();
+		if (this.name.equals(MAIN) && !path.schemas().hasPublicObjects() || path.meansPublic(schema)) {
+			own.add(Schemas.PUBLIC);
+		}
+		own.add(schema);
+		String history = this.database.getConfiguration().getTable();
+		String created = this.name.equals(MAIN) ? SchemaName.created(this.jdbcTemplate, history) : null;
+		if (created != null && path.schemas().of(Schemas.Member.table(created + "." + history)) == null) {
+			own.add(created);
+		}
+		return own;
+	}
+
+	private List<String> members(String types) throws SQLException {
+		SearchPath path = SchemaName.driver(this.jdbcTemplate).searchPath();
+		Set<String> own = own(path);
+		return find(types).stream()
+			.filter((table) -> own.contains(path.schemas().of(Schemas.Member.table(table))))
+			.toList();
+	}
+
+	/**
 	 * Drop everything in one transaction without foreign keys. With them, dropping a
 	 * table runs actions and triggers that may need a table that is already gone. They
 	 * can only be switched outside of a transaction, and that of Flyway is still empty.
 	 */
-	@Override
-	protected void doClean() throws SQLException {
+	private void dropAll() throws SQLException {
 		Connection connection = this.jdbcTemplate.getConnection();
 		boolean autoCommit = connection.getAutoCommit();
 		connection.setAutoCommit(true);
@@ -82,12 +138,19 @@ public class DqliteSchema extends Schema<DqliteDatabase, DqliteTable> {
 
 	@Override
 	protected DqliteTable[] doAllTables() throws SQLException {
-		return find("('table')").stream().map(this::getTable).toArray(DqliteTable[]::new);
+		return members("('table')").stream().map(this::getTable).toArray(DqliteTable[]::new);
 	}
 
 	@Override
 	public DqliteTable getTable(String tableName) {
-		return new DqliteTable(this.jdbcTemplate, this.database, this, tableName);
+		try {
+			boolean history = tableName.equals(this.database.getConfiguration().getTable());
+			return new DqliteTable(this.jdbcTemplate, this.database, this,
+					history ? new SchemaName(this.name).stored(this.jdbcTemplate, tableName) : tableName);
+		}
+		catch (SQLException ex) {
+			throw new FlywaySqlException("Unable to find the table " + tableName + " of the schema " + this, ex);
+		}
 	}
 
 	private List<String> find(String types) throws SQLException {

@@ -154,7 +154,8 @@ class MigrateTests {
 		assertThat(database.query("select x from a")).containsExactly("1", "2");
 		assertThatExceptionOfType(FlywayException.class)
 			.isThrownBy(() -> database.configure().defaultSchema("tenant").load().migrate())
-			.withMessageContaining("the history of the schema 'shop', not of 'tenant'");
+			.withMessageContaining("tenant.a can't exist beside shop.a");
+		database.configure().defaultSchema("tenant").load().clean();
 		flyway.clean();
 		assertThat(database.query("select name from sqlite_schema")).isEmpty();
 	}
@@ -181,15 +182,52 @@ class MigrateTests {
 							(1, '1', 'a', 'SQL', 'V1__a.sql', 0, 'app', '2026-01-02 03:04:05.678', 9, 't')""");
 		database.script("V1__a.sql", "").script("V2__b.sql", "create table shop.b (x)");
 		assertThat(database.configure().defaultSchema("shop").load().migrate().migrationsExecuted).isOne();
-		assertThat(database.objects()).containsExactly("table b");
+		assertThat(database.objects()).containsExactly("table b", "table dqlite_definition");
 	}
 
 	@Test
-	void rejectsTwoSchemas(TestDatabase database) {
-		assertThatExceptionOfType(FlywayException.class)
-			.isThrownBy(() -> database.configure().schemas("app", "audit").load().migrate())
-			.withMessageContaining("[app, audit]")
+	void eachSchemaHasItsOwnTablesAndHistory(TestDatabase database) throws SQLException {
+		database.script("V1__a.sql",
+				"create table of_${flyway:defaultSchema} (x); insert into of_${flyway:defaultSchema} values (1)");
+		Flyway sales = database.configure().schemas("sales", "spare").load();
+		Flyway stock = database.configure().schemas("stock").load();
+		for (int expected = 1; expected >= 0; expected--) {
+			assertThat(sales.migrate().migrationsExecuted).isEqualTo(expected);
+			assertThat(stock.migrate().migrationsExecuted).isEqualTo(expected);
+		}
+		database.execute("create table spare.t (x)");
+		sales.clean();
+		assertThat(database.query("select x from stock.of_stock")).containsExactly("1");
+		assertThat(database.objects()).doesNotContain("table t", "table of_sales");
+		assertThat(stock.migrate().migrationsExecuted).isZero();
+		assertThat(sales.migrate().migrationsExecuted).isOne();
+	}
+
+	@Test
+	void scriptCreatesTwoSchemasAndLeavesNoSearchPath(TestDatabase database) throws SQLException {
+		database.script("V1__a.sql",
+				"create schema sales; create schema stock; create table sales.a (x); set search_path to stock; create table b (x)")
+			.script("V2__b.sql", "create table c (x)")
+			.flyway()
+			.migrate();
+		assertThat(database.query("select count(*) from sales.a, stock.b, public.c")).containsExactly("0");
+	}
+
+	@Test
+	void tablesOfAnEarlierReleaseStayInTheConfiguredSchema(TestDatabase database) throws SQLException {
+		database.script("V1__a.sql", "create table a (x)").configure().defaultSchema("shop").load().migrate();
+		database.execute("drop table dqlite_definition");
+		database.script("V2__b.sql",
+				"create schema if not exists shop; create table if not exists shop.a (x); insert into shop.a values (1)");
+		String elsewhere = database.url().replace("127.0.0.1", "localhost") + "?strict=true";
+		database.configure().dataSource(elsewhere, null, null).defaultSchema("shop").load().migrate();
+		assertThat(database.query("select x from a")).containsExactly("1");
+		assertThatExceptionOfType(FlywayException.class).isThrownBy(() -> database.flyway().migrate())
 			.withMessageContaining("spring.flyway.default-schema");
+	}
+
+	@Test
+	void mainMeansPublic(TestDatabase database) {
 		assertThat(database.configure().defaultSchema("main").load().migrate().migrationsExecuted).isZero();
 		assertThat(database.configure().defaultSchema("PUBLIC").load().migrate().success).isTrue();
 	}

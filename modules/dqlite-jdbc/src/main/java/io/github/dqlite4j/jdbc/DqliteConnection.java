@@ -28,6 +28,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
@@ -49,6 +50,8 @@ import io.github.dqlite4j.jdbc.internal.running.HookedStatements;
 import io.github.dqlite4j.jdbc.internal.running.Preview;
 import io.github.dqlite4j.jdbc.internal.running.Runner;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
+import io.github.dqlite4j.jdbc.internal.schema.Schemas;
+import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.session.SessionCheck;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
@@ -426,7 +429,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	}
 
 	List<SqlStatement> parse(String sql) {
-		return this.runner.parse(this.verbatim ? SqlParser.verbatim(sql) : sql);
+		return SqlParser.parse(this.verbatim ? SqlParser.verbatim(sql) : sql);
 	}
 
 	private SqlStatement parseOne(String sql) throws SQLException {
@@ -775,13 +778,36 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	}
 
 	@Override
-	public @Nullable String getSchema() throws SQLException {
-		return null;
+	public String getSchema() throws SQLException {
+		List<String> path = this.runner.schemas().names();
+		return path.isEmpty() ? Schemas.PUBLIC : (path.size() == 1) ? path.get(0) : searchPath().current();
 	}
 
 	@Override
 	public void setSchema(@Nullable String schema) throws SQLException {
-		this.runner.useSchema(schema);
+		List<String> path = Stream.ofNullable(schema).toList();
+		setSearchPath(path);
+		path.forEach(this::announceSchema);
+	}
+
+	@Override
+	public SearchPath searchPath() throws SQLException {
+		return locked(() -> this.runner.schemas().read(Deadline.NEVER));
+	}
+
+	@Override
+	public void setSearchPath(List<String> names) {
+		this.runner.schemas().choose(names);
+	}
+
+	@Override
+	public void announceSchema(String name) {
+		this.runner.schemas().announce(name);
+	}
+
+	@Override
+	public void announceTable(String name) {
+		this.runner.schemas().map(name);
 	}
 
 	@Override

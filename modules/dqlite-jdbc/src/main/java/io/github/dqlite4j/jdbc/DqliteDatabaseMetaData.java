@@ -7,6 +7,7 @@ import java.sql.RowIdLifetime;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.functions.JdbcEscapes;
 import io.github.dqlite4j.jdbc.metadata.CatalogColumns;
@@ -17,9 +18,9 @@ import io.github.dqlite4j.jdbc.metadata.CatalogRows;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes the schema and the engine. Nothing is cached. There are no catalogs and
- * schemas: the engine has the qualifier {@code main}, but rejects it in places where
- * tools would use it, such as {@code REFERENCES main.t}.
+ * Describes the schema and the engine. Nothing is cached. There are no catalogs, and
+ * schemas are only listed once there is one besides {@code public}. Tools are not asked
+ * to write them, because a name is unique without.
  */
 final class DqliteDatabaseMetaData implements DatabaseMetaData, DqliteWrapper {
 
@@ -31,8 +32,8 @@ final class DqliteDatabaseMetaData implements DatabaseMetaData, DqliteWrapper {
 
 	private static final int MAX_JOINED_TABLES = 64;
 
-	private static final String TABLES = CatalogQuery.OBJECTS + """
-			select null as TABLE_CAT, null as TABLE_SCHEM, o.name as TABLE_NAME, o.type as TABLE_TYPE, null as REMARKS,
+	private static final String TABLES = """
+			o.type as TABLE_TYPE, null as REMARKS,
 				null as TYPE_CAT, null as TYPE_SCHEM, null as TYPE_NAME, null as SELF_REFERENCING_COL_NAME,
 				null as REF_GENERATION
 			from (""";
@@ -116,10 +117,11 @@ final class DqliteDatabaseMetaData implements DatabaseMetaData, DqliteWrapper {
 	@Override
 	public ResultSet getTables(@Nullable String catalog, @Nullable String schemaPattern,
 			@Nullable String tableNamePattern, String @Nullable [] types) throws SQLException {
-		CatalogQuery query = new CatalogQuery(TABLES)
+		CatalogQuery query = new CatalogQuery(CatalogQuery.OBJECTS).selectTable("o.name")
+			.append(TABLES)
 			.append(this.connection.catalogAdditions(tableNamePattern).objects())
 			.append(") o where 1")
-			.inSchema("o", catalog, schemaPattern)
+			.inSchema("o.name", catalog, schemaPattern)
 			.like("o.name", tableNamePattern);
 		if (types != null) {
 			query.append(" and o.type in (" + String.join(", ", Collections.nCopies(types.length, "?")) + ")");
@@ -127,7 +129,7 @@ final class DqliteDatabaseMetaData implements DatabaseMetaData, DqliteWrapper {
 				query.parameter(type);
 			}
 		}
-		return query.append(" order by TABLE_TYPE, TABLE_NAME").execute(this.connection);
+		return query.append(" order by TABLE_TYPE, TABLE_SCHEM, TABLE_NAME").execute(this.connection);
 	}
 
 	@Override
@@ -212,12 +214,19 @@ final class DqliteDatabaseMetaData implements DatabaseMetaData, DqliteWrapper {
 
 	@Override
 	public ResultSet getSchemas() throws SQLException {
-		return noRows("TABLE_SCHEM", "TABLE_CATALOG");
+		return getSchemas(null, null);
 	}
 
 	@Override
 	public ResultSet getSchemas(@Nullable String catalog, @Nullable String schemaPattern) throws SQLException {
-		return noRows("TABLE_SCHEM", "TABLE_CATALOG");
+		Set<String> names = this.connection.searchPath().schemas().names();
+		if (names.isEmpty() || catalog != null && !catalog.isEmpty()) {
+			return noRows("TABLE_SCHEM", "TABLE_CATALOG");
+		}
+		CatalogQuery query = new CatalogQuery(
+				"select column1 as TABLE_SCHEM, null as TABLE_CATALOG from (values ('public')");
+		names.forEach((name) -> query.append(", (?)").parameter(name));
+		return query.append(") where 1").like("column1", schemaPattern).append(" order by 1").execute(this.connection);
 	}
 
 	@Override

@@ -60,7 +60,8 @@ class MetadataTablesTests extends AbstractMetadataTests {
 		assertThat(rows(this.metadata.getTables(null, "%", "person", null), "TABLE_NAME")).hasSize(1);
 		assertThat(rows(this.metadata.getTables(null, "main", "person", null), "TABLE_NAME")).hasSize(1);
 		assertThat(rows(this.metadata.getTables(null, "temp", "person", null), "TABLE_NAME")).isEmpty();
-		assertThat(rows(this.metadata.getTables(null, "public", "%", null), "TABLE_NAME")).isEmpty();
+		assertThat(rows(this.metadata.getTables(null, "public", "person", null), "TABLE_NAME")).hasSize(1);
+		assertThat(rows(this.metadata.getTables(null, "other", "%", null), "TABLE_NAME")).isEmpty();
 		assertThat(rows(this.metadata.getTables("app", null, "%", null), "TABLE_NAME")).isEmpty();
 	}
 

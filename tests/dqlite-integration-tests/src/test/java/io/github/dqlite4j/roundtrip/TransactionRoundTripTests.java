@@ -72,12 +72,13 @@ class TransactionRoundTripTests extends AbstractRoundTripTests {
 	void scriptOfDefinitions() throws Exception {
 		this.connection.setAutoCommit(false);
 		execute("insert into t (name) values ('before')");
-		assertThat(this.proxy.roundTrips(() -> execute("create table a (id); create view v as select 1; drop view v")))
+		assertThat(
+				this.proxy.roundTrips(() -> execute("create table a (id); create table d (id); create table e (id)")))
 			.isOne();
 		assertThatExceptionOfType(SQLException.class)
 			.isThrownBy(() -> execute("create table b (id); create table a (id); create table c (id)"))
 			.withMessageContaining("table a already exists");
-		assertThat(count(this.connection, "select name from sqlite_schema where name in ('a', 'b', 'c', 'v')"))
+		assertThat(count(this.connection, "select name from sqlite_schema where name in ('a', 'b', 'c')"))
 			.as("a, and b before the failure")
 			.isEqualTo(2);
 	}

@@ -549,6 +549,7 @@ public final class StatementExecutor {
 					return true;
 				});
 			}
+			this.transaction.tellEnd(true);
 		}
 		finally {
 			rollback(deadline);

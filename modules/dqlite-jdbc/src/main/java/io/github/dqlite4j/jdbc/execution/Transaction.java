@@ -7,6 +7,7 @@ import java.sql.SQLTransactionRollbackException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
+import java.util.function.Consumer;
 
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.WriteQueue;
@@ -90,6 +91,8 @@ public final class Transaction {
 
 	private @Nullable SQLException failure;
 
+	private @Nullable Consumer<Boolean> atEnd;
+
 	/**
 	 * Whether it has failed with the write lock, and the application was not told.
 	 */
@@ -111,6 +114,20 @@ public final class Transaction {
 
 	Recording recording() {
 		return this.recording;
+	}
+
+	/**
+	 * Tell a listener once whether the open transaction is committed.
+	 */
+	public void atEnd(Consumer<Boolean> listener) {
+		this.atEnd = listener;
+	}
+
+	void tellEnd(boolean committed) {
+		if (this.atEnd != null) {
+			this.atEnd.accept(committed);
+			this.atEnd = null;
+		}
 	}
 
 	Nesting nesting() {
@@ -545,6 +562,7 @@ public final class Transaction {
 	 * Reset the state after a commit or rollback, or when the session was closed.
 	 */
 	public void ended() {
+		tellEnd(false);
 		this.state = State.NONE;
 		this.failure = null;
 		this.untold = false;

@@ -65,7 +65,7 @@ public final class CatalogColumns {
 			+ CatalogTypes.anySql(CatalogType::isTimeOfDay) + " then ifnull(size, 6) end";
 
 	private static final String COLUMNS = """
-			select null as TABLE_CAT, null as TABLE_SCHEM, table_name as TABLE_NAME, name as COLUMN_NAME,
+			name as COLUMN_NAME,
 				jdbc_type as DATA_TYPE, ifnull(nullif(type_name, ''), 'ANY') as TYPE_NAME, %1$s as COLUMN_SIZE,
 				null as BUFFER_LENGTH,
 				%2$s as DECIMAL_DIGITS, iif(%3$s, 10, null) as NUM_PREC_RADIX,
@@ -96,8 +96,8 @@ public final class CatalogColumns {
 					select 1 from pragma_table_info(o.name, o.schema) i where i.pk > 0)""".formatted(SIZE, DIGITS,
 			DatabaseMetaData.bestRowNotPseudo, DatabaseMetaData.bestRowPseudo);
 
-	private static final String ROWIDS = CatalogQuery.OBJECTS + """
-			select null as TABLE_CAT, null as TABLE_SCHEM, o.name as TABLE_NAME, 'rowid' as COLUMN_NAME,
+	private static final String ROWIDS = """
+			'rowid' as COLUMN_NAME,
 				-5 as DATA_TYPE, 19 as COLUMN_SIZE, 0 as DECIMAL_DIGITS, 10 as NUM_PREC_RADIX,
 				'NO_USAGE_RESTRICTIONS' as COLUMN_USAGE, null as REMARKS, null as CHAR_OCTET_LENGTH, 'NO' as IS_NULLABLE
 			from objects o
@@ -117,15 +117,16 @@ public final class CatalogColumns {
 	public static ResultSet columns(Connection connection, CatalogAdditions additions, @Nullable String catalog,
 			@Nullable String schemaPattern, @Nullable String tablePattern, @Nullable String columnPattern)
 			throws SQLException {
-		return new CatalogQuery(DECLARED).inSchema("o", catalog, schemaPattern)
+		return new CatalogQuery(DECLARED).inSchema("o.name", catalog, schemaPattern)
 			.like("o.name", tablePattern)
 			.like("x.name", columnPattern)
 			.append(" union all select table_name, schema, 'view', cid, name, type, null, 0, 0, 0, 0, instr(type, '(') from ("
 					+ additions.columns() + ") o where 1")
-			.inSchema("o", catalog, schemaPattern)
+			.inSchema("o.table_name", catalog, schemaPattern)
 			.like("o.table_name", tablePattern)
 			.like("o.name", columnPattern)
 			.append(TYPED)
+			.selectTable("typed.table_name")
 			.append(COLUMNS)
 			.execute(connection);
 	}
@@ -136,7 +137,9 @@ public final class CatalogColumns {
 	public static ResultSet pseudoColumns(Connection connection, @Nullable String catalog,
 			@Nullable String schemaPattern, @Nullable String tablePattern, @Nullable String columnPattern)
 			throws SQLException {
-		return new CatalogQuery(ROWIDS).inSchema("o", catalog, schemaPattern)
+		return new CatalogQuery(CatalogQuery.OBJECTS).selectTable("o.name")
+			.append(ROWIDS)
+			.inSchema("o.name", catalog, schemaPattern)
 			.like("o.name", tablePattern)
 			.like("'rowid'", columnPattern)
 			.append(" order by TABLE_NAME")
@@ -167,11 +170,11 @@ public final class CatalogColumns {
 	 */
 	public static ResultSet rowIdentifier(Connection connection, @Nullable String catalog, @Nullable String schema,
 			String table, int scope, boolean nullable) throws SQLException {
-		return new CatalogQuery(DECLARED).inSchema("o", catalog, schema)
+		return new CatalogQuery(DECLARED).inSchema("o.name", catalog, schema)
 			.named("o.name", table)
 			.append(TYPED)
 			.append(ROW_IDENTIFIER)
-			.inSchema("o", catalog, schema)
+			.inSchema("o.name", catalog, schema)
 			.named("o.name", table)
 			.append("""
 					)

@@ -4,7 +4,9 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.protocol.RowBatch;
 
 /**
@@ -28,5 +30,25 @@ public interface CatalogConnection extends Connection {
 	 * @throws SQLException if the connection is closed
 	 */
 	ResultSet resultOf(RowBatch rows) throws SQLException;
+
+	/**
+	 * Read the schemas of the database as this connection sees them.
+	 */
+	SearchPath searchPath() throws SQLException;
+
+	/**
+	 * Choose the search path; none for the default.
+	 */
+	void setSearchPath(List<String> names);
+
+	/**
+	 * Add one of the {@linkplain SearchPath#announced() announced names} of schemas.
+	 */
+	void announceSchema(String name);
+
+	/**
+	 * Add one of the {@linkplain SearchPath#mapped() mapped tables}.
+	 */
+	void announceTable(String name);
 
 }

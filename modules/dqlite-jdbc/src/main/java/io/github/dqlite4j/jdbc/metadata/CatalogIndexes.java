@@ -38,7 +38,7 @@ public final class CatalogIndexes {
 
 	public static ResultSet indexes(Connection connection, @Nullable String catalog, @Nullable String schema,
 			@Nullable String table, boolean uniqueOnly) throws SQLException {
-		Map<String, List<Term>> indexes = new CatalogQuery(INDEXES).inSchema("o", catalog, schema)
+		Map<String, List<Term>> indexes = new CatalogQuery(INDEXES).inSchema("o.name", catalog, schema)
 			.named("o.name", table)
 			.append(uniqueOnly ? " and i.\"unique\"" : "")
 			.append(" order by x.seqno")

@@ -52,7 +52,7 @@ public final class CatalogKeys {
 
 	public static ResultSet primaryKeys(Connection connection, @Nullable String catalog, @Nullable String schema,
 			@Nullable String table) throws SQLException {
-		Map<String, List<KeyColumn>> keys = new CatalogQuery(PRIMARY_KEYS).inSchema("o", catalog, schema)
+		Map<String, List<KeyColumn>> keys = new CatalogQuery(PRIMARY_KEYS).inSchema("o.name", catalog, schema)
 			.named("o.name", table)
 			.list(connection,
 					(row) -> new KeyColumn(row.getString(1), row.getString(2), row.getInt(3), row.getString(4)))
@@ -70,14 +70,15 @@ public final class CatalogKeys {
 
 	public static ResultSet importedKeys(Connection connection, @Nullable String catalog, @Nullable String schema,
 			@Nullable String table) throws SQLException {
-		return foreign(connection, new CatalogQuery(FOREIGN_KEYS).inSchema("o", catalog, schema).named("o.name", table),
+		return foreign(connection,
+				new CatalogQuery(FOREIGN_KEYS).inSchema("o.name", catalog, schema).named("o.name", table),
 				"PKTABLE_NAME");
 	}
 
 	public static ResultSet exportedKeys(Connection connection, @Nullable String catalog, @Nullable String schema,
 			@Nullable String table) throws SQLException {
 		return foreign(connection,
-				new CatalogQuery(FOREIGN_KEYS).inSchema("o", catalog, schema).named("f.\"table\"", table),
+				new CatalogQuery(FOREIGN_KEYS).inSchema("f.\"table\"", catalog, schema).named("f.\"table\"", table),
 				"FKTABLE_NAME");
 	}
 
@@ -85,8 +86,8 @@ public final class CatalogKeys {
 			@Nullable String parentSchema, @Nullable String parent, @Nullable String childCatalog,
 			@Nullable String childSchema, @Nullable String child) throws SQLException {
 		return foreign(connection,
-				new CatalogQuery(FOREIGN_KEYS).inSchema("o", parentCatalog, parentSchema)
-					.inSchema("o", childCatalog, childSchema)
+				new CatalogQuery(FOREIGN_KEYS).inSchema("f.\"table\"", parentCatalog, parentSchema)
+					.inSchema("o.name", childCatalog, childSchema)
 					.named("f.\"table\"", parent)
 					.named("o.name", child),
 				"FKTABLE_NAME");

@@ -6,7 +6,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
+import io.github.dqlite4j.jdbc.internal.schema.Schemas;
+import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.GlobPattern;
 import org.jspecify.annotations.Nullable;
 
@@ -39,17 +43,38 @@ public final class CatalogQuery {
 					where t.type in ('table', 'view') and t.name = l.name collate nocase)))
 			""";
 
-	private final StringBuilder sql;
+	/**
+	 * The text. Some parts depend on the schemas of the database.
+	 */
+	private final List<Part> parts = new ArrayList<>();
+
+	private @Nullable SearchPath path;
 
 	private final List<Object> parameters = new ArrayList<>();
 
 	public CatalogQuery(String sql) {
-		this.sql = new StringBuilder(sql);
+		append(sql);
 	}
 
 	public CatalogQuery append(String part) {
-		this.sql.append(part);
+		this.parts.add((connection) -> part);
 		return this;
+	}
+
+	/**
+	 * Begin a query with the catalog, schema and name of a table. The schema is NULL in a
+	 * database that only has {@code public}.
+	 */
+	public CatalogQuery selectTable(String name) {
+		append("select null as TABLE_CAT, ");
+		this.parts.add((connection) -> path(connection).schemas().names().isEmpty() ? "null"
+				: path(connection).schemas().sql(Schemas.Kind.TABLE, name));
+		return append(" as TABLE_SCHEM, " + name + " as TABLE_NAME, ");
+	}
+
+	private SearchPath path(CatalogConnection connection) throws SQLException {
+		this.path = (this.path != null) ? this.path : connection.searchPath();
+		return this.path;
 	}
 
 	public CatalogQuery parameter(Object value) {
@@ -58,15 +83,24 @@ public final class CatalogQuery {
 	}
 
 	/**
-	 * Filter by catalog and schema. There are none, so the result is empty for anything
-	 * but {@code null}, an empty string and a pattern that matches the engine's
-	 * qualifiers {@code main} or {@code temp}.
+	 * Filter the objects {@code o} by catalog and schema. There are no catalogs. The
+	 * engine's qualifiers {@code main} and {@code temp} match too.
+	 * @param table an expression for the name of the table
 	 */
-	public CatalogQuery inSchema(String alias, @Nullable String catalog, @Nullable String schema) {
+	public CatalogQuery inSchema(String table, @Nullable String catalog, @Nullable String schema) {
 		if (catalog != null && !catalog.isEmpty()) {
 			append(" and 0");
 		}
-		return (schema == null || schema.isEmpty()) ? this : like(alias + ".schema", schema);
+		if (schema != null && !schema.isEmpty() && !schema.equals("%")) {
+			String matches = " glob " + Quoting.literal(GlobPattern.of(schema.toLowerCase(Locale.ROOT), '\\'));
+			this.parts.add((connection) -> {
+				String actual = path(connection).schemas().sql(Schemas.Kind.TABLE, table);
+				boolean alsoPublic = path(connection).meansPublic(schema.replace("\\", "").toLowerCase(Locale.ROOT));
+				return " and (o.schema" + matches + " or " + actual + matches
+						+ (alsoPublic ? " or " + actual + " = 'public')" : ")");
+			});
+		}
+		return this;
 	}
 
 	/**
@@ -88,8 +122,12 @@ public final class CatalogQuery {
 	}
 
 	public ResultSet execute(Connection connection) throws SQLException {
-		PreparedStatement statement = connection.unwrap(CatalogConnection.class)
-			.prepareCatalogQuery(this.sql.toString(), this.parameters.size());
+		CatalogConnection catalog = connection.unwrap(CatalogConnection.class);
+		StringBuilder sql = new StringBuilder();
+		for (Part part : this.parts) {
+			sql.append(part.text(catalog));
+		}
+		PreparedStatement statement = catalog.prepareCatalogQuery(sql.toString(), this.parameters.size());
 		try {
 			for (int i = 0; i < this.parameters.size(); i++) {
 				statement.setObject(i + 1, this.parameters.get(i));
@@ -116,6 +154,12 @@ public final class CatalogQuery {
 			}
 		}
 		return rows;
+	}
+
+	private interface Part {
+
+		String text(CatalogConnection connection) throws SQLException;
+
 	}
 
 	/**

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.protocol.RowsEncoder;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Builds a {@link ResultSet} from computed rows.
  */
 public final class CatalogRows {
+
+	private static final String SCHEMA = "TABLE_SCHEM";
 
 	private final List<String> columns;
 
@@ -49,7 +52,23 @@ public final class CatalogRows {
 			comparator = comparator.thenComparing((row) -> row[index], CatalogRows::compare);
 		}
 		this.rows.sort(comparator);
+		if (!this.rows.isEmpty() && this.columns.stream().anyMatch((name) -> name.endsWith(SCHEMA))) {
+			addSchemas(connection.unwrap(CatalogConnection.class).searchPath().schemas());
+		}
 		return connection.unwrap(CatalogConnection.class).resultOf(RowsEncoder.encode(this.columns, this.rows));
+	}
+
+	/**
+	 * The name of a table follows its schema in each kind of result.
+	 */
+	private void addSchemas(Schemas schemas) {
+		for (int i = 0; i < this.columns.size(); i++) {
+			if (this.columns.get(i).endsWith(SCHEMA) && !schemas.names().isEmpty()) {
+				for (Object[] row : this.rows) {
+					row[i] = schemas.of(Schemas.Member.table((String) row[i + 1]));
+				}
+			}
+		}
 	}
 
 	private static int compare(Object left, Object right) {

@@ -3,31 +3,35 @@ package io.github.dqlite4j.jdbc.sql;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
- * Removes the schemas that mean this database from the names in a text: {@code public},
- * also behind the name of a database, {@code pg_catalog}, and one that a connection has
- * set. A table or alias may have the same name, and goes on qualifying its columns.
+ * Finds the schemas in the names of a text, and removes them: the engine knows an object
+ * by its name alone. A table or alias may have the name of a schema, and goes on
+ * qualifying its columns.
  */
-final class SchemaNames {
+public final class SchemaNames {
 
-	private static final Set<String> BEFORE_TABLE = Set.of("JOIN", "INTO", "UPDATE", "TABLE", "REFERENCES", "EXISTS",
-			"VIEW", "INDEX", "SEQUENCE", "TRIGGER", "TRUNCATE", "FOR");
+	/**
+	 * The schemas that every PostgreSQL has.
+	 */
+	private static final Set<String> STANDARD = Set.of("public", "pg_catalog");
+
+	private static final Set<String> KEPT = Set.of("main", "temp", "information_schema");
+
+	private static final Set<String> BEFORE_TABLE = Set.of("JOIN", "INTO", "TABLE", "REFERENCES", "EXISTS", "VIEW",
+			"INDEX", "SEQUENCE", "TRIGGER", "TRUNCATE", "ONLY", "IGNORE", "CONCURRENTLY");
 
 	private static final Set<String> VERBS = Set.of("SELECT", "INSERT", "UPDATE", "DELETE");
 
 	private static final Set<String> BEHIND_TABLES = Set.of("WHERE", "GROUP", "ORDER", "HAVING", "RETURNING", "LIMIT",
-			"SET");
+			"SET", "VALUES");
 
 	private final List<SqlToken> tokens;
-
-	private final String schema;
-
-	private final boolean isAlsoTable;
 
 	private final boolean defines;
 
@@ -36,116 +40,188 @@ final class SchemaNames {
 	 */
 	private final Deque<Clause> clauses = new ArrayDeque<>(List.of(Clause.NONE));
 
-	private SchemaNames(List<SqlToken> tokens, String schema) {
+	private final List<Chain> chains = new ArrayList<>();
+
+	/**
+	 * The names that may qualify a column.
+	 */
+	private final Set<String> tables = new HashSet<>(Set.of("new", "old"));
+
+	private SchemaNames(List<SqlToken> tokens) {
 		this.tokens = tokens;
-		this.schema = schema;
-		this.defines = Set.of("CREATE", "ALTER", "DROP", "TRUNCATE").contains(word(0))
-				&& tokens.stream().noneMatch((token) -> token.is("SELECT") || token.is("BEGIN"));
-		this.isAlsoTable = IntStream.range(0, tokens.size()).anyMatch((i) -> isSchema(i) && !is(i + 1, '.'));
+		this.defines = Set.of("CREATE", "ALTER", "DROP", "TRUNCATE", "RENAME").contains(word(0))
+				&& tokens.stream().noneMatch((token) -> token.is("SELECT") || token.is("BEGIN") || token.is("VIRTUAL"));
+		for (int i = 0; i < tokens.size(); i++) {
+			int first = i;
+			while (isName(i) && is(i + 1, '.') && (isName(i + 2) || is(i + 2, '*'))) {
+				i += 2;
+			}
+			if (isName(first)) {
+				Chain chain = new Chain(first, i, isAtTable(first));
+				this.chains.add(chain);
+				if (chain.table() || !this.defines) {
+					this.tables.add(name(i));
+				}
+			}
+			if (first == i) {
+				follow(i);
+			}
+		}
 	}
 
 	/**
-	 * Remove the schemas that every PostgreSQL has.
+	 * Return a text without its schemas, unless it is {@link SqlParser#VERBATIM
+	 * verbatim}.
 	 */
-	static String withoutStandard(String sql) {
-		return without(without(sql, "public"), "pg_catalog");
-	}
-
-	/**
-	 * Remove one schema, unless the text is {@link SqlParser#VERBATIM verbatim}.
-	 */
-	static String without(String sql, String schema) {
-		if (!mayOccur(sql, schema) || SqlParser.isVerbatim(sql)) {
+	static String without(String sql) {
+		if (!mayHaveSchemas(sql) || SqlParser.isVerbatim(sql)) {
 			return sql;
 		}
-		List<SqlToken> all = SqlTokens.all(sql);
 		StringBuilder text = new StringBuilder(sql.length());
 		int copied = 0;
-		int first = 0;
-		for (int i = 0; i <= all.size(); i++) {
-			if (i == all.size() || all.get(i).is(';')) {
-				for (Removal removal : new SchemaNames(all.subList(first, i), schema).removals()) {
-					text.append(sql, copied, removal.start()).append(removal.replacement());
-					copied = removal.end();
+		for (SchemaNames statement : statements(sql)) {
+			for (Chain chain : statement.chains) {
+				int object = statement.object(chain);
+				if (object > chain.first() && !KEPT.contains(statement.name(object - 2))) {
+					text.append(sql, copied, statement.tokens.get(chain.first()).start())
+						.append(statement.replacement(chain));
+					copied = statement.tokens.get(object).start();
 				}
-				first = i + 1;
 			}
 		}
-		return text.append(sql, copied, sql.length()).toString();
+		return (copied == 0) ? sql : text.append(sql, copied, sql.length()).toString();
 	}
 
-	private static boolean mayOccur(String sql, String schema) {
-		for (int dot = sql.indexOf('.'); dot >= 0; dot = sql.indexOf('.', dot + 1)) {
-			int end = dot;
-			while (end > 0 && (sql.charAt(end - 1) <= ' ' || "\"`".indexOf(sql.charAt(end - 1)) >= 0)) {
-				end--;
+	/**
+	 * Return all names of a statement in their order, also its keywords.
+	 */
+	public static List<Mention> in(SqlStatement statement) {
+		List<Mention> mentions = new ArrayList<>();
+		for (SchemaNames part : statements(Objects.requireNonNullElse(statement.qualified(), statement.sql()))) {
+			for (Chain chain : part.chains) {
+				int object = part.object(chain);
+				mentions.add(new Mention((object > chain.first()) ? part.name(object - 2) : "", part.name(object),
+						chain.table() || chain.first() < object && object < chain.last()));
 			}
-			if (sql.regionMatches(true, end - schema.length(), schema, 0, schema.length())) {
+		}
+		return mentions;
+	}
+
+	private static boolean mayHaveSchemas(String sql) {
+		for (int dot = sql.indexOf('.'); dot >= 0 && dot + 1 < sql.length(); dot = sql.indexOf('.', dot + 1)) {
+			if (!Character.isDigit(sql.charAt(dot + 1))) {
 				return true;
 			}
 		}
 		return false;
 	}
 
-	private List<Removal> removals() {
-		List<Removal> removals = new ArrayList<>();
-		for (int i = 0; i < this.tokens.size(); i++) {
-			if (isSchema(i) && is(i + 1, '.') && isName(i + 2)) {
-				int first = (is(i - 1, '.') && isName(i - 2) && !is(i - 3, '.')) ? i - 2 : i;
-				boolean table = isAtTable(first);
-				boolean qualifiesColumn = first == i && is(i - 1, '.');
-				if (!qualifiesColumn && (table || this.defines || !this.isAlsoTable || is(i + 3, '.') || is(i + 3, '(')
-						|| first == i && is(i - 1, ':'))) {
-					removals.add(removal(first, i + 2, table));
-					i += 2;
+	private static List<SchemaNames> statements(String sql) {
+		List<SqlToken> all = SqlTokens.all(sql);
+		List<SchemaNames> statements = new ArrayList<>();
+		int first = 0;
+		for (int i = 0; i <= all.size(); i++) {
+			if (i == all.size() || all.get(i).is(';')) {
+				if (first < i && !all.get(first).is("PRAGMA") && !all.get(first).is("SET")) {
+					statements.add(new SchemaNames(all.subList(first, i)));
 				}
+				first = i + 1;
 			}
-			follow(i);
 		}
-		return removals;
+		return statements;
 	}
 
-	private Removal removal(int first, int name, boolean table) {
-		int start = this.tokens.get(first).start();
-		boolean touches = first > 0 && this.tokens.get(first - 1).end() == start
+	/**
+	 * Return the position of the part that names the object. Its schema is before it, and
+	 * its column behind it.
+	 */
+	private int object(Chain chain) {
+		int first = chain.first();
+		int last = chain.last();
+		if (first == last || chain.table() || is(last + 1, '(') || is(first - 1, ':') && is(first - 2, ':')
+				|| word(first - 1).equals("AS")) {
+			return last;
+		}
+		String qualifier = name(last - 2);
+		boolean isTable = this.tables.contains(qualifier);
+		if (STANDARD.contains(qualifier) && !isTable) {
+			return last;
+		}
+		// OWNED BY has a column, and options have names with dots
+		boolean isType = this.defines && last == first + 2 && !Set.of("BY", "SET").contains(word(first - 1))
+				&& !is(last + 1, '=') && (!isTable || isBehindNewColumn(first));
+		return isType ? last : last - 2;
+	}
+
+	private boolean isBehindNewColumn(int index) {
+		return word(index - 1).equals("TYPE")
+				|| isName(index - 1) && !Set.of("NOT", "CASE").contains(word(index - 1)) && (is(index - 2, '(')
+						|| is(index - 2, ',') || Set.of("ADD", "COLUMN", "EXISTS").contains(word(index - 2)));
+	}
+
+	private String replacement(Chain chain) {
+		int first = chain.first();
+		boolean touches = first > 0 && this.tokens.get(first - 1).end() == this.tokens.get(first).start()
 				&& this.tokens.get(first - 1).type() != SqlToken.Type.SYMBOL;
 		// a table of WITH may have the same name
-		boolean hidden = table && word(0).equals("WITH");
-		return new Removal(start, this.tokens.get(name).start(), (touches ? " " : "") + (hidden ? "main." : ""));
+		boolean hidden = chain.table() && this.chains.stream()
+			.anyMatch((other) -> isCommonTable(other.first()) && name(other.first()).equals(name(chain.last())));
+		return (touches ? " " : "") + (hidden ? "main." : "");
+	}
+
+	private boolean isCommonTable(int index) {
+		return !this.defines && (is(index + 1, '(') || word(index + 1).equals("AS")) && (word(index - 1).equals("WITH")
+				|| word(index - 1).equals("RECURSIVE") || is(index - 1, ',') && is(index - 2, ')'));
+	}
+
+	/**
+	 * Return the names that the WITH clauses of a statement may give to queries.
+	 */
+	public static List<String> commonTables(SqlStatement statement) {
+		return statements(statement.sql()).stream()
+			.flatMap((part) -> part.chains.stream().map(Chain::first).filter(part::isCommonTable).map(part::name))
+			.toList();
 	}
 
 	private void follow(int index) {
 		String word = word(index);
-		if (is(index, '(')) {
-			this.clauses.push(isAtTable(index) ? Clause.TABLES : Clause.NONE);
+		SqlToken token = this.tokens.get(index);
+		if (token.is('(')) {
+			this.clauses.push((isAtTable(index) && !word(index - 1).equals("USING")) ? Clause.TABLES : Clause.NONE);
 		}
-		else if (is(index, ')') && this.clauses.size() > 1) {
+		else if (token.type() == SqlToken.Type.SYMBOL && token.sql().charAt(token.end() - 1) == '[') {
+			this.clauses.push(Clause.NONE);
+		}
+		else if ((token.is(')') || token.is(']')) && this.clauses.size() > 1) {
 			this.clauses.pop();
 		}
 		else if (VERBS.contains(word) || BEHIND_TABLES.contains(word)) {
 			this.clauses.pop();
 			this.clauses.push(Clause.VALUES);
 		}
-		else if (word.equals("FROM") && this.clauses.peek() == Clause.VALUES && !word(index - 1).equals("DISTINCT")) {
+		else if (word.equals("FROM") && this.clauses.peek() == Clause.VALUES && !word(index - 1).equals("DISTINCT")
+				|| index == 0 && Set.of("DROP", "TRUNCATE", "MERGE").contains(word)) {
 			this.clauses.pop();
 			this.clauses.push(Clause.TABLES);
 		}
 	}
 
 	private boolean isAtTable(int index) {
+		boolean listed = this.clauses.peek() == Clause.TABLES;
 		String before = word(index - 1);
-		if (BEFORE_TABLE.contains(before)) {
-			return true;
-		}
-		if (before.equals("ON")) {
-			return word(0).equals("CREATE") && this.clauses.peek() != Clause.TABLES;
-		}
-		return this.clauses.peek() == Clause.TABLES && (is(index - 1, ',') || is(index - 1, '(')
-				|| before.equals("USING") || before.equals("FROM") && !word(index - 2).equals("DISTINCT"));
+		return switch (before) {
+			case "ON" -> word(0).equals("DROP") || word(0).equals("CREATE") && !listed;
+			case "UPDATE" -> !word(index - 2).equals("KEY");
+			case "FOR" -> word(index - 2).equals("VALUE");
+			case "ANALYZE", "REINDEX" -> index == 1;
+			case "USING" -> listed;
+			case "FROM" -> listed && !word(index - 2).equals("DISTINCT");
+			default -> BEFORE_TABLE.contains(before) || listed && (is(index - 1, ',') || is(index - 1, '('));
+		};
 	}
 
-	private boolean isSchema(int index) {
-		return isName(index) && this.tokens.get(index).name().equalsIgnoreCase(this.schema);
+	private String name(int index) {
+		return this.tokens.get(index).name().toLowerCase(Locale.ROOT);
 	}
 
 	private boolean isName(int index) {
@@ -166,13 +242,26 @@ final class SchemaNames {
 		return index >= 0 && index < this.tokens.size();
 	}
 
+	/**
+	 * A name in a statement, in lower case.
+	 *
+	 * @param schema its schema; empty if it has none
+	 * @param name the name of the object, without a column
+	 * @param table whether it stands where a table may
+	 */
+	public record Mention(String schema, String name, boolean table) {
+	}
+
 	private enum Clause {
 
 		NONE, VALUES, TABLES
 
 	}
 
-	private record Removal(int start, int end, String replacement) {
+	/**
+	 * The positions of a name, or of several with dots between them.
+	 */
+	private record Chain(int first, int last, boolean table) {
 	}
 
 }

@@ -59,7 +59,7 @@ public final class SqlParser {
 
 	private static final int MAX_CACHED = 500;
 
-	private static final int MAX_CACHED_LENGTH = 2_000;
+	private static final int MAX_CACHED_LENGTH = 8_000;
 
 	private final String sql;
 
@@ -102,11 +102,15 @@ public final class SqlParser {
 		if (known != null) {
 			return known;
 		}
-		SqlParser parser = new SqlParser(SchemaNames.withoutStandard(sql));
+		String unqualified = SchemaNames.without(sql);
+		SqlParser parser = new SqlParser(unqualified);
 		String plain = parser.run();
 		if (plain != null) {
 			parser = new SqlParser(plain);
 			parser.run();
+		}
+		if (!unqualified.equals(sql)) {
+			parser.keepSchemas(split(sql));
 		}
 		List<SqlStatement> statements = List.copyOf(parser.statements);
 		if (sql.length() <= MAX_CACHED_LENGTH) {
@@ -118,12 +122,12 @@ public final class SqlParser {
 		return statements;
 	}
 
-	/**
-	 * Like {@link #parse(String)}, where a schema besides {@code public} means this
-	 * database.
-	 */
-	public static List<SqlStatement> parse(String sql, String schema) {
-		return parse(SchemaNames.without(sql, schema));
+	private void keepSchemas(List<String> written) {
+		for (int i = 0; i < Math.min(written.size(), this.statements.size()); i++) {
+			if (!written.get(i).equals(this.texts.get(i))) {
+				this.statements.set(i, this.statements.get(i).withQualified(written.get(i)));
+			}
+		}
 	}
 
 	/**

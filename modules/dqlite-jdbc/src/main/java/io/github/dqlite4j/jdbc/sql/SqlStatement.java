@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param traits other properties
  * @param lockTimeout how long a query waits for the write lock, or {@code null} for the
  * busy timeout
+ * @param qualified the text as it is written, if schemas were removed from its names
  */
 public record SqlStatement(String sql, StatementKind kind, List<String> words, @Nullable Pragma pragma,
-		int parameterCount, Set<Trait> traits, @Nullable Duration lockTimeout) {
+		int parameterCount, Set<Trait> traits, @Nullable Duration lockTimeout, @Nullable String qualified) {
 
 	/**
 	 * The beginning of a statement that creates a temporary table for one transaction.
@@ -37,6 +38,16 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 	public SqlStatement(String sql, StatementKind kind, List<String> words, @Nullable Pragma pragma, int parameterCount,
 			Set<Trait> traits) {
 		this(sql, kind, words, pragma, parameterCount, traits, null);
+	}
+
+	public SqlStatement(String sql, StatementKind kind, List<String> words, @Nullable Pragma pragma, int parameterCount,
+			Set<Trait> traits, @Nullable Duration lockTimeout) {
+		this(sql, kind, words, pragma, parameterCount, traits, lockTimeout, null);
+	}
+
+	SqlStatement withQualified(String written) {
+		return new SqlStatement(this.sql, this.kind, this.words, this.pragma, this.parameterCount, this.traits,
+				this.lockTimeout, written);
 	}
 
 	/**

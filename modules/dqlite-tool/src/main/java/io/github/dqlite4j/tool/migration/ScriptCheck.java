@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.script.Copy;
 import io.github.dqlite4j.jdbc.internal.script.CreateSchema;
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter.Part;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -79,11 +81,14 @@ final class ScriptCheck {
 	ScriptCheck(Connection connection, @Nullable String schema) throws SQLException {
 		this.connection = connection;
 		useSchema(schema);
+		if (schema != null) {
+			connection.unwrap(CatalogConnection.class).setSearchPath(List.of(schema, Schemas.PUBLIC));
+		}
 	}
 
 	private void useSchema(@Nullable String schema) throws SQLException {
 		if (schema != null && !this.hasSchema && !schema.equalsIgnoreCase("public")) {
-			this.connection.setSchema(schema);
+			this.connection.unwrap(CatalogConnection.class).announceSchema(schema);
 			this.hasSchema = true;
 		}
 	}
@@ -137,10 +142,10 @@ final class ScriptCheck {
 		if (statement == null || IGNORED.contains(statement.kind())) {
 			return;
 		}
-		useSchema(CreateSchema.nameIn(sql));
 		List<String> words = statement.words();
 		boolean creates = words.indexOf("CREATE") == 0;
 		SQLException failure = attempt(sql, true);
+		useSchema(CreateSchema.nameIn(sql));
 		if (creates && words.contains("TABLE")) {
 			checkTable(place, failure);
 		}

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.internal.script.Copy;
 import io.github.dqlite4j.jdbc.internal.script.CreateSchema;
+import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -106,7 +107,7 @@ final class SqlRunner {
 		}
 		String schema = this.hasSchema ? null : CreateSchema.nameIn(sql);
 		if (schema != null) {
-			this.connection.setSchema(schema);
+			this.connection.unwrap(CatalogConnection.class).announceSchema(schema);
 			this.hasSchema = true;
 		}
 		if (this.out.checkError()) {

@@ -71,8 +71,9 @@ final class Refusals {
 			case "PARTITION OF" -> unsupported(command, "a table has no partitions: keep all rows in one table");
 			case "CREATE TABLE with LIKE" -> unsupported(command, "repeat the columns, or copy them without their "
 					+ "constraints: CREATE TABLE name AS SELECT * FROM other WHERE false");
-			case "CREATE SCHEMA with definitions", "ALTER SCHEMA with RENAME" ->
-				unsupported(Place.shown(sql), "there is one schema: define each object in its own statement");
+			case "CREATE SCHEMA with definitions" ->
+				unsupported(Place.shown(sql), "define each object in its own statement");
+			case "ALTER SCHEMA with RENAME" -> unsupported(Place.shown(sql), "restore a backup under the new name");
 			default -> unsupported(command, "there are no such objects: remove the statement if nothing depends on it");
 		};
 	}
@@ -86,7 +87,7 @@ final class Refusals {
 			case "DISABLE TRIGGER" ->
 				"drop a trigger and create it again afterwards. To check foreign keys only at the commit, run PRAGMA defer_foreign_keys = ON";
 			case "ENABLE ROW", "FORCE ROW" -> "there are no users. Filter the rows in the application, or in a view";
-			case "SET SCHEMA" -> "there is only one schema. Remove the statement";
+			case "SET SCHEMA" -> "write it as a statement of its own";
 			default -> action.place().text().matches("(?is).*\\s(DROP|SET)\\s+EXPRESSION\\b.*")
 					? "add a new column, fill it with UPDATE, and drop the generated one"
 					: words.matches("(ATTACH|DETACH|(NO )?INHERIT|PARTITION)\\b.*")

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 public final class SchemaRules {
 
 	/**
-	 * A database has one schema, no users and no comments, and an enum is a text. So
-	 * these have no effect.
+	 * A database has no users and no comments, and an enum is a text. So these have no
+	 * effect.
 	 */
-	private static final Set<String> WITHOUT_EFFECT = Set.of("GRANT", "REVOKE", "RESET", "USE", "CLUSTER", "COMMENT ON",
+	private static final Set<String> WITHOUT_EFFECT = Set.of("GRANT", "REVOKE", "RESET", "CLUSTER", "COMMENT ON",
 			"FLUSH PRIVILEGES", "UNLOCK TABLES", "ALTER DEFAULT PRIVILEGES", "CREATE STATISTICS", "DROP EXTENSION",
 			"OWNER TO", "CREATE USER", "ALTER USER", "DROP USER", "CREATE ROLE", "ALTER ROLE", "DROP ROLE",
-			"CREATE SCHEMA", "ALTER SCHEMA", "ALTER INDEX with options", "CREATE CAST WITH INOUT");
+			"CREATE DATABASE", "ALTER SCHEMA", "ALTER INDEX with options", "CREATE CAST WITH INOUT");
 
 	/**
 	 * Extensions that bring no type with a meaning of its own. A function of theirs that
@@ -67,6 +67,10 @@ public final class SchemaRules {
 	}
 
 	private static @Nullable SchemaChange plan(Definition tree, String sql) throws SQLException {
+		if (tree instanceof Definition.OfSchemas) {
+			// the connection runs it, because it has the search path
+			return (session) -> session.execute(sql);
+		}
 		if (tree instanceof Definition.AlterTable alter) {
 			return AlterTable.plan(alter, sql);
 		}
@@ -128,19 +132,19 @@ public final class SchemaRules {
 			// every change takes the write lock of the whole database
 			case "LOCK" -> (session) -> {
 			};
-			case "DROP SCHEMA", "DROP DATABASE" -> (session) -> requireEmpty(session, sql);
+			case "DROP DATABASE" -> (session) -> requireEmpty(session, sql);
 			default -> throw Refusals.of(command, sql);
 		};
 	}
 
 	/**
-	 * All tables are in one schema, so it is not known which of them are meant.
+	 * It is not known whether the name means this database.
 	 */
 	private static void requireEmpty(SchemaSession session, String sql) throws SQLException {
 		for (SchemaObject table : new Catalog(session).objects("type IN ('table', 'view') AND name NOT GLOB 'sqlite_*' "
 				+ "AND name NOT GLOB 'dqlite_*' AND name <> 'flyway_schema_history'")) {
 			throw Refusals.unsupported(Place.shown(sql) + " in a database with tables, such as " + table.name() + ",",
-					"there is one schema: use DROP TABLE for each table that is meant");
+					"use DROP TABLE for each table that is meant");
 		}
 	}
 

@@ -37,6 +37,8 @@ public final class Runner {
 
 	private final StatementExecutor executor;
 
+	private final SchemaScope schemas;
+
 	private final Translations translations;
 
 	private final SequenceStatements sequences;
@@ -55,7 +57,8 @@ public final class Runner {
 		this.shared = SharedState.of(cluster);
 		this.sessions = new SessionHolder(cluster, this.shared.writers());
 		this.executor = new StatementExecutor(this.sessions, connectionLock);
-		this.translations = new Translations(this.executor, this.sessions, () -> this.shared);
+		this.schemas = new SchemaScope(this, () -> this.shared);
+		this.translations = new Translations(this.executor, this.sessions, this.schemas, () -> this.shared);
 		this.sequences = new SequenceStatements(this);
 	}
 
@@ -82,18 +85,10 @@ public final class Runner {
 	}
 
 	/**
-	 * Let the name of a schema mean this database.
-	 * @param name the name, or {@code null} for none but {@code public}
+	 * Return the search path.
 	 */
-	public void useSchema(@Nullable String name) {
-		this.translations.useSchema(name);
-	}
-
-	/**
-	 * Parse a text without the schemas that mean this database. This needs no lock.
-	 */
-	public List<SqlStatement> parse(String sql) {
-		return this.translations.parse(sql);
+	public SchemaScope schemas() {
+		return this.schemas;
 	}
 
 	/**
@@ -160,7 +155,8 @@ public final class Runner {
 			}
 			definitions.add(translated.statement());
 		}
-		return this.executor.defineTogether(definitions, call.deadline());
+		return this.schemas.areIndependent(text, call.deadline())
+				&& this.executor.defineTogether(definitions, call.deadline());
 	}
 
 	/**
@@ -208,11 +204,16 @@ public final class Runner {
 	 */
 	Result dispatch(SqlStatement statement, Call call, @Nullable SchemaStatements outer) throws SQLException {
 		if (statement.has(SqlStatement.Trait.WRITES_INSIDE_WITH)) {
+			this.translations.checkSchemas(statement, call.deadline());
 			return WritingWith.run(this, statement, call);
 		}
 		HookedStatements hook = call.hookFor(statement);
 		if (hook != null) {
+			this.translations.checkSchemas(statement, call.deadline());
 			return hook.run(this, statement, call);
+		}
+		if (this.schemas.concerns(statement) && this.schemas.run(statement, call)) {
+			return Result.NO_CHANGES;
 		}
 		SchemaChange change = SchemaStatements.plan(statement);
 		if (change == null) {

@@ -2,12 +2,14 @@ package io.github.dqlite4j.jdbc.internal.running;
 
 import java.util.Collections;
 import java.util.Map;
+import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.jdbc.execution.Transaction;
+import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.session.Writers;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +23,9 @@ final class SharedState {
 
 	private final Writers<Transaction> writers = new Writers<>();
 
-	private final AtomicReference<@Nullable String> firstSchema = new AtomicReference<>();
+	private final Set<String> announcedSchemas = ConcurrentHashMap.newKeySet();
+
+	private final Set<Schemas.Member> mappedTables = ConcurrentHashMap.newKeySet();
 
 	private final ReentrantLock countersLock = new ReentrantLock();
 
@@ -43,15 +47,15 @@ final class SharedState {
 	}
 
 	/**
-	 * Return the schema that was set first. Flyway sets it on one connection, and the
-	 * queries of the application use it on all.
+	 * Return the names that were given to {@code setSchema}. Flyway sets one on its
+	 * connection, and the queries of the application use it on all.
 	 */
-	@Nullable String firstSchema() {
-		return this.firstSchema.get();
+	Set<String> announcedSchemas() {
+		return this.announcedSchemas;
 	}
 
-	void schemaSet(String name) {
-		this.firstSchema.compareAndSet(null, name);
+	Set<Schemas.Member> mappedTables() {
+		return this.mappedTables;
 	}
 
 	/**

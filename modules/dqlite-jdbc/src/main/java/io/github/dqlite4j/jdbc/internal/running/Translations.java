@@ -26,7 +26,6 @@ import io.github.dqlite4j.jdbc.internal.translation.EarlierParts;
 import io.github.dqlite4j.jdbc.internal.translation.EngineErrors;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
-import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -54,13 +53,13 @@ final class Translations {
 
 	private final SessionHolder sessions;
 
-	private final Supplier<SharedState> shared;
-
 	private final KnownTables tables;
 
 	private final Map<String, List<Translated>> cache = new HashMap<>();
 
-	private @Nullable String schema;
+	private final SchemaScope schemas;
+
+	private List<String> path = List.of();
 
 	private long generation;
 
@@ -70,33 +69,24 @@ final class Translations {
 	 * Create the translations of a connection.
 	 * @param executor reads the schema
 	 * @param sessions tells what the node offers
+	 * @param schemas checks the schemas in names
 	 * @param shared returns the state of the present database
 	 */
-	Translations(StatementExecutor executor, SessionHolder sessions, Supplier<SharedState> shared) {
-		this.shared = shared;
+	Translations(StatementExecutor executor, SessionHolder sessions, SchemaScope schemas,
+			Supplier<SharedState> shared) {
+		this.schemas = schemas;
 		this.sessions = sessions;
 		this.tables = new KnownTables(executor, sessions, shared);
 	}
 
 	/**
-	 * Let the name of a schema mean this database.
-	 * @param name the name, or {@code null} for none but {@code public}
+	 * Refuse a query or write whose tables are in other schemas than it says.
 	 */
-	void useSchema(@Nullable String name) {
-		boolean standard = name == null || name.isEmpty()
-				|| Stream.of("public", "main", "temp").anyMatch(name::equalsIgnoreCase);
-		this.schema = standard ? null : name;
-		if (this.schema != null) {
-			this.shared.get().schemaSet(this.schema);
+	void checkSchemas(SqlStatement statement, Deadline deadline) throws SQLException {
+		if (this.schemas.affects(statement)) {
+			this.tables.check(deadline);
+			this.schemas.check(statement, this.tables.generation(), deadline);
 		}
-	}
-
-	/**
-	 * Parse a text without the schemas that mean this database.
-	 */
-	List<SqlStatement> parse(String sql) {
-		String name = (this.schema != null) ? this.schema : this.shared.get().firstSchema();
-		return (name != null) ? SqlParser.parse(sql, name) : SqlParser.parse(sql);
 	}
 
 	/**
@@ -179,6 +169,7 @@ final class Translations {
 				return known;
 			}
 		}
+		checkSchemas(statement, deadline);
 		Translated translated = translate(statement, arguments, variants, deadline);
 		// another table may have been read from a newer schema than the first one
 		return (this.generation == this.tables.generation() && this.functions == this.sessions.hasFunctions())
@@ -220,8 +211,10 @@ final class Translations {
 
 	private void refresh(Deadline deadline) throws SQLException {
 		this.tables.check(deadline);
-		if (this.generation != this.tables.generation() || this.functions != this.sessions.hasFunctions()) {
+		if (this.generation != this.tables.generation() || this.functions != this.sessions.hasFunctions()
+				|| !this.path.equals(this.schemas.names())) {
 			this.cache.clear();
+			this.path = this.schemas.names();
 			this.generation = this.tables.generation();
 			this.functions = this.sessions.hasFunctions();
 		}

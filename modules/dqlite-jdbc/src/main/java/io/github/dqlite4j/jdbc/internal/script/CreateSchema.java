@@ -1,13 +1,12 @@
 package io.github.dqlite4j.jdbc.internal.script;
 
-import java.sql.Connection;
-
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the schema that a script creates for its tables. The statement has no effect in
- * the driver: whoever runs the script passes the name to {@link Connection#setSchema}.
+ * Finds the schema that a script creates for its tables. Whoever runs the script
+ * announces the first one to the driver, so that it may be confused with {@code public}
+ * without {@code strict}.
  */
 public final class CreateSchema {
 

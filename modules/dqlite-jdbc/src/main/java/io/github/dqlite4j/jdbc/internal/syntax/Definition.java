@@ -113,6 +113,49 @@ public sealed interface Definition extends Statement {
 	}
 
 	/**
+	 * A statement about schemas. Their names are in lower case.
+	 */
+	sealed interface OfSchemas extends Definition {
+
+	}
+
+	/**
+	 * CREATE SCHEMA.
+	 */
+	record CreateSchema(String name) implements OfSchemas {
+	}
+
+	/**
+	 * DROP SCHEMA.
+	 */
+	record DropSchemas(List<String> names, boolean conditional, boolean cascades) implements OfSchemas {
+	}
+
+	/**
+	 * ALTER SCHEMA with RENAME TO.
+	 */
+	record RenameSchema(String name, String newName) implements OfSchemas {
+	}
+
+	/**
+	 * SET SCHEMA for an object, such as a {@code TABLE}.
+	 */
+	record MoveToSchema(String object, String name, boolean conditional, String schema) implements OfSchemas {
+	}
+
+	/**
+	 * MySQL's USE.
+	 */
+	record UseSchema(String name) implements OfSchemas {
+	}
+
+	/**
+	 * SET search_path, without names for the default, and whether it says LOCAL.
+	 */
+	record SetPath(List<String> names, boolean local) implements OfSchemas {
+	}
+
+	/**
 	 * CREATE EXTENSION.
 	 */
 	record CreateExtension(String name) implements Definition {

@@ -19,7 +19,7 @@ final class DefinitionParser {
 	/**
 	 * Statements of other databases of which only these words matter.
 	 */
-	private static final List<String> OTHERS = List.of("GRANT", "REVOKE", "RESET", "USE", "CLUSTER", "COMMENT ON",
+	private static final List<String> OTHERS = List.of("GRANT", "REVOKE", "RESET", "CLUSTER", "COMMENT ON",
 			"FLUSH PRIVILEGES", "UNLOCK TABLES", "LOCK", "DO", "DISCARD", "ALTER DEFAULT PRIVILEGES",
 			"REFRESH MATERIALIZED VIEW");
 
@@ -64,6 +64,10 @@ final class DefinitionParser {
 	 * Read a statement, or return {@code null} if none of these follows.
 	 */
 	@Nullable Statement statement() throws SQLException {
+		Statement ofSchemas = new SchemaParser(this.cursor).statement();
+		if (ofSchemas != null) {
+			return ofSchemas;
+		}
 		for (String command : OTHERS) {
 			if (this.cursor.isAt(command.split(" "))) {
 				return other(command);
@@ -129,7 +133,7 @@ final class DefinitionParser {
 			}
 			case "SCHEMA", "DATABASE" -> {
 				this.cursor.skipTo(Set.of("CREATE"));
-				yield other(this.cursor.isAtEnd() ? "CREATE SCHEMA" : "CREATE SCHEMA with definitions");
+				yield other(this.cursor.isAtEnd() ? "CREATE DATABASE" : "CREATE SCHEMA with definitions");
 			}
 			case "CAST" -> {
 				this.cursor.skipTo(Set.of("INOUT"));

@@ -1,0 +1,94 @@
+package io.github.dqlite4j.types;
+
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.github.dqlite4j.testing.Nodes;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * What schemas mean across transactions and connections, and in the metadata. The other
+ * cases are in {@code answers/schemas.txt}.
+ */
+class SchemaTests {
+
+	@RegisterExtension
+	static final Nodes nodes = new Nodes();
+
+	private static String url;
+
+	@BeforeAll
+	static void start() {
+		url = "jdbc:dqlite://" + nodes.single().address() + "/schemas_";
+	}
+
+	@Test
+	void theEndOfATransactionDecidesOnThePath() throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url + "path")) {
+			Sql.execute(connection, "create schema a", "create schema b", "set local search_path to a");
+			assertThat(connection.getSchema()).isEqualTo("public");
+			connection.setAutoCommit(false);
+			Sql.execute(connection, "set search_path to missing, a", "set local search_path to b");
+			assertThat(connection.getSchema()).isEqualTo("b");
+			connection.commit();
+			assertThat(connection.getSchema()).isEqualTo("a");
+			Sql.execute(connection, "set schema 'b'");
+			connection.rollback();
+			assertThat(connection.getSchema()).isEqualTo("a");
+		}
+	}
+
+	@Test
+	void aPreparedStatementNoticesAnotherPathAndAMovedTable() throws SQLException {
+		Sql.execute(url + "moved", "create schema a", "create schema b", "create table a.t (n int)");
+		try (Connection connection = DriverManager.getConnection(url + "moved");
+				PreparedStatement insert = connection.prepareStatement("insert into t values (1)")) {
+			connection.setSchema("a");
+			assertThat(insert.executeUpdate()).isOne();
+			connection.setSchema("b");
+			assertThatExceptionOfType(SQLException.class).isThrownBy(insert::executeUpdate)
+				.withMessageContaining("only a.t");
+			Sql.execute(url + "moved", "alter table a.t set schema b");
+			assertThat(insert.executeUpdate()).isOne();
+			Sql.execute(url + "moved", "alter table b.t set schema a");
+			insert.addBatch();
+			assertThatExceptionOfType(SQLException.class).isThrownBy(insert::executeBatch)
+				.withMessageContaining("only a.t");
+		}
+	}
+
+	@Test
+	void theMetadataHasTheSchemas() throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url + "metadata")) {
+			Sql.execute(connection, "create schema a_b", "create table p (id int primary key)",
+					"create table a_b.c (p int references p)");
+			DatabaseMetaData metadata = connection.getMetaData();
+			assertThat(column(metadata.getSchemas(), "TABLE_SCHEM")).containsExactly("a_b", "public");
+			assertThat(column(metadata.getTables(null, "a\\_b", "%", null), "TABLE_NAME")).containsExactly("c");
+			assertThat(column(metadata.getTables(null, "public", "_", null), "TABLE_NAME")).containsExactly("p");
+			assertThat(column(metadata.getColumns(null, null, "c", "%"), "TABLE_SCHEM")).containsExactly("a_b");
+			assertThat(column(metadata.getExportedKeys(null, "public", "p"), "FKTABLE_SCHEM")).containsExactly("a_b");
+		}
+	}
+
+	private static List<String> column(ResultSet rows, String label) throws SQLException {
+		List<String> values = new ArrayList<>();
+		while (rows.next()) {
+			values.add(rows.getString(label));
+		}
+		return values;
+	}
+
+}
