@@ -2,7 +2,10 @@ package io.github.dqlite4j.hibernate;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
+import io.github.dqlite4j.hibernate.internal.MappedSchemas;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.hibernate.boot.Metadata;
 import org.hibernate.boot.model.relational.SqlStringGenerationContext;
 import org.hibernate.dialect.Dialect;
@@ -35,7 +38,19 @@ final class DqliteTableExporter extends StandardTableExporter {
 			commands[0] = column.isIdentity() ? commands[0].replace(", " + primaryKeyString(key), "")
 					: withRowId(commands[0], column.getQuotedName(this.dialect));
 		}
-		return commands;
+		String schema = MappedSchemas.of(table, metadata);
+		if (schema == null) {
+			return commands;
+		}
+		commands[0] = qualified(commands[0], Quoting.name(schema), table, context);
+		return Stream.concat(Stream.of("create schema if not exists " + Quoting.name(schema)), Stream.of(commands))
+			.toArray(String[]::new);
+	}
+
+	private static String qualified(String command, String schema, Table table, SqlStringGenerationContext context) {
+		String name = context.format(table.getQualifiedTableName());
+		return command.replaceFirst("(?<= )(?=" + Pattern.quote(name) + "( |$))",
+				Matcher.quoteReplacement(schema + "."));
 	}
 
 	/**
@@ -58,6 +73,11 @@ final class DqliteTableExporter extends StandardTableExporter {
 	@Override
 	public String[] getSqlDropStrings(Table table, Metadata metadata, SqlStringGenerationContext context) {
 		String[] commands = super.getSqlDropStrings(table, metadata, context);
+		if (MappedSchemas.of(table, metadata) != null) {
+			// this is the table that the entities use, also if it was created without its
+			// schema
+			commands[0] = qualified(commands[0], "main", table, context);
+		}
 		if (table.isView() || !isReferencedByOthers(table, metadata)) {
 			return commands;
 		}

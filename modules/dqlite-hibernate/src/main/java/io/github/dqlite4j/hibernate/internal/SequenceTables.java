@@ -15,15 +15,8 @@ import org.hibernate.boot.Metadata;
 import org.hibernate.boot.model.relational.Namespace;
 import org.hibernate.boot.model.relational.Sequence;
 import org.hibernate.boot.spi.BootstrapContext;
-import org.hibernate.cfg.JdbcSettings;
-import org.hibernate.engine.config.spi.ConfigurationService;
-import org.hibernate.engine.config.spi.StandardConverters;
-import org.hibernate.engine.jdbc.connections.spi.JdbcConnectionAccess;
-import org.hibernate.engine.jdbc.spi.JdbcServices;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.integrator.spi.Integrator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Continues the tables that stand for sequences in a schema for MySQL, such as
@@ -32,8 +25,6 @@ import org.slf4j.LoggerFactory;
  * once, before the schema is validated. Only the mapping knows its increment.
  */
 public final class SequenceTables implements Integrator {
-
-	private static final Logger logger = LoggerFactory.getLogger(SequenceTables.class);
 
 	private static final String TABLES = """
 			select t.name from sqlite_schema t where t.type = 'table' and t.sql like '%next_val%'
@@ -45,29 +36,10 @@ public final class SequenceTables implements Integrator {
 		for (Namespace namespace : metadata.getDatabase().getNamespaces()) {
 			namespace.getSequences().forEach((each) -> sequences.put(each.getName().getSequenceName().getText(), each));
 		}
-		if (sequences.isEmpty()
-				|| metadata.getDatabase().getDialect().getSequenceSupport() != DqliteSequenceSupport.INSTANCE
-				|| !factory.getServiceRegistry()
-					.requireService(ConfigurationService.class)
-					.getSetting(JdbcSettings.ALLOW_METADATA_ON_BOOT, StandardConverters.BOOLEAN, true)) {
-			return;
-		}
-		JdbcConnectionAccess access = factory.getServiceRegistry()
-			.requireService(JdbcServices.class)
-			.getBootstrapJdbcConnectionAccess();
-		try {
-			Connection connection = access.obtainConnection();
-			try {
-				createSequences(connection, sequences);
-			}
-			finally {
-				access.releaseConnection(connection);
-			}
-		}
-		catch (SQLException | UnsupportedOperationException ex) {
-			// Hibernate starts without a database too, and names a sequence that is
-			// missing
-			logger.warn("Could not look for tables that stand for sequences: {}", ex.getMessage());
+		if (!sequences.isEmpty()
+				&& metadata.getDatabase().getDialect().getSequenceSupport() == DqliteSequenceSupport.INSTANCE) {
+			BootConnection.use(factory, "look for tables that stand for sequences",
+					(connection) -> createSequences(connection, sequences));
 		}
 	}
 
