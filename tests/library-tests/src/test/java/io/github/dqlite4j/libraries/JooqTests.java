@@ -78,6 +78,22 @@ class JooqTests {
 	}
 
 	@Test
+	void joinsTablesOfTwoSchemas() {
+		this.dsl.createSchemaIfNotExists("stock").execute();
+		Table<Record> shelf = table(name("stock", "shelf"));
+		Field<String> title = field(name("stock", "shelf", "title"), String.class);
+		this.dsl.createTable(shelf).columns(TITLE).execute();
+		this.dsl.insertInto(shelf, title).values("Emma").execute();
+		this.dsl.insertInto(BOOK, TITLE, COPIES).values("Emma", 4).execute();
+		assertThat(this.dsl.select(COPIES)
+			.from(table(name("public", "book")))
+			.join(shelf)
+			.on(title.eq(field(name("public", "book", "title"), String.class)))
+			.fetch(COPIES)).containsExactly(4);
+		assertThat(this.dsl.deleteFrom(shelf).where(title.eq("Emma")).execute()).isOne();
+	}
+
+	@Test
 	void rollsBack() {
 		this.dsl.insertInto(BOOK, TITLE, COPIES).values("Emma", 1).execute();
 		assertThatExceptionOfType(DuplicateKeyException.class).isThrownBy(() -> this.dsl.transaction((transaction) -> {
