@@ -7,10 +7,17 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.tool.cli.Progress;
 import org.jspecify.annotations.Nullable;
@@ -29,58 +36,102 @@ final class DatabaseConversion {
 	 */
 	private static final int MOST_DIGITS = 15;
 
-	private final ForeignSchema source;
+	private final List<ForeignSchema> schemas;
 
 	private final Connection target;
 
 	private final Progress progress;
 
-	private final List<String> omissions = new ArrayList<>();
+	private final Set<String> omissions = new LinkedHashSet<>();
 
-	private DatabaseConversion(ForeignSchema source, Connection target, Progress progress) {
-		this.source = source;
+	private DatabaseConversion(List<ForeignSchema> schemas, Connection target, Progress progress) {
+		this.schemas = schemas;
 		this.target = target;
 		this.progress = progress;
 	}
 
 	/**
 	 * Copy a database.
-	 * @param source the database
+	 * @param schemas its schemas
 	 * @param target an empty database
 	 * @return a description of each omitted object
 	 */
-	static List<String> run(ForeignSchema source, Connection target, Progress progress) throws SQLException {
-		DatabaseConversion conversion = new DatabaseConversion(source, target, progress);
+	static List<String> run(List<ForeignSchema> schemas, Connection target, Progress progress) throws SQLException {
+		DatabaseConversion conversion = new DatabaseConversion(schemas, target, progress);
 		conversion.copy();
-		return conversion.omissions;
+		return List.copyOf(conversion.omissions);
 	}
 
 	private void copy() throws SQLException {
-		this.target.setSchema(this.source.name());
-		for (String definition : this.source.sequences()) {
-			execute(definition);
+		for (ForeignSchema source : this.schemas) {
+			if (source.name() != null) {
+				execute("CREATE SCHEMA " + Quoting.name(source.name()));
+			}
+			enter(source);
+			for (String definition : source.sequences()) {
+				execute(definition);
+			}
+			for (String definition : source.enums()) {
+				execute(definition);
+			}
 		}
-		for (String definition : this.source.enums()) {
-			execute(definition);
+		// the first schema comes last, because its history keeps the plain name
+		Map<ForeignSchema, List<ForeignTable>> tables = new HashMap<>();
+		for (int i = this.schemas.size() - 1; i >= 0; i--) {
+			tables.put(this.schemas.get(i), copyTables(this.schemas.get(i)));
 		}
-		List<ForeignTable> tables = this.source.tables();
-		for (ForeignTable table : tables) {
+		addToTables((source) -> source.indexes(tables.get(source)));
+		addToTables((source) -> source.additions(tables.get(source)));
+		for (ForeignSchema source : this.schemas) {
+			enter(source);
+			createViews(source.views());
+			this.omissions.addAll(source.omissions());
+		}
+	}
+
+	/**
+	 * The other database writes its definitions without the schemas that are on its path.
+	 */
+	private void enter(ForeignSchema source) throws SQLException {
+		this.target.unwrap(CatalogConnection.class)
+			.setSearchPath(Stream.concat(Stream.of(source), this.schemas.stream())
+				.map(ForeignSchema::name)
+				.filter(Objects::nonNull)
+				.toList());
+	}
+
+	private List<ForeignTable> copyTables(ForeignSchema source) throws SQLException {
+		enter(source);
+		List<ForeignTable> tables = new ArrayList<>();
+		for (ForeignTable table : source.tables()) {
 			ForeignTable fitting = withoutRefusedExpressions(table);
-			ForeignColumn narrow = create(fitting);
+			ForeignColumn narrow = create(source, fitting);
 			while (narrow != null) {
 				execute("DROP TABLE " + ForeignTable.quote(table.name()));
 				fitting = fitting.with(narrow.asText());
-				narrow = create(fitting);
+				narrow = create(source, fitting);
+			}
+			if (source != this.schemas.get(0) && table.name().equals(ForeignSchema.HISTORY)) {
+				execute("ALTER TABLE " + table.name() + " RENAME TO "
+						+ Quoting.name(source.name() + "." + table.name()));
+			}
+			else {
+				tables.add(table);
 			}
 		}
-		for (String addition : this.source.additions(tables)) {
-			String refusal = attempt(addition);
-			if (refusal != null) {
-				this.omissions.add(addition.replaceAll("\\s+", " ") + ": " + refusal);
+		return tables;
+	}
+
+	private void addToTables(Additions additions) throws SQLException {
+		for (ForeignSchema source : this.schemas) {
+			enter(source);
+			for (String addition : additions.of(source)) {
+				String refusal = attempt(addition);
+				if (refusal != null) {
+					this.omissions.add(addition.replaceAll("\\s+", " ") + ": " + refusal);
+				}
 			}
 		}
-		createViews(this.source.views());
-		this.omissions.addAll(this.source.omissions());
 	}
 
 	/**
@@ -97,7 +148,9 @@ final class DatabaseConversion {
 			String refusal = null;
 			if (column.expression() != null && !table.isRowId(column)) {
 				refusal = attempt(bare.with(column).createSql());
-				execute("DROP TABLE IF EXISTS " + ForeignTable.quote(table.name()));
+				if (refusal == null) {
+					execute("DROP TABLE " + ForeignTable.quote(table.name()));
+				}
 			}
 			else if (column.origin() != ForeignColumn.Origin.GIVEN && !table.isRowId(column)) {
 				refusal = "the other database does not tell how it is generated";
@@ -146,20 +199,20 @@ final class DatabaseConversion {
 	 * @return a column with numbers that have too many digits, or {@code null} if there
 	 * is none
 	 */
-	private @Nullable ForeignColumn create(ForeignTable table) throws SQLException {
+	private @Nullable ForeignColumn create(ForeignSchema source, ForeignTable table) throws SQLException {
 		execute(table.createSql());
 		this.target.setAutoCommit(false);
-		ForeignColumn narrow = fill(table);
+		ForeignColumn narrow = fill(source, table);
 		this.target.setAutoCommit(true);
 		return narrow;
 	}
 
-	private @Nullable ForeignColumn fill(ForeignTable table) throws SQLException {
+	private @Nullable ForeignColumn fill(ForeignSchema source, ForeignTable table) throws SQLException {
 		List<ForeignColumn> columns = table.storedColumns();
-		try (Statement statement = this.source.connection().createStatement();
+		try (Statement statement = source.connection().createStatement();
 				PreparedStatement insert = this.target.prepareStatement(SqlParser.verbatim(table.insertSql()))) {
 			statement.setFetchSize(BATCH);
-			ResultSet rows = statement.executeQuery(this.source.selectSql(table));
+			ResultSet rows = statement.executeQuery(source.selectSql(table));
 			for (long number = 1; rows.next(); number++) {
 				for (int i = 0; i < columns.size(); i++) {
 					ForeignColumn column = columns.get(i);
@@ -220,6 +273,12 @@ final class DatabaseConversion {
 		try (Statement statement = this.target.createStatement()) {
 			statement.execute(sql);
 		}
+	}
+
+	private interface Additions {
+
+		List<String> of(ForeignSchema source) throws SQLException;
+
 	}
 
 }

@@ -22,15 +22,14 @@ import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The current schema of another database, as described by JDBC and the standard
- * information schema.
+ * A schema of another database, as described by JDBC and the standard information schema.
  */
 final class ForeignSchema {
 
 	/**
 	 * Flyway's history, which does not fit if the application replaces its scripts.
 	 */
-	private static final String HISTORY = "flyway_schema_history";
+	static final String HISTORY = "flyway_schema_history";
 
 	private static final String CHECKS = """
 			SELECT t.table_name, c.constraint_name, c.check_clause FROM information_schema.check_constraints c
@@ -79,6 +78,10 @@ final class ForeignSchema {
 			SELECT t.typname, e.enumlabel FROM pg_enum e JOIN pg_type t ON t.oid = e.enumtypid
 			JOIN pg_namespace n ON n.oid = t.typnamespace WHERE n.nspname = ? ORDER BY t.typname, e.enumsortorder""";
 
+	private static final String VISIBLE_ENUMS = """
+			SELECT typname FROM pg_type JOIN pg_namespace n ON n.oid = typnamespace
+			WHERE typtype = 'e' AND (nspname = ? OR nspname = ANY (current_schemas(false)))""";
+
 	/**
 	 * The function of each trigger, and then the triggers.
 	 */
@@ -114,18 +117,31 @@ final class ForeignSchema {
 
 	private final boolean keepsHistory;
 
-	ForeignSchema(Connection connection, boolean keepsHistory) throws SQLException {
+	private ForeignSchema(Connection connection, @Nullable String schema, boolean keepsHistory) throws SQLException {
 		this.keepsHistory = keepsHistory;
 		this.connection = connection;
 		this.metaData = connection.getMetaData();
 		this.catalog = connection.getCatalog();
-		this.schema = connection.getSchema();
-		if (isPostgreSql()) {
+		this.schema = schema;
+	}
+
+	/**
+	 * Return the current schema, and in PostgreSQL the others of the search path.
+	 */
+	static List<ForeignSchema> of(Connection connection, boolean keepsHistory) throws SQLException {
+		ForeignSchema current = new ForeignSchema(connection, connection.getSchema(), keepsHistory);
+		List<ForeignSchema> schemas = new ArrayList<>(List.of(current));
+		if (current.isPostgreSql()) {
 			// a policy that hides rows from this user then fails the query
 			try (Statement statement = connection.createStatement()) {
 				statement.execute("SET LOCAL row_security = off");
 			}
+			for (String[] other : current
+				.query("SELECT name FROM unnest(current_schemas(false)) name WHERE name <> ? AND name !~ '^pg_'")) {
+				schemas.add(new ForeignSchema(connection, other[0], keepsHistory));
+			}
 		}
+		return schemas;
 	}
 
 	Connection connection() {
@@ -173,7 +189,7 @@ final class ForeignSchema {
 		String escape = this.metaData.getSearchStringEscape();
 		String pattern = table.replace(escape, escape + escape).replace("_", escape + "_").replace("%", escape + "%");
 		List<ForeignColumn> columns = new ArrayList<>();
-		Set<String> enums = enumLabels().keySet();
+		List<String> enums = isPostgreSql() ? query(VISIBLE_ENUMS).stream().map((row) -> row[0]).toList() : List.of();
 		try (ResultSet rows = this.metaData.getColumns(this.catalog, this.schema, pattern, "%")) {
 			while (rows.next()) {
 				// H2 names the type by its labels
@@ -222,13 +238,22 @@ final class ForeignSchema {
 	}
 
 	/**
-	 * Return the statements that create the indexes, constraints and triggers.
+	 * Return the statements that create the indexes, which foreign keys of any schema may
+	 * need.
 	 */
-	List<String> additions(List<ForeignTable> tables) throws SQLException {
+	List<String> indexes(List<ForeignTable> tables) throws SQLException {
 		List<String> statements = new ArrayList<>();
 		for (ForeignTable table : tables) {
 			statements.addAll(indexes(table));
 		}
+		return statements;
+	}
+
+	/**
+	 * Return the statements that create the constraints and triggers.
+	 */
+	List<String> additions(List<ForeignTable> tables) throws SQLException {
+		List<String> statements = new ArrayList<>();
 		for (ForeignTable table : tables) {
 			table.foreignKeys()
 				.forEach((key) -> statements.add("ALTER TABLE " + ForeignTable.quote(table.name()) + " ADD " + key));
@@ -336,7 +361,8 @@ final class ForeignSchema {
 		return table.storedColumns()
 			.stream()
 			.map((column) -> quoted.apply(column.name()))
-			.collect(Collectors.joining(", ", "SELECT ", " FROM " + quoted.apply(table.name())));
+			.collect(Collectors.joining(", ", "SELECT ",
+					" FROM " + (isPostgreSql() ? quoted.apply(this.schema) + "." : "") + quoted.apply(table.name())));
 	}
 
 	private List<String[]> query(String sql, String... more) throws SQLException {

@@ -43,8 +43,8 @@ final class Omissions {
 			WHERE typnamespace IN (TABLE own) AND oid NOT IN (TABLE foreign_made) AND typtype <> 'e'
 			UNION ALL SELECT 'EXTENSION ' || extname, 'most of its functions and types do not exist here'
 			FROM pg_extension WHERE extname <> 'plpgsql'
-			UNION ALL SELECT 'SCHEMA ' || nspname, 'only the current schema is copied' FROM pg_namespace
-			WHERE oid NOT IN (TABLE own) AND nspname !~ '^(pg_|information_schema$)'
+			UNION ALL SELECT 'SCHEMA ' || nspname, 'to copy it, list all schemas in the URL, as in currentSchema=public,' || nspname
+				FROM pg_namespace WHERE nspname <> ALL (current_schemas(false)) AND nspname !~ '^(pg_|information_schema$)'
 			AND oid IN (SELECT relnamespace FROM pg_class UNION SELECT pronamespace FROM pg_proc)
 			UNION ALL SELECT 'GRANT', 'there are no users' WHERE EXISTS (SELECT FROM rel WHERE relacl IS NOT NULL)
 			UNION ALL SELECT 'COMMENT', 'comments are not stored'

@@ -139,7 +139,7 @@ public final class RestoreCommand implements Callable<Integer> {
 				return List.of();
 			}
 			try (ForeignDatabase database = ForeignDatabase.open(this.source, this.driver)) {
-				return DatabaseConversion.run(new ForeignSchema(database.connection(), this.keepsHistory), connection,
+				return DatabaseConversion.run(ForeignSchema.of(database.connection(), this.keepsHistory), connection,
 						progress);
 			}
 		}

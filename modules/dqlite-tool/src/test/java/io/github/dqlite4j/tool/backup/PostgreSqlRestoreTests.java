@@ -72,6 +72,7 @@ class PostgreSqlRestoreTests {
 			assertThatExceptionOfType(SQLException.class)
 				.isThrownBy(() -> Sql.execute(target, "insert into t values (gen_random_uuid(), 'bob', null, null)"))
 				.withMessageContaining("t_n_check");
+			copiesSeveralSchemas(source + "benchmark&currentSchema=sales,stock", target + "2");
 		}
 		finally {
 			server.toHandle().destroy();
@@ -79,9 +80,25 @@ class PostgreSqlRestoreTests {
 		}
 	}
 
+	private static void copiesSeveralSchemas(String source, String target) throws Exception {
+		Sql.execute(source,
+				"""
+						create schema sales; create schema stock; create type stock.unit as enum ('kg');
+						create table stock.item (id serial primary key, code text unique);
+						create table sales.line (code text references stock.item (code), unit stock.unit default 'kg');
+						insert into item (code) values ('a'); insert into line values ('a');
+						create table sales.flyway_schema_history as select 1 n; create table stock.flyway_schema_history as select 2 n""");
+		assertThat(restore(source, target).ok().err().lines()).allMatch((line) -> line.contains("SCHEMA"));
+		assertThat(Sql.rows(target, "select unit || id from sales.line natural join stock.item"))
+			.containsExactly("kg1");
+		assertThat(Sql.rows(target, "select n from \"stock.flyway_schema_history\"")).containsExactly("2");
+		Sql.execute(source, "create table stock.line (n int default 1)");
+		assertThat(restore(source, target + "3").err()).contains("sales.line can't exist beside stock.line");
+	}
+
 	private static Tool restore(String source, String target) throws Exception {
 		Path driver = Path.of(Driver.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-		return Tool.run("restore", "--url", target, "--driver", driver.toString(), source);
+		return Tool.run("restore", "--keep-history", "--url", target, "--driver", driver.toString(), source);
 	}
 
 }
