@@ -14,6 +14,7 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import org.jspecify.annotations.Nullable;
 
@@ -182,10 +183,14 @@ final class Calls {
 	}
 
 	/**
-	 * A dump of PostgreSQL sets the path of schemas with a function. There is only one.
+	 * A dump of PostgreSQL sets the path of schemas with a function, and then writes the
+	 * schema in each name.
 	 */
-	private @Nullable Value searchPath() {
+	private @Nullable Value searchPath() throws SQLException {
 		boolean path = this.arguments.size() == 3 && first().sql().equalsIgnoreCase("'search_path'");
+		if (path && !this.arguments.get(1).sql().matches("'(public)?'")) {
+			throw Unsupported.of("set_config of the search_path", "Write SET search_path");
+		}
 		return path ? Value.of(this.arguments.get(1).sql(), Kind.TEXT) : null;
 	}
 

@@ -33,7 +33,7 @@ public final class EngineErrors {
 	 */
 	private static final Remedies ADVICE = new Remedies(EngineErrors::start,
 			"""
-					unknown database => there is one schema: give it this name with spring.flyway.default-schema or Connection.setSchema, or remove the name
+					unknown database => a schema is not understood here: write the name without it
 					CALL array_agg\\b => use json_group_array(value)
 					CALL jsonb?_object_agg\\b => use json_group_object(key, value)
 					CALL jsonb?_(array_elements|each|object_keys)(_text)?\\b => select key and value FROM json_each(document)
