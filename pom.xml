@@ -39,6 +39,7 @@
 		<module>modules/dqlite-jdbc</module>
 		<module>modules/dqlite-native</module>
 		<module>modules/dqlite-node</module>
+		<module>modules/dqlite-s3</module>
 		<module>modules/dqlite-versions</module>
 		<module>modules/dqlite-development-node</module>
 		<module>modules/dqlite-hibernate</module>
@@ -68,7 +69,7 @@
 		<automatic-module-name/>
 		<spring-boot.run.skip>true</spring-boot.run.skip>
 		<!-- the tests that run, as a tag expression of JUnit -->
-		<test.tags>!slow</test.tags>
+		<test.tags>!slow &amp; !s3</test.tags>
 		<!-- choices among the warnings that JDK 17 does not know -->
 		<newer-lint/>
 		<!-- tests are over before the optimizing compiler pays, verifying classes is a tenth of starting Spring,
@@ -77,6 +78,7 @@
 
 		<spring-boot.version>4.1.3</spring-boot.version>
 		<jna.version>5.19.1</jna.version>
+		<aws-sdk.version>2.59.7</aws-sdk.version>
 		<picocli.version>4.7.7</picocli.version>
 		<jline.version>4.7.1</jline.version>
 		<!-- the newest that runs on Java 17 -->
@@ -422,7 +424,7 @@
 				<spring-boot.version>4.0.10</spring-boot.version>
 				<test>**/dqlite4j/hibernate/**/*Tests, **/dqlite4j/flyway/**/*Tests, **/dqlite4j/liquibase/**/*Tests,
 					**/dqlite4j/spring/**/*Tests, **/dqlite4j/reactive/**/*Tests</test>
-				<test.tags>!slow &amp; !boot-4.1</test.tags>
+				<test.tags>!slow &amp; !s3 &amp; !boot-4.1</test.tags>
 				<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 				<enforcer.skip>true</enforcer.skip>
 			</properties>
@@ -438,6 +440,13 @@
 					</plugin>
 				</plugins>
 			</build>
+		</profile>
+		<profile>
+			<!-- build/with-s3.sh mvn verify -Ps3: only the tests that need a server for S3 -->
+			<id>s3</id>
+			<properties>
+				<test.tags>s3</test.tags>
+			</properties>
 		</profile>
 		<profile>
 			<!-- mvn verify -Pbrowser: only the tests of the sample's page, which need Chromium -->

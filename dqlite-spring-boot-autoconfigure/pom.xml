@@ -90,6 +90,11 @@
 		</dependency>
 		<dependency>
 			<groupId>io.github.dqlite4j</groupId>
+			<artifactId>dqlite-s3</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
+			<groupId>io.github.dqlite4j</groupId>
 			<artifactId>dqlite-r2dbc</artifactId>
 			<optional>true</optional>
 		</dependency>

@@ -76,6 +76,11 @@
 			</dependency>
 			<dependency>
 				<groupId>io.github.dqlite4j</groupId>
+				<artifactId>dqlite-s3</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>io.github.dqlite4j</groupId>
 				<artifactId>dqlite-versions</artifactId>
 				<version>${project.version}</version>
 			</dependency>

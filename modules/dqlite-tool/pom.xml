@@ -35,6 +35,11 @@
 		</dependency>
 		<dependency>
 			<groupId>io.github.dqlite4j</groupId>
+			<artifactId>dqlite-s3</artifactId>
+			<scope>runtime</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.github.dqlite4j</groupId>
 			<artifactId>dqlite-versions</artifactId>
 			<scope>runtime</scope>
 		</dependency>

@@ -35,6 +35,11 @@
 			<artifactId>dqlite-r2dbc</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>io.github.dqlite4j</groupId>
+			<artifactId>dqlite-s3</artifactId>
+			<scope>test</scope>
+		</dependency>
 		<!-- the supertypes of the dialect -->
 		<dependency>
 			<groupId>org.springframework.data</groupId>
