@@ -21,6 +21,7 @@ import liquibase.snapshot.SnapshotControl;
 import liquibase.structure.DatabaseObject;
 import liquibase.structure.core.Catalog;
 import liquibase.structure.core.Schema;
+import liquibase.structure.core.Table;
 import liquibase.structure.core.UniqueConstraint;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +78,8 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 	public DqliteDatabase() {
 		setCurrentDateTimeFunction("CURRENT_TIMESTAMP");
 		addReservedWords(RESERVED_WORDS);
+		this.sequenceNextValueFunction = "nextval('%s')";
+		this.sequenceCurrentValueFunction = "currval('%s')";
 	}
 
 	@Override
@@ -132,6 +135,11 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 	@Override
 	public boolean supportsInitiallyDeferrableColumns() {
 		return true;
+	}
+
+	@Override
+	public boolean supportsCreateIfNotExists(Class<? extends DatabaseObject> type) {
+		return type == Table.class;
 	}
 
 	@Override

@@ -23,6 +23,7 @@ import liquibase.statement.core.DropDefaultValueStatement;
 import liquibase.statement.core.InsertOrUpdateStatement;
 import liquibase.statement.core.ModifyDataTypeStatement;
 import liquibase.statement.core.RenameTableStatement;
+import liquibase.statement.core.RenameViewStatement;
 import liquibase.statement.core.SetColumnRemarksStatement;
 import liquibase.statement.core.SetNullableStatement;
 import liquibase.statement.core.SetTableRemarksStatement;
@@ -43,6 +44,7 @@ public class DqliteSqlGenerator implements SqlGenerator {
 	static {
 		translate(CreateTableStatement.class, TableChanges::createTable);
 		translate(RenameTableStatement.class, Statements::renameTable);
+		translate(RenameViewStatement.class, Statements::renameView);
 		translate(CreateViewStatement.class, Statements::createView);
 		translate(SetNullableStatement.class, Statements::setNullable);
 		translate(AddUniqueConstraintStatement.class, Statements::addUniqueConstraint);

@@ -12,6 +12,7 @@ import liquibase.statement.core.AddUniqueConstraintStatement;
 import liquibase.statement.core.CreateViewStatement;
 import liquibase.statement.core.InsertOrUpdateStatement;
 import liquibase.statement.core.RenameTableStatement;
+import liquibase.statement.core.RenameViewStatement;
 import liquibase.statement.core.SetNullableStatement;
 import liquibase.statement.core.TagDatabaseStatement;
 
@@ -26,6 +27,11 @@ final class Statements {
 	static List<String> renameTable(RenameTableStatement statement, List<String> standard, DqliteDatabase database) {
 		return List.of("ALTER TABLE " + database.escapeTableName(null, null, statement.getOldTableName())
 				+ " RENAME TO " + database.escapeTableName(null, null, statement.getNewTableName()));
+	}
+
+	static List<String> renameView(RenameViewStatement statement, List<String> standard, DqliteDatabase database) {
+		return List.of("ALTER VIEW " + database.escapeViewName(null, null, statement.getOldViewName()) + " RENAME TO "
+				+ database.escapeViewName(null, null, statement.getNewViewName()));
 	}
 
 	static List<String> createView(CreateViewStatement statement, List<String> standard, DqliteDatabase database) {

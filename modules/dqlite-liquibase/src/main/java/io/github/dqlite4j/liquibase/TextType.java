@@ -1,5 +1,8 @@
 package io.github.dqlite4j.liquibase;
 
+import java.util.Locale;
+
+import io.github.dqlite4j.liquibase.internal.ColumnTypes;
 import liquibase.database.Database;
 import liquibase.datatype.DataTypeInfo;
 import liquibase.datatype.DatabaseDataType;
@@ -8,7 +11,8 @@ import liquibase.datatype.core.ClobType;
 
 /**
  * Types with text values. With their own names, SQLite would convert text that looks like
- * a number.
+ * a number. With {@code strict}, JSON keeps its type, to be checked and compared by
+ * value.
  */
 @DataTypeInfo(name = "json", aliases = { "jsonb", "xml", "string", "citext" }, minParameters = 0, maxParameters = 1,
 		priority = LiquibaseDataType.PRIORITY_DATABASE)
@@ -21,7 +25,8 @@ public class TextType extends ClobType {
 
 	@Override
 	public DatabaseDataType toDatabaseDataType(Database database) {
-		return new DatabaseDataType("TEXT");
+		String name = String.valueOf(getRawDefinition()).strip().toUpperCase(Locale.ROOT);
+		return new DatabaseDataType((name.startsWith("JSON") && ColumnTypes.isStrict(database)) ? name : "TEXT");
 	}
 
 }

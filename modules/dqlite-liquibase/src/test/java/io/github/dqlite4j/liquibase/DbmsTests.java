@@ -62,6 +62,25 @@ class DbmsTests {
 		assertThat(this.database.query("select \"unique\" from pragma_index_list('job')")).containsExactly("1");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "dbms='!postgresql'><sql>", "><sql dbms='!postgresql'>" })
+	void stopsAtWhatPostgreSqlLeavesOut(String start) throws Exception {
+		String log = JOB + "<changeSet id='others' author='ada' " + start + INDEX + "</sql></changeSet>";
+		assertThatException().isThrownBy(() -> update(log))
+			.withMessageContaining("The change set others by ada in log.xml has a dbms that excludes postgresql");
+		update(log.replace("!postgresql", "!postgresql,!dqlite"));
+		assertThat(objects()).containsExactly("job");
+	}
+
+	@Test
+	void stopsAtAPropertyForAllOthers() {
+		assertThatException()
+			.isThrownBy(() -> update(
+					"<property name='text' value='varchar(9)' dbms='!postgresql'/><property name='text' value='text'/>"
+							+ JOB))
+			.withMessageContaining("The property text in log.xml has a dbms that excludes postgresql");
+	}
+
 	@Test
 	void stopsAtAProperty() throws Exception {
 		String log = "<property name='stamp' value='timestamp' dbms='postgresql'/>"

@@ -92,7 +92,7 @@ public final class ChangeLogTrial implements Callable<List<List<String>>> {
 			.getParser(this.path, files)
 			.parse(this.path, values, files);
 		for (Omission omission : new PostgreSqlReading(changeLog, this.database, List.of()).omissions()) {
-			this.problems.add(List.of(omission.file(), omission.subject(), "It " + Omission.ADVICE));
+			this.problems.add(List.of(omission.file(), omission.subject(), "It " + omission.advice()));
 		}
 		try {
 			if (changeLog.getPreconditions() != null) {

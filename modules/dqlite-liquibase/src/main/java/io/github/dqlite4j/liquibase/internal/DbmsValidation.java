@@ -2,6 +2,7 @@ package io.github.dqlite4j.liquibase.internal;
 
 import java.util.List;
 
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.liquibase.DqliteDatabase;
 import io.github.dqlite4j.liquibase.internal.PostgreSqlReading.Omission;
 import liquibase.Scope;
@@ -12,12 +13,18 @@ import liquibase.changelog.visitor.ValidatingVisitor;
 import liquibase.changelog.visitor.ValidatingVisitorGenerator;
 import liquibase.database.Database;
 import liquibase.logging.Logger;
+import liquibase.precondition.Precondition;
+import liquibase.precondition.PreconditionLogic;
+import liquibase.precondition.core.SqlPrecondition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds to Liquibase's validation that a dqlite database does not silently miss what a
  * change log has for PostgreSQL.
  */
 public final class DbmsValidation implements ValidatingVisitorGenerator {
+
+	private static final String CHECK = "WITH dqlite_check(v) AS (";
 
 	@Override
 	public int getPriority() {
@@ -30,6 +37,10 @@ public final class DbmsValidation implements ValidatingVisitorGenerator {
 
 			@Override
 			public void validate(Database database, DatabaseChangeLog changeLog) {
+				if (database instanceof DqliteDatabase) {
+					spellBooleans(changeLog.getPreconditions());
+					changeLog.getChangeSets().forEach((changeSet) -> spellBooleans(changeSet.getPreconditions()));
+				}
 				super.validate(database, changeLog);
 				if (database instanceof DqliteDatabase && changeLog.getChangeLogParameters() != null) {
 					errors(changeLog, database, history).forEach(getValidationErrors()::addError);
@@ -37,6 +48,24 @@ public final class DbmsValidation implements ValidatingVisitorGenerator {
 			}
 
 		};
+	}
+
+	/**
+	 * A {@code sqlCheck} compares texts, and PostgreSQL's for booleans are t and f. No
+	 * checksum covers a precondition.
+	 */
+	private static void spellBooleans(@Nullable Precondition precondition) {
+		if (precondition instanceof PreconditionLogic logic) {
+			logic.getNestedPreconditions().forEach(DbmsValidation::spellBooleans);
+		}
+		else if (precondition instanceof SqlPrecondition check
+				&& String.valueOf(check.getExpectedResult()).matches("[tf]")) {
+			List<String> texts = SqlParser.split(check.getSql());
+			if (texts.size() == 1 && !texts.get(0).startsWith(CHECK)) {
+				check.setSql(CHECK + texts.get(0)
+						+ ") SELECT CASE quote(v) WHEN '1' THEN 't' WHEN '0' THEN 'f' ELSE v || '' END FROM dqlite_check");
+			}
+		}
 	}
 
 	private static List<String> errors(DatabaseChangeLog changeLog, Database database, List<RanChangeSet> history) {
@@ -61,7 +90,8 @@ public final class DbmsValidation implements ValidatingVisitorGenerator {
 		}
 		omissions.stream()
 			.filter((omission) -> !omission.stops())
-			.forEach((omission) -> log.warning("Left out on dqlite: " + omission.message()));
+			.forEach((omission) -> log
+				.warning((omission.added() ? "Applied on dqlite: " : "Left out on dqlite: ") + omission.message()));
 		List<String> errors = omissions.stream().filter(Omission::stops).map(Omission::message).toList();
 		if (errors.isEmpty()) {
 			parameters.set(passed, true);

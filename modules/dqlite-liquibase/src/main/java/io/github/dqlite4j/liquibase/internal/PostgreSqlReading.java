@@ -73,13 +73,24 @@ final class PostgreSqlReading {
 				.flatMap(PostgreSqlReading::conditions),
 					this.parameters.properties().stream().map(PostgreSqlParameters.Property::dbms))
 			.anyMatch(PostgreSqlReading::namesDqlite);
-		List<ChangeSetFilter> filters = List.of(new DbmsChangeSetFilter(this.postgreSql), new IgnoreChangeSetFilter(),
-				new ContextChangeSetFilter(given.getContexts()), new LabelChangeSetFilter(given.getLabels()));
-		this.changeSets = theirs.getChangeSets()
+		ChangeSetFilter dbms = new DbmsChangeSetFilter(this.postgreSql);
+		this.changeSets = selected(theirs).stream()
+			.filter((changeSet) -> dbms.accepts(changeSet).isAccepted())
+			.toList();
+		history.forEach((ran) -> this.history.put(key(ran.getChangeLog(), ran.getId(), ran.getAuthor()), ran));
+	}
+
+	/**
+	 * Return the change sets of the contexts and labels of this update.
+	 */
+	private List<ChangeSet> selected(DatabaseChangeLog changeLog) {
+		List<ChangeSetFilter> filters = List.of(new IgnoreChangeSetFilter(),
+				new ContextChangeSetFilter(this.parameters.getContexts()),
+				new LabelChangeSetFilter(this.parameters.getLabels()));
+		return changeLog.getChangeSets()
 			.stream()
 			.filter((changeSet) -> filters.stream().allMatch((filter) -> filter.accepts(changeSet).isAccepted()))
 			.toList();
-		history.forEach((ran) -> this.history.put(key(ran.getChangeLog(), ran.getId(), ran.getAuthor()), ran));
 	}
 
 	/**
@@ -107,7 +118,7 @@ final class PostgreSqlReading {
 	}
 
 	/**
-	 * Return what PostgreSQL gets and this database does not.
+	 * Return what PostgreSQL gets and this database does not, and the reverse.
 	 */
 	List<Omission> omissions() throws Exception {
 		int lastRan = -1;
@@ -118,10 +129,10 @@ final class PostgreSqlReading {
 		boolean isNew = lastRan < 0;
 		List<Omission> omissions = new ArrayList<>();
 		for (PostgreSqlParameters.Property property : this.parameters.properties()) {
-			if (isLeftOut(property.dbms()) && this.parameters.differs(property)
+			if ((isLeftOut(property.dbms()) || isAdded(property.dbms())) && this.parameters.differs(property)
 					&& !isDeclaredForDqlite(property.name())) {
 				omissions.add(new Omission(property.file().getFilePath(), "property " + property.name(),
-						isNew && !this.namesDqlite));
+						isAdded(property.dbms()), isNew && !this.namesDqlite));
 			}
 		}
 		for (int i = 0; i < this.changeSets.size(); i++) {
@@ -131,9 +142,13 @@ final class PostgreSqlReading {
 			isNew |= isPending && i > lastRan;
 			if (conditions(changeSet).anyMatch(PostgreSqlReading::isLeftOut) && (ran == null
 					|| ran.getExecType() == ChangeSet.ExecType.MARK_RAN || !ranOnPostgreSql(changeSet, ran))) {
-				omissions.add(new Omission(changeSet.getFilePath(),
-						"change set " + changeSet.getId() + " by " + changeSet.getAuthor(),
-						(isNew || isPending) && !this.namesDqlite));
+				omissions.add(Omission.of(changeSet, false, (isNew || isPending) && !this.namesDqlite));
+			}
+		}
+		for (ChangeSet changeSet : selected(this.ours)) {
+			if (!this.history.containsKey(key(changeSet)) && applies(changeSet.getDbmsSet())
+					&& conditions(changeSet).anyMatch(PostgreSqlReading::isAdded)) {
+				omissions.add(Omission.of(changeSet, true, !this.namesDqlite));
 			}
 		}
 		// the parser of YAML declares each property twice
@@ -193,6 +208,11 @@ final class PostgreSqlReading {
 				&& !namesDqlite(dbms);
 	}
 
+	private static boolean isAdded(@Nullable Collection<String> dbms) {
+		return !DatabaseList.definitionMatches(dbms, PostgreSqlParameters.POSTGRESQL, true) && applies(dbms)
+				&& !namesDqlite(dbms);
+	}
+
 	private static String key(ChangeSet changeSet) {
 		return key(changeSet.getFilePath(), changeSet.getId(), changeSet.getAuthor());
 	}
@@ -202,20 +222,32 @@ final class PostgreSqlReading {
 	}
 
 	/**
-	 * Something that is only meant for PostgreSQL.
+	 * Something that is only meant for PostgreSQL, or for all other databases.
 	 *
 	 * @param file the file of the change log
 	 * @param subject the change set or the property
+	 * @param added whether it is PostgreSQL that leaves it out
 	 * @param stops whether the update must stop: the change log does not know dqlite, and
 	 * the database has not lived without it yet
 	 */
-	record Omission(String file, String subject, boolean stops) {
+	record Omission(String file, String subject, boolean added, boolean stops) {
 
-		static final String ADVICE = "has a dbms that names postgresql, but not dqlite. Write \"postgresql,dqlite\""
-				+ " to do as on PostgreSQL, or \"postgresql,!dqlite\" to leave it out";
+		static Omission of(ChangeSet changeSet, boolean added, boolean stops) {
+			return new Omission(changeSet.getFilePath(),
+					"change set " + changeSet.getId() + " by " + changeSet.getAuthor(), added, stops);
+		}
+
+		String advice() {
+			if (this.added) {
+				return "has a dbms that excludes postgresql, but not dqlite. Write \"!postgresql,!dqlite\""
+						+ " to do as on PostgreSQL, or \"dqlite\" to apply it";
+			}
+			return "has a dbms that names postgresql, but not dqlite. Write \"postgresql,dqlite\""
+					+ " to do as on PostgreSQL, or \"postgresql,!dqlite\" to leave it out";
+		}
 
 		String message() {
-			return "The " + this.subject + " in " + this.file + " " + ADVICE;
+			return "The " + this.subject + " in " + this.file + " " + advice();
 		}
 
 	}
