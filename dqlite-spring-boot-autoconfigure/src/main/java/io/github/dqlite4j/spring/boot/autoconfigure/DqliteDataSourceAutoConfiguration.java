@@ -16,8 +16,10 @@ import io.github.dqlite4j.spring.boot.autoconfigure.DatabaseSelection.Kind;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.NewNodeCheck;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.R2dbcUrl;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.TypedValuesBindHandler;
+
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.LazyInitializationExcludeFilter;
@@ -40,6 +42,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Primary;
+import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -63,6 +66,7 @@ import org.springframework.transaction.TransactionExecutionListener;
 public final class DqliteDataSourceAutoConfiguration {
 
 	@Bean
+	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static ConfigurationPropertiesBindHandlerAdvisor dqliteTypedValuesAdvisor() {
 		return (handler) -> new TypedValuesBindHandler(handler, DqliteProperties.PREFIX);
 	}

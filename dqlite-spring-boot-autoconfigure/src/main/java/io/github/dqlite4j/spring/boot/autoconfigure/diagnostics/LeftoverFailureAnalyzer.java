@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.Leftover;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -32,6 +34,7 @@ class LeftoverFailureAnalyzer implements FailureAnalyzer {
 	private static final Pattern NO_DRIVER = Pattern.compile("(?i)(load|suitable|get|instantiate) (jdbc )?driver"
 			+ "|Could not find class \\[\\S+Driver]|Could not resolve placeholder 'spring.datasource.url'"
 			+ "|driver class \\S+ (was )?not found|Driver must not be null|claims to not accept jdbcUrl"
+			+ "|must start with .jdbc"
 			+ "|suitable jdbc url|Unsupported Database|No (Flyway )?database (plugin )?found to handle");
 
 	/**
@@ -46,6 +49,8 @@ class LeftoverFailureAnalyzer implements FailureAnalyzer {
 	 */
 	private static final Pattern WRONG_DIALECT = Pattern
 		.compile("org\\.hibernate\\.(exception\\.(SQLGrammar|GenericJDBC)|tool\\.schema|boot\\.registry\\.selector).*");
+
+	private static final Pattern UNKNOWN_KEY = Pattern.compile("the key (\\S+) is unknown");
 
 	private static final int MOST_CAUSES = 100;
 
@@ -72,6 +77,13 @@ class LeftoverFailureAnalyzer implements FailureAnalyzer {
 		for (Throwable cause : Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
 			.limit(MOST_CAUSES)
 			.toList()) {
+			Matcher key = UNKNOWN_KEY.matcher(String.valueOf(cause.getMessage()));
+			List<Leftover> properties = (cause.getCause() == null && key.find())
+					? Leftover.ofDriver(this.environment, key.group(1)) : List.of();
+			if (!properties.isEmpty()) {
+				return analysis("The application uses dqlite, but with a property of another driver", properties, cause,
+						"");
+			}
 			unreachable = isOfOtherDatabase(cause) ? cause : unreachable;
 			misspoken = WRONG_DIALECT.matcher(cause.getClass().getName()).matches() ? cause : misspoken;
 		}

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.DqliteDriver;
 import io.github.dqlite4j.jdbc.DqliteUrl;
+
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.container.ContainerImageMetadata;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -40,7 +41,7 @@ public record Leftover(String name, String description) {
 			"spring.liquibase.url", "spring.liquibase.driver-class-name");
 
 	private static final List<String> DIALECTS = List.of("spring.jpa.database-platform", "spring.jpa.database",
-			"spring.jpa.properties.hibernate.dialect", "spring.jooq.sql-dialect", "spring.data.jdbc.dialect");
+			"spring.jpa.properties.hibernate.dialect", "spring.data.jdbc.dialect");
 
 	private static final Pattern OTHER_DIALECT = Pattern
 		.compile("(?i)postgres|mysql|maria|h2|hsql|oracle|sql_?server|db2");
@@ -89,7 +90,23 @@ public record Leftover(String name, String description) {
 	 * @return the settings
 	 */
 	public static List<Leftover> ofDialects(Environment environment) {
-		return find(environment, DIALECTS, OTHER_DIALECT.asPredicate());
+		List<Leftover> found = find(environment, DIALECTS, OTHER_DIALECT.asPredicate());
+		found.addAll(find(environment, List.of("spring.jooq.sql-dialect"),
+				OTHER_DIALECT.asPredicate().and((dialect) -> !dialect.equalsIgnoreCase("postgres"))));
+		return found;
+	}
+
+	/**
+	 * Find the property by which the pool passes a key to the driver. Its value may be a
+	 * secret.
+	 * @param environment the properties
+	 * @param key the key
+	 * @return the setting, if there is one
+	 */
+	public static List<Leftover> ofDriver(Environment environment, String key) {
+		String name = "spring.datasource.hikari.data-source-properties." + key;
+		String origin = origin(environment, name);
+		return origin.isEmpty() ? List.of() : List.of(new Leftover(name, name + origin));
 	}
 
 	private static boolean isForeign(String value) {
@@ -110,7 +127,8 @@ public record Leftover(String name, String description) {
 
 	private static String origin(Environment environment, String name) {
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-			ConfigurationProperty property = source.getConfigurationProperty(ConfigurationPropertyName.of(name));
+			ConfigurationProperty property = source
+				.getConfigurationProperty(ConfigurationPropertyName.adapt(name, '.'));
 			if (property != null) {
 				Origin origin = property.getOrigin();
 				return (origin != null) ? " (" + origin + ")" : "";

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.SpringApplication;
@@ -82,6 +83,25 @@ class LeftoverTests {
 	@ValueSource(strings = { URL, "${spring.datasource.url}" })
 	void namesTheUrlOfFlyway(String url) {
 		assertThat(report(node(), "spring.flyway.url=" + url)).contains("To use dqlite, remove spring.flyway.url.");
+	}
+
+	@Test
+	void namesAUrlWhoseVariableIsGone() {
+		assertThat(report("spring.datasource.url=${OLD_DATABASE_URL}"))
+			.contains("To use dqlite, remove spring.datasource.url.");
+	}
+
+	@Test
+	void namesAPropertyOfTheOldDriver() {
+		String name = "spring.datasource.hikari.data-source-properties.socketTimeout";
+		assertThat(report(node(), name + "=30")).contains("To use dqlite, remove " + name + ".",
+				"from property source");
+	}
+
+	@Test
+	void acceptsPostgreSqlAsTheDialectOfJooq() {
+		start(node(), "spring.jooq.sql-dialect=postgres").close();
+		assertThat(this.output).doesNotContain("selects the SQL of another database");
 	}
 
 	@Test
