@@ -5,6 +5,7 @@
 #include "../request.h"
 #include "../translate.h"
 #include "../vfs.h"
+#include "entry_time.h"
 #include "follower.h"
 #include "responses.h"
 
@@ -45,6 +46,10 @@ static int replicate(struct gateway *g, struct handle *req, const struct command
 	}
 	struct raft_buffer entry;
 	int rv = command__encode(COMMAND_COPY, command, &entry);
+	if (rv == 0 && !entry_time_append(&entry)) {
+		raft_free(entry.base);
+		rv = DQLITE_NOMEM;
+	}
 	if (rv != 0) {
 		raft_free(copy);
 		return rv;

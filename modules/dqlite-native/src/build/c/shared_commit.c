@@ -4,6 +4,7 @@
 #include "../gateway.h"
 #include "../utils.h"
 #include "../vfs.h"
+#include "entry_time.h"
 #include "statement_text.h"
 
 /* A larger commit gets an entry of its own, so that it does not delay earlier ones. */
@@ -90,6 +91,7 @@ static int encode(struct db *db, struct raft_buffer *entry)
 	if (pending_pages(file_of_first(&db->commit.sent), &pages, &db->commit.end)) {
 		const struct command_frames command = {
 			.filename = db->filename,
+			.tx_id = entry_time_now(),
 			.is_commit = 1,
 			.frames = { .n_pages = pages.n_pages,
 				    .page_size = (uint16_t)db->config->vfs.page_size,
