@@ -13,6 +13,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import io.github.dqlite4j.client.internal.SuspectStatements;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.tls.TlsOptions;
+import io.github.dqlite4j.node.archive.ArchiveStatus;
 import io.github.dqlite4j.node.directory.DataDirectory;
 import io.github.dqlite4j.node.directory.DiskReserve;
 import io.github.dqlite4j.node.directory.DiskSpace;
@@ -20,6 +21,7 @@ import io.github.dqlite4j.node.directory.DiskWatch;
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.engine.Engine;
 import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.internal.archive.Archiver;
 import io.github.dqlite4j.node.internal.archive.NodeStore;
 import io.github.dqlite4j.node.membership.Handover;
 import io.github.dqlite4j.protocol.DatabaseName;
@@ -257,6 +259,13 @@ public final class DqliteNode implements RunningNode {
 	}
 
 	@Override
+	public @Nullable ArchiveStatus archiveStatus() {
+		NodeService last = this.service;
+		Archiver archiver = (last != null) ? last.archiver() : null;
+		return (archiver != null) ? archiver.status() : null;
+	}
+
+	@Override
 	public String engineVersion() {
 		return this.engine.version();
 	}
@@ -282,8 +291,8 @@ public final class DqliteNode implements RunningNode {
 	 * Stop the node and release its data directory. The node first tries, for up to 10
 	 * seconds, to hand over: its leadership to another voter, and its vote to an
 	 * available member without one. If there is no such member, the node keeps its vote,
-	 * unless the others have a quorum only without it. Does nothing if the node is
-	 * already closed.
+	 * unless the others have a quorum only without it. It then sends the last commits to
+	 * its archive, for up to 15 seconds. Does nothing if the node is already closed.
 	 */
 	@Override
 	public void close() {

@@ -4,12 +4,14 @@ import java.util.Collection;
 
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.engine.NativeNode;
+import io.github.dqlite4j.node.internal.archive.Archiver;
 import io.github.dqlite4j.node.internal.indexes.IndexUpgrade;
 import io.github.dqlite4j.node.membership.Handover;
 import io.github.dqlite4j.node.membership.Membership;
 import io.github.dqlite4j.node.membership.NodeAgent;
 import io.github.dqlite4j.node.transport.Transport;
 import io.github.dqlite4j.protocol.DatabaseName;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A started node, until it is stopped.
@@ -21,9 +23,10 @@ import io.github.dqlite4j.protocol.DatabaseName;
  * @param membership the known members
  * @param handover the handover before it stops
  * @param indexes checks the indexes after an upgrade
+ * @param archiver archives its commits, or {@code null}
  */
 record NodeService(NodeIdentity identity, NativeNode engine, Transport transport, NodeAgent agent,
-		Membership membership, Handover handover, IndexUpgrade indexes) {
+		Membership membership, Handover handover, IndexUpgrade indexes, @Nullable Archiver archiver) {
 
 	/**
 	 * Stop the node, even if the preceding action fails. Writers are held back until the
@@ -40,7 +43,12 @@ record NodeService(NodeIdentity identity, NativeNode engine, Transport transport
 		}
 		finally {
 			try {
-				stopEngine();
+				if (this.archiver != null) {
+					this.archiver.stop(this::stopEngine);
+				}
+				else {
+					stopEngine();
+				}
 			}
 			finally {
 				this.handover.releaseWriters();

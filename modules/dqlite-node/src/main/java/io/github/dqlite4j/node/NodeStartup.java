@@ -22,6 +22,8 @@ import io.github.dqlite4j.node.engine.EngineLoader;
 import io.github.dqlite4j.node.engine.NativeNode;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.archive.ArchiveSettings;
+import io.github.dqlite4j.node.internal.archive.Archiver;
 import io.github.dqlite4j.node.internal.cluster.ClusterFile;
 import io.github.dqlite4j.node.internal.cluster.OwnCluster;
 import io.github.dqlite4j.node.internal.indexes.IndexUpgrade;
@@ -278,7 +280,20 @@ final class NodeStartup {
 				identity.address(), this.directory.path(),
 				(known != null) ? "cluster " + known : "its cluster has no identity yet", Build.commit());
 		return new NodeService(identity, node, transport, agent, membership, new Handover(identity, own, transport),
-				indexes);
+				indexes, startArchiver(own, cluster));
+	}
+
+	private @Nullable Archiver startArchiver(NodeEndpoint own, OwnCluster cluster) {
+		if (this.store == null) {
+			Archiver.removeSpool(this.directory.path());
+			return null;
+		}
+		ArchiveSettings archive = new ArchiveSettings(this.store, this.settings.time(NodeKey.ARCHIVE_INTERVAL),
+				this.settings.time(NodeKey.ARCHIVE_RETENTION), this.settings.number(NodeKey.ARCHIVE_SPOOL),
+				this.settings.number(NodeKey.DISK_RESERVE));
+		Archiver archiver = new Archiver(archive, this.directory.path(), own, cluster::identity);
+		archiver.start();
+		return archiver;
 	}
 
 	private void setWeight(NodeIdentity identity, NodeEndpoint own) throws NodeStartException {

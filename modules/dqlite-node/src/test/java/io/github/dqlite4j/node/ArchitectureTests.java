@@ -40,8 +40,10 @@ class ArchitectureTests {
 	 * Each package with those that it may use.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "failure, ''", "raft, ''", "engine, failure", "tls, engine", "directory, engine failure",
-			"transport, tls engine failure", "internal.cluster, transport directory failure",
+	@CsvSource({ "failure, ''", "raft, ''", "archive, ''", "internal.log, raft directory",
+			"internal.archive, archive internal.log raft directory transport", "engine, failure", "tls, engine",
+			"directory, engine failure", "transport, tls engine failure",
+			"internal.cluster, transport directory failure",
 			"membership, transport directory raft failure internal.cluster" })
 	void packagesOnlyUseLowerPackages(String name, String below) {
 		String[] allowed = Stream.of((name + " " + below).split(" "))

@@ -70,10 +70,11 @@ final class FileStore implements ArchiveStore {
 		}
 	}
 
-	private static void create(Path folder) throws IOException {
+	private void create(Path folder) throws IOException {
 		Path parent = folder.getParent();
 		if (parent != null && !Files.isDirectory(folder)) {
 			create(parent);
+			checkRoot();
 			Files.createDirectories(folder);
 			sync(parent);
 		}

@@ -9,7 +9,7 @@ import java.util.zip.CRC32;
  * starting from zero and not inverted. {@link CRC32}, which the processor computes, takes
  * the lowest bit first, so it is given the mirror image of each byte.
  */
-final class Checksum {
+public final class Checksum {
 
 	/**
 	 * The bytes that take {@link CRC32} from its start value to zero.
@@ -20,17 +20,26 @@ final class Checksum {
 
 	private final ByteBuffer mirrored = ByteBuffer.allocate(4096);
 
-	Checksum() {
+	/**
+	 * Begin a checksum.
+	 */
+	public Checksum() {
 		reset();
 	}
 
-	static int of(byte[] bytes, int start, int length) {
+	/**
+	 * Return the checksum of some bytes.
+	 */
+	public static int of(byte[] bytes, int start, int length) {
 		Checksum checksum = new Checksum();
 		checksum.update(ByteBuffer.wrap(bytes, start, length));
 		return checksum.value();
 	}
 
-	void reset() {
+	/**
+	 * Begin again.
+	 */
+	public void reset() {
 		this.crc.reset();
 		this.crc.update(TO_ZERO);
 	}
@@ -39,7 +48,7 @@ final class Checksum {
 	 * Add bytes.
 	 * @param bytes the remaining bytes of this buffer are consumed
 	 */
-	void update(ByteBuffer bytes) {
+	public void update(ByteBuffer bytes) {
 		bytes.order(ByteOrder.LITTLE_ENDIAN);
 		while (bytes.remaining() >= Long.BYTES) {
 			int length = Math.min(bytes.remaining() & -Long.BYTES, this.mirrored.capacity());
@@ -54,7 +63,10 @@ final class Checksum {
 		}
 	}
 
-	int value() {
+	/**
+	 * Return the checksum of the bytes so far.
+	 */
+	public int value() {
 		return Integer.reverse(~(int) this.crc.getValue());
 	}
 

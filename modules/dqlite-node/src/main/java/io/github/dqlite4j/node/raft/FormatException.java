@@ -9,11 +9,14 @@ import java.nio.file.Path;
 /**
  * Thrown when a file does not have the expected format.
  */
-final class FormatException extends IOException {
+public final class FormatException extends IOException {
 
 	private static final long serialVersionUID = 1L;
 
-	FormatException(String message) {
+	/**
+	 * Create an exception that says what is wrong.
+	 */
+	public FormatException(String message) {
 		super(message);
 	}
 

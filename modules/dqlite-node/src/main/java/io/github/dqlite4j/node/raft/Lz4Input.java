@@ -92,6 +92,17 @@ final class Lz4Input extends InputStream {
 	}
 
 	@Override
+	public int read(byte[] bytes, int start, int count) throws IOException {
+		if (count > 0 && !fill()) {
+			return -1;
+		}
+		int step = Math.min(count, this.end - this.position);
+		System.arraycopy(this.output, this.position, bytes, start, step);
+		this.position += step;
+		return step;
+	}
+
+	@Override
 	public long skip(long count) throws IOException {
 		long left = count;
 		while (left > 0 && fill()) {

@@ -19,7 +19,8 @@ import java.nio.file.Path;
  * @param openFirst the first entry of that segment
  * @param vote the newest term and vote
  */
-record Progress(long node, boolean stopped, long last, long closed, long openCounter, long openFirst, Vote vote) {
+public record Progress(long node, boolean stopped, long last, long closed, long openCounter, long openFirst,
+		Vote vote) {
 
 	/**
 	 * For a directory without a record.
@@ -30,7 +31,10 @@ record Progress(long node, boolean stopped, long last, long closed, long openCou
 
 	private static final int CONTENT = 10 * Long.BYTES;
 
-	static Progress read(Path file) throws IOException {
+	/**
+	 * Read the record, which need not exist.
+	 */
+	public static Progress read(Path file) throws IOException {
 		// the file is created before it is written
 		if (!Files.exists(file) || Files.size(file) == 0) {
 			return NONE;

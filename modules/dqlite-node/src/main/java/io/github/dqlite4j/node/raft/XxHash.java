@@ -6,7 +6,7 @@ import java.nio.ByteOrder;
 /**
  * The checksum of LZ4 frames: XXH32 with the seed 0.
  */
-final class XxHash {
+public final class XxHash {
 
 	private static final int PRIME_1 = 0x9E3779B1;
 
@@ -29,7 +29,10 @@ final class XxHash {
 
 	private long length;
 
-	void update(byte[] bytes, int start, int count) {
+	/**
+	 * Add bytes.
+	 */
+	public void update(byte[] bytes, int start, int count) {
 		this.length += count;
 		ByteBuffer input = ByteBuffer.wrap(bytes, start, count).order(ByteOrder.LITTLE_ENDIAN);
 		while (input.hasRemaining()) {
@@ -49,7 +52,10 @@ final class XxHash {
 		}
 	}
 
-	int value() {
+	/**
+	 * Return the checksum of the bytes so far.
+	 */
+	public int value() {
 		int hash = (this.length < STRIPE) ? PRIME_5
 				: Integer.rotateLeft(this.lanes[0], 1) + Integer.rotateLeft(this.lanes[1], 7)
 						+ Integer.rotateLeft(this.lanes[2], 12) + Integer.rotateLeft(this.lanes[3], 18);

@@ -1,0 +1,120 @@
+package io.github.dqlite4j.node.internal.archive;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.github.dqlite4j.node.archive.ArchiveStore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads an archive, and changes nothing in it. A cluster may write to it meanwhile.
+ */
+public final class Archive {
+
+	private final ArchiveStore store;
+
+	/**
+	 * Name the archive in a store, which the caller closes.
+	 */
+	public Archive(ArchiveStore store) {
+		this.store = store;
+	}
+
+	/**
+	 * Return the identities of the clusters that have a history, oldest first.
+	 */
+	public List<String> historyIds() throws IOException {
+		return HistoryName.list(this.store).stream().map(HistoryName::id).toList();
+	}
+
+	/**
+	 * Describe the histories from the names of their objects, oldest first.
+	 */
+	public List<History> histories() throws IOException {
+		List<History> histories = new ArrayList<>();
+		for (String id : historyIds()) {
+			Catalog catalog = new HistoryStore(this.store, id).catalog();
+			List<History.Span> spans = catalog.spans();
+			int gaps = (int) spans.stream().filter((span) -> catalog.isRecordedGap(span.lastEntry() + 1)).count();
+			histories
+				.add(new History(id, spans, gaps, catalog.all().count(), catalog.all().mapToLong(Item::size).sum()));
+		}
+		return histories;
+	}
+
+	/**
+	 * Read all objects of a history. A recorded gap that a base has mended is no fault.
+	 * @return a sentence for each fault
+	 */
+	public List<String> verify(String historyId, Progress progress) throws IOException {
+		return new Verification(named(historyId), progress).run();
+	}
+
+	/**
+	 * Write the databases as they were at a moment. The memory that this takes does not
+	 * depend on their size.
+	 * @param historyId the history, or {@code null} for the newest that had begun by then
+	 * @param directory gets the files, and has none of them after a failure
+	 * @throws UnreachableMomentException if the archive lacks what the moment needs
+	 */
+	public Replayed replay(@Nullable String historyId, Moment moment, Path directory, Progress progress)
+			throws IOException {
+		List<String> warnings = new ArrayList<>();
+		HistoryStore history = (historyId != null) ? named(historyId) : choose(moment.time(), warnings);
+		Files.createDirectories(directory);
+		return new Replay(history, moment, directory, progress).run(warnings);
+	}
+
+	private HistoryStore named(String id) throws IOException {
+		List<String> ids = historyIds();
+		if (!ids.contains(id)) {
+			throw new UnreachableMomentException("The archive " + this.store + " has no history '" + id + "'. It has "
+					+ (ids.isEmpty() ? "none" : String.join(", ", ids)) + ".", null);
+		}
+		return new HistoryStore(this.store, id);
+	}
+
+	private HistoryStore choose(@Nullable Instant time, List<String> warnings) throws IOException {
+		List<HistoryName> names = HistoryName.list(this.store);
+		if (names.isEmpty()) {
+			throw new UnreachableMomentException("There is no archive in " + this.store + ". Check the URL.", null);
+		}
+		HistoryName chosen = names.stream()
+			.filter((name) -> time == null || name.begun() <= Micros.of(time))
+			.reduce(names.get(0), (older, newer) -> newer);
+		for (HistoryName older : names.subList(0, names.indexOf(chosen))) {
+			if (new HistoryStore(this.store, older.id()).tail()
+				.logs()
+				.stream()
+				.anyMatch((log) -> log.latest() > chosen.begun())) {
+				warnings.add("This is the history " + chosen.id() + ", but the cluster " + older.id()
+						+ " went on committing after it had begun. Name that history if it is the one you want.");
+			}
+		}
+		return new HistoryStore(this.store, chosen.id());
+	}
+
+	/**
+	 * Hears how far the reading has come.
+	 */
+	@FunctionalInterface
+	public interface Progress {
+
+		/**
+		 * Ignores the reports.
+		 */
+		Progress NONE = (done, total) -> {
+		};
+
+		/**
+		 * Take the stored bytes that have been read, and those of all needed objects.
+		 */
+		void report(long doneBytes, long totalBytes);
+
+	}
+
+}

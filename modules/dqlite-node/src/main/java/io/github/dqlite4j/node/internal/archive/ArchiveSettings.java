@@ -1,0 +1,43 @@
+package io.github.dqlite4j.node.internal.archive;
+
+import java.time.Duration;
+
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.node.archive.ArchiveStore;
+
+/**
+ * How a node archives.
+ *
+ * @param store where to
+ * @param interval how long the leader gathers commits; the other pauses are multiples of
+ * it
+ * @param retention how far back the archive reaches at least, or zero to delete nothing
+ * @param spoolLimit the most bytes in the spool
+ * @param diskReserve the node's reserve of disk space
+ */
+public record ArchiveSettings(ArchiveStore store, Duration interval, Duration retention, long spoolLimit,
+		long diskReserve) {
+
+	private static final long LEAST_FREE = 64L << 20;
+
+	Deadline afterIntervals(int count) {
+		return Deadline.within(this.interval.multipliedBy(count));
+	}
+
+	/**
+	 * Return the age at which a base gets a successor.
+	 */
+	Duration basePeriod() {
+		Duration quarter = this.retention.dividedBy(4);
+		return (quarter.isZero() || quarter.toDays() > 0) ? Duration.ofDays(1) : quarter;
+	}
+
+	/**
+	 * Return the free space that the archive leaves alone: what a node needs to run again
+	 * after its disk was full.
+	 */
+	long leaveFree() {
+		return Math.max(LEAST_FREE, 2 * this.diskReserve);
+	}
+
+}

@@ -1,0 +1,266 @@
+package io.github.dqlite4j.node.internal.archive;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+import io.github.dqlite4j.client.internal.ClusterIdentity;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.node.archive.ArchiveStatus;
+import io.github.dqlite4j.node.directory.DataDirectory;
+import io.github.dqlite4j.node.internal.log.LocalLog;
+import io.github.dqlite4j.node.internal.log.Spool;
+import io.github.dqlite4j.node.raft.RaftDirectory;
+import io.github.dqlite4j.node.raft.RaftState;
+import io.github.dqlite4j.node.transport.NodeEndpoint;
+import io.github.dqlite4j.protocol.NodeRole;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Archives the commits of a running node. One thread follows the engine and fills the
+ * spool, one uploads the log, and one the bases. The engine waits for none of them.
+ */
+public final class Archiver {
+
+	private static final Logger logger = LoggerFactory.getLogger(Archiver.class);
+
+	private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(15);
+
+	/** How long a stop waits for a store that fails all the time. */
+	private static final Duration FAILING_TIMEOUT = Duration.ofSeconds(3);
+
+	private static final Duration THREAD_TIMEOUT = Duration.ofSeconds(1);
+
+	private static final long FLUSH_PAUSE_NANOS = 10_000_000;
+
+	/** A file whose time tells the next start since when the archive has been behind. */
+	private static final String BEHIND = "behind-since";
+
+	private static final int BEHIND_INTERVALS = 5;
+
+	private final ArchiveSettings settings;
+
+	private final Path directory;
+
+	private final Supplier<@Nullable ClusterIdentity> cluster;
+
+	private final CommitWatch commits;
+
+	private final Chore watching;
+
+	private final AtomicLong archived = new AtomicLong();
+
+	/** Exists once the cluster has an identity. */
+	private volatile @Nullable Work work;
+
+	private volatile Duration lagAtStart = Duration.ZERO;
+
+	private volatile boolean hasStopped;
+
+	/**
+	 * Prepare to archive.
+	 * @param directory the data directory
+	 * @param own the node's engine
+	 * @param cluster tells the identity of the cluster, once it has one
+	 */
+	public Archiver(ArchiveSettings settings, Path directory, NodeEndpoint own,
+			Supplier<@Nullable ClusterIdentity> cluster) {
+		this.settings = settings;
+		this.directory = directory;
+		this.cluster = cluster;
+		this.commits = new CommitWatch(own);
+		this.watching = new Chore("watch", settings.store(), this::watch);
+	}
+
+	/**
+	 * Free the disk of a node that no longer has an archive.
+	 */
+	public static void removeSpool(Path directory) {
+		try {
+			Spool.remove(directory);
+		}
+		catch (IOException ex) {
+			logger.warn("The folder {} is no longer needed, but can't be removed", directory.resolve(Spool.NAME), ex);
+		}
+	}
+
+	static Thread daemon(String name, Runnable task) {
+		Thread thread = new Thread(task, "dqlite-archive-" + name);
+		thread.setDaemon(true);
+		return thread;
+	}
+
+	/**
+	 * Begin, without waiting for the store.
+	 */
+	public void start() {
+		this.watching.start();
+	}
+
+	private boolean watch() throws IOException {
+		this.commits.poll();
+		Work current = (this.work != null) ? this.work : begin();
+		current.spool.update(current.shipper.cursor(), this.commits.committed());
+		this.commits.forget(archived());
+		noteLag(current, this.settings.interval().multipliedBy(BEHIND_INTERVALS));
+		return true;
+	}
+
+	private Work begin() throws IOException {
+		ClusterIdentity identity = this.cluster.get();
+		if (identity == null) {
+			throw new IOException("The cluster has no identity yet. It gets one when a node of this release leads");
+		}
+		HistoryStore history = new HistoryStore(this.settings.store(), identity.toString());
+		Spool spool = new Spool(this.directory, history.id(), this.settings.spoolLimit(), this.settings.leaveFree());
+		if (Files.exists(spool.file(BEHIND))) {
+			this.lagAtStart = Duration.between(Files.getLastModifiedTime(spool.file(BEHIND)).toInstant(), Instant.now())
+				.abs();
+		}
+		long begun = Math.max(0,
+				Micros.of(Files.getLastModifiedTime(this.directory.resolve(DataDirectory.CLUSTER_FILE)).toInstant()));
+		LocalLog log = new LocalLog(this.directory, spool);
+		LogShipper shipper = new LogShipper(history, this.settings, this.commits, log, spool);
+		BaseKeeper keeper = new BaseKeeper(history, this.settings, this.commits, shipper, log, spool, begun);
+		Work started = new Work(spool, log, shipper, keeper,
+				List.of(new Chore("log", history.store(), () -> shipper.run(this.hasStopped)),
+						new Chore("base", history.store(), () -> keeper.run(this.hasStopped))));
+		this.work = started;
+		started.chores.forEach(Chore::start);
+		logger.info("Archiving to {} as the history {}", history.store(), history.id());
+		return started;
+	}
+
+	private void noteLag(Work current, Duration usual) throws IOException {
+		Path file = current.spool.file(BEHIND);
+		Duration lag = lag();
+		boolean isBehind = lag.compareTo(usual) > 0;
+		if (isBehind && !Files.exists(file)) {
+			Files.setLastModifiedTime(Files.createFile(file), FileTime.from(Instant.now().minus(lag)));
+		}
+		else if (!isBehind && Files.exists(file)) {
+			Files.delete(file);
+		}
+	}
+
+	private long archived() {
+		Work current = this.work;
+		return this.archived.accumulateAndGet((current != null) ? current.keeper.archived() : 0, Math::max);
+	}
+
+	private Duration lag() {
+		long entry = archived();
+		return this.commits.ageAfter(entry).plus((entry == 0) ? this.lagAtStart : Duration.ZERO);
+	}
+
+	/**
+	 * Return how far the archive has come.
+	 */
+	public ArchiveStatus status() {
+		Work current = this.work;
+		String problem = this.watching.problem();
+		if (current == null) {
+			return new ArchiveStatus(lag(), 0, 0, problem);
+		}
+		return new ArchiveStatus(lag(), current.spool.bytes(), current.keeper.gaps(),
+				(problem != null) ? problem : current.problem());
+	}
+
+	/**
+	 * Stop the engine, and then upload the rest of its log within a time limit.
+	 * @param stopEngine stops the engine
+	 */
+	public void stop(Runnable stopEngine) {
+		try (this.commits) {
+			this.watching.stop(THREAD_TIMEOUT);
+			watch();
+		}
+		catch (IOException | UncheckedIOException ex) {
+			logger.warn("The archive {} may lack the last commits: {}", this.settings.store(), ex.getMessage());
+		}
+		try {
+			stopEngine.run();
+		}
+		finally {
+			Work current = this.work;
+			if (current != null) {
+				finish(current);
+			}
+		}
+	}
+
+	private void finish(Work current) {
+		try {
+			if (this.commits.leads() && current.log.written() > this.commits.committed() && isOnlyVoter()) {
+				this.commits.advance(current.log.written());
+			}
+			this.hasStopped = true;
+			if (!awaitUploads(current) && archived() < this.commits.committed()) {
+				logger.error(
+						"The node has stopped, and the archive {} may lack the commits of the last {} s. Another member"
+								+ " or the next start sends them, so keep the data directory. {}",
+						this.settings.store(), lag().toSeconds(),
+						Objects.toString(current.problem(), "The store is slow."));
+			}
+			current.spool.update(current.shipper.cursor(), this.commits.committed());
+			noteLag(current, Duration.ZERO);
+		}
+		catch (IOException ex) {
+			logger.error("The node has stopped, and the archive {} may lack the last commits", this.settings.store(),
+					ex);
+		}
+		finally {
+			current.chores.forEach((chore) -> chore.stop(THREAD_TIMEOUT));
+		}
+	}
+
+	/**
+	 * What the only voter has written is committed, also if it came after the last answer
+	 * of the engine.
+	 */
+	private boolean isOnlyVoter() throws IOException {
+		RaftState state = RaftDirectory.read(this.directory);
+		return state.configuration().index() <= this.commits.committed() && state.configuration()
+			.members()
+			.stream()
+			.filter((member) -> member.role() == NodeRole.VOTER)
+			.count() == 1;
+	}
+
+	private boolean awaitUploads(Work current) {
+		Deadline deadline = Deadline.within(FLUSH_TIMEOUT);
+		Deadline failing = Deadline.within(FAILING_TIMEOUT);
+		long cursor = current.shipper.cursor();
+		while (!current.keeper.hasFinished()) {
+			if (current.problem() == null || current.shipper.cursor() != cursor) {
+				cursor = current.shipper.cursor();
+				failing = Deadline.within(FAILING_TIMEOUT);
+			}
+			if (deadline.isOver() || failing.isOver() || Thread.currentThread().isInterrupted()) {
+				return false;
+			}
+			LockSupport.parkNanos(FLUSH_PAUSE_NANOS);
+		}
+		return true;
+	}
+
+	private record Work(Spool spool, LocalLog log, LogShipper shipper, BaseKeeper keeper, List<Chore> chores) {
+
+		@Nullable String problem() {
+			return this.chores.stream().map(Chore::problem).filter(Objects::nonNull).findFirst().orElse(null);
+		}
+
+	}
+
+}

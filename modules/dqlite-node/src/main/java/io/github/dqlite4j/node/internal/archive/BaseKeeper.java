@@ -1,0 +1,285 @@
+package io.github.dqlite4j.node.internal.archive;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.node.internal.log.LocalLog;
+import io.github.dqlite4j.node.internal.log.LogFile;
+import io.github.dqlite4j.node.internal.log.Seed;
+import io.github.dqlite4j.node.internal.log.Spool;
+import io.github.dqlite4j.node.raft.FormatException;
+import io.github.dqlite4j.node.raft.SnapshotReader;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sees to it that the uploaded log leads back to a base without a hole, and deletes what
+ * has expired. It has a thread of its own, so that commits do not wait for a large base.
+ */
+final class BaseKeeper {
+
+	private static final Logger logger = LoggerFactory.getLogger(BaseKeeper.class);
+
+	private static final int AUDIT_INTERVALS = 150;
+
+	private static final int WAIT_INTERVALS = 5;
+
+	private static final long WAIT_PAUSE_NANOS = 20_000_000;
+
+	/** A log of this size, and of twice that of its base, gets a new base early. */
+	private static final long LONG_LOG = 64L << 20;
+
+	/** The clock of a file system is up to one tick behind that of the entries. */
+	private static final long TICK_MICROS = 10_000;
+
+	private static final int DELETIONS_AT_ONCE = 100;
+
+	private final HistoryStore history;
+
+	private final ArchiveSettings settings;
+
+	private final CommitWatch commits;
+
+	private final LogShipper shipper;
+
+	private final LocalLog log;
+
+	private final Spool spool;
+
+	private final long begun;
+
+	private final Set<Long> gaps = ConcurrentHashMap.newKeySet();
+
+	private final Deque<Item> expired = new ArrayDeque<>();
+
+	/**
+	 * The shipper's breaks when the history was last found whole, or -1 if it was not.
+	 */
+	private volatile long checkedBreaks = -1;
+
+	private volatile boolean hasLastAudit;
+
+	private long auditedCursor = -1;
+
+	private Deadline nextAttempt = Deadline.within(Duration.ZERO);
+
+	private Deadline nextAudit = this.nextAttempt;
+
+	/** Until when a follower leaves a hole to the leader. */
+	private @Nullable Deadline patience;
+
+	BaseKeeper(HistoryStore history, ArchiveSettings settings, CommitWatch commits, LogShipper shipper, LocalLog log,
+			Spool spool, long begun) {
+		this.history = history;
+		this.settings = settings;
+		this.commits = commits;
+		this.shipper = shipper;
+		this.log = log;
+		this.spool = spool;
+		this.begun = begun;
+	}
+
+	/**
+	 * Return the last entry that can be restored, or 0 while that is unknown.
+	 * Thread-safe.
+	 */
+	long archived() {
+		long checked = this.checkedBreaks;
+		long cursor = this.shipper.cursor();
+		return (checked == this.shipper.breaks()) ? cursor : 0;
+	}
+
+	/**
+	 * Return whether the history was found whole after the node had stopped. Thread-safe.
+	 */
+	boolean hasFinished() {
+		return this.hasLastAudit && archived() >= this.commits.committed();
+	}
+
+	long gaps() {
+		return this.gaps.size();
+	}
+
+	/**
+	 * Do what is due.
+	 * @param isLast whether the node has stopped, so that only a hole matters
+	 * @return whether anything was due
+	 */
+	boolean run(boolean isLast) throws IOException {
+		if (isLast && !this.hasLastAudit) {
+			this.checkedBreaks = -1;
+			this.hasLastAudit = true;
+		}
+		boolean isInDoubt = this.checkedBreaks != this.shipper.breaks();
+		boolean isAuditDue = this.nextAudit.isOver() && this.shipper.cursor() != this.auditedCursor;
+		if (!this.shipper.hasRun() || !(isLast ? isInDoubt : this.nextAttempt.isOver())) {
+			return false;
+		}
+		if (!isInDoubt && !isAuditDue && this.expired.isEmpty()) {
+			return false;
+		}
+		this.nextAttempt = this.settings.afterIntervals(1);
+		Path scratch = this.spool.temporary();
+		try {
+			if (isInDoubt || isAuditDue) {
+				audit(isLast, scratch);
+			}
+			for (int i = 0; i < DELETIONS_AT_ONCE && !isLast && !this.expired.isEmpty(); i++) {
+				this.history.delete(this.expired.element());
+				this.expired.remove();
+			}
+			return true;
+		}
+		finally {
+			Files.deleteIfExists(scratch);
+		}
+	}
+
+	private void audit(boolean isLast, Path scratch) throws IOException {
+		long breaks = this.shipper.breaks();
+		long cursor = this.shipper.cursor();
+		Catalog tail = this.history.tail();
+		Item base = tail.baseFor(Long.MAX_VALUE).orElse(null);
+		boolean isOurs = isLast || this.commits.leads() || this.shipper.uploads();
+		if (base == null || tail.reach(base.last()) < cursor) {
+			this.checkedBreaks = -1;
+			this.patience = (this.patience != null) ? this.patience : this.settings.afterIntervals(AUDIT_INTERVALS);
+			if (isOurs || this.patience.isOver()) {
+				mend(tail, base, scratch);
+			}
+			return;
+		}
+		HistoryName.announce(this.history, this.begun, scratch);
+		this.checkedBreaks = breaks;
+		this.patience = null;
+		if (isOurs && !isLast) {
+			// the commits are safe, so a failure from here on need not be tried again
+			// soon
+			this.nextAttempt = this.settings.afterIntervals(WAIT_INTERVALS);
+			renewIfDue(tail, base);
+			findExpired(tail, scratch);
+		}
+		this.auditedCursor = cursor;
+		Duration usual = this.settings.interval().multipliedBy(AUDIT_INTERVALS);
+		this.nextAudit = Deadline
+			.within((usual.compareTo(this.settings.basePeriod()) < 0) ? usual : this.settings.basePeriod());
+	}
+
+	/**
+	 * A node has a snapshot and all later entries. So it can either fill a hole, or store
+	 * a base behind it.
+	 */
+	private void mend(Catalog tail, @Nullable Item base, Path scratch) throws IOException {
+		long reach = tail.reach((base != null) ? base.last() : 0);
+		LogFile snapshot = this.log.snapshot().orElse(null);
+		if (base == null && (reach > 0 || snapshot == null)) {
+			Seed.writeEmptySnapshot(scratch);
+			this.history.put(Item.of(Item.Kind.BASE, 0, 0, Micros.now()), scratch);
+			HistoryName.announce(this.history, this.begun, scratch);
+		}
+		else if (snapshot == null || snapshot.last() <= reach) {
+			this.shipper.rewind(reach);
+		}
+		else {
+			Path held = this.spool.hold(snapshot.path());
+			try {
+				if (base != null) {
+					recordGap(reach + 1, snapshot.last(), scratch);
+				}
+				putBase(snapshot.last(), held);
+				HistoryName.announce(this.history, this.begun, scratch);
+			}
+			finally {
+				Files.deleteIfExists(held);
+			}
+		}
+	}
+
+	private void recordGap(long first, long last, Path scratch) throws IOException {
+		Files.writeString(scratch, "Some of the entries " + first + " to " + last + " are not in this archive.\n");
+		this.history.put(Item.of(Item.Kind.GAP, first, last, 0), scratch);
+		if (this.gaps.add(first)) {
+			logger.warn(
+					"The archive {} has a gap from entry {} to {}, whose moments can't be restored. It gets a new base"
+							+ " with all data. If the store was down or slow, a larger archive-spool avoids this.",
+					this.history.store(), first, last);
+		}
+	}
+
+	private void putBase(long index, Path snapshot) throws IOException {
+		try {
+			SnapshotReader.verify(snapshot);
+		}
+		catch (FormatException ex) {
+			throw new IOException("The node's snapshot at entry " + index + " is damaged: " + ex.getMessage(), ex);
+		}
+		long time = Math.max(0, Micros.of(Files.getLastModifiedTime(snapshot).toInstant())) + TICK_MICROS;
+		this.history.put(Item.of(Item.Kind.BASE, 0, index, time), snapshot);
+		logger.info("The archive {} has a new base at entry {}", this.history.store(), index);
+	}
+
+	private void renewIfDue(Catalog tail, Item base) throws IOException {
+		boolean isOld = Math.abs(Micros.now() - base.latest()) >= TimeUnit.MICROSECONDS
+			.convert(this.settings.basePeriod());
+		boolean isLong = tail.logs().stream().mapToLong(Item::size).sum() >= Math.max(LONG_LOG, 2 * base.size());
+		LogFile snapshot = this.log.snapshot().orElse(null);
+		if (snapshot == null || snapshot.last() <= base.last() || !isOld && !isLong) {
+			return;
+		}
+		Path held = this.spool.hold(snapshot.path());
+		try {
+			// a base beyond the uploaded log would look like a lost object
+			Deadline deadline = this.settings.afterIntervals(WAIT_INTERVALS);
+			while (this.shipper.cursor() < snapshot.last() && !deadline.isOver()
+					&& !Thread.currentThread().isInterrupted()) {
+				LockSupport.parkNanos(WAIT_PAUSE_NANOS);
+			}
+			if (archived() >= snapshot.last()) {
+				putBase(snapshot.last(), held);
+			}
+		}
+		finally {
+			Files.deleteIfExists(held);
+		}
+	}
+
+	/**
+	 * Queue what is older than the oldest base that is needed, if that base is sound.
+	 * Bases come first, so that none is ever left without its log.
+	 */
+	private void findExpired(Catalog tail, Path scratch) throws IOException {
+		long now = Micros.now();
+		long retention = TimeUnit.MICROSECONDS.convert(this.settings.retention());
+		long oldest = tail.bases().get(0).last();
+		if (retention == 0 || !this.expired.isEmpty()
+				|| tail.bases()
+					.stream()
+					.noneMatch((base) -> base.last() > oldest && base.latest() <= now - retention)) {
+			return;
+		}
+		Catalog catalog = this.history.catalog();
+		Item kept = catalog.oldestNeeded(now, retention).orElse(null);
+		if (kept == null || kept.last() <= oldest) {
+			return;
+		}
+		try {
+			this.spool.requireRoomFor(kept.size());
+			this.history.get(kept, scratch);
+			catalog.all().filter((item) -> item.last() < kept.last()).forEach(this.expired::add);
+		}
+		catch (HistoryStore.BadItemException ex) {
+			logger.error("{} The archive {} keeps the base before it.", ex.getMessage(), this.history.store());
+		}
+	}
+
+}

@@ -1,0 +1,122 @@
+package io.github.dqlite4j.node.internal.archive;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.node.archive.ArchiveStore;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A step that a thread repeats. Its failure is logged, and kept until it succeeds again.
+ */
+final class Chore {
+
+	private static final Logger logger = LoggerFactory.getLogger(Archiver.class);
+
+	private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
+
+	private static final int PAUSE_MILLIS = 50;
+
+	private final ArchiveStore store;
+
+	private final Step step;
+
+	private final Thread thread;
+
+	private final CountDownLatch stopping = new CountDownLatch(1);
+
+	private Deadline silence = Deadline.within(Duration.ZERO);
+
+	private boolean hasWarned;
+
+	private volatile @Nullable String problem;
+
+	Chore(String name, ArchiveStore store, Step step) {
+		this.store = store;
+		this.step = step;
+		this.thread = Archiver.daemon(name, this::repeat);
+	}
+
+	void start() {
+		this.thread.start();
+	}
+
+	private void repeat() {
+		try {
+			do {
+				attempt();
+			}
+			while (!this.stopping.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS));
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		finally {
+			if (this.stopping.getCount() > 0) {
+				this.problem = "The thread " + this.thread.getName() + " has ended. Restart the node.";
+			}
+		}
+	}
+
+	private void attempt() {
+		try {
+			if (this.step.run()) {
+				if (this.hasWarned) {
+					logger.info("Archiving to {} works again", this.store);
+				}
+				this.hasWarned = false;
+				this.problem = null;
+			}
+		}
+		catch (IOException | RuntimeException | OutOfMemoryError ex) {
+			// the message of a file system is often just a path
+			boolean explains = ex instanceof IOException && !(ex instanceof FileSystemException)
+					&& ex.getMessage() != null;
+			this.problem = ("Archiving to " + this.store + " fails: " + (explains ? ex.getMessage() : ex))
+				.replaceFirst("\\.?$", ".");
+			if (this.silence.isOver() && this.stopping.getCount() > 0) {
+				logger.atWarn()
+					.setCause((ex instanceof IOException) ? null : ex)
+					.log("{} The node keeps trying.", this.problem);
+				this.silence = Deadline.within(LOG_INTERVAL);
+				this.hasWarned = true;
+			}
+		}
+	}
+
+	@Nullable String problem() {
+		return this.problem;
+	}
+
+	/**
+	 * Let the current step end, and begin no other.
+	 * @param patience after which the step is interrupted
+	 */
+	void stop(Duration patience) {
+		this.stopping.countDown();
+		try {
+			TimeUnit.NANOSECONDS.timedJoin(this.thread, patience.toNanos());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		this.thread.interrupt();
+	}
+
+	@FunctionalInterface
+	interface Step {
+
+		/**
+		 * Return {@code false} if nothing was tried.
+		 */
+		boolean run() throws IOException;
+
+	}
+
+}

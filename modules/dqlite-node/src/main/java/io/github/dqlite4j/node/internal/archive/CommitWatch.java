@@ -1,0 +1,121 @@
+package io.github.dqlite4j.node.internal.archive;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.locks.ReentrantLock;
+
+import io.github.dqlite4j.client.internal.NodeReport;
+import io.github.dqlite4j.node.transport.NodeEndpoint;
+import io.github.dqlite4j.node.transport.NodeSession;
+import io.github.dqlite4j.protocol.Request;
+import io.github.dqlite4j.protocol.RowBatch;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks the own engine how far the log is committed, and remembers since when.
+ * Thread-safe.
+ */
+final class CommitWatch implements AutoCloseable {
+
+	private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
+
+	private static final int MOST_SIGHTINGS = 10_000;
+
+	private final NodeEndpoint own;
+
+	private final ReentrantLock lock = new ReentrantLock();
+
+	/** When the entries up to each key were first known to be committed. */
+	private final NavigableMap<Long, Sighting> sightings = new ConcurrentSkipListMap<>();
+
+	private @Nullable NodeSession session;
+
+	private volatile long committed;
+
+	private volatile boolean leads;
+
+	CommitWatch(NodeEndpoint own) {
+		this.own = own;
+	}
+
+	void poll() throws IOException {
+		this.lock.lock();
+		try {
+			if (this.session == null) {
+				this.session = new NodeSession(this.own, ANSWER_TIMEOUT);
+			}
+			NodeReport report = NodeReport.read(this.session.ask(Request.status(), RowBatch.class));
+			this.leads = report.raft() == NodeReport.Raft.LEADER;
+			advance(report.committed());
+		}
+		catch (NodeSession.RefusedException ex) {
+			throw new IOException("This engine does not tell what is committed. Use the bundled one", ex);
+		}
+		catch (IOException ex) {
+			close();
+			throw new IOException("The node's engine does not answer: " + ex.getMessage(), ex);
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	void advance(long index) {
+		if (index > this.committed) {
+			Map.Entry<Long, Sighting> merged = (this.sightings.size() >= MOST_SIGHTINGS)
+					? this.sightings.pollLastEntry() : null;
+			this.sightings.put(index,
+					new Sighting(Micros.now(), (merged != null) ? merged.getValue().nanos() : System.nanoTime()));
+			this.committed = index;
+		}
+	}
+
+	long committed() {
+		return this.committed;
+	}
+
+	boolean leads() {
+		return this.leads;
+	}
+
+	/**
+	 * Return a time at which an entry had been committed.
+	 */
+	long noticed(long index) {
+		Map.Entry<Long, Sighting> sighting = this.sightings.ceilingEntry(index);
+		return (sighting != null) ? sighting.getValue().time() : Micros.now();
+	}
+
+	/**
+	 * Return for how long the entry after a given one has been committed.
+	 */
+	Duration ageAfter(long index) {
+		Map.Entry<Long, Sighting> oldest = this.sightings.higherEntry(index);
+		return (oldest != null) ? Duration.ofNanos(System.nanoTime() - oldest.getValue().nanos()) : Duration.ZERO;
+	}
+
+	void forget(long upTo) {
+		this.sightings.headMap(upTo, true).clear();
+	}
+
+	@Override
+	public void close() {
+		this.lock.lock();
+		try {
+			if (this.session != null) {
+				this.session.close();
+			}
+		}
+		finally {
+			this.session = null;
+			this.lock.unlock();
+		}
+	}
+
+	private record Sighting(long time, long nanos) {
+	}
+
+}

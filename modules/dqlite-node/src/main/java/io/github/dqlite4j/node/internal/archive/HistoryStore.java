@@ -1,0 +1,96 @@
+package io.github.dqlite4j.node.internal.archive;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+import io.github.dqlite4j.node.archive.ArchiveStore;
+
+/**
+ * The objects of one history.
+ *
+ * @param store the store
+ * @param id the identity of the cluster that writes it
+ */
+record HistoryStore(ArchiveStore store, String id) {
+
+	/**
+	 * Return the items that end with an entry or later, ordered by their ends.
+	 */
+	List<Item> list(Item.Kind kind, long from) throws IOException {
+		List<Item> items = new ArrayList<>();
+		this.store.list(kind.folder(this.id), Item.digits(from),
+				(name, size) -> Item.parse(kind, name, size).ifPresent(items::add));
+		items.sort(Comparator.comparingLong(Item::last).thenComparingLong(Item::latest));
+		return items;
+	}
+
+	/**
+	 * List everything. The log comes last, so that it reaches each base also while a
+	 * cluster writes.
+	 */
+	Catalog catalog() throws IOException {
+		return new Catalog(list(Item.Kind.BASE, 0), list(Item.Kind.GAP, 0), list(Item.Kind.LOG, 0));
+	}
+
+	/**
+	 * List the bases, and the log after the newest.
+	 */
+	Catalog tail() throws IOException {
+		List<Item> bases = list(Item.Kind.BASE, 0);
+		return new Catalog(bases, List.of(),
+				list(Item.Kind.LOG, bases.isEmpty() ? 0 : bases.get(bases.size() - 1).last()));
+	}
+
+	void put(Item item, Path content) throws IOException {
+		this.store.put(item.sealed(this.id, content).name(this.id), content);
+	}
+
+	/**
+	 * Fetch an item, and compare its checksum.
+	 * @throws BadItemException if it is missing or damaged
+	 */
+	void get(Item item, Path file) throws IOException {
+		try {
+			this.store.get(item.name(this.id), file);
+		}
+		catch (NoSuchFileException ex) {
+			throw bad(item, "is missing");
+		}
+		if (item.sealed(this.id, file).checksum() != item.checksum()) {
+			throw bad(item, "is damaged: its checksum is wrong");
+		}
+	}
+
+	void delete(Item item) throws IOException {
+		this.store.delete(item.name(this.id));
+	}
+
+	BadItemException bad(Item item, String what) {
+		return new BadItemException(item, "The object " + item.name(this.id) + " " + what + ".");
+	}
+
+	/**
+	 * Thrown for an object that is of no use, though the store works.
+	 */
+	static final class BadItemException extends IOException {
+
+		private static final long serialVersionUID = 1L;
+
+		private final transient Item item;
+
+		private BadItemException(Item item, String message) {
+			super(message);
+			this.item = item;
+		}
+
+		Item item() {
+			return this.item;
+		}
+
+	}
+
+}

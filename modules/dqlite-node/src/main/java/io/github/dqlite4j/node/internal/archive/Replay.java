@@ -1,0 +1,254 @@
+package io.github.dqlite4j.node.internal.archive;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+import io.github.dqlite4j.node.internal.log.DatabaseFiles;
+import io.github.dqlite4j.node.internal.log.Entry;
+
+/**
+ * Writes the databases of a history as they were at a moment. If an object turns out to
+ * be bad, it begins again without it, because an older base or another member's upload
+ * may do as well.
+ */
+final class Replay {
+
+	static final String DIVERGED = "does not continue the log before it: two copies of a cluster have written this history";
+
+	/** Has the identity of the cluster, which a restored one must not inherit. */
+	private static final String CLUSTER_DATABASE = ".cluster";
+
+	private final HistoryStore history;
+
+	private final Moment moment;
+
+	private final Path directory;
+
+	private final Archive.Progress progress;
+
+	private final long end;
+
+	private final List<String> faults = new ArrayList<>();
+
+	private final List<String> warnings = new ArrayList<>();
+
+	private Catalog catalog;
+
+	private long reached;
+
+	Replay(HistoryStore history, Moment moment, Path directory, Archive.Progress progress) throws IOException {
+		this.history = history;
+		this.moment = moment;
+		this.directory = directory;
+		this.progress = progress;
+		this.catalog = history.catalog();
+		this.end = this.catalog.end();
+	}
+
+	Replayed run(List<String> earlierWarnings) throws IOException {
+		while (true) {
+			this.warnings.clear();
+			this.warnings.addAll(earlierWarnings);
+			this.faults.forEach((fault) -> this.warnings.add(fault + " The restore did without it."));
+			try {
+				Instant time = this.moment.time();
+				return replayTo((time != null) ? entryAt(Micros.of(time))
+						: this.moment.equals(Moment.LATEST) ? this.end : this.moment.entry());
+			}
+			catch (HistoryStore.BadItemException ex) {
+				this.faults.add(String.valueOf(ex.getMessage()));
+				this.catalog = this.catalog.without(ex.item());
+			}
+		}
+	}
+
+	/**
+	 * Find the last entry whose time is not after a given one, and check that no such
+	 * entry can be in a hole behind it.
+	 */
+	private long entryAt(long time) throws IOException {
+		Item log = this.catalog.logs()
+			.stream()
+			.filter((each) -> each.hasData() && each.earliest() <= time)
+			.reduce((older, newer) -> newer)
+			.orElse(null);
+		long target = -1;
+		long knownUntil = 0;
+		if (log != null) {
+			List<Entry> commits = commits(log);
+			int last = IntStream.range(0, commits.size())
+				.filter((i) -> commits.get(i).time() <= time)
+				.max()
+				.orElseThrow();
+			if (last + 1 < commits.size()) {
+				return before(commits.get(last + 1), time);
+			}
+			target = log.last();
+			knownUntil = log.latest();
+		}
+		for (Item base : this.catalog.bases()) {
+			// a base counts as a commit unless the log shows later commits on the way to
+			// it
+			if (base.last() >= Math.max(1, target) && base.latest() <= time
+					&& (commitsAfter(target).isEmpty() || base.last() > this.catalog.reach(target))) {
+				target = base.last();
+				knownUntil = Math.max(knownUntil, base.latest());
+			}
+		}
+		if (target < 0) {
+			throw unreachable(target);
+		}
+		Item next = commitsAfter(target).orElse(null);
+		if (next != null) {
+			warnIfEstimated(next);
+			target = Math.max(target, next.first() - 1);
+		}
+		else {
+			target = this.catalog.reach(target);
+			if (target < this.end && time > knownUntil) {
+				throw unreachable(target);
+			}
+		}
+		warnIfClockWentBack(target, time);
+		return target;
+	}
+
+	private Optional<Item> commitsAfter(long entry) {
+		return this.catalog.chain(entry).stream().filter(Item::hasData).findFirst();
+	}
+
+	private long before(Entry next, long time) throws IOException {
+		warnIfEstimated(next);
+		warnIfClockWentBack(next.index() - 1, time);
+		return next.index() - 1;
+	}
+
+	private void warnIfEstimated(Item next) throws IOException {
+		try {
+			warnIfEstimated(commits(next).get(0));
+		}
+		catch (HistoryStore.BadItemException ex) {
+			this.warnings.add(ex.getMessage() + " It has only later commits.");
+		}
+	}
+
+	private void warnIfEstimated(Entry next) {
+		if (next.isEstimated()) {
+			this.warnings
+				.add("The leader at that time was of an earlier release, and gave its commits no time. Those that"
+						+ " were noticed from " + Micros.instant(next.time()) + " on are left out, but may be older.");
+		}
+	}
+
+	private void warnIfClockWentBack(long target, long time) throws IOException {
+		Item log = this.catalog.logs()
+			.stream()
+			.filter((each) -> each.first() <= target && each.latest() > time)
+			.findFirst()
+			.orElse(null);
+		if (log != null) {
+			commits(log).stream()
+				.filter((entry) -> entry.index() <= target && entry.time() > time && !entry.isEstimated())
+				.findFirst()
+				.ifPresent((entry) -> this.warnings.add("The leaders' clocks have passed " + this.moment
+						+ " more than once. This is the last time, so it includes a commit of "
+						+ Micros.instant(entry.time()) + ". For the first time, restore entry " + (entry.index() - 1)
+						+ "."));
+		}
+	}
+
+	private List<Entry> commits(Item log) throws IOException {
+		List<Entry> entries = new ArrayList<>();
+		try (Downloads downloads = new Downloads(this.history, List.of(log), this.directory)) {
+			LogReader.read(log, downloads.next(), log.first() - 1, (entry, pages) -> entries.add(entry));
+		}
+		return entries.stream().filter(Entry::hasData).toList();
+	}
+
+	private Replayed replayTo(long target) throws IOException {
+		Item base = this.catalog.baseFor(target).orElse(null);
+		if (base == null || target == 0 || this.catalog.reach(base.last()) < target) {
+			throw unreachable(target);
+		}
+		List<Item> route = new ArrayList<>(List.of(base));
+		for (Item log : this.catalog.chain(base.last())) {
+			if (route.get(route.size() - 1).last() < target) {
+				route.add(log);
+			}
+		}
+		Instant time = this.moment.time();
+		this.reached = (time != null) ? Math.min(base.latest(), Micros.of(time)) : base.latest();
+		DatabaseFiles files = new DatabaseFiles(this.directory);
+		try (files) {
+			apply(route, target, files);
+			files.remove(CLUSTER_DATABASE);
+		}
+		catch (IOException | RuntimeException ex) {
+			for (String name : files.byName().keySet()) {
+				files.remove(name);
+			}
+			throw ex;
+		}
+		return new Replayed(this.history.id(), target, Micros.instant(this.reached), files.byName(),
+				List.copyOf(this.warnings));
+	}
+
+	private void apply(List<Item> route, long target, DatabaseFiles files) throws IOException {
+		long total = route.stream().mapToLong(Item::size).sum();
+		this.progress.report(0, total);
+		try (Downloads downloads = new Downloads(this.history, route, this.directory)) {
+			Item before = route.get(0);
+			files.load(downloads.next());
+			long done = before.size();
+			for (Item log : route.subList(1, route.size())) {
+				this.progress.report(done, total);
+				long mark = LogReader.read(log, downloads.next(), before.last(), (entry, pages) -> {
+					files.apply(entry, pages);
+					this.reached = entry.hasData() ? entry.time() : this.reached;
+					return entry.index() < target;
+				});
+				if (before.contradicts(mark)) {
+					throw this.history.bad(log, DIVERGED);
+				}
+				before = log;
+				done += log.size();
+			}
+		}
+		this.progress.report(total, total);
+	}
+
+	private UnreachableMomentException unreachable(long target) {
+		List<History.Span> spans = this.catalog.spans();
+		History.Span before = spans.stream()
+			.filter((span) -> span.firstEntry() <= target && target > 0)
+			.reduce((older, newer) -> newer)
+			.orElse(null);
+		List<String> text = new ArrayList<>(this.faults);
+		text.add(0, "The history " + this.history.id() + " in " + this.history.store() + " can't be restored to "
+				+ this.moment + ".");
+		if (before != null) {
+			long lacking = before.lastEntry() + 1;
+			if (this.faults.isEmpty() && lacking <= this.end) {
+				text.add(this.catalog.isRecordedGap(lacking)
+						? "It has a gap: the cluster could not archive entry " + lacking + "."
+						: "The object with entry " + lacking + " is missing.");
+			}
+			text.add("The last moment that can be reached before that is " + before.to() + " (entry "
+					+ before.lastEntry() + ").");
+		}
+		spans.stream()
+			.filter((span) -> before == null || span.firstEntry() > target)
+			.findFirst()
+			.ifPresent((span) -> text.add("The first later moment that can be reached is " + span.from() + "."));
+		if (spans.isEmpty()) {
+			text.add("It lacks a sound base or its first log, so no moment can be reached.");
+		}
+		return new UnreachableMomentException(String.join(" ", text), (before != null) ? before.to() : null);
+	}
+
+}

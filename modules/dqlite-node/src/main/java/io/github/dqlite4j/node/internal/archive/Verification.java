@@ -1,0 +1,114 @@
+package io.github.dqlite4j.node.internal.archive;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.node.raft.SnapshotReader;
+
+/**
+ * Fetches and decodes each object of a history, and looks for holes between them.
+ */
+final class Verification {
+
+	private final HistoryStore history;
+
+	private final Archive.Progress progress;
+
+	private final List<String> faults = new ArrayList<>();
+
+	private final Catalog catalog;
+
+	private final long total;
+
+	private long done;
+
+	Verification(HistoryStore history, Archive.Progress progress) throws IOException {
+		this.history = history;
+		this.progress = progress;
+		this.catalog = history.catalog();
+		this.total = this.catalog.all().mapToLong(Item::size).sum();
+	}
+
+	List<String> run() throws IOException {
+		// one at a time, because they are large
+		for (Item base : this.catalog.bases()) {
+			read(List.of(base));
+		}
+		read(this.catalog.gaps());
+		read(this.catalog.logs());
+		findHoles();
+		return this.faults;
+	}
+
+	private void read(List<Item> items) throws IOException {
+		try (Downloads downloads = new Downloads(this.history, items, Path.of(System.getProperty("java.io.tmpdir")))) {
+			Item before = Item.of(Item.Kind.LOG, 0, 0, 0);
+			for (Item item : items) {
+				try {
+					decode(item, downloads.next(), before);
+				}
+				catch (HistoryStore.BadItemException ex) {
+					if (!isPruned(item)) {
+						this.faults.add(String.valueOf(ex.getMessage()));
+					}
+				}
+				before = item;
+				this.done += item.size();
+				this.progress.report(this.done, this.total);
+			}
+		}
+	}
+
+	private void decode(Item item, Path file, Item before) throws IOException {
+		if (item.kind() == Item.Kind.BASE) {
+			SnapshotReader.verify(file);
+		}
+		else if (item.kind() == Item.Kind.LOG) {
+			long mark = LogReader.read(item, file, before.last(), (entry, pages) -> true);
+			if (item.first() <= before.last() + 1 && before.contradicts(mark)) {
+				throw this.history.bad(item, Replay.DIVERGED);
+			}
+		}
+	}
+
+	/**
+	 * Return whether an item has expired since it was listed.
+	 */
+	private boolean isPruned(Item item) throws IOException {
+		List<Item> bases = this.history.list(Item.Kind.BASE, 0);
+		return !bases.isEmpty() && bases.get(0).last() > item.last();
+	}
+
+	private void findHoles() throws IOException {
+		if (this.catalog.bases().isEmpty()) {
+			this.faults.add("The history " + this.history.id() + " has no base, so nothing of it can be restored.");
+		}
+		long reached = -1;
+		for (Item base : this.catalog.bases()) {
+			if (base.last() > reached && !isPruned(base)) {
+				reached = this.catalog.reach(base.last());
+				if (reached < this.catalog.end() || reached == 0) {
+					describeHole(reached);
+				}
+			}
+		}
+	}
+
+	private void describeHole(long reached) {
+		String last = this.catalog.spans()
+			.stream()
+			.filter((span) -> span.lastEntry() == reached)
+			.map((span) -> " The last moment before it is " + span.to() + ".")
+			.collect(Collectors.joining());
+		if (!this.catalog.isRecordedGap(reached + 1)) {
+			this.faults.add("The object with entry " + (reached + 1) + " is missing." + last);
+		}
+		else if (this.catalog.bases().stream().noneMatch((base) -> base.last() > reached)) {
+			this.faults.add("No base follows the gap at entry " + (reached + 1) + "." + last);
+		}
+	}
+
+}
