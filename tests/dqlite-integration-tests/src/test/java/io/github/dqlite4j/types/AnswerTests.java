@@ -248,6 +248,7 @@ class AnswerTests {
 			case "instant" -> Instant.parse(text);
 			case "now" -> Instant.now().truncatedTo(ChronoUnit.MICROS);
 			case "timestamp" -> Timestamp.from(Instant.parse(text));
+			case "texts" -> text.split(",");
 			case "null" -> null;
 			default -> text;
 		};

@@ -1,10 +1,12 @@
 package io.github.dqlite4j.jdbc.sql;
 
 import java.util.List;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.text.Strings;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Splits SQL text into tokens by the rules of SQLite, and also reads the
@@ -19,6 +21,13 @@ public final class SqlTokenizer {
 	 * One symbol, because its bracket would otherwise begin a quoted name.
 	 */
 	private static final String ARRAY = "ARRAY[";
+
+	/**
+	 * The operators {@code ?}, {@code ?|} and {@code ?&} of JSON, before what can't
+	 * follow a parameter.
+	 */
+	private static final Pattern KEY_TEST = Pattern
+		.compile("(?i)\\?\\s*+('|\\$\\d)|\\?[|&]\\s*+(ARRAY\\[|'\\{|\\$\\d)");
 
 	private final String sql;
 
@@ -111,16 +120,31 @@ public final class SqlTokenizer {
 			case '\'' -> quoted(c, SqlToken.Type.LITERAL);
 			case '"', '`' -> quoted(c, SqlToken.Type.QUOTED_NAME);
 			case '[' -> quoted(']', SqlToken.Type.QUOTED_NAME);
-			case '?' -> {
-				this.position++;
-				skipDigits();
-				yield SqlToken.Type.PARAMETER;
-			}
+			case '?' -> questionMark();
 			case ':' -> isInCast() ? symbol() : named();
 			case '@' -> named();
 			case '$' -> dollar();
 			default -> wordOrNumberOrSymbol(c);
 		};
+	}
+
+	/**
+	 * Read a parameter, or an operator of JSON, whose mark JDBC doubles.
+	 */
+	private SqlToken.Type questionMark() {
+		int start = this.position++;
+		if (at(this.position) == '?') {
+			this.position += ("|&".indexOf(at(this.position + 1)) >= 0) ? 2 : 1;
+			return SqlToken.Type.SYMBOL;
+		}
+		// in SQLite, a text can be the alias of a selected parameter
+		if ((this.lastSymbol == ' ' || this.lastSymbol == ')')
+				&& KEY_TEST.matcher(this.sql).region(start, this.sql.length()).lookingAt()
+				&& !this.sql.regionMatches(true, start - "SELECT ".length(), "SELECT", 0, "SELECT".length())) {
+			replace(start, "??");
+		}
+		skipDigits();
+		return SqlToken.Type.PARAMETER;
 	}
 
 	private boolean isInCast() {

@@ -1,7 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.functions;
 
 /**
- * Compares documents of JSON by their values, with the functions of SQLite.
+ * Compares, joins and takes apart documents of JSON, with the functions of SQLite.
  */
 public final class JsonSql {
 
@@ -10,19 +10,102 @@ public final class JsonSql {
 	 */
 	public static final int DEEPEST = 6;
 
-	private static final String PARTS = "SELECT fullkey, replace(type, 'real', 'integer'), atom FROM json_tree(%s)";
+	/**
+	 * Lists all parts of a document with a text that sorts them, and joins them again.
+	 * {@code char(1)} ends each value, and becomes a comma unless a bracket follows.
+	 */
+	private static final String CANONICAL = """
+			(WITH RECURSIVE dqlite_parts(place, name, part) AS (SELECT '', '', json(%s) UNION ALL \
+			SELECT place || printf('%%08x', iif(typeof(key) = 'text', length(hex(key)), key)) || hex(key), \
+			iif(typeof(key) = 'text', json_quote(key) || ':', ''), %s \
+			FROM dqlite_parts CROSS JOIN json_each(part) AS member WHERE part GLOB '[[{]*') \
+			SELECT replace(replace(replace(rtrim(group_concat(piece, ''), char(1)), char(1, 93), ']'), char(1, 125), '}'), char(1), ',') \
+			FROM (SELECT CASE WHEN side = '~' THEN substr(part, -1) || char(1) WHEN part GLOB '[[{]*' THEN name || substr(part, 1, 1) \
+			ELSE name || CASE WHEN part GLOB '"*' THEN json_quote(part ->> '$') WHEN part NOT GLOB '[-0-9]*' THEN part ELSE %s END \
+			|| char(1) END AS piece FROM dqlite_parts CROSS JOIN (SELECT '' AS side UNION ALL SELECT '~' LIMIT 2) \
+			WHERE side = '' OR part GLOB '[[{]*' ORDER BY place || side))""";
 
 	private JsonSql() {
 	}
 
 	/**
-	 * Return whether two documents are equal.
+	 * Return a document in the one spelling that its value has.
+	 * @param functions whether the node can write out a number with an exponent
 	 */
-	public static String equal(String left, String right) {
-		String first = PARTS.formatted("dqlite_left");
-		String second = PARTS.formatted("dqlite_right");
-		return test("json(" + left + ")", "json(" + right + ")", "dqlite_left = dqlite_right OR NOT EXISTS (" + first
-				+ " EXCEPT " + second + ") AND NOT EXISTS (" + second + " EXCEPT " + first + ")");
+	public static String canonical(String document, boolean functions) {
+		String number = functions ? "rtrim(rtrim(dqlite_decimal(part, 1), '0'), '.')"
+				: "rtrim(rtrim(CASE WHEN part LIKE '%e%' THEN printf('%.30f', part) WHEN part LIKE '%.%' THEN part ELSE part || '.' END, '0'), '.')";
+		return CANONICAL.formatted(document, member("member"), number);
+	}
+
+	/**
+	 * Return the JSON of a row of {@code json_each}. A number that would lose digits as a
+	 * double is looked up again.
+	 */
+	public static String member(String row) {
+		return ("CASE WHEN %1$s.type = 'text' THEN json_quote(%1$s.atom) WHEN typeof(%1$s.atom) = 'real' THEN %1$s.json -> %1$s.fullkey "
+				+ "WHEN %1$s.type IN ('true', 'false', 'null') THEN %1$s.type ELSE %1$s.value || '' END")
+			.formatted(row);
+	}
+
+	/**
+	 * Return an object with its keys in PostgreSQL's order. Of a repeated key, the last
+	 * value stays.
+	 */
+	public static String sorted(String object) {
+		return "(SELECT '{' || ifnull(group_concat(json_quote(key) || ':' || part), '') || '}' FROM (SELECT key, max(id), "
+				+ member("member") + " AS part FROM json_each(" + object
+				+ ") AS member GROUP BY key ORDER BY length(hex(key)), key))";
+	}
+
+	/**
+	 * Return the keys of two objects as one, and any other two documents as one array.
+	 */
+	public static String joined(String left, String right) {
+		String items = "iif(%1$s GLOB '[[]*', substr(%1$s, 2, length(%1$s) - 2), %1$s)";
+		return "json(" + test("json(" + left + ")", "json(" + right + ")",
+				"iif(dqlite_left GLOB '{*' AND dqlite_right GLOB '{*', " + sorted(
+						"'{' || trim(substr(dqlite_left, 2, length(dqlite_left) - 2) || ',' || substr(dqlite_right, 2, length(dqlite_right) - 2), ',') || '}'")
+						+ ", '[' || trim(" + items.formatted("dqlite_left") + " || ',' || "
+						+ items.formatted("dqlite_right") + ", ',') || ']')")
+				+ ")";
+	}
+
+	/**
+	 * Return an object without the keys in a list, or an array without those texts.
+	 */
+	public static String without(String document, String keys, String failure) {
+		return "json(" + test("json(" + document + ")", keys,
+				"iif(dqlite_left GLOB '[[{]*', substr(dqlite_left, 1, 1) || (SELECT ifnull(group_concat("
+						+ "iif(typeof(key) = 'text', json_quote(key) || ':', '') || " + member("member")
+						+ "), '') FROM json_each(dqlite_left) AS member "
+						+ "WHERE NOT EXISTS (SELECT 1 FROM json_each(dqlite_right) AS sought WHERE "
+						+ isNamed("sought.atom") + ")) || substr(dqlite_left, -1), " + failure + ")")
+				+ ")";
+	}
+
+	/**
+	 * Return an array without the item at a position. A negative one counts from the end.
+	 */
+	public static String withoutItem(String document, String position, String failure) {
+		return "json(" + test("json(" + document + ")", position,
+				"iif(dqlite_left GLOB '[[]*', json_remove(dqlite_left, iif(dqlite_right < 0, '$[#', '$[') || dqlite_right || ']'), "
+						+ failure + ")")
+				+ ")";
+	}
+
+	/**
+	 * Like {@link #exists}, for all texts of a list or for any.
+	 */
+	public static String existsAmong(String document, String keys, boolean all) {
+		String exists = all ? "NOT EXISTS" : "EXISTS";
+		return test("json(" + document + ")", keys,
+				exists + " (SELECT 1 FROM json_each(dqlite_right) AS sought WHERE sought.atom NOTNULL AND " + exists
+						+ " (SELECT 1 FROM json_each(dqlite_left) AS member WHERE " + isNamed("sought.atom") + "))");
+	}
+
+	private static String isNamed(String text) {
+		return "iif(typeof(member.key) = 'text', member.key, member.atom) = " + text;
 	}
 
 	/**
@@ -56,15 +139,16 @@ public final class JsonSql {
 	 * Return whether a text is a key of an object, an item of an array, or the document.
 	 */
 	public static String exists(String document, String key) {
-		return test("json(" + document + ")", key, "EXISTS (SELECT 1 FROM json_each(dqlite_left) "
-				+ "WHERE iif(typeof(key) = 'text', key = dqlite_right, type = 'text' AND atom = dqlite_right))");
+		return test("json(" + document + ")", key,
+				"EXISTS (SELECT 1 FROM json_each(dqlite_left) AS member WHERE " + isNamed("dqlite_right") + ")");
 	}
 
 	/**
-	 * The operands are named first, or a column such as {@code value} would be that of
-	 * {@code json_each}.
+	 * Return an expression of {@code dqlite_left} and {@code dqlite_right}, or NULL if
+	 * one is. The operands are named first, or a column such as {@code value} would be
+	 * that of {@code json_each}.
 	 */
-	private static String test(String left, String right, String condition) {
+	public static String test(String left, String right, String condition) {
 		return "(SELECT CASE WHEN dqlite_left NOTNULL AND dqlite_right NOTNULL THEN " + condition + " END FROM (SELECT "
 				+ left + " AS dqlite_left, " + right + " AS dqlite_right))";
 	}

@@ -26,9 +26,14 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 	 */
 	public static final SqlType BIGINT = new SqlType(Kind.INTEGER, Long.SIZE, -1, false);
 
+	/**
+	 * The type of integers that PostgreSQL gives 32 bits.
+	 */
+	public static final SqlType INTEGER = new SqlType(Kind.INTEGER, Integer.SIZE, -1, false);
+
 	private static final Pattern SIZE = Pattern.compile("\\(\\s*+(\\d{1,9})\\s*+(?:,\\s*+(\\d{1,4})\\s*+)?\\)");
 
-	private static final Pattern INTEGER = Pattern.compile("\\b(TINY|SMALL|MEDIUM|BIG)?INT(EGER)?\\b");
+	private static final Pattern WHOLE = Pattern.compile("\\b(TINY|SMALL|MEDIUM|BIG)?INT(EGER)?\\b");
 
 	private static final Pattern TEXT = Pattern.compile("CHAR|CLOB|TEXT");
 
@@ -73,7 +78,7 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 			case "JSON_TEXT" -> Kind.JSON;
 			case "UUID_TEXT" -> Kind.UUID;
 			default -> (listed != null) ? ((listed == CatalogType.BIT && size > 1) ? Kind.UNKNOWN : listed.kind())
-					: INTEGER.matcher(name).find() ? Kind.INTEGER : keepsText ? Kind.TEXT : Kind.UNKNOWN;
+					: WHOLE.matcher(name).find() ? Kind.INTEGER : keepsText ? Kind.TEXT : Kind.UNKNOWN;
 		};
 		return new SqlType(kind, (kind == Kind.INTEGER) ? bits(listed) : size, (kind == Kind.DECIMAL) ? scale : -1,
 				keepsText);

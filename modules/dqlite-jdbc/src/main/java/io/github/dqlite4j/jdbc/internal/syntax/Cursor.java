@@ -10,11 +10,12 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.sql.ParameterNumbers;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The position of the parsers in the tokens of a text.
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class Cursor {
 
 	private static final List<String> LONG_OPERATORS = List.of("->>", "->", "||", "<=", ">=", "<>", "!=", "==", "<<",
-			">>", "::", "!~~*", "!~~", "!~*", "!~", "~~*", "~~", "~*", "#>>", "#>", "@>", "<@");
+			">>", "::", "!~~*", "!~~", "!~*", "!~", "~~*", "~~", "~*", "#>>", "#>", "@>", "<@", "&&");
 
 	/**
 	 * Words that are never a name.

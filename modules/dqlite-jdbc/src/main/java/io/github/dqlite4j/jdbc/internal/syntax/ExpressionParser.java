@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.syntax.Expression.Literal;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Parses expressions with the precedence of SQLite, except that {@code ||} binds less
@@ -61,6 +62,7 @@ final class ExpressionParser {
 			case "AT" -> (this.cursor.is(1, "TIME") && this.cursor.is(2, "ZONE")) ? 11 : 0;
 			case "SIMILAR" -> this.cursor.is(1, "TO") ? EQUALITY : 0;
 			case "~", "~*", "!~", "!~*", "~~", "~~*", "!~~", "!~~*", "@>", "<@" -> 6;
+			case "&&", "??", "??|", "??&" -> 6;
 			case "::" -> SIGN + 1;
 			default -> 0;
 		};
@@ -164,7 +166,7 @@ final class ExpressionParser {
 	 */
 	private Expression above(int least) throws SQLException {
 		this.cursor.descend();
-		Expression left = operand();
+		Expression left = this.foreign.subscripted(operand());
 		int calls = 0;
 		for (String next = this.cursor.operator(); precedence(next) > least; next = this.cursor.operator()) {
 			int precedence = precedence(next);
@@ -197,7 +199,7 @@ final class ExpressionParser {
 			this.cursor.expect("TIME", "ZONE");
 			return this.foreign.inZone(left, above(precedence));
 		}
-		if (operator.contains("@") || operator.contains("#")) {
+		if (operator.contains("@") || operator.contains("#") || operator.contains("?") || operator.equals("&&")) {
 			return this.foreign.json(left, operator, above(precedence));
 		}
 		if (operator.contains("~")) {

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.syntax;
 
 import java.util.List;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,25 @@ public sealed interface ForeignClause extends Spelling {
 	 */
 	record Unnest(Place place, ForeignExpression.Array array, @Nullable String alias,
 			String column) implements ForeignClause {
+	}
+
+	/**
+	 * A function in FROM that returns the members of an array or of JSON, with the names
+	 * for its columns.
+	 */
+	record Members(Place place, String function, Expression argument, boolean numbered, String alias,
+			List<String> columns) implements ForeignClause {
+
+		private static final Pattern FUNCTIONS = Pattern
+			.compile("UNNEST|JSONB_EACH|JSONB?_(ARRAY_ELEMENTS(_TEXT)?|OBJECT_KEYS|EACH_TEXT)");
+
+		/**
+		 * Return whether a name in upper case is that of such a function.
+		 */
+		public static boolean isFunction(String name) {
+			return (name.startsWith("JSON") || name.startsWith("UNNEST")) && FUNCTIONS.matcher(name).matches();
+		}
+
 	}
 
 	/**

@@ -3,8 +3,9 @@ package io.github.dqlite4j.jdbc.internal.syntax;
 import java.util.List;
 import java.util.Locale;
 
-import io.github.dqlite4j.jdbc.sql.SqlToken;
 import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.sql.SqlToken;
 
 /**
  * An expression that only other databases parse.
@@ -62,7 +63,7 @@ public sealed interface ForeignExpression extends Expression, Spelling {
 	}
 
 	/**
-	 * A path or a test for containment.
+	 * A path, or a test for keys, containment or overlap.
 	 */
 	record JsonOperation(Place place, Expression left, String operator, Expression right) implements ForeignExpression {
 	}
@@ -94,6 +95,18 @@ public sealed interface ForeignExpression extends Expression, Spelling {
 	}
 
 	/**
+	 * {@code ARRAY(SELECT …)}.
+	 */
+	record Collected(Place place, Query query) implements ForeignExpression {
+
+		@Override
+		public String label() {
+			return "array";
+		}
+
+	}
+
+	/**
 	 * An array that is only written to pick one of its items. The scanner takes the
 	 * subscript for a name, so it is a text.
 	 */
@@ -102,6 +115,19 @@ public sealed interface ForeignExpression extends Expression, Spelling {
 		@Override
 		public String label() {
 			return "array";
+		}
+
+	}
+
+	/**
+	 * An item of an array, or a part of JSON. The scanner takes the subscript for a name,
+	 * so it is a text.
+	 */
+	record Subscript(Place place, Expression value, String subscript) implements ForeignExpression {
+
+		@Override
+		public String label() {
+			return ForeignExpression.label(this.value);
 		}
 
 	}

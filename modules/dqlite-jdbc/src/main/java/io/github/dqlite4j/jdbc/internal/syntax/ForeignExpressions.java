@@ -8,8 +8,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.sql.SqlToken;
 import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
  * Parses the expressions that only other databases have.
@@ -27,6 +29,11 @@ final class ForeignExpressions {
 	private static final Set<String> QUANTIFIERS = Set.of("ANY", "SOME", "ALL");
 
 	private static final Pattern PLAIN_ARRAY = Pattern.compile("'\\{[^{}\"\\\\]*+}'");
+
+	/**
+	 * What SQLite may mean as an alias in brackets.
+	 */
+	private static final Pattern ALIAS = Pattern.compile("[\\p{L}_][\\p{L}\\w ]*+|\\s*+");
 
 	private final Cursor cursor;
 
@@ -73,6 +80,28 @@ final class ForeignExpressions {
 		return this.cursor.foreign(new ForeignExpression.JsonOperation(from(left), left, operator, right));
 	}
 
+	/**
+	 * Read the subscripts that touch a column or a parenthesis.
+	 */
+	Expression subscripted(Expression operand) throws SQLException {
+		SqlToken token = this.cursor.peek(0);
+		if (token == null || !isSubscript(token) || token.start() != operand.place().end()
+				|| !this.cursor.readsForeign() || ALIAS.matcher(token.name()).matches()) {
+			return operand;
+		}
+		if (SqlTokens.all(token.name())
+			.stream()
+			.anyMatch((part) -> part.type() == SqlToken.Type.PARAMETER || part.is(':'))) {
+			throw Unsupported.subscript();
+		}
+		this.cursor.take();
+		this.cursor.descend();
+		Expression part = subscripted(
+				this.cursor.foreign(new ForeignExpression.Subscript(from(operand), operand, token.name())));
+		this.cursor.ascend();
+		return part;
+	}
+
 	boolean isAtQuantifier() {
 		return this.cursor.is(1, '(') && QUANTIFIERS.contains(this.cursor.operator());
 	}
@@ -88,7 +117,7 @@ final class ForeignExpressions {
 			throw this.cursor.unsupported(operator + (all ? " ALL" : " ANY") + " with a query",
 					"Use EXISTS, or compare with min or max");
 		}
-		if (membership && !this.cursor.isAtQuery(0) && !isAtItems()) {
+		if (membership && !this.cursor.isAtQuery(0) && !isAtItems(0)) {
 			Expression array = this.expressions.expression();
 			this.cursor.expect(')');
 			return this.cursor.foreign(new ForeignExpression.Membership(from(value), value, all, array));
@@ -131,8 +160,8 @@ final class ForeignExpressions {
 		return array;
 	}
 
-	private boolean isAtItems() {
-		int depth = 0;
+	boolean isAtItems(int ahead) {
+		int depth = ahead;
 		while (this.cursor.is(depth, '(')) {
 			depth++;
 		}
@@ -164,6 +193,12 @@ final class ForeignExpressions {
 			TypeName type = this.types.ofCast();
 			Expression text = this.expressions.literal();
 			return this.cursor.foreign(new ForeignExpression.Typed(this.cursor.since(start), text, type));
+		}
+		if (word.equals("ARRAY") && this.cursor.is(1, '(') && this.cursor.isAtQuery(2)) {
+			this.cursor.take();
+			this.cursor.take();
+			Query query = this.queries.query();
+			return this.cursor.foreign(new ForeignExpression.Collected(close(start), query));
 		}
 		if (word.equals("INTERVAL")) {
 			return interval(start);

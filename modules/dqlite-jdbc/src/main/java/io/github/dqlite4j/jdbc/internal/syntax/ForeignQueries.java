@@ -2,9 +2,12 @@ package io.github.dqlite4j.jdbc.internal.syntax;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.sql.SqlToken;
 
 /**
  * Parses the parts of queries that only other databases have.
@@ -94,9 +97,7 @@ final class ForeignQueries {
 		int start = this.cursor.start();
 		ForeignExpression.Array array = unnested(expressions);
 		String name = Objects.requireNonNullElse(this.cursor.alias(), "unnest");
-		if (this.cursor.is(0, ',') || this.cursor.is(0, "FROM")) {
-			throw this.cursor.unsupported("unnest beside other columns or tables", "Put it into FROM");
-		}
+
 		this.cursor.foreign(new ForeignClause.Unnest(this.cursor.since(start), array, null, name));
 		return new Query.Values(List.of());
 	}
@@ -107,6 +108,57 @@ final class ForeignQueries {
 		ForeignExpression.Array array = expressions.array();
 		this.cursor.expect(')');
 		return array;
+	}
+
+	/**
+	 * Return whether {@code unnest} of listed items follows, with nothing but an alias in
+	 * its SELECT.
+	 */
+	boolean isAtOnlyUnnest(ForeignExpressions expressions) {
+		if (!this.cursor.is(0, "UNNEST") || !this.cursor.is(1, '(') || !expressions.isAtItems(2)) {
+			return false;
+		}
+		int next = 1 + this.cursor.length(1);
+		next += this.cursor.is(next, "AS") ? 2 : this.cursor.isName(next) ? 1 : 0;
+		return !this.cursor.is(next, "FROM") && !this.cursor.is(next, "WHERE")
+				&& (!this.cursor.is(next, SqlToken.Type.SYMBOL) || this.cursor.is(next, ')'));
+	}
+
+	/**
+	 * Read a function in FROM that returns the members of an array or of JSON, if one
+	 * follows.
+	 */
+	Query.@Nullable Source members(ExpressionParser expressions) throws SQLException {
+		Cursor.Mark before = this.cursor.mark();
+		int start = this.cursor.start();
+		boolean lateral = this.cursor.skip("LATERAL");
+		String function = this.cursor.operator();
+		if (!this.cursor.readsForeign() || !this.cursor.is(1, '(') || !ForeignClause.Members.isFunction(function)
+				|| !lateral && isAtOtherForm(function, expressions)) {
+			this.cursor.returnTo(before);
+			return null;
+		}
+		String name = this.cursor.name().toLowerCase(Locale.ROOT);
+		List<Expression> arguments = expressions.group().items();
+		if (arguments.size() > 1) {
+			throw Unsupported.of(name + " of several arrays", "Join one for each array by its WITH ORDINALITY");
+		}
+		boolean numbered = this.cursor.skip("WITH", "ORDINALITY");
+		String alias = Objects.requireNonNullElse(this.cursor.alias(), name);
+		List<String> columns = this.cursor.names();
+		Place place = this.cursor.since(start);
+		this.cursor.foreign(new ForeignClause.Members(place, name, arguments.get(0), numbered, alias, columns));
+		return new Query.Source(place, null, alias, null, null, null, null, Query.Join.NONE);
+	}
+
+	/**
+	 * Listed items become VALUES, which can have any type. With a path,
+	 * {@code jsonb_each} is SQLite's.
+	 */
+	private boolean isAtOtherForm(String function, ExpressionParser expressions) {
+		int end = this.cursor.length(1);
+		return function.equals("UNNEST") ? expressions.foreign().isAtItems(2) && !this.cursor.is(end + 1, "WITH")
+				: function.equals("JSONB_EACH") && this.cursor.is(end - 2, ',');
 	}
 
 }

@@ -51,11 +51,11 @@ final class MissingSyntax {
 					= § >|§ := => A named argument => give the arguments in their order
 					INTERVAL (\\S+ ){0,3}§ (TO|YEAR|MONTH|DAY|HOUR|MINUTE|SECOND)|INTERVAL '' SECOND § => An interval with fields => write it like interval '1 day 02:03:04'
 					ARRAY \\( §|§ ARRAY\\[ => An array => keep a list as JSON: write json_array or json_group_array, and read it with json_each
-					§ \\[]|\\[] § => A subscript => search an array with = ANY; for JSON, write value ->> 0 or value ->> 'key'
+					§ \\[]|\\[] § => A subscript => read it as tags[1] or tags[(n)], and assign the whole value
 					\\. § \\*\\S*|\\* § ::\\S*|\\) § \\.\\S* => ROW_AS_VALUE
 					§ \\^ => The operator ^ => write power(a, b)
 					§ @@ => The operator @@ => search words with MATCH in a table of FTS5
-					§ \\?\\d* (\\?\\d*|''|[|&]) => The operator ? => write jsonb_exists(document, 'key')
+					§ \\?\\d* (\\?\\d*|''|[|&]) => The operator ? => write ?? before a parameter or a column
 					§ [#@^|&]\\S*|[-<>|&*~]+ § [-<>=]\\S* => This operator => use a function, or calculate in the application
 					(INT[248]?|INTEGER|(BIG|SMALL)INT|FLOAT[48]?|REAL|PRECISION|DECIMAL|BOOL|TEXT|(VAR)?CHAR|BYTEA|INET|TIMETZ|NAME) (§ ''|'' §) \
 					=> A literal behind the name of this type => write 'value'::type

@@ -5,8 +5,9 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
  * A query: one or more parts that UNION or its like connect.
@@ -61,7 +62,7 @@ public record Query(Place place, List<CommonTable> with, List<Part> parts, List<
 	/**
 	 * A SELECT without ORDER BY and LIMIT.
 	 */
-	public record Select(boolean distinct, List<Item> items, From from, @Nullable Expression where,
+	public record Select(boolean distinct, List<Item> items, From from, Place behindFrom, @Nullable Expression where,
 			List<Expression> groups, @Nullable Expression having, List<Expression.Window> windows) implements Part {
 
 		/**

@@ -8,8 +8,9 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 
-import io.github.dqlite4j.jdbc.internal.syntax.Query.Source;
 import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Query.Source;
 
 /**
  * Parses queries, and the clauses that writes share with them.
@@ -151,7 +152,7 @@ final class QueryParser {
 		this.cursor.expect("SELECT");
 		boolean distinct = !this.cursor.skip("ALL") && this.cursor.skip("DISTINCT");
 		List<Expression> keys = (distinct && this.cursor.skip("ON")) ? this.expressions.group().items() : List.of();
-		if (this.cursor.is(0, "UNNEST") && this.cursor.is(1, '(')) {
+		if (this.foreign.isAtOnlyUnnest(this.expressions.foreign())) {
 			return this.foreign.selectUnnest(this.expressions.foreign());
 		}
 		List<Query.Item> items = items(keys.isEmpty());
@@ -160,10 +161,11 @@ final class QueryParser {
 			this.foreign.series(items.get(0));
 		}
 		Query.From from = from();
+		Place behindFrom = this.cursor.previous().behind();
 		Expression where = condition("WHERE");
 		List<Expression> groups = this.cursor.skip("GROUP", "BY") ? this.expressions.expressions() : List.of();
 		Expression having = condition("HAVING");
-		Query.Select select = new Query.Select(distinct, items, from, where, groups, having, windows());
+		Query.Select select = new Query.Select(distinct, items, from, behindFrom, where, groups, having, windows());
 		Cursor.require(keys.isEmpty() || !from.sources().isEmpty());
 		this.distinctOn = keys.isEmpty() ? null : new ForeignClause.DistinctOn(this.cursor.since(start), select, keys,
 				this.cursor.since(rest), List.of());
@@ -256,6 +258,10 @@ final class QueryParser {
 	}
 
 	Source source() throws SQLException {
+		Source members = this.foreign.members(this.expressions);
+		if (members != null) {
+			return members;
+		}
 		Cursor.require(!this.cursor.is(0, "LATERAL")
 				|| !this.cursor.is(1, '(') && !(this.cursor.isName(1) && this.cursor.is(2, '(')));
 		if (!this.cursor.is(0, '(')) {

@@ -27,7 +27,8 @@ public final class Unsupported {
 	 * Return the exception for a subscript.
 	 */
 	public static SQLException subscript() {
-		return of("A subscript of an array", "Read the whole array, or search it with = ANY");
+		return of("A subscript that is a slice, a parameter or a bare name",
+				"Write a number, or a name in parentheses: tags[(n)]. For more, use unnest WITH ORDINALITY");
 	}
 
 }

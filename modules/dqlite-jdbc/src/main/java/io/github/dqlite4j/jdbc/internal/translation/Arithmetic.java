@@ -8,7 +8,6 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
-import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
@@ -35,9 +34,7 @@ final class Arithmetic {
 		if (withInterval != null) {
 			return withInterval;
 		}
-		if (left.is(Kind.JSON) && operator.equals("-") && right.is(Kind.TEXT)) {
-			throw Unsupported.of("The operator - on JSON", "Use json_remove(document, '$.key')");
-		}
+
 		if (isTime(left) || isTime(right)) {
 			return withTime(context, left, operator, right, plain);
 		}

@@ -6,6 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.ArrayText;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
@@ -19,7 +22,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The functions and comparisons that take arrays.
@@ -27,6 +29,11 @@ import org.jspecify.annotations.Nullable;
 final class ArrayCalls {
 
 	private static final String COMPARED = "the array in the comparison";
+
+	/**
+	 * The functions of JSON that take arrays themselves.
+	 */
+	private static final Pattern OF_JSON = Pattern.compile("TO_JSONB?|JSONB?_(BUILD_.*|AGG)|JSONB_EXISTS_.*");
 
 	private final Context context;
 
@@ -45,8 +52,9 @@ final class ArrayCalls {
 		if (name.equals("PG_ANY") && arguments.size() == 2) {
 			return Value.of(any(arguments.get(0), arguments.get(1)), Kind.BOOLEAN);
 		}
-		if (!ArrayValues.occurIn(arguments)) {
-			return null;
+		Value result = new ArrayOperations(this.context).call(name, arguments);
+		if (result != null || !ArrayValues.occurIn(arguments) || OF_JSON.matcher(name).matches()) {
+			return result;
 		}
 		Value first = arguments.get(0);
 		if (name.equals("COALESCE")) {
@@ -57,7 +65,7 @@ final class ArrayCalls {
 			return Value.of(text.put(call.arguments().get(0), Comparisons.group(this.context, first)).text(),
 					Kind.INTEGER);
 		}
-		boolean ofDimension = name.equals("ARRAY_LENGTH") && arguments.size() == 2
+		boolean ofDimension = (name.equals("ARRAY_LENGTH") || name.equals("ARRAY_UPPER")) && arguments.size() == 2
 				&& arguments.get(1).sql().equals("1");
 		if (ofDimension || name.equals("CARDINALITY") && arguments.size() == 1) {
 			String length = "json_array_length(" + ((first.type().array() != null) ? first.sql()
@@ -66,9 +74,7 @@ final class ArrayCalls {
 			return Value.of(ofDimension ? "nullif(" + length + ", 0)" : length, SqlType.declared("integer"),
 					Form.STORED);
 		}
-		if (name.equals("JSONB_CONTAINS")) {
-			throw ArrayValues.refusal("The operator @> or <@ with an array");
-		}
+
 		throw ArrayValues
 			.refusal("The function " + name.toLowerCase(Locale.ROOT).replaceFirst("^pg_", "") + " with an array");
 	}
@@ -131,14 +137,12 @@ final class ArrayCalls {
 				&& !(value.isNumber() && own.elements().kind() == Kind.DECIMAL);
 		ArrayType type = (own == null || adapts) ? ArrayValues.like(value) : own;
 		String json = adapts ? this.context.derive(array, (given) -> compared(given, type)) : array.sql();
-		SqlType elements = type.unlimited().elements();
-		Value item = Value.of("dqlite_item.value", elements,
-				(elements.kind() == Kind.DECIMAL) ? Form.DIGITS : Form.STORED);
+		Value item = ArrayValues.element(type, "dqlite_item.value");
 		List<String> forms = Comparisons.forms(this.context, List.of(sought(value, item), item), false);
 		// json_each would take a column such as "path" for its own
 		boolean narrows = adapts && value.isIndexedColumn() && value.kind().isTemporal();
 		return "(" + (narrows ? range(value, array, type) : "") + "(" + forms.get(0) + ") IN (SELECT " + forms.get(1)
-				+ " FROM (SELECT coalesce(" + json
+				+ " FROM (SELECT coalesce(" + RepeatedOperands.inSubquery(json)
 				+ ", '[null]') AS dqlite_array), json_each(dqlite_array) AS dqlite_item))";
 	}
 
@@ -173,7 +177,7 @@ final class ArrayCalls {
 	/**
 	 * Return a value that can be compared with the elements.
 	 */
-	private Value sought(Value value, Value item) throws SQLException {
+	Value sought(Value value, Value item) throws SQLException {
 		if (value.known() != null && value.is(Kind.TEXT) && !item.is(Kind.TEXT)) {
 			return item.at(this.context.derive(value, new StoredValues(item.type(), "the value before ANY", true)));
 		}

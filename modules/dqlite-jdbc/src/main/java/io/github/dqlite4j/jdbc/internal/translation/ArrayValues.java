@@ -9,6 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.ArrayText;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.ElementType;
@@ -20,7 +22,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Makes, converts and stores arrays. The engine sees them as JSON, so a rule must ask for
@@ -38,8 +39,8 @@ final class ArrayValues {
 	}
 
 	static SQLException refusal(String construct) {
-		return Unsupported.of(construct, "An array can be stored, read, compared with = and <>, searched with "
-				+ "= ANY, and counted with cardinality. Do the rest in the application");
+		return Unsupported.of(construct,
+				"Take the array apart with unnest, or see docs/definitions.md for what works with arrays");
 	}
 
 	/**
@@ -222,6 +223,45 @@ final class ArrayValues {
 			default -> throw Unsupported.of("An array of bytes, of JSON or for a value of unknown type",
 					"Cast the value, or list the values: IN (?, ?, ?)");
 		}, "");
+	}
+
+	/**
+	 * Return the type of an array of calculated values.
+	 */
+	static ArrayType collecting(Value item) throws SQLException {
+		if (item.is(Kind.DOUBLE)) {
+			throw Unsupported.of("An array of calculated doubles", "Cast the values to numeric");
+		}
+		return item.is(Kind.INTEGER) ? new ArrayType(integers(List.of(item)), "") : like(item);
+	}
+
+	/**
+	 * Return a calculated value as the JSON of an array has it.
+	 */
+	static String item(Context context, Value value) throws SQLException {
+		return switch (value.kind()) {
+			case BOOLEAN -> "json(" + Texts.text(context, value) + ")";
+			case INTEGER -> value.sql();
+			case TEXT, DECIMAL -> "(" + Texts.text(context, value) + ") || ''";
+			default -> TimeSql.stored(context, TimeCalls.precise(context, value)).sql();
+		};
+	}
+
+	/**
+	 * Return the element in a value that SQLite has read from the JSON of an array.
+	 */
+	static Value element(ArrayType type, String sql) {
+		SqlType elements = type.unlimited().elements();
+		return Value.of((elements.kind() == Kind.DOUBLE) ? "CAST(" + sql + " AS REAL)" : sql, elements,
+				(elements.kind() == Kind.DECIMAL) ? Form.DIGITS : Form.STORED);
+	}
+
+	/**
+	 * Return an element as PostgreSQL writes it in a list.
+	 */
+	static String text(Context context, Value element) throws SQLException {
+		String text = element.kind().isTemporal() ? TimeSql.text(context, element) : Texts.text(context, element);
+		return element.is(Kind.BOOLEAN) ? "substr(" + text + ", 1, 1)" : text;
 	}
 
 }

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -16,7 +18,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates one call of a function.
@@ -223,7 +224,7 @@ final class Calls {
 	}
 
 	private Value nullIf() throws SQLException {
-		Documents.doubtAmong(this.context, this.arguments, this.call.place());
+
 		List<String> forms = Comparisons.forms(this.context, this.arguments, false);
 		return first().picked(forms.get(0).equals(first().sql()) ? write(forms)
 				: "CASE WHEN (" + forms.get(0) + ") = (" + forms.get(1) + ") THEN NULL ELSE " + first().sql() + " END");

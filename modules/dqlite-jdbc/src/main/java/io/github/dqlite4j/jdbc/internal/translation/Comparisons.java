@@ -9,6 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
@@ -16,7 +18,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Brings operands into forms that the engine compares by value, and keeps indexes in use.
@@ -54,6 +55,10 @@ final class Comparisons {
 		EnumOrder labels = orders ? EnumOrder.forComparing(operands) : null;
 		if (labels != null) {
 			return labels.positions(operands);
+		}
+		List<String> documents = orders ? null : Documents.forms(context, operands);
+		if (documents != null) {
+			return documents;
 		}
 		List<String> lengths = Intervals.forms(operands);
 		if (lengths != null) {
@@ -241,7 +246,8 @@ final class Comparisons {
 
 		boolean spellings = value.kind().isTemporal() && !value.is(Kind.DATE) && value.known() == null
 				&& !value.is(Form.NOW) && context.hasFunctions();
-		return spellings ? TimeColumns.byValue(context, value.kind(), value.sql()) : value.sql();
+		return spellings ? TimeColumns.byValue(context, value.kind(), value.sql())
+				: Documents.byValue(context, value).sql();
 	}
 
 	/**

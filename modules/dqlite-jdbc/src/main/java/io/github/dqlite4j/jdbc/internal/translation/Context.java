@@ -11,6 +11,8 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.OtherSpellings;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -20,8 +22,8 @@ import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What the rules may use while one statement is translated, and a record of what they
@@ -382,6 +384,26 @@ final class Context {
 
 	@Nullable ZoneId usedZone() {
 		return this.usedZone;
+	}
+
+	/**
+	 * Return the SQL that fails where the engine calculates it. Plain SQLite reports the
+	 * message as a bad path, which {@link EngineErrors} reads.
+	 */
+	String failure(String state, String message) {
+		return hasFunctions() ? "dqlite_fail('" + state + "', " + Quoting.literal(message) + ")"
+				: "json_extract('0', " + Quoting.literal("!" + state + " " + message) + ")";
+	}
+
+	/**
+	 * Note an operator that SQLite has too, but for other values.
+	 */
+	Value respelled(Value value) {
+		if (!isStrict()) {
+			doubtIfLeftAsWritten("SQLite takes JSON and arrays for texts in || and -",
+					"cast an operand, which makes the driver translate this part");
+		}
+		return foreign(value);
 	}
 
 	@FunctionalInterface

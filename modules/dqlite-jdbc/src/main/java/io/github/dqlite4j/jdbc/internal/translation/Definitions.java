@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -14,7 +16,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TextCasts;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates a definition that is in the spelling of SQLite, but for its expressions, its
@@ -94,6 +95,7 @@ final class Definitions {
 			for (Table.Column column : table.columns()) {
 				if (key.stream().anyMatch(column.name()::equalsIgnoreCase)) {
 					ArrayValues.requireOneSpelling(Value.of(column));
+					this.stored.note(Documents.inKey(column, definition.place()), definition.place());
 				}
 			}
 		}

@@ -1,18 +1,26 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.regex.Pattern;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
+import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
+import io.github.dqlite4j.jdbc.internal.schema.ElementType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.ForeignExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
-import org.jspecify.annotations.Nullable;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.values.JsonSyntax;
 
 /**
  * The operators of {@code jsonb}.
@@ -23,10 +31,10 @@ final class Documents {
 
 	private static final Pattern PATH = Pattern.compile("'\\{" + STEP + "(?:," + STEP + "){0,20}}'");
 
-	private static final Set<String> EQUALITIES = Set.of("=", "<>", "IS", "IS NOT");
+	private static final Map<String, String> CALLS = Map.of("?", "jsonb_exists", "?|", "jsonb_exists_any", "?&",
+			"jsonb_exists_all", "&&", "arrayoverlap");
 
-	private static final Pattern AGGREGATES = Pattern
-		.compile("COUNT|SUM|TOTAL|AVG|MIN|MAX|EVERY|BOOL_.*|.*_AGG|.*GROUP_.*");
+	private static final ArrayType TEXTS = new ArrayType(ElementType.TEXT, "");
 
 	private Documents() {
 	}
@@ -38,6 +46,10 @@ final class Documents {
 		String operator = operation.operator();
 		if (operator.contains("@")) {
 			return "(jsonb_contains(" + (operator.equals("@>") ? left + ", " + right : right + ", " + left) + "))";
+		}
+		String function = CALLS.get(operator.replace("??", "?"));
+		if (function != null) {
+			return "(" + function + "(" + left + ", " + right + "))";
 		}
 		if (!PATH.matcher(right).matches()) {
 			throw Unsupported.of(
@@ -65,56 +77,114 @@ final class Documents {
 	}
 
 	/**
-	 * Return a test for equality by value, or {@code null} if it is none of documents.
+	 * Return texts that are equal if the documents are, or {@code null} for other
+	 * operands.
 	 */
-	static @Nullable String compare(Context context, Expression.Binary binary, Value left, Value right)
-			throws SQLException {
-		String operator = binary.operator();
-		if (!context.isStrictStatement() || !EQUALITIES.contains(operator)
-				|| !(left.is(Kind.JSON) && fits(right) || right.is(Kind.JSON) && fits(left))) {
+	static @Nullable List<String> forms(Context context, List<Value> operands) throws SQLException {
+		if (!context.isStrictStatement() || operands.stream().noneMatch((value) -> value.is(Kind.JSON))
+				|| !operands.stream().allMatch(Documents::fits)) {
 			return null;
 		}
-		requireOneRow(binary);
-		String equal = JsonSql.equal(left.sql(), right.sql());
-		String same = "coalesce(" + equal + ", (" + left.sql() + ") IS (" + right.sql() + "))";
-		return switch (operator) {
-			case "=" -> equal;
-			case "<>" -> "(NOT " + equal + ")";
-			case "IS" -> same;
-			default -> "(NOT " + same + ")";
-		};
+		List<String> forms = new ArrayList<>();
+		for (Value value : operands) {
+			forms.add(byValue(context, Value.of(value.sql(), Kind.JSON)).sql());
+		}
+		return forms;
 	}
 
 	/**
-	 * Note a comparison other than an operator, which would see the texts of documents.
+	 * Return a document in the one spelling of its value, and any other value as it is.
 	 */
-	static void doubtAmong(Context context, List<Value> values, Place place) {
-		if (context.isStrictStatement() && values.stream().anyMatch((value) -> value.is(Kind.JSON))) {
-			context.doubt("This compares the texts of JSON, and not its values", place,
-					"compare the documents with =, or cast them to text");
-		}
-	}
-
-	static Value exists(Expression.Call call, String document, String key) throws SQLException {
-		requireOneRow(call);
-		return Value.of(JsonSql.exists(document, key), Kind.BOOLEAN);
+	static Value byValue(Context context, Value value) throws SQLException {
+		return (value.is(Kind.JSON) && context.isStrictStatement())
+				? value.like(JsonSql.canonical(RepeatedOperands.inSubquery(value.sql()), context.hasFunctions()))
+				: value;
 	}
 
 	/**
-	 * The operands are moved into a subquery, where an aggregate would see other rows.
+	 * Return the doubt of a unique key with a column, or {@code null} if that is no JSON.
 	 */
-	private static void requireOneRow(Expression test) throws SQLException {
-		for (Expression part : test.walk()) {
-			if (part instanceof Expression.Call call
-					&& (call.window() != null || AGGREGATES.matcher(call.name()).matches())) {
-				throw Unsupported.of("A comparison of JSON with an aggregate or a window in it",
-						"Select that value in a subquery first");
-			}
+	static @Nullable Doubt inKey(Table.Column column, Place place) {
+		return (column.type().kind() != Kind.JSON) ? null
+				: new Doubt("A key compares the text of the JSON in " + column.fullName() + ", and not its value",
+						place, "create a unique index on the parts that matter, as in ((document ->> 'id'))");
+	}
+
+	/**
+	 * Translate {@code ||} or {@code -}, or return {@code null} if it changes no
+	 * document.
+	 */
+	static @Nullable Value change(Context context, Value left, String operator, Value right) throws SQLException {
+		if (operator.equals("||") && (left.is(Kind.JSON) && isDocument(context, right)
+				|| right.is(Kind.JSON) && isDocument(context, left))) {
+			return Value.of(JsonSql.joined(operand(left), operand(right)), Kind.JSON);
 		}
+		if (!operator.equals("-") || !left.is(Kind.JSON)) {
+			return null;
+		}
+		String failure = context.failure("22023",
+				"The operator - removes a key from an object, or an item from an array. Ask jsonb_typeof first");
+		if (right.is(Kind.INTEGER) && context.isStrict()) {
+			return Value.of(JsonSql.withoutItem(operand(left), operand(right), failure), Kind.JSON);
+		}
+		if (right.is(Kind.TEXT) || right.is(Kind.NULL)) {
+			return Value.of(JsonSql.without(operand(left),
+					"nullif(json_array((" + operand(right) + ") || ''), '[null]')", failure), Kind.JSON);
+		}
+		return right.is(Kind.ARRAY) ? Value.of(JsonSql.without(operand(left), keys(context, right), failure), Kind.JSON)
+				: null;
+	}
+
+	/**
+	 * Beside any other text, a document is concatenated as a text.
+	 */
+	private static boolean isDocument(Context context, Value value) {
+		String text = value.text();
+		if (text != null) {
+			return JsonSyntax.isValid(text) && (context.isStrict() || text.strip().matches("(?s)[\\[{].*"));
+		}
+		return value.is(Kind.JSON) || context.isStrict() && value.known() != null && fits(value)
+				|| value.is(Kind.UNKNOWN) && value.is(Form.UNTYPED) && value.column() == null;
+	}
+
+	private static String operand(Value value) throws SQLException {
+		return RepeatedOperands.inSubquery(value.sql());
+	}
+
+	private static String keys(Context context, Value array) throws SQLException {
+		return RepeatedOperands.inSubquery(ArrayValues.converted(context, array, TEXTS, "the keys"));
+	}
+
+	/**
+	 * Return the part at a path. A step is a position in an array, and a key in an
+	 * object.
+	 * @param arguments the document and the steps
+	 */
+	static Value atPath(List<Value> arguments, boolean asText) throws SQLException {
+		String sql = arguments.get(0).sql();
+		for (Value step : arguments.subList(1, arguments.size())) {
+			String key = step.text();
+			sql = (key != null && key.matches("\\p{L}[-\\p{L}\\w ]*+")) ? "((" + sql + ") -> " + step.sql() + ")"
+					: JsonSql.test(RepeatedOperands.inSubquery(sql), "(" + operand(step) + ") || ''", "(SELECT "
+							+ JsonSql.member("member")
+							+ " FROM json_each(dqlite_left) AS member WHERE key || '' = dqlite_right OR typeof(key) = 'integer' AND (key - json_array_length(dqlite_left)) || '' = dqlite_right)");
+		}
+		return asText ? Value
+			.of("CASE json_type(%1$s) WHEN 'text' THEN %1$s ->> '$' WHEN 'null' THEN NULL ELSE %1$s || '' END"
+				.formatted(sql), Kind.TEXT) : Value.of(sql, Kind.JSON);
+	}
+
+	static Value exists(Value document, String key) throws SQLException {
+		return Value.of(JsonSql.exists(operand(document), RepeatedOperands.inSubquery(key)), Kind.BOOLEAN);
+	}
+
+	static Value existsAmong(Context context, Value document, Value keys, boolean all) throws SQLException {
+		return Value.of(JsonSql.existsAmong(operand(document), keys(context, keys), all), Kind.BOOLEAN);
 	}
 
 	private static boolean fits(Value value) {
-		return value.is(Kind.JSON) || value.is(Kind.TEXT) && value.known() != null;
+		return value.is(Kind.JSON) || value.is(Kind.NULL)
+				|| value.is(Kind.TEXT) && value.column() == null && !value.is(Form.JSON_PART);
 	}
 
 	static Value contains(Context context, Expression.Call call, Value whole, Value part) throws SQLException {
@@ -125,12 +195,9 @@ final class Documents {
 		if (!whole.is(Kind.JSON) && !part.is(Kind.JSON) && !ofParts) {
 			throw Unsupported.of("The operator @> or <@ on anything but JSON", "Cast a document with ::jsonb");
 		}
-		requireOneRow(call);
-		String failure = context.hasFunctions()
-				? "dqlite_fail('54001', 'The operator @> looks for at most " + JsonSql.DEEPEST
-						+ " levels of objects and arrays. Select a part with -> first')"
-				: "json('nested too deeply' || dqlite_right)";
-		return Value.of(JsonSql.contains(whole.sql(), part.sql(), failure), Kind.BOOLEAN);
+		String failure = context.failure("54001", "The operator @> looks for at most " + JsonSql.DEEPEST
+				+ " levels of objects and arrays. Select a part with -> first");
+		return Value.of(JsonSql.contains(operand(whole), operand(part), failure), Kind.BOOLEAN);
 	}
 
 }

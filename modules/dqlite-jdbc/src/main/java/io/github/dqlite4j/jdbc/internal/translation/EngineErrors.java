@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
+import java.sql.BatchUpdateException;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
@@ -25,6 +26,12 @@ public final class EngineErrors {
 
 	private static final Pattern SYNTAX = Pattern.compile("near \"(?!CALL\")|unrecognized token|incomplete input");
 
+	/**
+	 * How the engine reports {@link Context#failure} without its functions.
+	 */
+	private static final Pattern RAISED = Pattern
+		.compile("(?:bad JSON path:|JSON path error near) '!(\\w{5}) ([^']*+)'");
+
 	private static final Pattern FUNCTION = Pattern.compile("no such function: (\\w+)");
 
 	/**
@@ -34,13 +41,9 @@ public final class EngineErrors {
 	private static final Remedies ADVICE = new Remedies(EngineErrors::start,
 			"""
 					unknown database => a schema is not understood here: write the name without it
-					CALL array_agg\\b => use json_group_array(value)
-					CALL jsonb?_object_agg\\b => use json_group_object(key, value)
-					CALL jsonb?_(array_elements|each|object_keys)(_text)?\\b => select key and value FROM json_each(document)
-					CALL jsonb?_extract_path => write document -> 'a' ->> 'b'
 					CALL (generate_series|unnest)\\b => put it into FROM
 					no such function: (\\w*to_ts|ts_) => search words in a table of FTS5: CREATE VIRTUAL TABLE name USING fts5(column)
-					no such function: (array_|\\w+_to_array|cardinality) => keep a list as JSON: write json_array(1, 2), and read it with json_each
+					no such function: (array_|\\w+_to_array|cardinality) => use unnest and array_agg, or another function for arrays of docs/definitions.md
 					no such function: (rollup|cube|grouping)\\b => write a query for each grouping, and connect them with UNION ALL
 					no such function: row(_to_json)?\\b => write (a, b) in a comparison, and json_object('a', a) for a value
 					no such function: (stddev|var_|variance|covar_|corr\\b|regr_) => calculate it from count, sum(x) and sum(x * x)
@@ -88,6 +91,10 @@ public final class EngineErrors {
 	 */
 	public static SQLException explain(SQLException failure, SqlStatement statement) {
 		String message = String.valueOf(failure.getMessage());
+		Matcher raised = RAISED.matcher(message);
+		if (raised.lookingAt() && !(failure instanceof BatchUpdateException)) {
+			return new SQLDataException(raised.group(2), raised.group(1), failure.getErrorCode(), failure.getCause());
+		}
 		boolean data = failure instanceof SQLDataException;
 		if (!data && !(failure instanceof SQLSyntaxErrorException) || failure.getErrorCode() == 0
 				|| message.contains(ForeignSql.PREFIX)) {

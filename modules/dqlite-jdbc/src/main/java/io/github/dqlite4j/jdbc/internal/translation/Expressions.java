@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.functions.JdbcEscapes;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
@@ -15,12 +17,12 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.ForeignClause;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Walks the expressions of one scope, and asks the rules for their values.
@@ -282,7 +284,14 @@ final class Expressions {
 	private Value binary(Expression.Binary binary, Value left) throws SQLException {
 		String operator = binary.operator();
 		Value right = orArray(binary.right());
+		Value document = Documents.change(this.context, left, operator, right);
+		if (document != null) {
+			return this.context.respelled(document);
+		}
 		if (left.is(Kind.ARRAY) || right.is(Kind.ARRAY)) {
+			if (operator.equals("||")) {
+				return this.context.respelled(new ArrayOperations(this.context).joined(left, right));
+			}
 			throw ArrayValues.refusal("The operator " + operator + " with an array");
 		}
 		this.context.falseFriends().inOperation(binary, left, right);
@@ -299,7 +308,7 @@ final class Expressions {
 					Coercions.exactCast(this.context, right, "bytea").sql()) + " AS BLOB)", Kind.BYTEA);
 		}
 		if (operator.equals("||")) {
-			Texts.requireNoMerge(left, right);
+
 			return Value.of(plain.with(piece(binary.left(), left), piece(binary.right(), right)), Kind.TEXT);
 		}
 		String sql = plain.with(left.sql(), right.sql());
@@ -325,6 +334,9 @@ final class Expressions {
 	}
 
 	private Value call(Expression.Call call) throws SQLException {
+		if (ForeignClause.Members.isFunction(call.name())) {
+			return this.scope.selected(call);
+		}
 		if (call.name().equals("PG_CAST") && call.arguments().size() == 2
 				&& call.arguments().get(1) instanceof Expression.Literal type) {
 			Expression operand = call.arguments().get(0);
@@ -381,7 +393,7 @@ final class Expressions {
 			List<Expression> operands = new ArrayList<>(List.of(choice.subject()));
 			operands.addAll(choice.conditions());
 			List<Value> values = of(operands);
-			Documents.doubtAmong(this.context, values, choice.place());
+
 			text.put(operands,
 					EqualSpellings.forms(this.context, values, Comparisons.forms(this.context, values, false), false));
 		}

@@ -6,6 +6,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -14,7 +16,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds what the engine accepts, but with another meaning than PostgreSQL.
@@ -89,14 +90,16 @@ final class FalseFriends {
 			differs("This join behind a comma", source.place(), "put the joined tables in parentheses");
 		}
 		for (String name : left.shared(right, source.join())) {
+			Value shared = right.column(name);
+			if (shared != null && shared.is(Kind.JSON)) {
+				differs("Sharing the JSON in " + name, source.place(), "join with ON");
+			}
 			if (!keepsType(left.column(name), right.column(name), source.join())) {
 				differs("Sharing the column " + name + ", whose numbers have two types,", source.place(),
 						"join with ON, and name the table of that column");
 			}
 		}
-		if (source.arguments() != null && source.name().equalsIgnoreCase("jsonb_each")) {
-			differs("jsonb_each", source.place(), "use json_each, whose column value has texts without quotes");
-		}
+
 	}
 
 	/**
@@ -188,7 +191,7 @@ final class FalseFriends {
 			differs("The order of the type " + column.declaredType(), term.place(),
 					"keep a number in another column, and use that");
 		}
-		if (term.bare() instanceof Expression.Binary part && part.operator().equals("->")) {
+		if (value.is(Kind.JSON) || term.bare() instanceof Expression.Binary part && part.operator().equals("->")) {
 			differs("The order of JSON", term.place(), "write (document ->> 'key')::numeric, or ->> alone for a text");
 		}
 	}
@@ -230,7 +233,7 @@ final class FalseFriends {
 			case "JSONB_INSERT",
 					"JSONB_SET" ->
 				(arguments.size() > 1 && String.valueOf(arguments.get(1).text()).startsWith("{")
-						&& (arguments.size() != 3 || call.name().equals("JSONB_INSERT")))
+						&& (arguments.size() > 4 || call.name().equals("JSONB_INSERT")))
 								? "use json_set or json_insert with a path such as '$.key[0]'" : null;
 			case "JSON_OBJECT", "JSONB_OBJECT" ->
 				String.valueOf(first.text()).startsWith("{") ? "list the keys and values in json_build_object" : null;

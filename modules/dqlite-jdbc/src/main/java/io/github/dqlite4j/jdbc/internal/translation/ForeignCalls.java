@@ -13,25 +13,30 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.functions.FunctionTable;
 import io.github.dqlite4j.jdbc.internal.functions.RegexSql;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
+import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.ForeignClause;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Digests;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates one call of a function that SQLite lacks: an entry of the
@@ -70,8 +75,14 @@ final class ForeignCalls {
 		add("JSON_AGG JSONB_AGG", 1, 1, ForeignCalls::jsonList);
 		add("JSONB_CONTAINS", 2, 2,
 				(call) -> Documents.contains(call.context, call.call, call.arguments.get(0), call.arguments.get(1)));
-		add("JSONB_EXISTS", 2, 2, (call) -> Documents.exists(call.call, call.sql(0), call.text(1)));
-		add("JSONB_SET", 3, 3, ForeignCalls::jsonSet);
+		add("JSONB_EXISTS", 2, 2, (call) -> Documents.exists(call.arguments.get(0), call.text(1)));
+		add("JSONB_EXISTS_ANY JSONB_EXISTS_ALL", 2, 2, (call) -> Documents.existsAmong(call.context,
+				call.arguments.get(0), call.arguments.get(1), call.name().endsWith("all")));
+		add("JSON_EXTRACT_PATH JSONB_EXTRACT_PATH JSON_EXTRACT_PATH_TEXT JSONB_EXTRACT_PATH_TEXT", 2, MANY,
+				(call) -> Documents.atPath(call.arguments, call.name().endsWith("text")));
+		add("JSON_OBJECT_AGG JSONB_OBJECT_AGG", 2, 2, ForeignCalls::jsonObject);
+		add("ARRAY_AGG", 1, 1, ForeignCalls::array);
+		add("JSONB_SET", 3, 4, ForeignCalls::jsonSet);
 		add("UUID_TO_BIN BIN_TO_UUID", 1, 1,
 				(call) -> Coercions.exactCast(call.context, call.arguments.get(0), "uuid"));
 		add("ENCODE", 2, 2,
@@ -179,7 +190,7 @@ final class ForeignCalls {
 			SqlToken token = tokens.get(i);
 			boolean called = i + 1 < tokens.size() && tokens.get(i + 1).is('(') && token.type() == SqlToken.Type.WORD
 					&& !(i > 0 && (tokens.get(i - 1).is("INTO") || tokens.get(i - 1).is("VIEW")));
-			if (called && (token.is("PG_CAST") || has(token.text().toUpperCase(Locale.ROOT))) || token.is("ILIKE")
+			if (called && (token.is("PG_CAST") || isForeign(token.text().toUpperCase(Locale.ROOT))) || token.is("ILIKE")
 					|| token.is("LOCALTIMESTAMP")) {
 				return true;
 			}
@@ -261,7 +272,8 @@ final class ForeignCalls {
 		Place whole = this.call.place();
 		int end = this.arguments.isEmpty() ? this.call.argumentsEnd() - 1
 				: this.call.arguments().get(this.arguments.size() - 1).place().end();
-		return this.text.put(new Place(whole.sql(), whole.start(), end), function + "(" + String.join(", ", values))
+		return this.text.copy()
+			.put(new Place(whole.sql(), whole.start(), end), function + "(" + String.join(", ", values))
 			.text();
 	}
 
@@ -270,8 +282,7 @@ final class ForeignCalls {
 	}
 
 	private Value distinctTexts() throws SQLException {
-		return text(TextSql.withSeparator(renamed("group_concat", List.of("DISTINCT " + TextSql.marked(text(0)))),
-				text(1)));
+		return text(TextSql.withSeparator(renamed("group_concat", List.of(listed(TextSql.marked(text(0))))), text(1)));
 	}
 
 	/**
@@ -319,14 +330,84 @@ final class ForeignCalls {
 		return Value.of(renamed(function, values), Kind.JSON);
 	}
 
+	private static boolean isForeign(String name) {
+		return has(name) || ArrayOperations.has(name) || ForeignClause.Members.isFunction(name);
+	}
+
+	/**
+	 * Return the argument of an aggregate that lists values. PostgreSQL sorts them to
+	 * find the distinct ones, and programs rely on that.
+	 */
+	private String listed(String item) throws SQLException {
+		if (!this.call.distinct()) {
+			return item;
+		}
+		boolean sorts = this.call.order().isEmpty() && this.context.hasFunctions()
+				&& !this.arguments.get(0).is(Kind.JSON);
+		return "DISTINCT " + item
+				+ (sorts ? " ORDER BY " + Comparisons.order(this.context, this.arguments.get(0)) + " NULLS LAST" : "");
+	}
+
 	private Value jsonList() throws SQLException {
-		String item = (this.call.distinct() ? "DISTINCT " : "") + jsonValue(this.arguments.get(0));
-		return Value.of("nullif(" + renamed("json_group_array", List.of(item)) + ", '[]')", Kind.JSON);
+		Value item = this.call.distinct() ? Documents.byValue(this.context, this.arguments.get(0))
+				: this.arguments.get(0);
+		return Value.of("nullif(" + renamed("json_group_array", List.of(listed(jsonValue(item)))) + ", '[]')",
+				Kind.JSON);
+	}
+
+	/**
+	 * The engine would keep both values of a repeated key, and read the first. Patching
+	 * leaves one of each key, so a comparison tells whether there is any.
+	 */
+	private Value jsonObject() throws SQLException {
+		String key = "coalesce((" + text(0) + ") || '', "
+				+ this.context.failure("22023", "A key of " + name() + " is NULL. Add FILTER (WHERE key IS NOT NULL)")
+				+ ")";
+		String distinct = this.call.distinct() ? "DISTINCT " : "";
+		String keys = renamed("json_group_object", List.of(key, "0"));
+		String object = renamed("json_group_object", List.of(distinct + key, jsonValue(this.arguments.get(1))));
+		return Value.of(
+				"iif(json_patch('{}', " + keys + ") = " + keys + ", nullif(" + object + ", '{}'), "
+						+ this.context
+							.failure("22030",
+									"A key occurs twice in " + name()
+											+ ". Select one row for each key first, as with DISTINCT ON")
+						+ ")",
+				Kind.JSON);
+	}
+
+	/**
+	 * No subquery can take an aggregate apart. So the result has the list of its texts
+	 * inside it, for {@code array_to_string}, and that has its items without NULL, for
+	 * {@code array_remove}.
+	 */
+	private Value array() throws SQLException {
+		Value value = this.arguments.get(0);
+		SqlType type = ArrayValues.collecting(value).sqlType();
+		String item = ArrayValues.item(this.context, value);
+		Value texts = text(
+				renamed("group_concat", List.of(listed(TextSql.marked(ArrayValues.text(this.context, value))))));
+		Value present = text(renamed("group_concat", List.of(listed("nullif(json_quote(" + item + "), 'null')"))));
+		return Value.of("nullif(" + renamed("json_group_array", List.of(listed(item))) + ", '[]')", type, Form.STORED)
+			.around(texts.around(present));
 	}
 
 	private String jsonValue(Value value) throws SQLException {
+		if (value.is(Kind.ARRAY)) {
+			ArrayType type = ArrayValues.type(value);
+			return "json("
+					+ (ArrayOperations.isPlain(type) ? value.sql()
+							: ArrayOperations.overElements(value, "NULL", "SELECT json_group_array("
+									+ jsonValue(ArrayValues.element(type, "atom")) + ") FROM json_each(dqlite_left)"))
+					+ ")";
+		}
 		if (value.kind().isTemporal() && !value.is(Kind.DATE)) {
-			throw Unsupported.of(name() + " with a time", "Format it with to_char");
+			if (!this.context.hasFunctions()) {
+				throw Unsupported.of(name() + " with a time in a definition or on this engine",
+						"Format it with to_char");
+			}
+			Value time = TimeCalls.precise(this.context, value);
+			return "replace(" + TimeSql.text(this.context, Value.of(time.sql(), time.kind()), ":00") + ", ' ', 'T')";
 		}
 		String sql = Texts.text(this.context, value);
 		return (value.is(Kind.BOOLEAN) || value.is(Kind.DECIMAL) || value.is(Kind.JSON)) ? "json(" + sql + ")" : sql;
@@ -347,9 +428,13 @@ final class ForeignCalls {
 		}
 		String keys = "$." + path.replaceAll("[{}\\s]", "").replace(',', '.');
 		String parent = keys.substring(0, keys.lastIndexOf('.'));
-		return Value
-			.of("CASE WHEN (%2$s) IS NULL THEN NULL WHEN json_type(%1$s, '%3$s') = 'object' THEN json_set(%1$s, '%4$s', json(%2$s)) ELSE %1$s END"
-				.formatted(sql(0), sql(2), parent, keys), Kind.JSON);
+		return Value.of(
+				"CASE WHEN (%2$s) IS NULL THEN NULL WHEN json_type(%1$s, '%3$s') = 'object'%5$s THEN json_set(%1$s, '%4$s', json(%2$s)) ELSE %1$s END"
+					.formatted(sql(0), sql(2), parent, keys,
+							has(3) ? " AND (("
+									+ Coercions.exactCast(this.context, this.arguments.get(3), "boolean").sql()
+									+ ") OR json_type(" + sql(0) + ", '" + keys + "') NOTNULL)" : ""),
+				Kind.JSON);
 	}
 
 	private Value decode() throws SQLException {

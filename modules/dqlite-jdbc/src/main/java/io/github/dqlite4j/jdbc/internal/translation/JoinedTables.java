@@ -11,11 +11,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import org.jspecify.annotations.Nullable;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 
 /**
  * The tables of one FROM, and the columns that their joins give a star.
@@ -49,6 +52,13 @@ final class JoinedTables {
 	private boolean shares;
 
 	private boolean reordered;
+
+	/**
+	 * The sources that are {@link Members}, whose columns are expressions.
+	 */
+	private final Set<String> members = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+	private boolean withMembers;
 
 	/**
 	 * Add a table.
@@ -106,6 +116,9 @@ final class JoinedTables {
 	 */
 	void join(JoinedTables right, Query.Join join, boolean sharedFirst) throws SQLException {
 		List<String> shared = shared(right, join);
+		if (this.withMembers && (!shared.isEmpty() || join.words().contains("NATURAL"))) {
+			throw Unsupported.of("USING or NATURAL behind unnest or a function of JSON", "Join with ON");
+		}
 		for (Column column : right.columns) {
 			for (Source earlier : (column.positionIn(shared) < shared.size()) ? this.sources : List.<Source>of()) {
 				Comparisons.requireOneForm(column.name(), column.output.value(), earlier.relation.find(column.name()));
@@ -143,6 +156,8 @@ final class JoinedTables {
 		this.columns.addAll(added);
 		this.joins.putAll(other.joins);
 		this.merged.addAll(other.merged);
+		this.members.addAll(other.members);
+		this.withMembers |= other.withMembers;
 		// the engine has an order of its own for USING in parentheses
 		this.reordered |= other.shares;
 		this.shares |= other.shares;
@@ -196,12 +211,13 @@ final class JoinedTables {
 							Kind.INTEGER);
 				}
 				if (value != null) {
-					return value.at(name.place().text());
+					return this.members.contains(source.name) ? value : value.at(name.place().text());
 				}
 				uncertain |= qualifier != null || !source.relation.complete();
 			}
 		}
-		return uncertain ? Value.of(name.place().text(), Kind.UNKNOWN) : null;
+		return uncertain ? Value.of(name.place().text(), Kind.UNKNOWN)
+				: (qualifier == null) ? onlyColumn(name.name()) : null;
 	}
 
 	/**
@@ -225,7 +241,9 @@ final class JoinedTables {
 	 * {@code a.*} it takes a shared column from either table.
 	 */
 	boolean mustList(@Nullable String table, boolean strict) {
-		return (table != null) ? this.joins.containsKey(table) || strict && !this.merged.isEmpty() : this.reordered;
+		return (table != null)
+				? this.joins.containsKey(table) || this.members.contains(table) || strict && !this.merged.isEmpty()
+				: this.reordered || this.withMembers;
 	}
 
 	private boolean isMerged(Column column) {
@@ -233,11 +251,60 @@ final class JoinedTables {
 	}
 
 	private Relation.Output reference(Column column, boolean isMerged) {
-		boolean bare = column.table.isEmpty() || this.sources.size() == 1 || isMerged;
+		if (this.members.contains(column.table)) {
+			return column.output;
+		}
+		boolean bare = column.table.isEmpty() || this.sources.size() == 1 && !this.withMembers || isMerged;
 		return new Relation.Output(column.name(),
 				column.output.value()
 					.at((bare ? "" : Quoting.identifier(column.table) + ".") + Quoting.identifier(column.name())),
 				1, column.output.label());
+	}
+
+	/**
+	 * Note that the engine will see the columns of {@code json_each} beside these tables.
+	 */
+	void expectMembers() {
+		this.withMembers = true;
+	}
+
+	void addMembers(String name, Relation relation) {
+		add(name, relation);
+		this.members.add(name);
+	}
+
+	/**
+	 * Return whether a column of {@code json_each} would hide a name.
+	 */
+	boolean hides(Expression.Name name) {
+		return this.withMembers && name.qualifier() == null && Members.hide(name.name());
+	}
+
+	/**
+	 * Like {@link #find}, but write the table before the column.
+	 */
+	@Nullable Value findQualified(Expression.Name name) throws SQLException {
+		List<Column> found = this.columns.stream()
+			.filter((column) -> column.name().equalsIgnoreCase(name.name()))
+			.toList();
+		if (found.isEmpty()) {
+			return find(name);
+		}
+		Column column = found.get(0);
+		if (found.size() > 1 || column.table.isEmpty() || isMerged(column)) {
+			throw SqlExceptions.syntax(
+					"The column " + name.name() + " is ambiguous. Write the name or alias of its table before it",
+					"42702");
+		}
+		return this.members.contains(column.table) ? column.output.value()
+				: column.output.value().at(Quoting.identifier(column.table) + "." + name.place().text());
+	}
+
+	/**
+	 * The alias of a function with one column also names that column.
+	 */
+	private @Nullable Value onlyColumn(String alias) {
+		return (this.members.contains(alias) && star(alias).columns().size() == 1) ? star(alias).at(0) : null;
 	}
 
 	private record Source(String name, Relation relation) {

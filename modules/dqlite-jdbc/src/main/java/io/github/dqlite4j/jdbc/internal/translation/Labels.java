@@ -52,8 +52,9 @@ final class Labels {
 		}
 		if (bare instanceof Expression.Call call) {
 			// operators that SQLite lacks are respelled as calls in parentheses
-			boolean operator = call.name().equals("PG_SIMILAR") || bare != expression
-					&& (call.name().equals("REGEXP_LIKE") || call.name().equals("JSONB_CONTAINS"));
+			boolean operator = call.name().equals("PG_SIMILAR")
+					|| bare != expression && (call.name().equals("REGEXP_LIKE") || call.name().equals("JSONB_CONTAINS")
+							|| call.name().startsWith("JSONB_EXISTS") || call.name().equals("ARRAYOVERLAP"));
 			return isCast(call) ? name(call.arguments().get(0)) : operator ? ""
 					: call.name().equals("PG_SUBSTRING") ? "substring" : call.name().toLowerCase(Locale.ROOT);
 		}

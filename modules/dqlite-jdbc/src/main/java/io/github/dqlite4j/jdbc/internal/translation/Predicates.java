@@ -52,10 +52,7 @@ final class Predicates {
 			return text.text();
 		}
 		boolean single = items(binary.left()).size() == 1;
-		String documents = single ? Documents.compare(this.context, binary, values.get(0), values.get(1)) : null;
-		if (documents != null) {
-			return documents;
-		}
+
 		String whole = single ? EqualSpellings.compare(this.context, values.get(0), operator, values.get(1)) : null;
 		if (whole == null && single && operator.equals("=")) {
 			whole = CaseFolding.byPattern(this.context, values.get(0), values.get(1));
@@ -100,9 +97,7 @@ final class Predicates {
 				continue;
 			}
 			this.context.falseFriends().compared(column, values, orders);
-			if (listed || width > 1) {
-				Documents.doubtAmong(this.context, values, column.get(0).place());
-			}
+
 			if (orders && values.size() == 2 && values.get(1).is(Kind.DECIMAL) && values.get(1).known() != null) {
 				values.set(0, this.expressions.fraction(column.get(0), values.get(0)));
 			}

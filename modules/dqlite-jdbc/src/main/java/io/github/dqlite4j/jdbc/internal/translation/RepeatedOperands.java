@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -7,6 +8,7 @@ import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
@@ -147,6 +149,29 @@ final class RepeatedOperands {
 			depth += token.is('(') ? 1 : token.is(')') ? -1 : 0;
 		}
 		return false;
+	}
+
+	/**
+	 * Return the SQL of an operand for a subquery. An aggregate or a window would see
+	 * other rows there, and is refused.
+	 */
+	static String inSubquery(String sql) throws SQLException {
+		List<SqlToken> tokens = SqlTokens.all(sql);
+		int queries = 0;
+		for (int i = 0; i + 1 < tokens.size(); i++) {
+			SqlToken token = tokens.get(i);
+			SqlToken next = tokens.get(i + 1);
+			if (queries > 0 || token.is('(') && (next.is("SELECT") || next.is("WITH"))) {
+				queries += token.is('(') ? 1 : token.is(')') ? -1 : 0;
+			}
+			else if (token.is("OVER") || next.is('(') && (BOUND_TO_ROWS.contains(token.text().toUpperCase(Locale.ROOT))
+					|| (token.is("MIN") || token.is("MAX")) && !hasComma(tokens, i + 1))) {
+				throw Unsupported.of(
+						"This use of JSON or of an array with a random value, an aggregate or a window in it",
+						"Select that value in a subquery first");
+			}
+		}
+		return sql;
 	}
 
 }

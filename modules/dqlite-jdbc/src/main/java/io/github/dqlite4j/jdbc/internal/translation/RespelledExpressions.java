@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.ForeignExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -13,7 +15,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the expressions of other databases as calls and lists.
@@ -50,6 +51,14 @@ final class RespelledExpressions {
 		}
 		if (expression instanceof ForeignExpression.Element element) {
 			return element(element);
+		}
+		if (expression instanceof ForeignExpression.Subscript part) {
+			return "pg_subscript(" + this.text.of(part.value()) + ", " + Respelling.expression(part.subscript()) + ")";
+		}
+		if (expression instanceof ForeignExpression.Collected rows) {
+			// with a limit, the engine keeps the order of the query
+			return "coalesce((WITH dqlite_items(dqlite_item) AS (" + this.text.of(rows.query().place())
+					+ ") SELECT array_agg(dqlite_item) FROM (SELECT dqlite_item FROM dqlite_items LIMIT -1 OFFSET 0)), '{}')";
 		}
 		if (expression instanceof ForeignExpression.Interval interval) {
 			return cast(interval(interval), "interval");

@@ -5,12 +5,13 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.ForeignClause;
 import io.github.dqlite4j.jdbc.internal.syntax.Spelling;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the parts of queries that only other databases have.
@@ -61,6 +62,9 @@ final class RespelledQueries {
 		}
 		if (spelling instanceof ForeignClause.Unnest unnest) {
 			return unnest(unnest);
+		}
+		if (spelling instanceof ForeignClause.Members members) {
+			return Members.respelled(members, this.text.of(members.argument()));
 		}
 		if (spelling instanceof ForeignClause.DistinctOn select) {
 			return new DistinctOn(this.text, select).sql();

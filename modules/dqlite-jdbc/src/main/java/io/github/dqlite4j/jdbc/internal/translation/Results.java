@@ -6,14 +6,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.ForeignClause;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The result columns of a SELECT, a row of VALUES or RETURNING.
@@ -71,7 +73,8 @@ final class Results {
 			return item.name();
 		}
 		Expression bare = expression.bare();
-		if (bare instanceof Expression.Call call && ForeignCalls.has(call.name())) {
+		if (bare instanceof Expression.Call call
+				&& (ForeignCalls.has(call.name()) || ForeignClause.Members.isFunction(call.name()))) {
 			return call.name().toLowerCase(Locale.ROOT);
 		}
 		return (bare instanceof Expression.Name column) ? column.name() : expression.place().text();

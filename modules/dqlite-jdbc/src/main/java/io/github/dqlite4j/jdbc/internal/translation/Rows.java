@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
@@ -18,7 +21,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A translated query whose result columns are not written yet, because their form depends
@@ -127,6 +129,7 @@ final class Rows {
 		Scope scope = outer.inner();
 		Expressions expressions = new Expressions(this.context, scope);
 		new Sources(this.context, this.text).from(select.from(), scope, outer);
+		Members.inColumns(this.context, this.text, select, scope);
 		this.context.sequences().number(numbering(select, outer, expressions));
 		Results results = new Results(expressions, scope, select.items(), true);
 		this.context.sequences().number(null);
@@ -135,7 +138,8 @@ final class Rows {
 		for (Expression term : select.groups()) {
 			Value item = item(term, results, scope, false);
 			Value value = (item != null) ? item : expressions.orArray(term);
-			this.text.put(term, key(term, value, item != null, Comparisons.group(this.context, value)));
+			boolean named = item != null && !(term instanceof Expression.Name name && scope.tables().hides(name));
+			this.text.put(term, key(term, value, named, Comparisons.group(this.context, value)));
 		}
 		expressions.put(this.text, select.having());
 		for (Expression.Window window : select.windows()) {
@@ -152,7 +156,7 @@ final class Rows {
 			indexed |= value.isIndexedColumn() || value.indexed() != null;
 		}
 		if (select.distinct()) {
-			distinct(results);
+			distinct(select, results);
 		}
 		this.parts.add(results);
 		for (int i = 0; i < results.values().size(); i++) {
@@ -225,11 +229,35 @@ final class Rows {
 				: key.equals(item.sql() + DecimalSql.COLLATION) ? term.place().text() + DecimalSql.COLLATION : key;
 	}
 
-	private void distinct(Results results) throws SQLException {
+	private void distinct(Query.Select select, Results results) throws SQLException {
 		List<Value> values = results.values();
 		for (int i = 0; i < values.size(); i++) {
-			values.set(i, Comparisons.distinct(this.context, values.get(i)));
+			Value value = Comparisons.distinct(this.context, values.get(i));
+			values.set(i, (value.is(Kind.JSON) && isBesideItsKey(value, select, values)) ? value
+					: Documents.byValue(this.context, value));
 		}
+	}
+
+	/**
+	 * Return whether the primary key of a column is selected too, as for an entity. Equal
+	 * rows then have the same text in it.
+	 */
+	private boolean isBesideItsKey(Value value, Query.Select select, List<Value> values) throws SQLException {
+		Table.Column column = value.column();
+		Table table = (column != null
+				&& select.from().tables().anyMatch((source) -> source.name().equalsIgnoreCase(column.table())))
+						? this.context.table(null, column.table()) : null;
+		return table != null && !table.key(null).isEmpty()
+				&& table.key(null)
+					.stream()
+					.allMatch((name) -> values.stream()
+						.anyMatch((other) -> other.column() != null
+								&& other.column().fullName().equalsIgnoreCase(table.name() + "." + name)
+								&& qualifier(other).equals(qualifier(value))));
+	}
+
+	private static String qualifier(Value column) {
+		return column.sql().substring(0, column.sql().indexOf('.') + 1);
 	}
 
 	/**
@@ -246,7 +274,8 @@ final class Rows {
 			List<Value> unified = Coercions.unify(this.context, column);
 			boolean compared = this.query.comparesRows() || !this.query.order().isEmpty();
 			for (int part = 0; part < unified.size(); part++) {
-				Value value = unified.get(part);
+				Value value = this.query.comparesRows() ? Documents.byValue(this.context, unified.get(part))
+						: unified.get(part);
 				this.parts.get(part).values().set(i, compared ? Comparisons.distinct(this.context, value) : value);
 			}
 		}
@@ -290,6 +319,9 @@ final class Rows {
 					: (position(term) >= 0) ? this.relation.at(position(term)) : null;
 			if ((value != null) ? value.is(Kind.ARRAY) : ArrayValues.occurIn(firstValues())) {
 				throw ArrayValues.refusal("Sorting by an array, or by an expression in a UNION with arrays,");
+			}
+			if (value != null) {
+				this.context.falseFriends().ordered(term, value);
 			}
 			if (value != null && value.labels() != null) {
 				throw SqlExceptions.state(

@@ -1,12 +1,14 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
+import java.sql.SQLException;
 import java.util.Map;
 import java.util.TreeMap;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The names that an expression can use.
@@ -38,6 +40,12 @@ final class Scope {
 	 * The tables before the query of FROM whose scope this is, which it can't see.
 	 */
 	private @Nullable JoinedTables neighbours;
+
+	/**
+	 * The text of the call of {@link Members} in the columns of this query, and its
+	 * value.
+	 */
+	private Map<String, Value> selected = Map.of();
 
 	Scope() {
 		this(null, null, "");
@@ -148,8 +156,13 @@ final class Scope {
 	 * @return the value, which has no type if a table may have it, or {@code null} if
 	 * there certainly is none
 	 */
-	@Nullable Value find(Expression.Name name) {
-		Value column = this.tables.find(name);
+	@Nullable Value find(Expression.Name name) throws SQLException {
+		return find(name, false);
+	}
+
+	private @Nullable Value find(Expression.Name name, boolean hiddenInside) throws SQLException {
+		boolean hidden = hiddenInside || this.tables.hides(name);
+		Value column = hidden ? this.tables.findQualified(name) : this.tables.find(name);
 		if (column != null) {
 			return column;
 		}
@@ -158,7 +171,7 @@ final class Scope {
 			// the result column may be delivered in another form
 			return aliased.is(Form.DIGITS) ? aliased : aliased.like(name.place().text());
 		}
-		return (this.outer != null) ? this.outer.find(name) : null;
+		return (this.outer != null) ? this.outer.find(name, hidden) : null;
 	}
 
 	/**
@@ -174,6 +187,22 @@ final class Scope {
 	 */
 	boolean mustList(@Nullable String table, boolean strict) {
 		return isReturned(table) || this.tables.mustList(table, strict);
+	}
+
+	void select(Expression.Call call, Value member) {
+		this.selected = Map.of(call.place().text(), member);
+	}
+
+	/**
+	 * Return the value of a call of {@link Members}, which only the columns of a query
+	 * can have.
+	 */
+	Value selected(Expression.Call call) throws SQLException {
+		Value member = this.selected.get(call.place().text());
+		if (member == null) {
+			throw Members.misplaced(call);
+		}
+		return member;
 	}
 
 }

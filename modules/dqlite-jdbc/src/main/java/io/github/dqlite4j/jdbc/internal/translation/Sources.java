@@ -160,7 +160,13 @@ final class Sources {
 			from(source.nested(), tables, outer, true);
 			return (source.alias() != null) ? tables.tables().as(source.alias()) : tables.tables();
 		}
-		tables.add(name(source), relation(source, scope, outer));
+		Relation members = Members.inFrom(this.context, this.text, source, scope);
+		if (members != null) {
+			tables.tables().addMembers(name(source), members);
+		}
+		else {
+			tables.add(name(source), relation(source, scope, outer));
+		}
 		return tables.tables();
 	}
 

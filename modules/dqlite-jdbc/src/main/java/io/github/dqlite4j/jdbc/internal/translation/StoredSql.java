@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredDefault;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -23,7 +25,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the expressions that a schema keeps. The result has only the functions that
@@ -67,7 +68,7 @@ final class StoredSql {
 		note(context.firstDoubt(), part);
 	}
 
-	private void note(@Nullable Doubt found, Place part) {
+	void note(@Nullable Doubt found, Place part) {
 		if (this.doubt == null && found != null) {
 			int offset = found.place().sql().equals(part.text()) ? found.place().start() : 0;
 			this.doubt = new Doubt(found.problem(), part.part(part.start() + offset, part.end()), found.remedy());
@@ -281,6 +282,7 @@ final class StoredSql {
 			}
 			else if (index.unique()) {
 				ArrayValues.requireOneSpelling(Value.of(column));
+				note(Documents.inKey(column, term.expression().place()), term.expression().place());
 			}
 		}
 		for (Expression part : Stream.concat(calculated.stream(), Stream.ofNullable(index.where())).toList()) {

@@ -3,15 +3,15 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.sql.SQLException;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Values as text, parts of JSON, and patterns.
@@ -58,15 +58,6 @@ final class Texts {
 	}
 
 	/**
-	 * PostgreSQL merges documents with {@code ||}, and the engine would join their texts.
-	 */
-	static void requireNoMerge(Value left, Value right) throws SQLException {
-		if (left.is(Kind.JSON) && isDocument(right) || right.is(Kind.JSON) && isDocument(left)) {
-			throw Unsupported.of("The operator || on JSON", "Use json_set(document, '$.key', value) or json_patch");
-		}
-	}
-
-	/**
 	 * Return whether {@code ||} joins bytes. A literal beside bytes is bytes too.
 	 */
 	static boolean areBytes(Context context, Value left, Value right) {
@@ -74,11 +65,6 @@ final class Texts {
 				&& Stream.of(left, right)
 					.allMatch((value) -> value.is(Kind.BYTEA) || value.is(Kind.BINARY) || value.is(Kind.NULL)
 							|| value.text() != null);
-	}
-
-	private static boolean isDocument(Value value) {
-		String text = value.text();
-		return value.is(Kind.JSON) || text != null && text.strip().matches("(?s)\\{.*}|\\[.*]");
 	}
 
 	/**

@@ -2,12 +2,13 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.util.Locale;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The current time, and conversions between the forms of times.
@@ -129,6 +130,14 @@ final class TimeSql {
 	 * the zone of the JVM.
 	 */
 	static String text(Context context, Value value) {
+		return text(context, value, "");
+	}
+
+	/**
+	 * Like {@link #text(Context, Value)}, with what follows the hours of an offset that
+	 * has no minutes.
+	 */
+	static String text(Context context, Value value, String noMinutes) {
 		if (!context.hasFunctions() || value.is(Kind.DATE) || value.is(Form.NOW) || value.is(Form.SPELLED)) {
 			return value.sql();
 		}
@@ -138,7 +147,7 @@ final class TimeSql {
 			String minutes = "((unixepoch(substr(" + local + ", 1, 19)) - unixepoch(substr("
 					+ spelled(context, value.sql(), "utc") + ", 1, 19))) / 60)";
 			text += " || replace(printf('%s%02d:%02d', iif(" + minutes + " < 0, '-', '+'), abs(" + minutes
-					+ ") / 60, abs(" + minutes + ") % 60), ':00', '')";
+					+ ") / 60, abs(" + minutes + ") % 60), ':00', '" + noMinutes + "')";
 		}
 		return "CASE typeof(" + value.sql() + ") WHEN 'text' THEN " + text + " ELSE " + value.sql() + " END";
 	}

@@ -1,0 +1,172 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.ForeignClause;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+
+/**
+ * The functions that return a row for each member of an array or of JSON. Only
+ * {@code json_each} can use the tables before it in FROM, so it takes their place, and
+ * their columns become expressions of its own.
+ */
+final class Members {
+
+	/**
+	 * What such a function in FROM is respelled as. Its arguments are the name, the
+	 * value, whether the rows are numbered, and the names for the columns.
+	 */
+	static final String RESPELLED = "pg_members";
+
+	private static final Set<String> ENGINE_COLUMNS = Set.of("key", "value", "type", "atom", "id", "parent", "fullkey",
+			"path", "json", "root");
+
+	private final Context context;
+
+	private final String function;
+
+	private final Value argument;
+
+	private Members(Context context, String function, Expression argument, Scope scope) throws SQLException {
+		scope.tables().expectMembers();
+		this.context = context;
+		this.function = function.toLowerCase(Locale.ROOT);
+		Expressions expressions = new Expressions(context, scope);
+		this.argument = context
+			.foreign(this.function.equals("unnest") ? expressions.orArray(argument) : expressions.of(argument));
+		RepeatedOperands.inSubquery(this.argument.sql());
+	}
+
+	static String respelled(ForeignClause.Members members, String argument) {
+		return RESPELLED + "('" + members.function() + "', " + argument + (members.numbered() ? ", 1" : ", 0")
+				+ members.columns().stream().map((name) -> ", " + Quoting.literal(name)).collect(Collectors.joining())
+				+ ") AS " + Quoting.identifier(members.alias());
+	}
+
+	/**
+	 * Return whether the engine would take a name without a table for a column of
+	 * {@code json_each}.
+	 */
+	static boolean hide(String name) {
+		return ENGINE_COLUMNS.contains(name.toLowerCase(Locale.ROOT));
+	}
+
+	/**
+	 * Translate a source of FROM, or return {@code null} if it is none of these.
+	 */
+	static @Nullable Relation inFrom(Context context, Splice text, Query.Source source, Scope scope)
+			throws SQLException {
+		List<Expression> arguments = source.arguments();
+		if (!source.name().equals(RESPELLED) || arguments == null || arguments.size() < 3) {
+			return null;
+		}
+		Members members = new Members(context, word(arguments.get(0)), arguments.get(1), scope);
+		text.put(source.place(), members.table());
+		String alias = Sources.name(source);
+		List<Relation.Output> columns = new ArrayList<>(members.columns(alias));
+		if (word(arguments.get(2)).equals("1")) {
+			columns.add(new Relation.Output("ordinality",
+					Value.of("(" + Quoting.identifier(alias) + ".rowid + 1)", SqlType.BIGINT, Form.STORED)));
+		}
+		for (int i = 0; i < columns.size() && i + 3 < arguments.size(); i++) {
+			columns.set(i, new Relation.Output(word(arguments.get(i + 3)), columns.get(i).value()));
+		}
+		return new Relation(columns, true);
+	}
+
+	private static String word(Expression argument) {
+		return (argument instanceof Expression.Literal literal) ? literal.value() : "";
+	}
+
+	/**
+	 * Join the tables of a SELECT with the first such function in its columns. PostgreSQL
+	 * calls it after windows and groups, so these are refused unless it is a key of the
+	 * groups.
+	 */
+	static void inColumns(Context context, Splice text, Query.Select select, Scope scope) throws SQLException {
+		List<Expression.Call> calls = calls(
+				select.items().stream().map(Query.Item::expression).filter(Objects::nonNull));
+		Expression.Call call = calls.stream()
+			.filter((each) -> ForeignClause.Members.isFunction(each.name()) && !each.name().contains("EACH")
+					&& each.arguments().size() == 1)
+			.findFirst()
+			.orElse(null);
+		if (call == null) {
+			return;
+		}
+		boolean key = calls(select.groups().stream().map(select::meant)).stream()
+			.anyMatch((each) -> each.place().text().equals(call.place().text()));
+		if (!key && (!select.groups().isEmpty() || select.having() != null
+				|| calls.stream()
+					.anyMatch((each) -> each.window() != null
+							|| each.name().matches("COUNT|SUM|TOTAL|AVG|MIN|MAX|EVERY|BOOL_.*|.*_AGG|.*GROUP_.*")))) {
+			throw misplaced(call);
+		}
+		Members members = new Members(context, call.name(), call.arguments().get(0), scope);
+		String alias = "dqlite_members" + call.place().start();
+		boolean alone = select.from().sources().isEmpty();
+		text.put(select.behindFrom(), (alone ? " FROM " : " CROSS JOIN ") + members.table() + " AS " + alias
+				+ ((alone && select.where() == null) ? " WHERE true" : ""));
+		scope.select(call, members.columns(alias).get(0).value());
+	}
+
+	private static List<Expression.Call> calls(Stream<Expression> expressions) {
+		return expressions.flatMap((expression) -> expression.walk().stream())
+			.filter(Expression.Call.class::isInstance)
+			.map(Expression.Call.class::cast)
+			.toList();
+	}
+
+	static SQLException misplaced(Expression.Call call) {
+		return Unsupported.of(call.name().toLowerCase(Locale.ROOT) + " in this place", "Put it into FROM");
+	}
+
+	private String table() {
+		if (this.function.equals("unnest")) {
+			return "json_each(" + this.argument.sql() + ")";
+		}
+		String type = this.function.contains("array") ? "array" : "object";
+		String members = (type.equals("object") && this.function.startsWith("jsonb")) ? JsonSql.sorted("dqlite_left")
+				: "dqlite_left";
+		return "json_each(" + JsonSql.test("json(" + this.argument.sql() + ")", "'" + type + "'",
+				"iif(json_type(dqlite_left) = dqlite_right, " + members + ", "
+						+ this.context.failure("22023",
+								this.function + " got JSON that is no " + type + ". Ask jsonb_typeof first")
+						+ ")")
+				+ ")";
+	}
+
+	private List<Relation.Output> columns(String alias) throws SQLException {
+		String row = Quoting.identifier(alias);
+		if (this.function.equals("unnest")) {
+			return List
+				.of(new Relation.Output(alias, ArrayValues.element(ArrayValues.type(this.argument), row + ".atom")));
+		}
+		Value key = Value.of(row + ".key", Kind.TEXT);
+		if (this.function.endsWith("keys")) {
+			return List.of(new Relation.Output(alias, key));
+		}
+		Relation.Output value = new Relation.Output("value", this.function.endsWith("text") ? Value.of(
+				"iif(%1$s.type IN ('text', 'null'), %1$s.atom, (%2$s) || '')".formatted(row, JsonSql.member(row)),
+				Kind.TEXT) : Value.of(JsonSql.member(row), Kind.JSON));
+		return this.function.contains("each") ? List.of(new Relation.Output("key", key), value) : List.of(value);
+	}
+
+}
