@@ -7,16 +7,21 @@ import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 
 import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.FailureOutcome;
+import io.github.dqlite4j.jdbc.internal.schema.Schemas;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import liquibase.CatalogAndSchema;
 import liquibase.database.AbstractJdbcDatabase;
 import liquibase.database.DatabaseConnection;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.exception.DatabaseException;
+import liquibase.exception.UnexpectedLiquibaseException;
 import liquibase.snapshot.SnapshotControl;
 import liquibase.structure.DatabaseObject;
 import liquibase.structure.core.Catalog;
@@ -71,6 +76,8 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 	private @Nullable Savepoint lastCommit;
 
 	private boolean ownsChangeLog;
+
+	private @Nullable List<String> originalPath;
 
 	/**
 	 * Create a database without a connection.
@@ -154,6 +161,77 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 
 	@Override
 	protected @Nullable String getConnectionSchemaName() {
+		return null;
+	}
+
+	/**
+	 * Put the schema first on the search path until the end, as Liquibase does for
+	 * PostgreSQL.
+	 */
+	@Override
+	public void setDefaultSchemaName(@Nullable String schema) {
+		super.setDefaultSchemaName(schema);
+		if (schema != null && !schema.isBlank() && getConnection() instanceof JdbcConnection) {
+			try {
+				CatalogConnection driver = connection().unwrap(CatalogConnection.class);
+				this.originalPath = (this.originalPath != null) ? this.originalPath : driver.searchPath().names();
+				driver.announceSchema(schema);
+				driver.setSearchPath(List.of(schema, Schemas.PUBLIC));
+			}
+			catch (SQLException | DatabaseException ex) {
+				throw new UnexpectedLiquibaseException(ex);
+			}
+		}
+	}
+
+	@Override
+	public void close() throws DatabaseException {
+		try {
+			if (this.originalPath != null && !connection().isClosed()) {
+				connection().unwrap(CatalogConnection.class).setSearchPath(this.originalPath);
+			}
+		}
+		catch (SQLException ex) {
+			throw new DatabaseException(ex);
+		}
+		finally {
+			super.close();
+		}
+	}
+
+	/**
+	 * Write the schema of a change if the database has it.
+	 */
+	@Override
+	public String escapeObjectName(@Nullable String catalog, @Nullable String schema, String name,
+			Class<? extends DatabaseObject> type) {
+		String plain = super.escapeObjectName(catalog, schema, name, type);
+		if (schema == null || schema.equalsIgnoreCase(getDefaultSchemaName())
+				|| !(getConnection() instanceof JdbcConnection)) {
+			return plain;
+		}
+		try {
+			boolean created = connection().unwrap(CatalogConnection.class)
+				.searchPath()
+				.schemas()
+				.isCreated(schema.toLowerCase(Locale.ROOT));
+			return created ? Quoting.name(schema) + "." + plain : plain;
+		}
+		catch (SQLException | DatabaseException ex) {
+			throw new UnexpectedLiquibaseException(ex);
+		}
+	}
+
+	@Override
+	public @Nullable String getJdbcCatalogName(CatalogAndSchema schema) {
+		return null;
+	}
+
+	/**
+	 * Search all schemas, because a name is unique in the whole database.
+	 */
+	@Override
+	public @Nullable String getJdbcSchemaName(CatalogAndSchema schema) {
 		return null;
 	}
 

@@ -25,25 +25,30 @@ final class Statements {
 	}
 
 	static List<String> renameTable(RenameTableStatement statement, List<String> standard, DqliteDatabase database) {
-		return List.of("ALTER TABLE " + database.escapeTableName(null, null, statement.getOldTableName())
-				+ " RENAME TO " + database.escapeTableName(null, null, statement.getNewTableName()));
+		return List
+			.of("ALTER TABLE " + database.escapeTableName(null, statement.getSchemaName(), statement.getOldTableName())
+					+ " RENAME TO " + database.escapeTableName(null, null, statement.getNewTableName()));
 	}
 
 	static List<String> renameView(RenameViewStatement statement, List<String> standard, DqliteDatabase database) {
-		return List.of("ALTER VIEW " + database.escapeViewName(null, null, statement.getOldViewName()) + " RENAME TO "
-				+ database.escapeViewName(null, null, statement.getNewViewName()));
+		return List
+			.of("ALTER VIEW " + database.escapeViewName(null, statement.getSchemaName(), statement.getOldViewName())
+					+ " RENAME TO " + database.escapeViewName(null, null, statement.getNewViewName()));
 	}
 
 	static List<String> createView(CreateViewStatement statement, List<String> standard, DqliteDatabase database) {
 		String create = standard.get(0).replaceFirst("(?i)^\\s*CREATE\\s+OR\\s+REPLACE\\s", "CREATE ");
 		return statement.isReplaceIfExists()
-				? List.of("DROP VIEW IF EXISTS " + database.escapeViewName(null, null, statement.getViewName()), create)
+				? List.of(
+						"DROP VIEW IF EXISTS "
+								+ database.escapeViewName(null, statement.getSchemaName(), statement.getViewName()),
+						create)
 				: List.of(create);
 	}
 
 	static List<String> setNullable(SetNullableStatement statement, List<String> standard, DqliteDatabase database) {
-		return List.of(TableChanges.alterColumn(statement.getTableName(), statement.getColumnName(), database)
-				+ (statement.isNullable() ? "DROP NOT NULL" : "SET NOT NULL"));
+		return List.of(TableChanges.alterColumn(statement.getSchemaName(), statement.getTableName(),
+				statement.getColumnName(), database) + (statement.isNullable() ? "DROP NOT NULL" : "SET NOT NULL"));
 	}
 
 	/**
@@ -54,7 +59,7 @@ final class Statements {
 		String name = Objects.requireNonNullElseGet(statement.getConstraintName(),
 				() -> "uc_" + statement.getTableName() + "_" + statement.getColumnNames().replaceAll("\\W+", "_"));
 		return List.of("CREATE UNIQUE INDEX " + database.escapeIndexName(null, null, name) + " ON "
-				+ database.escapeTableName(null, null, statement.getTableName()) + " ("
+				+ database.escapeTableName(null, statement.getSchemaName(), statement.getTableName()) + " ("
 				+ database.escapeColumnNameList(statement.getColumnNames()) + ")");
 	}
 
@@ -65,7 +70,7 @@ final class Statements {
 			DqliteDatabase database) {
 		List<String> keys = Arrays.stream(statement.getPrimaryKey().split(",")).map(String::strip).toList();
 		Map<String, Object> values = statement.getColumnValues();
-		String table = database.escapeTableName(null, null, statement.getTableName());
+		String table = database.escapeTableName(null, statement.getSchemaName(), statement.getTableName());
 		String row = keys.stream()
 			.map((column) -> assign(column, " IS ", values.get(column), database))
 			.collect(Collectors.joining(" AND ", " WHERE ", ""));

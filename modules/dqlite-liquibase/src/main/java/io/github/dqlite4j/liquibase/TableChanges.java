@@ -17,6 +17,7 @@ import liquibase.statement.core.AddUniqueConstraintStatement;
 import liquibase.statement.core.CreateTableStatement;
 import liquibase.statement.core.DropDefaultValueStatement;
 import liquibase.statement.core.ModifyDataTypeStatement;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes of tables for which Liquibase has no standard SQL. The driver does the work.
@@ -47,14 +48,15 @@ final class TableChanges {
 
 	static List<String> addColumn(AddColumnStatement statement, List<String> standard, DqliteDatabase database) {
 		List<AddColumnStatement> columns = statement.isMultiple() ? statement.getColumns() : List.of(statement);
+		String schema = columns.get(0).getSchemaName();
 		String table = columns.get(0).getTableName();
 		List<String> script = new ArrayList<>();
 		script.add(columns.stream()
 			.map((column) -> " ADD COLUMN " + ColumnText.of(column, database))
-			.collect(Collectors.joining(",", "ALTER TABLE " + database.escapeTableName(null, null, table), "")));
+			.collect(Collectors.joining(",", "ALTER TABLE " + database.escapeTableName(null, schema, table), "")));
 		columns.stream()
 			.filter(AddColumnStatement::isUnique)
-			.map((column) -> new AddUniqueConstraintStatement(null, null, table,
+			.map((column) -> new AddUniqueConstraintStatement(null, schema, table,
 					ColumnConfig.arrayFromNames(column.getColumnName()), column.getUniqueStatementName()))
 			.forEach((unique) -> script.addAll(Statements.addUniqueConstraint(unique, List.of(), database)));
 		return script;
@@ -62,25 +64,30 @@ final class TableChanges {
 
 	static List<String> modifyDataType(ModifyDataTypeStatement statement, List<String> standard,
 			DqliteDatabase database) {
-		return List.of(alterColumn(statement.getTableName(), statement.getColumnName(), database) + "TYPE "
-				+ DataTypeFactory.getInstance()
-					.fromDescription(statement.getNewDataType(), database)
-					.toDatabaseDataType(database));
+		return List
+			.of(alterColumn(statement.getSchemaName(), statement.getTableName(), statement.getColumnName(), database)
+					+ "TYPE "
+					+ DataTypeFactory.getInstance()
+						.fromDescription(statement.getNewDataType(), database)
+						.toDatabaseDataType(database));
 	}
 
 	static List<String> addAutoIncrement(AddAutoIncrementStatement statement, List<String> standard,
 			DqliteDatabase database) {
-		return List.of(alterColumn(statement.getTableName(), statement.getColumnName(), database) + "ADD "
+		return List.of(alterColumn(statement.getSchemaName(), statement.getTableName(), statement.getColumnName(),
+				database) + "ADD "
 				+ database.getAutoIncrementClause(statement.getStartWith(), statement.getIncrementBy(), null, null));
 	}
 
 	static List<String> dropDefaultValue(DropDefaultValueStatement statement, List<String> standard,
 			DqliteDatabase database) {
-		return List.of(alterColumn(statement.getTableName(), statement.getColumnName(), database) + "DROP DEFAULT");
+		return List
+			.of(alterColumn(statement.getSchemaName(), statement.getTableName(), statement.getColumnName(), database)
+					+ "DROP DEFAULT");
 	}
 
-	static String alterColumn(String table, String column, DqliteDatabase database) {
-		return "ALTER TABLE " + database.escapeTableName(null, null, table) + " ALTER COLUMN "
+	static String alterColumn(@Nullable String schema, String table, String column, DqliteDatabase database) {
+		return "ALTER TABLE " + database.escapeTableName(null, schema, table) + " ALTER COLUMN "
 				+ database.escapeColumnName(null, null, null, column) + " ";
 	}
 
