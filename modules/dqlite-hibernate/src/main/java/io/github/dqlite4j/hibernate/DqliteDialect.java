@@ -9,6 +9,7 @@ import io.github.dqlite4j.hibernate.function.CastPatterns;
 import io.github.dqlite4j.hibernate.function.DqliteFunctions;
 import io.github.dqlite4j.hibernate.id.DqliteSequenceInformationExtractor;
 import io.github.dqlite4j.hibernate.id.DqliteSequenceSupport;
+import io.github.dqlite4j.hibernate.internal.AnyCaseExtractor;
 import io.github.dqlite4j.hibernate.json.JsonAggregateSupport;
 import io.github.dqlite4j.hibernate.json.JsonFunctions;
 import org.hibernate.HibernateException;
@@ -36,6 +37,8 @@ import org.hibernate.query.sqm.mutation.spi.SqmMultiTableMutationStrategy;
 import org.hibernate.service.ServiceRegistry;
 import org.hibernate.sql.ast.SqlAstTranslatorFactory;
 import org.hibernate.sql.ast.spi.SqlAppender;
+import org.hibernate.tool.schema.extract.spi.ExtractionContext;
+import org.hibernate.tool.schema.extract.spi.InformationExtractor;
 import org.hibernate.tool.schema.extract.spi.SequenceInformationExtractor;
 import org.hibernate.tool.schema.spi.Exporter;
 import org.hibernate.type.SqlTypes;
@@ -248,6 +251,11 @@ public class DqliteDialect extends TextTemporalDialect {
 	@Override
 	public IdentityColumnSupport getIdentityColumnSupport() {
 		return DqliteIdentityColumnSupport.INSTANCE;
+	}
+
+	@Override
+	public InformationExtractor getInformationExtractor(ExtractionContext context) {
+		return new AnyCaseExtractor(context);
 	}
 
 	@Override

@@ -2,6 +2,7 @@ package io.github.dqlite4j.hibernate;
 
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
@@ -50,6 +51,17 @@ class SchemaManagementTests {
 		database.execute("create table customer (id bigint primary key, name text not null, lastOrder_id int)");
 		database.execute("create table orders (id integer primary key, version int, note text, number varchar(20), "
 				+ "total numeric, placed text, paid integer, token char(36), document blob, customer_id integer)");
+		assertThat(database.build("validate", Map.of(), Order.class, Customer.class)).isNotNull();
+	}
+
+	@Test
+	void findsATableThatAScriptHasInCapitals(TestDatabase database) {
+		database.execute("CREATE TABLE CUSTOMER (ID BIGINT PRIMARY KEY)");
+		database.build("update", Map.of(), Order.class, Customer.class);
+		assertThat(database.query("select count(name) from customer")).containsExactly("0");
+		List<String> schema = database.query("select sql from sqlite_schema order by name");
+		database.build("update", Map.of(), Order.class, Customer.class);
+		assertThat(database.query("select sql from sqlite_schema order by name")).isEqualTo(schema);
 		assertThat(database.build("validate", Map.of(), Order.class, Customer.class)).isNotNull();
 	}
 

@@ -1,8 +1,5 @@
 package io.github.dqlite4j.liquibase;
 
-import java.util.Locale;
-
-import io.github.dqlite4j.liquibase.internal.ColumnTypes;
 import liquibase.database.Database;
 import liquibase.datatype.DataTypeInfo;
 import liquibase.datatype.DatabaseDataType;
@@ -11,8 +8,7 @@ import liquibase.datatype.core.ClobType;
 
 /**
  * Types with text values. With their own names, SQLite would convert text that looks like
- * a number. With {@code strict}, JSON keeps its type, to be checked and compared by
- * value.
+ * a number.
  */
 @DataTypeInfo(name = "json", aliases = { "jsonb", "xml", "string", "citext" }, minParameters = 0, maxParameters = 1,
 		priority = LiquibaseDataType.PRIORITY_DATABASE)
@@ -25,8 +21,7 @@ public class TextType extends ClobType {
 
 	@Override
 	public DatabaseDataType toDatabaseDataType(Database database) {
-		String name = String.valueOf(getRawDefinition()).strip().toUpperCase(Locale.ROOT);
-		return new DatabaseDataType((name.startsWith("JSON") && ColumnTypes.isStrict(database)) ? name : "TEXT");
+		return new DatabaseDataType("TEXT");
 	}
 
 }
