@@ -1,6 +1,7 @@
 package io.github.dqlite4j.liquibase.internal;
 
 import java.sql.SQLException;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.liquibase.DqliteDatabase;
@@ -9,6 +10,7 @@ import liquibase.database.jvm.JdbcConnection;
 import liquibase.datatype.DataTypeInfo;
 import liquibase.datatype.DatabaseDataType;
 import liquibase.datatype.LiquibaseDataType;
+import liquibase.datatype.core.ClobType;
 import liquibase.datatype.core.DateTimeType;
 import liquibase.datatype.core.TimestampType;
 import liquibase.datatype.core.UUIDType;
@@ -29,7 +31,7 @@ public final class ColumnTypes {
 	 * Return whether a database is dqlite with {@code strict}. Without it, programs may
 	 * rely on getting back the text that they have stored.
 	 */
-	public static boolean isStrict(Database database) {
+	private static boolean isStrict(Database database) {
 		try {
 			// this is how the driver shows the option, also through a pool
 			return database instanceof DqliteDatabase && database.getConnection() instanceof JdbcConnection connection
@@ -84,6 +86,25 @@ public final class ColumnTypes {
 		@Override
 		public DatabaseDataType toDatabaseDataType(Database database) {
 			return supports(database) ? timestamp(this) : super.toDatabaseDataType(database);
+		}
+
+	}
+
+	/**
+	 * JSON, which is then checked and compared by value.
+	 */
+	@DataTypeInfo(name = "json", aliases = "jsonb", minParameters = 0, maxParameters = 0,
+			priority = LiquibaseDataType.PRIORITY_DATABASE + 1)
+	public static final class Json extends ClobType {
+
+		@Override
+		public boolean supports(Database database) {
+			return isStrict(database);
+		}
+
+		@Override
+		public DatabaseDataType toDatabaseDataType(Database database) {
+			return new DatabaseDataType(getRawDefinition().toUpperCase(Locale.ROOT));
 		}
 
 	}
