@@ -53,7 +53,8 @@ public final class KeptRows {
 		for (int i = 0; i < width; i++) {
 			Relation.Output column = results.columns().get(i);
 			String name = (i < names.size()) ? names.get(i) : Objects.requireNonNullElse(column.label(), column.name());
-			columns.add(new Relation.Output(name, column.value().picked("")));
+			boolean repeated = columns.stream().anyMatch((other) -> other.name().equalsIgnoreCase(name));
+			columns.add(new Relation.Output(repeated ? name + ":" + i : name, column.value().picked("")));
 		}
 		this.relation = new Relation(columns, true);
 		this.withRowid = withRowid;
