@@ -64,7 +64,7 @@ class SavedFilesTests {
 	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
 			/* note~create table u (a);           | line 3: The comment /* note is never closed
 			\\i other.sql                          | line 3: '\\i other.sql' is a command
-			do $$ begin~null; end $$;             | Line       : 3
+			do $$ begin~loop; end $$;             | Line       : 3
 			COPY t (a) FROM stdin;~1~2~2~\\.       | The row in line 6
 			COPY t (a) FROM stdin;~1~2            | may be cut off
 			COPY t FROM stdin (format csv);~1~\\.  | INSERT statements

@@ -63,4 +63,10 @@ class RebuiltTableTests {
 		assertThat(content(shop, "")).containsExactly(List.of("1 1 one", "2 2 two"), List.of("1 5", "2 6"));
 	}
 
+	@Test
+	void aChangeInsideABlockKeepsTheHistory() throws SQLException {
+		everyCommitKeepsItsRows("DO $$ BEGIN BEGIN ALTER TABLE t DROP b; ALTER TABLE t ADD a INT; "
+				+ "EXCEPTION WHEN duplicate_column THEN NULL; END; ALTER TABLE t ALTER a TYPE TEXT USING a * 10; END $$");
+	}
+
 }

@@ -12,6 +12,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TimeZone;
 import java.util.UUID;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import static io.github.dqlite4j.testing.Sql.execute;
 import static io.github.dqlite4j.testing.Sql.rows;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for what a program sees of translated definitions: values, keys and metadata.
@@ -145,6 +147,32 @@ class DeclaredMeaningTests {
 			rows.add(String.join("|", values));
 		}
 		return rows;
+	}
+
+	@Test
+	void raisedErrorsHaveTheirStates() throws SQLException {
+		Connection connection = node.connect();
+		execute(connection, "create table t (n int)",
+				"create function f() returns trigger as $$ begin if new.n = 1 then raise 'one'; end if; raise check_violation; end $$ language plpgsql",
+				"create trigger f before insert on t for each row execute function f()");
+		Map.of("insert into t values (1)", "P0001", "insert into t values (2)", "23514",
+				"do $$ begin raise 'no' using errcode = '0A000'; end $$", "0A500")
+			.forEach((sql, state) -> assertThatExceptionOfType(SQLException.class)
+				.isThrownBy(() -> execute(connection, sql))
+				.extracting(SQLException::getSQLState)
+				.isEqualTo(state));
+	}
+
+	@Test
+	void aPreparedQueryOfTheCatalogSeesNewLabels() throws SQLException {
+		Connection connection = node.connect();
+		execute(connection, "create type mood as enum ('ok')");
+		try (PreparedStatement query = connection.prepareStatement("select 1 from pg_enum where enumlabel = ?")) {
+			query.setString(1, "sad");
+			assertThat(query.executeQuery().next()).isFalse();
+			execute(connection, "alter type mood add value 'sad'");
+			assertThat(query.executeQuery().next()).isTrue();
+		}
 	}
 
 }

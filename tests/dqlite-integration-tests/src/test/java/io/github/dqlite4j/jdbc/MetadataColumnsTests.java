@@ -92,7 +92,8 @@ class MetadataColumnsTests extends AbstractMetadataTests {
 
 	@Test
 	void omitsBrokenViews() throws SQLException {
-		execute("create table t(a int)", "create view v as select b from t", "create view w as select a from t");
+		execute("create table t(a int)", "/* verbatim */ create view v as select b from t",
+				"create view w as select a from t");
 		assertThat(rows(this.metadata.getColumns(null, null, "%", "%"), "TABLE_NAME"))
 			.filteredOn((name) -> !name.startsWith("sqlite_"))
 			.containsExactly("t", "w");

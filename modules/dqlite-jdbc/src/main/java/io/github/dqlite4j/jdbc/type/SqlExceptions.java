@@ -45,6 +45,13 @@ public final class SqlExceptions {
 	 */
 	public static final String NOT_SUPPORTED = "0A500";
 
+	/**
+	 * The vendor code of an error that a trigger or a block raises.
+	 */
+	public static final int RAISED = 1811;
+
+	private static final Pattern RAISED_STATE = Pattern.compile("\\[SQLSTATE ([0-9A-Z]{5})] ");
+
 	private static final Logger logger = LoggerFactory.getLogger(SqlExceptions.class);
 
 	private static final String OUTCOME_UNKNOWN = "08007";
@@ -94,6 +101,11 @@ public final class SqlExceptions {
 			case 787 -> violation(message, "23503", code);
 			case 1299 -> violation(message, "23502", code);
 			case 1555, 2067, 2579 -> violation(message, "23505", code);
+			case RAISED -> {
+				Matcher stated = RAISED_STATE.matcher(message);
+				yield stated.lookingAt() ? raised(message.substring(stated.end()), stated.group(1))
+						: violation(message, "23000", code);
+			}
 			case 3091 -> new SQLDataException(message, "22018", code);
 			case 1001, 1005 -> new SQLNonTransientException(message, "08P01", code);
 			case 1002 -> new SQLNonTransientException(message, "3D000", code);
@@ -140,6 +152,17 @@ public final class SqlExceptions {
 			case "23" -> violation(message, state, state.equals("23505") ? 2067 : 1299);
 			case "42" -> new SQLSyntaxErrorException(message, state, code);
 			default -> new SQLDataException(message, state, code);
+		};
+	}
+
+	/**
+	 * Return the exception for RAISE EXCEPTION.
+	 */
+	public static SQLException raised(String message, String state) {
+		return switch (state.substring(0, 2)) {
+			case "22" -> new SQLDataException(message, state, RAISED);
+			case "23" -> violation(message, state, RAISED);
+			default -> new SQLNonTransientException(message, state.equals("0A000") ? NOT_SUPPORTED : state, RAISED);
 		};
 	}
 

@@ -117,7 +117,7 @@ class CheckCommandTests {
 				$$ language plpgsql;
 				create trigger touched before update on customer for each row execute function touch();
 				create view names as select no_such_function(created) from customer;
-				do $$ begin
+				do $$ begin loop
 					null;
 				end $$;
 				create table note (customer_id bigint references customer, topic_id int references topik);

@@ -97,8 +97,8 @@ class SavedFilesTests {
 
 	@Test
 	void singleTransactionChangesAllOrNothing() {
-		run("single", "-1", "-c", "begin; create table t (a); commit;\ndo $$ begin\nend $$;").failed(ExitStatus.FAILED,
-				"line 2");
+		run("single", "-1", "-c", "begin; create table t (a); commit;\ndo $$ begin loop\nend $$;")
+			.failed(ExitStatus.FAILED, "line 2");
 		run("single", "-1", "-c", "create table t (a)").ok();
 		assertThat(run("single", "-c", "select a from t").ok().out()).isEqualTo("a\n");
 	}

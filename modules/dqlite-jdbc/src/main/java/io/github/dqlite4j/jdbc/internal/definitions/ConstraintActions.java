@@ -134,7 +134,7 @@ final class ConstraintActions {
 		}
 		alteration.indexes()
 			.add(new SchemaObject(schema, "index", name, alteration.name(), "CREATE UNIQUE INDEX " + Quoting.name(name)
-					+ " ON " + Quoting.name(alteration.name()) + " (" + terms + ")"));
+					+ SchemaObject.CONSTRAINT + " ON " + Quoting.name(alteration.name()) + " (" + terms + ")"));
 	}
 
 	private static void addForeignKey(Alteration alteration, Clause clause, boolean checksRows) throws SQLException {

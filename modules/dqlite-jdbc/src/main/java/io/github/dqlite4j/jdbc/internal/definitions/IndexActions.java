@@ -223,7 +223,8 @@ final class IndexActions {
 		alteration.indexes().remove(index);
 		alteration.indexes()
 			.add(new SchemaObject(index.schema(), "index", stored, index.table(),
-					(index.isUniqueIndex() ? "CREATE UNIQUE INDEX " : "CREATE INDEX ") + Quoting.name(stored) + " ON "
+					(index.isUniqueIndex() ? "CREATE UNIQUE INDEX " : "CREATE INDEX ") + Quoting.name(stored)
+							+ (index.isConstraint() ? SchemaObject.CONSTRAINT : "") + " ON "
 							+ Quoting.name(index.table()) + " " + index.index().written().body().text()));
 	}
 

@@ -46,8 +46,7 @@ final class Refusals {
 	 */
 	static SQLException of(String command, String sql) {
 		return switch (command) {
-			case "DO" -> unsupported("A DO block", "there is no procedural code: write its statements one by one. Most "
-					+ "have IF EXISTS or IF NOT EXISTS, also CREATE TYPE and ADD COLUMN");
+			case "DO" -> unsupported("A DO block that is not in PL/pgSQL", "write its statements one by one");
 			case "CREATE PROCEDURE", "CREATE ALIAS", "CREATE RULE", "CREATE EVENT", "CREATE AGGREGATE",
 					"CREATE OPERATOR", "CREATE LANGUAGE" ->
 				unsupported(command, TriggerFunction.REMEDY);

@@ -25,6 +25,11 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
  */
 record SchemaObject(String schema, String type, String name, String table, String sql) {
 
+	/**
+	 * Follows the name of an index that stands for a unique constraint.
+	 */
+	static final String CONSTRAINT = " /* constraint */";
+
 	private static final Pattern OF_VERSIONS = Pattern.compile("vc_\\d+_\\w+");
 
 	boolean is(String otherType) {
@@ -122,6 +127,10 @@ record SchemaObject(String schema, String type, String name, String table, Strin
 		catch (SQLException ex) {
 			return true;
 		}
+	}
+
+	boolean isConstraint() {
+		return this.sql.contains(CONSTRAINT + " ON ");
 	}
 
 	boolean isUniqueIndex() {

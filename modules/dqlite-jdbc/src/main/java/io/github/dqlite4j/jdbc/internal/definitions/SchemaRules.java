@@ -1,7 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.definitions;
 
 import java.sql.SQLException;
-import java.util.Locale;
 import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
@@ -22,17 +21,9 @@ public final class SchemaRules {
 	 * effect.
 	 */
 	private static final Set<String> WITHOUT_EFFECT = Set.of("GRANT", "REVOKE", "RESET", "CLUSTER", "COMMENT ON",
-			"FLUSH PRIVILEGES", "UNLOCK TABLES", "ALTER DEFAULT PRIVILEGES", "CREATE STATISTICS", "DROP EXTENSION",
-			"OWNER TO", "CREATE USER", "ALTER USER", "DROP USER", "CREATE ROLE", "ALTER ROLE", "DROP ROLE",
-			"CREATE DATABASE", "ALTER SCHEMA", "ALTER INDEX with options", "CREATE CAST WITH INOUT");
-
-	/**
-	 * Extensions that bring no type with a meaning of its own. A function of theirs that
-	 * is missing causes an error where it is called.
-	 */
-	private static final Set<String> EXTENSIONS = Set.of("plpgsql", "pgcrypto", "uuid-ossp", "citext", "moddatetime",
-			"pg_trgm", "btree_gin", "btree_gist", "unaccent", "fuzzystrmatch", "tablefunc", "pg_stat_statements",
-			"pg_uuidv7", "adminpack", "intarray", "pgstattuple", "pg_buffercache", "pg_prewarm");
+			"FLUSH PRIVILEGES", "UNLOCK TABLES", "ALTER DEFAULT PRIVILEGES", "CREATE STATISTICS", "OWNER TO",
+			"CREATE USER", "ALTER USER", "DROP USER", "CREATE ROLE", "ALTER ROLE", "DROP ROLE", "CREATE DATABASE",
+			"ALTER SCHEMA", "ALTER INDEX with options", "CREATE CAST WITH INOUT");
 
 	private SchemaRules() {
 	}
@@ -99,7 +90,10 @@ public final class SchemaRules {
 			return Settings.plan(constraints);
 		}
 		if (tree instanceof Definition.CreateExtension extension) {
-			return extension(extension.name());
+			return Extensions.planCreate(extension.name());
+		}
+		if (tree instanceof Definition.Do block) {
+			return Block.plan(block);
 		}
 		return (tree instanceof Definition.Other other) ? other(other.command(), sql) : EnumTypes.plan(tree);
 	}
@@ -110,18 +104,11 @@ public final class SchemaRules {
 			case "INDEX" -> (session) -> IndexActions.drop(drop, new Catalog(session));
 			case "VIEW" -> Views.planDrop(drop);
 			case "TRIGGER" -> Triggers.planDrop(drop);
+			case "EXTENSION" -> (session) -> Extensions.drop(drop, session);
 			case "SEQUENCE" -> OwnedSequences.planDrop(drop);
 			case "TYPE", "DOMAIN" -> (session) -> new EnumTypes(session).drop(drop);
 			default -> (session) -> new Triggers(session).dropFunctions(drop);
 		};
-	}
-
-	private static SchemaChange extension(String name) throws SQLException {
-		if (!EXTENSIONS.contains(name.toLowerCase(Locale.ROOT))) {
-			throw Refusals.unsupported("The extension " + name,
-					"there are no extensions: remove the statement, and store the values of its types as TEXT or JSON");
-		}
-		return SchemaChange.NOTHING;
 	}
 
 	private static SchemaChange other(String command, String sql) throws SQLException {

@@ -4,7 +4,9 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 
+import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
 
 /**
  * The connection on which a {@link SchemaChange} runs. The methods that execute take one
@@ -66,5 +68,26 @@ public interface SchemaSession {
 	 * before it.
 	 */
 	boolean isAlone();
+
+	/**
+	 * Run a statement that the application has written inside another one. Its hook sees
+	 * it.
+	 */
+	void executeForApplication(SqlStatement statement) throws SQLException;
+
+	/**
+	 * Translate and run a query, and return its rows as texts.
+	 */
+	List<List<String>> query(String sql) throws SQLException;
+
+	/**
+	 * Run steps, and undo them if one fails.
+	 */
+	void runInSavepoint(SchemaChange change) throws SQLException;
+
+	/**
+	 * Read the schemas, with the search path of the connection.
+	 */
+	SearchPath path() throws SQLException;
 
 }

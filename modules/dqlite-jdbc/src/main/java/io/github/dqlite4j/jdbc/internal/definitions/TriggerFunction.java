@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TriggerFunction {
 
-	static final String REMEDY = "there are no stored functions, except trigger functions that set a column to the "
+	static final String REMEDY = "there are no stored functions, except trigger functions that only raise errors, or only set a column to the "
 			+ "current time. Move the code into the application, or into a trigger: CREATE TRIGGER name AFTER UPDATE ON "
 			+ "table BEGIN statement; END";
 
@@ -65,7 +65,8 @@ final class TriggerFunction {
 		boolean mayHaveReturned = false;
 		for (Routine.Step step : steps) {
 			boolean reached = !returned && !mayHaveReturned;
-			if (step instanceof Routine.Return row && (!row.old() || guard.unchanged())) {
+			if (step instanceof Routine.Return row
+					&& (row.value().equals("NEW") || row.value().equals("OLD") && guard.unchanged())) {
 				returned = true;
 			}
 			else if (step instanceof Routine.Choice choice && reached) {

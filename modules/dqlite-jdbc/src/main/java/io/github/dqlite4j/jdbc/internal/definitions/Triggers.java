@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
@@ -14,6 +15,7 @@ import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger.Condition;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Routine;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
@@ -23,8 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the statements for PostgreSQL's trigger functions and their triggers. A function
- * is only remembered. A trigger becomes a {@link TimeTrigger} for each column and event.
- * Its name belongs to its table, as in PostgreSQL.
+ * is only remembered. A trigger becomes a {@link TimeTrigger} for each column and event,
+ * or a {@link RaisingTrigger} for each event. Its name belongs to its table, as in
+ * PostgreSQL.
  */
 final class Triggers {
 
@@ -50,7 +53,9 @@ final class Triggers {
 		if (body == null) {
 			throw Refusals.unsupported("The function " + name, TriggerFunction.REMEDY);
 		}
-		TriggerFunction.read(name, body);
+		if (!RaisingTrigger.accepts(Routine.parse(body))) {
+			TriggerFunction.read(name, body);
+		}
 		return (session) -> new Triggers(session).createFunction(name, body, function.head().replaces());
 	}
 
@@ -62,8 +67,8 @@ final class Triggers {
 		this.functions.put(name, "CREATE FUNCTION " + Quoting.name(name) + "() RETURNS trigger LANGUAGE plpgsql AS "
 				+ Quoting.literal(body));
 		for (Stored trigger : callers(name)) {
-			drop(trigger.table(), trigger.parsed().origin());
-			create(trigger.parsed().origin(), trigger.table(), Call.of(trigger.parsed().call()));
+			drop(trigger.table(), trigger.origin().name());
+			create(trigger.table(), trigger.origin());
 		}
 	}
 
@@ -74,10 +79,10 @@ final class Triggers {
 			}
 			for (Stored trigger : callers(name)) {
 				if (!drop.cascades()) {
-					throw SqlExceptions.syntax("The trigger \"" + trigger.parsed().origin() + "\" on " + trigger.table()
+					throw SqlExceptions.syntax("The trigger \"" + trigger.origin().name() + "\" on " + trigger.table()
 							+ " calls the function \"" + name + "\": drop it first, or write CASCADE", "2BP01");
 				}
-				drop(trigger.table(), trigger.parsed().origin());
+				drop(trigger.table(), trigger.origin().name());
 			}
 			this.functions.remove(name);
 		}
@@ -107,19 +112,45 @@ final class Triggers {
 		if (trigger.call() == null) {
 			return null;
 		}
-		Call call = Call.of(trigger);
+		TriggerOrigin origin = new TriggerOrigin(name, trigger.events().place().text() + " " + trigger.action().text());
 		return (session) -> {
 			Triggers triggers = new Triggers(session);
 			if (trigger.head().replaces()) {
 				triggers.drop(table, name);
 			}
 			if (triggers.named(table, name).isEmpty()) {
-				triggers.create(name, table, call);
+				triggers.create(table, origin);
 			}
 			else if (!trigger.head().conditional()) {
 				throw SqlExceptions.syntax("The trigger \"" + name + "\" on " + table + " already exists", "42710");
 			}
 		};
+	}
+
+	private void create(String table, TriggerOrigin origin) throws SQLException {
+		Routine function = origin.function().equalsIgnoreCase(MODDATETIME) ? null
+				: Routine.parse(requireFunction(origin.function()));
+		if (function == null || !RaisingTrigger.accepts(function)) {
+			create(origin.name(), table, Call.of(origin));
+			return;
+		}
+		StoredTable stored = new Catalog(this.session).get(new Name("", table));
+		for (String verb : new TreeSet<>(origin.tree().events().verbs())) {
+			new RaisingTrigger(stored, origin, verb, function).create(this.session);
+		}
+	}
+
+	/**
+	 * Run the functions that guard a table against TRUNCATE.
+	 */
+	void beforeTruncate(StoredTable table) throws SQLException {
+		for (SchemaObject trigger : table.triggers()) {
+			TriggerOrigin origin = TriggerOrigin.of(trigger);
+			if (origin != null && !origin.name().isEmpty() && origin.tree().events().verbs().contains("TRUNCATE")) {
+				new RaisingTrigger(table, origin, "TRUNCATE", Routine.parse(requireFunction(origin.function())))
+					.fire(this.session);
+			}
+		}
 	}
 
 	private void create(String name, String table, Call call) throws SQLException {
@@ -203,8 +234,8 @@ final class Triggers {
 		List<SchemaObject> triggers = new ArrayList<>();
 		for (SchemaObject trigger : new Catalog(this.session)
 			.objects("type = 'trigger' AND tbl_name = ? COLLATE NOCASE", table)) {
-			TimeTrigger parsed = TimeTrigger.parse(trigger.sql());
-			if (name.equalsIgnoreCase((parsed != null) ? parsed.origin() : trigger.name())) {
+			TriggerOrigin origin = TriggerOrigin.of(trigger);
+			if (name.equalsIgnoreCase((origin != null) ? origin.name() : trigger.name())) {
 				triggers.add(trigger);
 			}
 		}
@@ -217,16 +248,15 @@ final class Triggers {
 	private List<Stored> callers(String function) throws SQLException {
 		Map<String, Stored> callers = new TreeMap<>();
 		for (SchemaObject trigger : new Catalog(this.session).objects("type = 'trigger'")) {
-			TimeTrigger parsed = TimeTrigger.parse(trigger.sql());
-			if (parsed != null && !parsed.isOfColumn()
-					&& Call.of(parsed.call()).function().equalsIgnoreCase(function)) {
-				callers.put(Quoting.name(trigger.table()) + parsed.origin(), new Stored(trigger.table(), parsed));
+			TriggerOrigin origin = TriggerOrigin.of(trigger);
+			if (origin != null && !origin.name().isEmpty() && origin.function().equalsIgnoreCase(function)) {
+				callers.put(Quoting.name(trigger.table()) + origin.name(), new Stored(trigger.table(), origin));
 			}
 		}
 		return List.copyOf(callers.values());
 	}
 
-	private record Stored(String table, TimeTrigger parsed) {
+	private record Stored(String table, TriggerOrigin origin) {
 	}
 
 	/**
@@ -241,14 +271,11 @@ final class Triggers {
 	private record Call(String text, TriggerFunction.Guard guard, List<String> assigned, String function,
 			String argument) {
 
-		static Call of(String text) throws SQLException {
-			return of(Definition.Trigger.ofCall(text));
-		}
-
-		static Call of(Definition.Trigger trigger) throws SQLException {
+		static Call of(TriggerOrigin origin) throws SQLException {
+			Definition.Trigger trigger = origin.tree();
 			Definition.Events events = trigger.events();
 			Definition.Call call = Objects.requireNonNull(trigger.call());
-			String text = events.place().text() + " " + trigger.action().text();
+			String text = origin.call();
 			TriggerFunction.Guard when = (trigger.when() != null) ? TriggerFunction.condition(trigger.when())
 					: TriggerFunction.Guard.NONE;
 			if (!events.before() || !Set.of("INSERT", "UPDATE").containsAll(events.verbs()) || !call.plain()

@@ -23,6 +23,7 @@ record Truncate(List<Name> names, boolean restarts, boolean cascade) implements 
 		List<String> silence = new ArrayList<>();
 		List<String> restore = new ArrayList<>();
 		for (StoredTable table : family.tables()) {
+			new Triggers(session).beforeTruncate(table);
 			List<SchemaObject> kept = table.triggers().stream().filter(SchemaObject::isOfVersions).toList();
 			if (kept.size() < table.triggers().size()) {
 				table.triggers()

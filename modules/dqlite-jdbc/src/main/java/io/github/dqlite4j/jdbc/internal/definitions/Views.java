@@ -9,14 +9,19 @@ import java.util.TreeSet;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs CREATE VIEW, CREATE TABLE … AS and DROP VIEW.
  */
 final class Views {
+
+	private static final Logger logger = LoggerFactory.getLogger(Views.class);
 
 	private static final String DROP = "DROP VIEW";
 
@@ -36,10 +41,36 @@ final class Views {
 		edits.replace(written.selection(),
 				(written.lacksAs() ? "AS " : "") + (written.empty() ? "SELECT * FROM (" + query + ") WHERE 0" : query));
 		String create = edits.text();
+		String name = written.head().name().text();
 		if (written.head().replaces()) {
-			return (session) -> replace(session, written.head().name().text(), create);
+			return (session) -> replace(session, name, create);
+		}
+		if (derived.view()) {
+			return (session) -> {
+				session.executeWithoutRules(create);
+				requireRunnable(session, name);
+			};
 		}
 		return create.equals(sql) ? null : (session) -> session.executeWithoutRules(create);
+	}
+
+	/**
+	 * SQLite does not look at a new view. Its programs may create a view before the
+	 * tables.
+	 */
+	private static void requireRunnable(SchemaSession session, String name) throws SQLException {
+		try {
+			session.query("SELECT * FROM " + Quoting.name(name) + " LIMIT 0");
+		}
+		catch (SQLSyntaxErrorException ex) {
+			String reason = String.valueOf(ex.getMessage());
+			String message = "The view " + name + " can't run: " + reason;
+			if (session.isStrict() || !reason.startsWith("no such table") || reason.contains(ForeignSql.PREFIX)
+					|| CatalogViews.mayBeAsked(reason)) {
+				throw new SQLSyntaxErrorException(message, ex.getSQLState(), ex.getErrorCode(), ex);
+			}
+			logger.warn("{}. It is created all the same, which strict=true prevents", message);
+		}
 	}
 
 	/**
@@ -52,6 +83,7 @@ final class Views {
 		session.executeWithoutRules("DROP VIEW IF EXISTS " + Quoting.name(name));
 		session.executeWithoutRules(create);
 		session.rows("SELECT 1 FROM pragma_table_info(?)", name);
+		requireRunnable(session, name);
 		session.executeStored(triggers.stream().map(SchemaObject::sql).toList());
 	}
 
@@ -94,7 +126,7 @@ final class Views {
 		}
 	}
 
-	private static boolean isReadable(SchemaSession session, SchemaObject view) throws SQLException {
+	static boolean isReadable(SchemaSession session, SchemaObject view) throws SQLException {
 		try {
 			session.rows("SELECT 1 FROM pragma_table_info(?)", view.name());
 			return true;

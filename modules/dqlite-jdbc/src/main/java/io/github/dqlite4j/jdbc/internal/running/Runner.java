@@ -223,7 +223,7 @@ public final class Runner {
 			change.run(outer);
 		}
 		else {
-			SchemaStatements.run(this, statement, change, call.deadline());
+			SchemaStatements.run(this, statement, change, call);
 		}
 		return Result.NO_CHANGES;
 	}

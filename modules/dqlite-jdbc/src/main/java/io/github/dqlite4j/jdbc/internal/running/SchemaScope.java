@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.definitions.CatalogViews;
 import io.github.dqlite4j.jdbc.internal.definitions.Placement;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaCommands;
@@ -24,6 +25,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.sql.SchemaNames;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.StatementKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,6 +111,19 @@ public final class SchemaScope {
 	 */
 	public SearchPath read(Deadline deadline) throws SQLException {
 		return pathIn(Schemas.read((query) -> SchemaStatements.rows(this.runner.executor(), deadline, query)));
+	}
+
+	/**
+	 * Return a query or write with the answers to what it asks of PostgreSQL's catalog,
+	 * or the same statement.
+	 */
+	SqlStatement withCatalog(SqlStatement statement, Deadline deadline) throws SQLException {
+		if (statement.kind() == StatementKind.DEFINITION || statement.has(SqlStatement.Trait.VERBATIM)
+				|| !CatalogViews.mayBeAsked(statement.sql())) {
+			return statement;
+		}
+		String sql = CatalogViews.answered(statement.sql(), new SchemaStatements(this.runner, deadline));
+		return sql.equals(statement.sql()) ? statement : statement.withSql(sql);
 	}
 
 	private SearchPath pathIn(Schemas schemas) {

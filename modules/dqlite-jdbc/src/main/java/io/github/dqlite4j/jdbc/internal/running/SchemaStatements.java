@@ -13,6 +13,7 @@ import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaChange;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaRules;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
@@ -20,6 +21,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.StatementGuard;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.RowBatch;
@@ -41,10 +43,17 @@ final class SchemaStatements implements SchemaSession {
 
 	private final boolean alone;
 
+	private final Call call;
+
 	SchemaStatements(Runner runner, Deadline deadline) {
+		this(runner, Call.ofStep(Call.Origin.STEP, deadline));
+	}
+
+	private SchemaStatements(Runner runner, Call call) {
+		this.call = call;
 		this.runner = runner;
 		this.executor = runner.executor();
-		this.deadline = deadline;
+		this.deadline = call.deadline();
 		this.alone = Atomically.isAlone(this.executor);
 	}
 
@@ -92,8 +101,15 @@ final class SchemaStatements implements SchemaSession {
 	 * says that the commit is in doubt
 	 */
 	static void run(Runner runner, SqlStatement statement, SchemaChange change, Deadline deadline) throws SQLException {
+		run(runner, statement, change, Call.ofStep(Call.Origin.STEP, deadline));
+	}
+
+	/**
+	 * Run steps, among which may be statements of the application.
+	 */
+	static void run(Runner runner, SqlStatement statement, SchemaChange change, Call call) throws SQLException {
 		if (change != SchemaChange.NOTHING) {
-			new SchemaStatements(runner, deadline).run(statement, change);
+			new SchemaStatements(runner, call).run(statement, change);
 		}
 	}
 
@@ -109,7 +125,8 @@ final class SchemaStatements implements SchemaSession {
 		});
 	}
 
-	private void runInSavepoint(SchemaChange change) throws SQLException {
+	@Override
+	public void runInSavepoint(SchemaChange change) throws SQLException {
 		executeStored(List.of("SAVEPOINT " + SAVEPOINT));
 		try {
 			change.run(this);
@@ -142,6 +159,31 @@ final class SchemaStatements implements SchemaSession {
 		for (SqlStatement statement : SqlParser.parse(sql)) {
 			this.runner.dispatch(statement, Call.ofStep(Call.Origin.STEP, this.deadline), this);
 		}
+	}
+
+	@Override
+	public void executeForApplication(SqlStatement statement) throws SQLException {
+		StatementGuard.check(statement);
+		this.runner.dispatch(statement, new Call(Call.Origin.BATCH, Call.NO_ARGUMENTS, GeneratedKeys.none(),
+				this.deadline, this.call.hook(), this.call.cursors()));
+	}
+
+	@Override
+	public List<List<String>> query(String sql) throws SQLException {
+		// a query of nothing but a sequence would not be translated
+		SqlStatement parsed = SqlParser.parse(sql).get(0);
+		SqlStatement query = (parsed.kind() == StatementKind.SEQUENCE_QUERY) ? SqlParser.parse(sql + ", 1").get(0)
+				: parsed;
+		StatementGuard.check(query);
+		Call step = Call.ofStep(Call.Origin.STEP, this.deadline);
+		return this.runner.translations()
+			.run(query, step.arguments(), false, this.deadline,
+					(translated) -> read(this.executor, this.runner.rows(translated, step)));
+	}
+
+	@Override
+	public SearchPath path() throws SQLException {
+		return this.runner.schemas().read(this.deadline);
 	}
 
 	@Override
@@ -210,8 +252,11 @@ final class SchemaStatements implements SchemaSession {
 	 */
 	static List<List<String>> rows(StatementExecutor executor, Deadline deadline, String query, Object... parameters)
 			throws SQLException {
-		RowStream stream = executor.query(SqlStatement.ofCatalog(query, parameters.length), Parameters.of(parameters),
-				deadline);
+		return read(executor,
+				executor.query(SqlStatement.ofCatalog(query, parameters.length), Parameters.of(parameters), deadline));
+	}
+
+	private static List<List<String>> read(StatementExecutor executor, RowStream stream) throws SQLException {
 		return executor.reading(() -> {
 			List<List<String>> rows = new ArrayList<>();
 			while (stream.next()) {

@@ -228,12 +228,13 @@ final class Translations {
 	private Translated translate(SqlStatement statement, @Nullable Object[] arguments, List<Translated> earlier,
 			Deadline deadline) throws SQLException {
 		Reading catalog = new Reading(this.tables, deadline);
-		Translation translation = translator(catalog).translate(statement, arguments,
+		SqlStatement answered = this.schemas.withCatalog(statement, deadline);
+		Translation translation = translator(catalog).translate(answered, arguments,
 				earlier.isEmpty() ? null : earlier.get(0).translation);
 		Translated translated = accept(translation, statement,
 				(catalog.used && this.functions) ? (int) this.tables.version() : -1);
 		if (statement.sql().length() <= MAX_CACHED_LENGTH && statement.kind() != StatementKind.DEFINITION
-				&& arguments.length == statement.parameterCount()) {
+				&& arguments.length == statement.parameterCount() && answered == statement) {
 			if (this.cache.size() >= MAX_CACHED) {
 				this.cache.clear();
 			}

@@ -156,6 +156,12 @@ public sealed interface Definition extends Statement {
 	}
 
 	/**
+	 * A DO block in PL/pgSQL.
+	 */
+	record Do(String body) implements Definition {
+	}
+
+	/**
 	 * CREATE EXTENSION.
 	 */
 	record CreateExtension(String name) implements Definition {

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.sql.SqlToken;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,7 @@ final class DefinitionParser {
 	 * Statements of other databases of which only these words matter.
 	 */
 	private static final List<String> OTHERS = List.of("GRANT", "REVOKE", "RESET", "CLUSTER", "COMMENT ON",
-			"FLUSH PRIVILEGES", "UNLOCK TABLES", "LOCK", "DO", "DISCARD", "ALTER DEFAULT PRIVILEGES",
+			"FLUSH PRIVILEGES", "UNLOCK TABLES", "LOCK", "DISCARD", "ALTER DEFAULT PRIVILEGES",
 			"REFRESH MATERIALIZED VIEW");
 
 	/**
@@ -32,7 +33,7 @@ final class DefinitionParser {
 			"PUBLICATION", "SUBSCRIPTION", "SERVER", "TABLESPACE", "LANGUAGE", "ROUTINE");
 
 	private static final Set<String> DROPPED = Set.of("TABLE", "INDEX", "VIEW", "TRIGGER", "TYPE", "DOMAIN", "FUNCTION",
-			"PROCEDURE", "SEQUENCE");
+			"PROCEDURE", "SEQUENCE", "EXTENSION");
 
 	private final Cursor cursor;
 
@@ -76,6 +77,9 @@ final class DefinitionParser {
 		if (this.cursor.skip("SET")) {
 			return new SettingParser(this.cursor).settings();
 		}
+		if (this.cursor.skip("DO")) {
+			return block();
+		}
 		if (this.cursor.skip("TRUNCATE")) {
 			return truncate();
 		}
@@ -107,6 +111,13 @@ final class DefinitionParser {
 	private Statement other(String command) {
 		this.cursor.rest();
 		return new Definition.Other(command);
+	}
+
+	private Statement block() {
+		String language = this.cursor.skip("LANGUAGE") ? this.cursor.name() : "plpgsql";
+		String body = this.cursor.is(0, SqlToken.Type.LITERAL) ? this.cursor.name() : null;
+		language = this.cursor.skip("LANGUAGE") ? this.cursor.name() : language;
+		return (body != null && language.equalsIgnoreCase("plpgsql")) ? new Definition.Do(body) : other("DO");
 	}
 
 	private boolean changesOwner() {

@@ -1,12 +1,14 @@
 package io.github.dqlite4j.jdbc.internal.syntax;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of a trigger function in PL/pgSQL, as far as it has IF, RETURN and assignments
- * to NEW.
+ * The body of a DO block or a trigger function in PL/pgSQL, as far as it has no variables
+ * and no loops.
  *
  * @param steps the statements between BEGIN and END
  * @param end the text from that END, or from the first code that was not understood
@@ -22,6 +24,24 @@ public record Routine(List<Step> steps, Place end, boolean understood) {
 	}
 
 	/**
+	 * Return some statements and all inside them.
+	 */
+	public static List<Step> walk(List<Step> steps) {
+		List<Step> all = new ArrayList<>(steps);
+		for (int i = 0; i < all.size(); i++) {
+			if (all.get(i) instanceof Choice choice) {
+				choice.branches.forEach((branch) -> all.addAll(branch.steps));
+				all.addAll(Objects.requireNonNullElse(choice.otherwise, List.of()));
+			}
+			else if (all.get(i) instanceof Guarded block) {
+				all.addAll(block.steps);
+				block.handlers.forEach((handler) -> all.addAll(handler.steps));
+			}
+		}
+		return all;
+	}
+
+	/**
 	 * A statement.
 	 */
 	public sealed interface Step {
@@ -34,9 +54,10 @@ public record Routine(List<Step> steps, Place end, boolean understood) {
 	}
 
 	/**
-	 * RETURN NEW or RETURN OLD.
+	 * RETURN with the word behind it in upper case, which may be empty. The word of
+	 * {@code COALESCE(NEW, OLD)} is COALESCE.
 	 */
-	public record Return(Place rest, boolean old) implements Step {
+	public record Return(Place rest, String value) implements Step {
 	}
 
 	/**
@@ -56,6 +77,57 @@ public record Routine(List<Step> steps, Place end, boolean understood) {
 	 * condition to the end of the body.
 	 */
 	public record Branch(Place rest, Expression condition, List<Step> steps) {
+	}
+
+	/**
+	 * A statement of SQL, also one behind EXECUTE.
+	 */
+	public record Sql(Place rest, String text) implements Step {
+	}
+
+	/**
+	 * PERFORM, with what would follow SELECT.
+	 */
+	public record Perform(Place rest, Place selection) implements Step {
+	}
+
+	/**
+	 * An EXECUTE of a text that is calculated.
+	 */
+	public record Dynamic(Place rest) implements Step {
+	}
+
+	/**
+	 * A RAISE.
+	 *
+	 * @param rest the text from here on
+	 * @param level the level in upper case
+	 * @param texts the parts of the message; none if the caught error is raised again
+	 * @param values what stands between those parts
+	 * @param condition an SQLState, or its name
+	 */
+	public record Raise(Place rest, String level, List<String> texts, List<Expression> values,
+			String condition) implements Step {
+
+		/**
+		 * Return whether it is an error.
+		 */
+		public boolean fails() {
+			return this.level.equals("EXCEPTION");
+		}
+
+	}
+
+	/**
+	 * A block with EXCEPTION.
+	 */
+	public record Guarded(Place rest, List<Step> steps, List<Handler> handlers) implements Step {
+	}
+
+	/**
+	 * A WHEN of EXCEPTION, with SQLStates or their names.
+	 */
+	public record Handler(List<String> conditions, List<Step> steps) {
 	}
 
 }

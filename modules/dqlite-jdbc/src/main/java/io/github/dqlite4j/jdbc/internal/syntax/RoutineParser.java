@@ -2,14 +2,24 @@ package io.github.dqlite4j.jdbc.internal.syntax;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.jdbc.sql.SqlToken;
 
 /**
- * Parses the body of a trigger function.
+ * Parses the body of a DO block or a trigger function.
  */
 final class RoutineParser {
 
 	private static final int MAX_DEPTH = 20;
+
+	private static final Set<String> LEVELS = Set.of("DEBUG", "LOG", "INFO", "NOTICE", "WARNING", "EXCEPTION");
+
+	private static final Set<String> VERBS = Set.of("CREATE", "ALTER", "DROP", "TRUNCATE", "INSERT", "UPDATE", "DELETE",
+			"MERGE", "WITH", "GRANT", "REVOKE", "COMMENT", "SET", "RESET", "LOCK", "ANALYZE", "REINDEX", "REFRESH",
+			"CALL");
 
 	private final Cursor cursor;
 
@@ -23,11 +33,8 @@ final class RoutineParser {
 
 	Routine routine() {
 		try {
-			this.cursor.skip("DECLARE");
-			this.cursor.expect("BEGIN");
-			List<Routine.Step> steps = steps(0);
-			Place end = rest();
-			this.cursor.expect("END");
+			List<Routine.Step> steps = block(0);
+			Place end = this.cursor.previous();
 			this.cursor.skip(';');
 			Cursor.require(this.cursor.isAtEnd());
 			return new Routine(steps, end, true);
@@ -44,19 +51,127 @@ final class RoutineParser {
 		return rest;
 	}
 
-	/**
-	 * Read up to END, ELSE or ELSIF.
-	 */
+	private List<Routine.Step> block(int depth) {
+		Place rest = rest();
+		this.cursor.skip("DECLARE");
+		this.cursor.expect("BEGIN");
+		List<Routine.Step> steps = steps(depth);
+		List<Routine.Handler> handlers = new ArrayList<>();
+		if (this.cursor.skip("EXCEPTION")) {
+			do {
+				this.cursor.expect("WHEN");
+				List<String> conditions = new ArrayList<>();
+				do {
+					conditions.add(condition());
+				}
+				while (this.cursor.skip("OR"));
+				this.cursor.expect("THEN");
+				handlers.add(new Routine.Handler(conditions, steps(depth)));
+			}
+			while (!this.cursor.is(0, "END"));
+		}
+		this.cursor.expect("END");
+		return handlers.isEmpty() ? steps : List.of(new Routine.Guarded(rest, steps, handlers));
+	}
+
+	private String condition() {
+		this.cursor.skip("SQLSTATE");
+		return this.cursor.name();
+	}
+
 	private List<Routine.Step> steps(int depth) {
+		Cursor.require(depth <= MAX_DEPTH);
 		List<Routine.Step> steps = new ArrayList<>();
-		while (!this.cursor.isAny(Set.of("END", "ELSE", "ELSIF", "ELSEIF"))) {
-			Place rest = rest();
-			boolean old = this.cursor.skip("RETURN", "OLD");
-			steps.add((old || this.cursor.skip("RETURN", "NEW")) ? new Routine.Return(rest, old)
-					: (this.cursor.is(0, "IF") && depth < MAX_DEPTH) ? choice(rest, depth + 1) : assignment(rest));
+		while (!this.cursor.isAny(Set.of("END", "ELSE", "ELSIF", "ELSEIF", "EXCEPTION", "WHEN"))) {
+			if (this.cursor.is(0, "BEGIN")) {
+				steps.addAll(block(depth + 1));
+			}
+			else if (!this.cursor.skip("NULL")) {
+				steps.add(step(rest(), depth));
+			}
 			this.cursor.expect(';');
 		}
 		return steps;
+	}
+
+	private Routine.Step step(Place rest, int depth) {
+		if (this.cursor.skip("RETURN")) {
+			String value = upToSemicolon().text().toUpperCase(Locale.ROOT).replaceAll("\\s", "");
+			return new Routine.Return(rest, value.equals("COALESCE(NEW,OLD)") ? "COALESCE" : value);
+		}
+		if (this.cursor.skip("RAISE")) {
+			return raise(rest);
+		}
+		if (this.cursor.skip("PERFORM")) {
+			return new Routine.Perform(rest, upToSemicolon());
+		}
+		if (this.cursor.skip("EXECUTE")) {
+			if (this.cursor.is(0, SqlToken.Type.LITERAL) && this.cursor.is(1, ';')) {
+				return new Routine.Sql(rest, this.cursor.name());
+			}
+			upToSemicolon();
+			return new Routine.Dynamic(rest);
+		}
+		if (this.cursor.isAny(VERBS)) {
+			return new Routine.Sql(rest, upToSemicolon().text());
+		}
+		return this.cursor.is(0, "IF") ? choice(rest, depth + 1) : assignment(rest);
+	}
+
+	private Place upToSemicolon() {
+		int outer = this.cursor.limit(this.cursor.lengthBefore(';'));
+		Place text = this.cursor.rest();
+		this.cursor.restore(outer);
+		return text;
+	}
+
+	private Routine.Step raise(Place rest) {
+		boolean again = this.cursor.is(0, ';');
+		String level = this.cursor.isAny(LEVELS) ? this.cursor.name().toUpperCase(Locale.ROOT) : "EXCEPTION";
+		String condition = "P0001";
+		List<String> texts = new ArrayList<>();
+		List<Expression> values = new ArrayList<>();
+		if (this.cursor.is(0, SqlToken.Type.LITERAL)) {
+			texts.addAll(parts(this.cursor.name()));
+			while (this.cursor.skip(',')) {
+				values.add(value());
+			}
+			Cursor.require(texts.size() == values.size() + 1);
+		}
+		else if (this.cursor.isAtName()) {
+			condition = condition();
+		}
+		while (this.cursor.skip("USING") || this.cursor.skip(',')) {
+			String option = this.cursor.name().toUpperCase(Locale.ROOT);
+			this.cursor.skip(':');
+			this.cursor.expect('=');
+			if (option.equals("ERRCODE")) {
+				condition = condition();
+			}
+			else {
+				String before = texts.isEmpty() ? "" : texts.remove(texts.size() - 1) + " ";
+				texts.addAll(List.of(before + (option.equals("MESSAGE") ? "" : option + ": "), ""));
+				values.add(value());
+			}
+		}
+		return new Routine.Raise(rest, level, (texts.isEmpty() && !again) ? List.of(condition) : texts, values,
+				condition);
+	}
+
+	/**
+	 * Split a message at each percent sign that is not doubled.
+	 */
+	private static List<String> parts(String format) {
+		return Stream.of(format.replace("%%", "\0").split("%", -1)).map((part) -> part.replace('\0', '%')).toList();
+	}
+
+	private Expression value() {
+		int length = 0;
+		while (length < this.cursor.remaining() && !this.cursor.is(length, ',') && !this.cursor.is(length, ';')
+				&& !this.cursor.is(length, "USING")) {
+			length += this.cursor.length(length);
+		}
+		return this.expressions.ofLength(length);
 	}
 
 	private Routine.Step choice(Place rest, int depth) {
