@@ -3,6 +3,8 @@ package io.github.dqlite4j.spring.boot.autoconfigure.jooq;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import org.jooq.SQLDialect;
+
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -23,10 +25,14 @@ public final class DqliteJooqAutoConfiguration {
 
 	@Bean
 	@Order(Ordered.HIGHEST_PRECEDENCE)
-	DefaultConfigurationCustomizer dqliteJooqConfigurationCustomizer() {
+	DefaultConfigurationCustomizer dqliteJooqConfigurationCustomizer(
+			ObjectProvider<DqliteConnectionDetails> databases) {
 		return (configuration) -> {
 			if (configuration.dialect() == SQLDialect.DEFAULT) {
-				configuration.set(SQLDialect.SQLITE);
+				// for SQLite, jOOQ takes the last inserted row for the result of any
+				// INSERT
+				boolean strict = databases.stream().allMatch((database) -> database.getConnectionOptions().strict());
+				configuration.set(strict ? SQLDialect.POSTGRES : SQLDialect.SQLITE);
 			}
 		};
 	}
