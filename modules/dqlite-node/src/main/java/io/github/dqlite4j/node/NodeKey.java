@@ -121,7 +121,11 @@ public enum NodeKey {
 	ARCHIVE_SPOOL("archive-spool",
 			ValueType.size((bytes) -> bytes >= 1024 * 1024, "The archive spool must be at least 1 MB"), "1GB",
 			"Size of the log that the node keeps on its disk while the archive lacks it. Beyond this size, the archive"
-					+ " gets a gap.");
+					+ " gets a gap."),
+
+	RESTORE("restore", ValueType.text("SOURCE"), null,
+			"Data with which a new cluster starts: latest or a time such as 2026-11-21T14:30:00Z from the archive, or"
+					+ " backups as DATABASE=FILE,... It has no effect on a node that has data or joins a cluster.");
 
 	private final String key;
 

@@ -27,6 +27,7 @@ import io.github.dqlite4j.node.internal.archive.Archiver;
 import io.github.dqlite4j.node.internal.cluster.ClusterFile;
 import io.github.dqlite4j.node.internal.cluster.OwnCluster;
 import io.github.dqlite4j.node.internal.indexes.IndexUpgrade;
+import io.github.dqlite4j.node.internal.restore.FirstData;
 import io.github.dqlite4j.node.membership.ClusterJoin;
 import io.github.dqlite4j.node.membership.Formation;
 import io.github.dqlite4j.node.membership.Handover;
@@ -73,6 +74,8 @@ final class NodeStartup {
 
 	private @Nullable MemberCheck memberCheck;
 
+	private boolean restored;
+
 	private NodeStartup(NodeOptions settings, @Nullable TlsOptions tls, @Nullable ArchiveStore store, Engine engine,
 			DataDirectory directory) {
 		this.settings = settings;
@@ -97,6 +100,7 @@ final class NodeStartup {
 		DataDirectory directory = DataDirectory.open(settings.dataDirectory());
 		boolean started = false;
 		try {
+			FirstData.discardUnfinished(directory);
 			DirectoryCheck check = DirectoryCheck.of(directory, settings);
 			DiskReserve reserve = directory.reserve(DiskReserve.sizeFor(settings.number(NodeKey.DISK_RESERVE)), disks);
 			DqliteNode node = new NodeStartup(settings, tls, store, engine, directory).startFirst(check.repair(),
@@ -222,9 +226,10 @@ final class NodeStartup {
 	 */
 	private NodeIdentity identify(@Nullable NodeIdentity stored, AdvertisedAddress address, boolean isConfigured,
 			List<NodeAddress> peers, Deadline deadline, NodeLauncher launcher) throws NodeStartException {
+		FirstData data = new FirstData(this.settings.get(NodeKey.RESTORE), this.store, this.directory);
 		boolean isUndecided = stored == null || stored.id() == NodeIdentity.FOUNDER && stored.state() == State.CREATED
 				&& this.directory.removeUnfinishedBootstrap();
-		if (stored == null || isUndecided && !peers.isEmpty()) {
+		if (stored == null || isUndecided && (!peers.isEmpty() || data.isConfigured())) {
 			boolean founds = peers.isEmpty()
 					|| isConfigured && new Formation(address.address(), peers, launcher.transport()).isFounder(deadline,
 							this.settings.time(NodeKey.JOIN_TIMEOUT));
@@ -232,8 +237,15 @@ final class NodeStartup {
 					!isConfigured, State.CREATED);
 			new ClusterFile(this.directory.path()).begin(founds);
 			this.directory.writeIdentity(identity);
+			if (founds) {
+				this.restored = data.found(identity);
+			}
+			else {
+				data.logUnused();
+			}
 			return identity;
 		}
+		data.logUnused();
 		if (stored.state() == State.MOVING || !stored.address().equals(address.toString())) {
 			return new AddressChange(this.engine, this.directory).apply(stored, address, !isConfigured);
 		}
@@ -263,7 +275,9 @@ final class NodeStartup {
 		}
 		else {
 			join(identity, own, membership, peers, deadline, transport);
-			indexes.skip();
+			if (!this.restored) {
+				indexes.skip();
+			}
 		}
 		LeaderTakeover takeover = new LeaderTakeover(identity, own, this.directory.path(), membership, transport,
 				indexes::afterOldLeader);

@@ -121,7 +121,13 @@ public final class NodeStartException extends io.github.dqlite4j.node.NodeStartE
 		TLS_NOT_USABLE,
 
 		/** The engine failed to start. */
-		ENGINE_FAILED
+		ENGINE_FAILED,
+
+		/** A node that would found a cluster can't read its archive. */
+		ARCHIVE_NOT_USABLE,
+
+		/** A restore has failed, or the archive has data and no restore is configured. */
+		NOT_RESTORED
 
 	}
 

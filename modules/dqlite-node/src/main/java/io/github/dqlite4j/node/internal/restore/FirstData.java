@@ -1,0 +1,259 @@
+package io.github.dqlite4j.node.internal.restore;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.client.backup.DatabaseBackup;
+import io.github.dqlite4j.client.backup.internal.BackupSeal;
+import io.github.dqlite4j.client.backup.internal.BranchArchive;
+import io.github.dqlite4j.client.backup.internal.VersionDatabases;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.node.archive.ArchiveStore;
+import io.github.dqlite4j.node.directory.DataDirectory;
+import io.github.dqlite4j.node.directory.NodeIdentity;
+import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.archive.Archive;
+import io.github.dqlite4j.node.internal.archive.Moment;
+import io.github.dqlite4j.node.internal.archive.Replayed;
+import io.github.dqlite4j.node.internal.archive.UnreachableMomentException;
+import io.github.dqlite4j.node.internal.log.Seed;
+import io.github.dqlite4j.protocol.DatabaseName;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides with which data a node founds a cluster: none, a moment of the archive, or
+ * backups. The engine only starts once the working directory of a restore is gone. So a
+ * founder that still has it has never run, and begins again.
+ */
+public final class FirstData {
+
+	private static final Logger logger = LoggerFactory.getLogger(FirstData.class);
+
+	private static final String WORK = "restoring";
+
+	private static final Duration LOG_INTERVAL = Duration.ofSeconds(5);
+
+	private final RestoreSource source;
+
+	private final @Nullable ArchiveStore store;
+
+	private final DataDirectory directory;
+
+	private Deadline silence = Deadline.within(LOG_INTERVAL);
+
+	/**
+	 * Read the settings of a node. Changes nothing.
+	 * @param restore the setting, which may be empty
+	 * @param store the store of the archive, or {@code null}
+	 * @param directory the data directory
+	 * @throws NodeStartException if the setting can't be used, also if it is not needed
+	 * yet
+	 */
+	public FirstData(String restore, @Nullable ArchiveStore store, DataDirectory directory) throws NodeStartException {
+		try {
+			this.source = RestoreSource.parse(restore);
+		}
+		catch (IllegalArgumentException ex) {
+			throw new NodeStartException(Reason.NOT_RESTORED, ex.getMessage() + ".", "Correct the setting.", ex);
+		}
+		if (this.source.moment() != null && store == null) {
+			throw new NodeStartException(Reason.NOT_RESTORED,
+					"The setting restore is " + restore + ", but the node has no archive.",
+					"Set archive to its URL, or restore to a backup file.");
+		}
+		this.store = store;
+		this.directory = directory;
+	}
+
+	/**
+	 * Return whether a founder has more to do than to start the engine.
+	 */
+	public boolean isConfigured() {
+		return this.store != null || this.source.isSet();
+	}
+
+	/**
+	 * Remove what an interrupted restore has left.
+	 * @throws NodeStartException if the directory can't be changed
+	 */
+	public static void discardUnfinished(DataDirectory directory) throws NodeStartException {
+		if (!Files.isDirectory(directory.path().resolve(WORK))) {
+			return;
+		}
+		NodeIdentity identity = directory.readIdentity();
+		try {
+			if (identity != null && identity.id() == NodeIdentity.FOUNDER
+					&& identity.state() == NodeIdentity.State.CREATED) {
+				for (Path file : directory.engineFiles()) {
+					Files.delete(file);
+				}
+				delete(directory.path().resolve(WORK));
+			}
+		}
+		catch (IOException ex) {
+			throw DataDirectory.notWritable(directory.path(), ex);
+		}
+	}
+
+	/**
+	 * Give the data to a founder, whose identity is on disk and whose engine has no
+	 * files.
+	 * @return whether data was restored
+	 * @throws NodeStartException if no cluster must be founded
+	 */
+	public boolean found(NodeIdentity founder) throws NodeStartException {
+		if (this.source.backups().isEmpty() && (this.store == null || beginsEmpty(this.store))) {
+			return false;
+		}
+		Moment moment = this.source.moment();
+		try {
+			Path work = Files.createDirectory(this.directory.path().resolve(WORK));
+			Map<String, Path> databases = (moment != null) ? replay(moment, work) : unpack(work);
+			Seed.write(this.directory.path(), founder.id(), founder.address(), databases);
+			delete(work);
+			return true;
+		}
+		catch (IOException ex) {
+			discardUnfinished(this.directory);
+			String remedy = (moment == null)
+					? "Set restore to the main file of a sound backup, to latest, or to a time such as 2026-11-21T14:30:00Z."
+					: (ex instanceof UnreachableMomentException)
+							? "Set restore to a time that can be reached. 'dqlite archive' lists them."
+							: "Check the store and the free space in " + this.directory.path() + ", and start again.";
+			throw new NodeStartException(Reason.NOT_RESTORED,
+					"Nothing was restored, and no cluster was founded. " + sentence(ex), remedy, ex);
+		}
+	}
+
+	private boolean beginsEmpty(ArchiveStore archive) throws NodeStartException {
+		List<String> histories;
+		try {
+			histories = new Archive(archive).historyIds();
+		}
+		catch (IOException ex) {
+			throw new NodeStartException(Reason.ARCHIVE_NOT_USABLE,
+					"The data directory " + this.directory.path() + " has no data, and the archive " + archive
+							+ " can't be read. It may have the data of a lost cluster, so no cluster was founded. "
+							+ sentence(ex),
+					"Start again when the store can be read.", ex);
+		}
+		if (!histories.isEmpty() && !this.source.isSet()) {
+			throw new NodeStartException(Reason.NOT_RESTORED,
+					"The data directory " + this.directory.path() + " has no data, but the archive " + archive
+							+ " has that of the cluster " + histories.get(histories.size() - 1)
+							+ ". No cluster was founded, and the archive is unchanged.",
+					"If a data directory still exists, mount its volume, or name its node in join. If all are lost, set restore"
+							+ " (--restore) to latest or to a time. To begin without data, set archive to another URL.");
+		}
+		if (histories.isEmpty() && Moment.LATEST.equals(this.source.moment())) {
+			logger.warn(
+					"There is nothing to restore in the archive {}, so the dqlite cluster begins without data. Unless this is"
+							+ " its first start, stop it, empty its data directories and correct the URL.",
+					archive);
+			return true;
+		}
+		return !this.source.isSet();
+	}
+
+	private Map<String, Path> replay(Moment moment, Path work) throws IOException {
+		Replayed replayed = new Archive(Objects.requireNonNull(this.store)).replay(null, moment, work,
+				(done, total) -> {
+					if (this.silence.isOver()) {
+						this.silence = Deadline.within(LOG_INTERVAL);
+						logger.info("Restoring from {}: {} of {} bytes", this.store, done, total);
+					}
+				});
+		replayed.warnings().forEach((warning) -> logger.warn("{}", warning));
+		logger.warn(
+				"The new dqlite cluster starts from the archive {}, with the databases {} as they were at {} (entry {} of the history {})",
+				this.store, replayed.databases().keySet().stream().filter((name) -> !name.startsWith(".")).toList(),
+				replayed.reached(), replayed.entry(), replayed.history());
+		return replayed.databases();
+	}
+
+	private Map<String, Path> unpack(Path work) throws IOException {
+		Map<String, Path> files = new LinkedHashMap<>();
+		for (Map.Entry<DatabaseName, Path> backup : this.source.backups().entrySet()) {
+			Path file = backup.getValue().toAbsolutePath();
+			BackupSeal seal = verified(file);
+			files.put(backup.getKey().value(), file);
+			if (seal.sequences() != null) {
+				files.put(backup.getKey().ofSequences().value(), DatabaseBackup.sequencesOf(file));
+			}
+			if (seal.branches() != null) {
+				VersionDatabases names = new VersionDatabases(backup.getKey());
+				BranchArchive branches = BranchArchive.unpack(DatabaseBackup.branchesOf(file),
+						Files.createTempDirectory(work, "branches"));
+				branches.branches().forEach((number, branch) -> files.put(names.branch(number).value(), branch));
+				Path registry = branches.registry();
+				if (registry != null) {
+					files.put(names.registry().value(), registry);
+				}
+			}
+		}
+		logger.warn("The new dqlite cluster starts from the backups {}", this.source.backups());
+		return files;
+	}
+
+	/**
+	 * The pages go to the engine as they are, so only a checksum can vouch for them.
+	 */
+	private static BackupSeal verified(Path file) throws IOException {
+		if (!Files.isRegularFile(file)) {
+			throw new IOException("There is no file " + file);
+		}
+		BackupSeal seal = BackupSeal.read(file);
+		if (seal == null) {
+			throw new IOException(
+					"The file " + file + " is no backup with a checksum. Older backups, changed ones and other"
+							+ " SQLite files need 'dqlite restore', which checks their content");
+		}
+		seal.verify(file);
+		BackupSeal.verifyPart(DatabaseBackup.sequencesOf(file), seal.sequences());
+		BackupSeal.verifyPart(DatabaseBackup.branchesOf(file), seal.branches());
+		return seal;
+	}
+
+	/**
+	 * Say that the setting has no effect, since the node has data or joins a cluster.
+	 */
+	public void logUnused() {
+		if (Moment.LATEST.equals(this.source.moment())) {
+			logger.info("The dqlite node in {} restores nothing: it has data, or gets it from its cluster",
+					this.directory.path());
+		}
+		else if (this.source.isSet()) {
+			logger.warn(
+					"The dqlite node in {} restores nothing: it has data, or gets it from its cluster. Remove the setting restore"
+							+ " once the cluster runs, or a later loss of all disks takes it back to {}.",
+					this.directory.path(),
+					(this.source.moment() != null) ? this.source.moment() : this.source.backups());
+		}
+	}
+
+	private static String sentence(IOException ex) {
+		String text = (ex instanceof FileSystemException || ex.getMessage() == null) ? ex.toString() : ex.getMessage();
+		return text.endsWith(".") ? text : text + ".";
+	}
+
+	private static void delete(Path tree) throws IOException {
+		try (Stream<Path> files = Files.walk(tree)) {
+			for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+				Files.delete(file);
+			}
+		}
+	}
+
+}

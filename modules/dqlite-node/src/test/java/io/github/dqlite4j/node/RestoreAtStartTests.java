@@ -1,0 +1,163 @@
+package io.github.dqlite4j.node;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.backup.BackupListener;
+import io.github.dqlite4j.client.backup.DatabaseBackup;
+import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.node.directory.IdentityFile;
+import io.github.dqlite4j.node.directory.NodeIdentity;
+import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.internal.log.Seed;
+import io.github.dqlite4j.testing.FreePort;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for the setting {@code restore}, and for founders beside an archive.
+ */
+@Timeout(value = 3, unit = TimeUnit.MINUTES)
+class RestoreAtStartTests {
+
+	@TempDir
+	private Path directory;
+
+	private Instant afterThree;
+
+	private Path backup;
+
+	@BeforeEach
+	void loseACluster() throws Exception {
+		try (DqliteNode node = builder("lost", "latest").start()) {
+			Ledger.create(node.address());
+			Ledger.pay(node.address(), 3);
+			this.afterThree = Instant.now();
+			this.backup = new DatabaseBackup(
+					new Cluster(DqliteUrl.parse("jdbc:dqlite://" + node.address() + "/ledger")), BackupListener.NONE)
+				.run(this.directory.resolve("backup.db"))
+				.file();
+			Ledger.pay(node.address(), 2);
+		}
+	}
+
+	@Test
+	void restoredClusterWritesANewHistoryAndKeepsTheOld() throws Exception {
+		assertStartsWith(5, "second", "latest");
+		assertStartsWith(6, "third", "LATEST");
+		assertStartsWith(3, "fourth", this.afterThree.atOffset(ZoneOffset.ofHours(2)).toString().replace('T', ' '));
+		assertStartsWith(4, "fifth", "latest");
+	}
+
+	@Test
+	void existingDataStays() throws Exception {
+		assertStartsWith(5, "lost", this.afterThree.toString());
+		assertStartsWith(6, "lost", "ledger=" + this.backup);
+	}
+
+	@Test
+	void foundsNothingInDoubt() {
+		assertRefused(builder("new", ""), "set restore");
+		assertRefused(builder("new", "2001-01-01T00:00Z"), "a time that can be reached");
+		assertRefused(builder("new", "2026-01-01 10:00:00"), "with its offset");
+		assertRefused(builder("new", "newest"), "write latest");
+		assertRefused(builder("new", "latest").setting(NodeKey.ARCHIVE, ""), "has no archive");
+		assertRefused(builder("new", this.afterThree.toString()).setting(NodeKey.ARCHIVE, archive("empty")),
+				"Check the URL");
+		for (String restore : List.of("", "latest")) {
+			assertRefused(builder("new", restore).setting(NodeKey.ARCHIVE, archive("unmounted/archive")),
+					"can't be read");
+		}
+	}
+
+	@Test
+	void takesOnlyASoundBackup() throws Exception {
+		assertStartsWith(3, "second", "ledger=" + this.backup);
+		byte[] bytes = Files.readAllBytes(this.backup);
+		bytes[bytes.length / 2] ^= 1;
+		assertRefused(builder("new", "ledger=" + Files.write(this.backup, bytes)), "does not match its checksum");
+		assertRefused(builder("new", "ledger=" + Files.writeString(this.backup, "text")), "no backup with a checksum");
+		assertRefused(builder("new", "ledger=" + this.backup + "x"), "There is no file");
+	}
+
+	@Test
+	void interruptedRestoreBeginsAgain() throws Exception {
+		Path data = this.directory.resolve("killed");
+		Files.writeString(Files.createDirectories(data.resolve("restoring")).resolve("half"), "x");
+		NodeIdentity founder = new NodeIdentity(NodeIdentity.FOUNDER, FreePort.address(), true,
+				NodeIdentity.State.CREATED);
+		new IdentityFile(data).write(founder);
+		Seed.write(data, founder.id(), founder.address(), Map.of("ledger", this.backup));
+		Files.delete(data.resolve("metadata1"));
+		assertRefused(builder("killed", ""), "set restore");
+		assertStartsWith(5, "killed", "latest");
+	}
+
+	@Test
+	@Tag("slow")
+	void threeEmptyNodesComeBackAsOneCluster() throws Exception {
+		List<String> addresses = List.of(FreePort.address(), FreePort.address(), FreePort.address());
+		ExecutorService threads = Executors.newCachedThreadPool();
+		List<Future<DqliteNode>> starts = addresses.stream()
+			.map((address) -> threads
+				.submit(() -> builder("node" + addresses.indexOf(address), "latest").address(address)
+					.join(addresses)
+					.start()))
+			.toList();
+		threads.shutdown();
+		try (DqliteNode a = starts.get(0).get();
+				DqliteNode b = starts.get(1).get();
+				DqliteNode c = starts.get(2).get()) {
+			List<DqliteNode> founders = Stream.of(a, b, c).filter((node) -> node.id() == NodeIdentity.FOUNDER).toList();
+			assertThat(founders).hasSize(1);
+			founders.get(0).close();
+			Ledger.pay(String.join(",", addresses), 1);
+			assertThat(Ledger.payments(String.join(",", addresses))).isEqualTo(6);
+		}
+		assertStartsWith(6, "again", "latest");
+	}
+
+	/**
+	 * Also adds a payment.
+	 */
+	private void assertStartsWith(int payments, String name, String restore) throws Exception {
+		try (DqliteNode node = builder(name, restore).start()) {
+			assertThat(Ledger.payments(node.address())).isEqualTo(payments);
+			Ledger.pay(node.address(), 1);
+		}
+	}
+
+	private void assertRefused(DqliteNode.Builder builder, String message) {
+		assertThatExceptionOfType(NodeStartException.class).isThrownBy(() -> builder.start().close())
+			.withMessageContaining(message);
+		assertThat(this.directory.resolve("new")).doesNotExist();
+	}
+
+	private DqliteNode.Builder builder(String name, String restore) {
+		return DqliteNode.builder(this.directory.resolve(name))
+			.diskReserve(0)
+			.setting(NodeKey.ARCHIVE, archive("archive"))
+			.setting(NodeKey.RESTORE, restore);
+	}
+
+	private String archive(String name) {
+		return "file:" + this.directory.resolve(name);
+	}
+
+}
