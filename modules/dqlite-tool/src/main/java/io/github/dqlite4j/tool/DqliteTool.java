@@ -6,6 +6,7 @@ import java.util.List;
 import io.github.dqlite4j.client.internal.SettingText;
 import io.github.dqlite4j.tool.backup.BackupCommand;
 import io.github.dqlite4j.tool.backup.RestoreCommand;
+import io.github.dqlite4j.tool.backup.internal.ArchiveCommand;
 import io.github.dqlite4j.tool.cli.FailureReporter;
 import io.github.dqlite4j.tool.cli.internal.StandardStreams;
 import io.github.dqlite4j.tool.cluster.AddCommand;
@@ -65,7 +66,8 @@ public final class DqliteTool implements Runnable {
 		List.of(new ServerCommand(), new SqlCommand(), new ClusterCommand(), new LeaderCommand(), new ReadyCommand(),
 				new ConnectionsCommand(), new DisconnectCommand(), new TransferCommand(), new AssignCommand(),
 				new AddCommand(), new RemoveCommand(), new DescribeCommand(), new WeightCommand(), new BackupCommand(),
-				new RestoreCommand(), new CheckCommand(), new StatusCommand(), new RecoverCommand())
+				new RestoreCommand(), new ArchiveCommand(), new CheckCommand(), new StatusCommand(),
+				new RecoverCommand())
 			.forEach(commandLine::addSubcommand);
 		commandLine.setExecutionExceptionHandler(new FailureReporter());
 		commandLine.setExecutionStrategy(new StandardStreams());

@@ -36,10 +36,10 @@ import picocli.CommandLine.Parameters;
 /**
  * {@code restore}: copies a SQLite file into a database of the cluster.
  */
-@Command(name = "restore", aliases = "import",
-		description = { "Copy a SQLite file, such as a backup, or another database into a database of the cluster.",
-				"The database must be empty unless --force is given. Stop all other writers first. If the command is"
-						+ " interrupted, the database is marked as unfinished: run the command again." })
+@Command(name = "restore", aliases = "import", description = {
+		"Copy a SQLite file, such as a backup, another database, or a moment of an archive into a database of the cluster.",
+		"The database must be empty unless --force is given. Stop all other writers first. If the command is"
+				+ " interrupted, the database is marked as unfinished: run the command again." })
 public final class RestoreCommand implements Callable<Integer> {
 
 	/**
@@ -58,7 +58,13 @@ public final class RestoreCommand implements Callable<Integer> {
 	@Mixin
 	private final Output output = new Output();
 
-	@Parameters(paramLabel = "SOURCE",
+	@Mixin
+	private final ArchiveSource archive = new ArchiveSource();
+
+	/** The moment that was taken from an archive, for the report. */
+	private final Map<String, Object> origin = new LinkedHashMap<>();
+
+	@Parameters(paramLabel = "SOURCE", arity = "0..1",
 			description = "The SQLite file, a plain dump of pg_dump, or the JDBC URL of another database.")
 	private String source = "";
 
@@ -100,6 +106,10 @@ public final class RestoreCommand implements Callable<Integer> {
 
 	@Override
 	public Integer call() throws IOException, SQLException {
+		boolean fromArchive = this.archive.replaces(this.source);
+		if (this.archive.file() != null) {
+			return writeFile(this.archive.file().toAbsolutePath());
+		}
 		if (!BranchesRestore.isWhole(this.cluster.connectionOptions())) {
 			throw new CommandFailure(ExitStatus.USAGE,
 					"a restore replaces the whole database with all its branches: remove the options branch and at",
@@ -112,6 +122,9 @@ public final class RestoreCommand implements Callable<Integer> {
 			.set(OptionKey.READ_TIMEOUT, READ_TIMEOUT)
 			.verbatim(false)
 			.build();
+		if (fromArchive) {
+			return restoreArchive(options);
+		}
 		boolean url = this.source.startsWith("jdbc:");
 		String name = url ? ForeignDatabase.withoutParameters(this.source)
 				: Path.of(this.source).toAbsolutePath().toString();
@@ -125,6 +138,33 @@ public final class RestoreCommand implements Callable<Integer> {
 			int status = restore(options, staging.backUp(), name);
 			omissions.forEach((omission) -> this.output.err().println("Not copied: " + omission));
 			return status;
+		}
+	}
+
+	private int writeFile(Path file) throws IOException, SQLException {
+		if (this.cluster.isGiven() || this.force || this.withoutBranches || this.withoutCounters || this.convertDates) {
+			throw new CommandFailure(ExitStatus.USAGE,
+					"--to-file writes a whole database to a new file: name the database with --from,"
+							+ " and remove the options for restoring into a cluster",
+					null);
+		}
+		this.origin.put("file", file.toString());
+		this.origin.putAll(this.archive.backUp(file, this.output));
+		this.output.row(this.origin);
+		return ExitStatus.OK;
+	}
+
+	private int restoreArchive(ConnectionOptions options) throws IOException, SQLException {
+		// reading the archive can take long, so a refusal comes first
+		try (RestoreTarget target = RestoreTarget.of(options, options.database())) {
+			if (target.unfinished() == null) {
+				replaces(target, new BranchesRestore(options), options);
+			}
+		}
+		try (TemporaryDirectory directory = TemporaryDirectory.create()) {
+			Path file = directory.path().resolve("archived.db");
+			this.origin.putAll(this.archive.backUp(file, this.output));
+			return restore(options, file, "the archive at " + this.origin.get("reached"));
 		}
 	}
 
@@ -313,6 +353,7 @@ public final class RestoreCommand implements Callable<Integer> {
 			boolean verified) {
 		Map<String, Object> row = new LinkedHashMap<>();
 		row.put("database", options.database().value());
+		row.putAll(this.origin);
 		row.put("tables", result.tables());
 		row.put("rows", result.rows());
 		row.put("indexes_views_triggers", result.objects());

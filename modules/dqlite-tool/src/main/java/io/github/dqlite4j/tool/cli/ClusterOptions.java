@@ -101,6 +101,14 @@ public final class ClusterOptions {
 		return this.timeout;
 	}
 
+	/**
+	 * Return whether the command line names a cluster or a database.
+	 * @return {@code false} if only the environment may do so
+	 */
+	public boolean isGiven() {
+		return this.nodes != null || this.url != null || this.database != null;
+	}
+
 	private ConnectionOptions resolve(@Nullable String defaultDatabase, @Nullable String defaultNodes) {
 		Properties properties = new Properties();
 		this.options.forEach(properties::setProperty);

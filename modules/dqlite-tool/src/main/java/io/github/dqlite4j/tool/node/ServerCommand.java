@@ -16,10 +16,12 @@ import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.NodeOptions;
 import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.internal.restore.RestoreSource;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.cli.Output;
+import io.github.dqlite4j.tool.cli.internal.StoreOptions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,6 +41,9 @@ public final class ServerCommand implements Callable<Integer> {
 
 	@Mixin
 	private final Output output = new Output();
+
+	@Mixin
+	private final StoreOptions store = new StoreOptions();
 
 	@Option(names = "--data-dir", paramLabel = "DIRECTORY", required = true,
 			description = "Data directory of the node. Created when missing.")
@@ -112,6 +117,11 @@ public final class ServerCommand implements Callable<Integer> {
 		List<DatabaseName> names;
 		try {
 			builder = DqliteNode.builder(options()).tls(tls());
+			RestoreSource.parse(options().get(NodeKey.RESTORE));
+			if (!this.settings.get(NodeKey.ARCHIVE).originalStringValues().isEmpty()) {
+				// the node needs the store until the process ends
+				builder.archiveStore(this.store.open(options().get(NodeKey.ARCHIVE)));
+			}
 			names = SettingText.entries(this.databases).stream().map(DatabaseName::new).toList();
 		}
 		catch (IllegalArgumentException ex) {
