@@ -116,7 +116,7 @@ echo "Formatted, linted and built after $SECONDS s."
 begin_jobs
 while read -r module tags classes; do
 	options=(${classes:+"-Dtest=$classes"})
-	[ "$tags" = quick ] || options+=('-Dtest.tags=any() | none()' '-Dexcluded.tags=none()')
+	[ "$tags" = quick ] || options+=('-Dtest.tags=!s3' '-Dexcluded.tags=none()')
 	job "$module-$tags" tests "$module" "${options[@]}"
 done <<<"$chosen"
 CLASSES=5 end_jobs

@@ -344,7 +344,7 @@
 			<!-- eight applications start at the same time, ten times; several minutes -->
 			<id>soak</id>
 			<properties>
-				<test.tags>any() | none()</test.tags>
+				<test.tags>!s3</test.tags>
 				<argLine>-Ddqlite.test.processes=8 -Ddqlite.test.repetitions=10</argLine>
 			</properties>
 		</profile>

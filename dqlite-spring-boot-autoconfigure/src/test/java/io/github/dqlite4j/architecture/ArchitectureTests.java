@@ -15,6 +15,7 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.annotation.ImportCandidates;
@@ -52,7 +53,7 @@ class ArchitectureTests {
 	@CsvSource({ "protocol, ''", "client, protocol", "jdbc, protocol client", "node, protocol client",
 			"development, protocol client.internal node jdbc", "hibernate, protocol client jdbc",
 			"flyway, protocol client jdbc", "liquibase, protocol client jdbc", "versions, protocol client jdbc",
-			"r2dbc, protocol client jdbc" })
+			"r2dbc, protocol client jdbc", "s3, node.archive" })
 	void layersOnlyUseLowerLayers(String layer, String below) {
 		String[] allowed = Stream.of((layer + " " + below).split(" "))
 			.map((name) -> BASE + name + "..")

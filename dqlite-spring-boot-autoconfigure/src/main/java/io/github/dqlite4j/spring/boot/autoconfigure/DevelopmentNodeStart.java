@@ -1,5 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure;
 
+import java.util.List;
+
 import io.github.dqlite4j.development.DevelopmentNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.failure.NodeStartException;
@@ -7,6 +9,7 @@ import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import org.springframework.util.ClassUtils;
 
 /**
@@ -40,7 +43,7 @@ final class DevelopmentNodeStart {
 			throw new DqliteConfigurationException(problem + "the development node is not on the class path.",
 					"Add the dependency " + MODULE + ".");
 		}
-		if (isMember()) {
+		if (needsEngine()) {
 			throw new DqliteConfigurationException(problem + asksForMore(),
 					"Remove that setting, or set the engine to dqlite.");
 		}
@@ -68,7 +71,7 @@ final class DevelopmentNodeStart {
 		if (!PRESENT) {
 			throw neither(failure, "", "add the optional dependency " + MODULE + ".");
 		}
-		if (isMember()) {
+		if (needsEngine()) {
 			throw neither(failure, " The development node can't replace it: " + asksForMore(), "remove that setting.");
 		}
 		try {
@@ -88,11 +91,18 @@ final class DevelopmentNodeStart {
 				"To develop and test on this machine: " + remedy + " For production: " + failure.remedy(), failure);
 	}
 
-	private boolean isMember() {
-		return setting(NodeKey.JOIN) != null || this.settings.tls() != null;
+	private boolean needsEngine() {
+		return setting(NodeKey.JOIN) != null || this.settings.tls() != null || setting(NodeKey.ARCHIVE) != null
+				|| setting(NodeKey.RESTORE) != null;
 	}
 
 	private String asksForMore() {
+		for (NodeKey key : List.of(NodeKey.ARCHIVE, NodeKey.RESTORE)) {
+			if (setting(key) != null) {
+				return DatabaseSelection.NODE + "." + key.key() + " is set, and a development node can't " + key.key()
+						+ ".";
+			}
+		}
 		return (this.settings.tls() != null)
 				? DatabaseSelection.NODE_SSL_BUNDLE + " is set, and a development node does not support TLS."
 				: DatabaseSelection.NODE_JOIN + " is " + setting(NodeKey.JOIN)

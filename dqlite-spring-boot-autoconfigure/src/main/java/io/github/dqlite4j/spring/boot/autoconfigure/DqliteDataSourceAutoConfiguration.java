@@ -8,6 +8,7 @@ import javax.sql.DataSource;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.jdbc.DqliteDriver;
 import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.directory.DataDirectory;
 import io.github.dqlite4j.node.directory.IdentityFile;
 import io.github.dqlite4j.node.failure.NodeStartException;
@@ -146,6 +147,7 @@ public final class DqliteDataSourceAutoConfiguration {
 				DataSourceProperties dataSourceProperties, ObjectProvider<SslBundles> sslBundles,
 				Environment environment, StrayPropertiesCheck strays) {
 			CompiledSelection.require(environment, Kind.CLUSTER);
+			StoreAccess.requireNone(properties.getNode());
 			BundleTls tls = BundleTls.of(Use.CONNECTIONS, properties.getSsl(), sslBundles);
 			String url = R2dbcUrl.selectsCluster(environment) ? R2dbcUrl.asJdbcUrl(environment)
 					: dataSourceProperties.getUrl();
@@ -165,18 +167,20 @@ public final class DqliteDataSourceAutoConfiguration {
 		@Bean
 		@Lazy
 		EmbeddedNode dqliteEmbeddedNode(DqliteProperties properties, ObjectProvider<SslBundles> sslBundles,
-				Environment environment, StrayPropertiesCheck strays, ObjectProvider<NewNodeCheck> checks)
-				throws NodeStartException {
+				Environment environment, StrayPropertiesCheck strays, ObjectProvider<NewNodeCheck> checks,
+				ConfigurableListableBeanFactory beans) throws NodeStartException {
 			CompiledSelection.require(environment, Kind.CONFIGURED_NODE, Kind.DEFAULT_NODE);
 			ConnectionOptionsFactory options = new ConnectionOptionsFactory(properties);
 			options.validateForEmbeddedNode();
 			BundleTls tls = BundleTls.of(Use.NODE, properties.getNode().getSsl(), sslBundles);
-			EmbeddedNodeSettings settings = EmbeddedNodeSettings.of(properties.getNode(), tls);
+			EmbeddedNodeSettings settings = EmbeddedNodeSettings.of(properties.getNode(), tls)
+				.with(StoreAccess.of(properties.getNode(), beans), options.database());
 			Path directory = settings.node().dataDirectory();
 			if (!DataDirectory.holdsNode(directory)) {
 				strays.beforeNewNode(directory, options.database());
 				// a node that has begun to join may be a member already, and must finish
-				if (!Files.exists(directory.resolve(IdentityFile.NAME))) {
+				if (!Files.exists(directory.resolve(IdentityFile.NAME))
+						&& settings.node().get(NodeKey.RESTORE).isEmpty()) {
 					ClusterSearch search = new ClusterSearch(options.join(), properties.getNode().getJoinTimeout(),
 							tls);
 					checks.forEach((check) -> check.beforeNewNode(directory, options.database(), search::finds));

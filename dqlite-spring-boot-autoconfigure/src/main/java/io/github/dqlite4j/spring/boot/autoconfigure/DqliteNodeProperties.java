@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
 import org.springframework.util.unit.DataSize;
 
@@ -172,6 +173,15 @@ public class DqliteNodeProperties {
 	 * this size, the archive gets a gap.
 	 */
 	private DataSize archiveSpool = DataSize.ofGigabytes(1);
+
+	/**
+	 * Data with which a new cluster starts: "latest" or a time from the archive, or a
+	 * backup file. No effect on a node that has data or joins a cluster.
+	 */
+	private @Nullable String restore;
+
+	@NestedConfigurationProperty
+	private final DqliteS3Properties s3 = new DqliteS3Properties();
 
 	/**
 	 * Path of the engine's shared library. When not set, the library in dqlite-native is
@@ -402,6 +412,18 @@ public class DqliteNodeProperties {
 
 	public void setArchiveSpool(DataSize archiveSpool) {
 		this.archiveSpool = archiveSpool;
+	}
+
+	public @Nullable String getRestore() {
+		return this.restore;
+	}
+
+	public void setRestore(@Nullable String restore) {
+		this.restore = restore;
+	}
+
+	public DqliteS3Properties getS3() {
+		return this.s3;
 	}
 
 	public @Nullable String getLibrary() {

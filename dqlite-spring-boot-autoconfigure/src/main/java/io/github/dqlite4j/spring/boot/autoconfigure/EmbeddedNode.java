@@ -6,14 +6,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.node.archive.ArchiveStatus;
 import io.github.dqlite4j.node.directory.MembersFile;
 import io.github.dqlite4j.node.internal.cluster.ClusterFile;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.ArchivingNode;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A handle of one user on an embedded node.
  */
-final class EmbeddedNode implements NodeStatus, AutoCloseable {
+final class EmbeddedNode implements NodeStatus, ArchivingNode, AutoCloseable {
 
 	private final StartedNode started;
 
@@ -75,6 +77,11 @@ final class EmbeddedNode implements NodeStatus, AutoCloseable {
 	 */
 	void holdBackWritersOf(String database) {
 		this.started.node().holdBackWritersOf(database);
+	}
+
+	@Override
+	public @Nullable ArchiveStatus archiveStatus() {
+		return this.started.node().archiveStatus();
 	}
 
 	@Override

@@ -9,9 +9,12 @@ import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.NodeOptions;
 import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.internal.archive.NodeStore;
+import io.github.dqlite4j.node.internal.restore.RestoreSource;
 import io.github.dqlite4j.node.supervisor.SupervisedNode;
 import io.github.dqlite4j.node.supervisor.SupervisedNodeBuilder;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.util.StringUtils;
 
 /**
@@ -22,9 +25,10 @@ import org.springframework.util.StringUtils;
  * @param engine the engine, or {@code null} to use what this machine can run
  * @param isolation whether the node runs in a separate process
  * @param tls the TLS settings, or {@code null} for plain text
+ * @param store how the archive is reached
  */
 record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeIsolation isolation,
-		@Nullable BundleTls tls) {
+		@Nullable BundleTls tls, StoreAccess store) {
 
 	static EmbeddedNodeSettings of(DqliteNodeProperties properties, @Nullable BundleTls tls) {
 		NodeOptions node = NodeOptions.of(realPath(dataDirectory(properties.getDataDir())));
@@ -34,7 +38,19 @@ record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeI
 				node = node.with(key, value);
 			}
 		}
-		return new EmbeddedNodeSettings(node, properties.getEngine(), properties.getIsolation(), tls);
+		return new EmbeddedNodeSettings(node, properties.getEngine(), properties.getIsolation(), tls, StoreAccess.NONE);
+	}
+
+	/**
+	 * Add what only the application knows.
+	 * @param access how the archive is reached
+	 * @param database the database to which a backup file is restored
+	 * @return the settings
+	 */
+	EmbeddedNodeSettings with(StoreAccess access, String database) {
+		String restore = RestoreSource.forDatabase(this.node.get(NodeKey.RESTORE), database);
+		return new EmbeddedNodeSettings(restore.isEmpty() ? this.node : this.node.with(NodeKey.RESTORE, restore),
+				this.engine, this.isolation, this.tls, access);
 	}
 
 	private static @Nullable Object property(DqliteNodeProperties properties, NodeKey key) {
@@ -64,6 +80,7 @@ record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeI
 			case ARCHIVE -> properties.getArchive();
 			case ARCHIVE_INTERVAL -> properties.getArchiveInterval();
 			case ARCHIVE_RETENTION -> properties.getArchiveRetention();
+			case RESTORE -> properties.getRestore();
 			case ARCHIVE_SPOOL -> properties.getArchiveSpool();
 		};
 	}
@@ -110,7 +127,8 @@ record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeI
 	 */
 	String describe() {
 		return "[" + this.node + ", engine: " + ((this.engine != null) ? this.engine : "default") + ", isolation: "
-				+ this.isolation + ", ssl.bundle: " + ((this.tls != null) ? this.tls.bundle() : "none") + "]";
+				+ this.isolation + ", ssl.bundle: " + ((this.tls != null) ? this.tls.bundle() : "none")
+				+ (this.store.equals(StoreAccess.NONE) ? "" : ", s3: " + this.store) + "]";
 	}
 
 	/**
@@ -136,14 +154,23 @@ record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeI
 	}
 
 	private StartedNode startOnEngine() throws NodeStartException {
+		NodeStore archive = this.store.open(this.node.get(NodeKey.ARCHIVE));
+		StartedNode started = null;
 		try {
-			return (this.isolation == NodeIsolation.PROCESS) ? StartedNode.of(isolated().start())
-					: StartedNode.of(inProcess().start());
+			started = (this.isolation == NodeIsolation.PROCESS)
+					? StartedNode.of(isolated().archiveStore(archive.store()).start())
+					: StartedNode.of(inProcess().archiveStore(archive.store()).start());
+			return new StartedNode(started.node(), started.status(), archive);
 		}
 		catch (IllegalArgumentException ex) {
 			throw new DqliteConfigurationException(
 					"The settings under " + DatabaseSelection.NODE + " can't be used: " + ex.getMessage() + ".",
 					"Correct the setting.", ex);
+		}
+		finally {
+			if (started == null) {
+				archive.close();
+			}
 		}
 	}
 

@@ -91,7 +91,7 @@ final class SharedNode {
 		this.stopped = true;
 		try {
 			if (this.started != null) {
-				this.started.node().close();
+				this.started.stop();
 			}
 		}
 		finally {

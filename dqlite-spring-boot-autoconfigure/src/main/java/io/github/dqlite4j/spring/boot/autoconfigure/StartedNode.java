@@ -2,6 +2,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure;
 
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.RunningNode;
+import io.github.dqlite4j.node.internal.archive.NodeStore;
 import io.github.dqlite4j.node.supervisor.SupervisedNode;
 import io.github.dqlite4j.node.supervisor.SupervisedState;
 import org.jspecify.annotations.Nullable;
@@ -11,8 +12,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param node the node, in this process or in a separate one
  * @param status the status
+ * @param archive the store of its archive
  */
-record StartedNode(RunningNode node, NodeStatus status) {
+record StartedNode(RunningNode node, NodeStatus status, NodeStore archive) {
+
+	StartedNode(RunningNode node, NodeStatus status) {
+		this(node, status, new NodeStore(null, false));
+	}
+
+	void stop() {
+		try (this.archive) {
+			this.node.close();
+		}
+	}
 
 	static StartedNode of(DqliteNode node) {
 		return new StartedNode(node, () -> describe(node.problem()));

@@ -56,14 +56,20 @@ record LostClusterCheck(ObjectProvider<DqliteProperties> properties,
 							+ " so the application does not start. No cluster was founded, and no backup was changed.",
 					"""
 							If a data directory still exists, put it back or mount its volume, and start that instance first.
-							To restore, do this on one instance only, as the user of the application:
+							To restore, start all instances with this setting, or with the value latest if the cluster had an archive:
+							  %s.node.restore=%s
+							For backups without checksums, do this instead on one instance only, as the user of the application:
 							  1. dqlite server --data-dir %s --address %s
 							  2. When it is ready, in another shell:
 							%s
 							  3. Stop the server and start this instance. When it runs, start the others with empty data directories.
 							%s"""
-						.formatted(quoted(dataDirectory), RESTORE_ADDRESS, commands(RESTORE_ADDRESS, files),
-								BEGIN_EMPTY));
+						.formatted(DqliteProperties.PREFIX,
+								files.entrySet()
+									.stream()
+									.map((each) -> each.getKey() + "=" + each.getValue())
+									.collect(Collectors.joining(",")),
+								quoted(dataDirectory), RESTORE_ADDRESS, commands(RESTORE_ADDRESS, files), BEGIN_EMPTY));
 		});
 	}
 

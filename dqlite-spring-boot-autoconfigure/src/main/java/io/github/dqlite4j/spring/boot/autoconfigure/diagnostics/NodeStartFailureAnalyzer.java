@@ -2,6 +2,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.diagnostics;
 
 import io.github.dqlite4j.node.failure.NodeStartException;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.env.Environment;
@@ -37,6 +38,8 @@ class NodeStartFailureAnalyzer extends AbstractFailureAnalyzer<NodeStartExceptio
 		return switch (reason) {
 			case ADDRESS_NOT_USABLE, ADDRESS_IN_USE, ADDRESS_CHANGED -> "address";
 			case DATA_DIRECTORY_NOT_WRITABLE, DATA_DIRECTORY_IN_USE, DATA_DIRECTORY_NOT_USABLE, NO_MEMBER -> "data-dir";
+			case ARCHIVE_NOT_USABLE -> "archive";
+			case NOT_RESTORED -> "restore";
 			case DISK_FULL -> "disk-reserve";
 			case JOIN_FAILED -> "join";
 			case ENGINE_NOT_AVAILABLE -> "library";

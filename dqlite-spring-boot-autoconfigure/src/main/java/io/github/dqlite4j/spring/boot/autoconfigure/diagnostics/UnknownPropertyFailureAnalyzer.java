@@ -5,6 +5,7 @@ import java.util.Set;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.PropertyNames;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
@@ -32,7 +33,8 @@ class UnknownPropertyFailureAnalyzer extends AbstractFailureAnalyzer<UnboundConf
 		for (ConfigurationProperty property : properties) {
 			String name = property.getName().toString();
 			description.append(String.format("There is no property %s (value \"%s\", from %s).%n", name,
-					property.getValue(), property.getOrigin()));
+					name.matches(".*(s3|key|secret|password).*") ? "******" : property.getValue(),
+					property.getOrigin()));
 			names.nearest(name.substring(DqliteProperties.PREFIX.length()))
 				.ifPresent(
 						(nearest) -> action.append(String.format("Did you mean %s instead of %s?%n", nearest, name)));
