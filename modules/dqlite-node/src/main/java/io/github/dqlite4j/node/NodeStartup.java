@@ -266,12 +266,6 @@ final class NodeStartup {
 		if (identity.state() == State.MEMBER) {
 			this.memberCheck = new MemberCheck(identity, this.directory, membership);
 			this.memberCheck.run(own);
-			if (peers.isEmpty() && membership.members().size() > 1) {
-				logger.warn(
-						"The dqlite node at {} has no addresses to join, so it would found a second cluster if it"
-								+ " lost its disk. Set 'join' to the other members: {}",
-						identity.address(), membership.others(List.of()));
-			}
 		}
 		else {
 			join(identity, own, membership, peers, deadline, transport);

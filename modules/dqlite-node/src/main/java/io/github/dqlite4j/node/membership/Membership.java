@@ -55,6 +55,8 @@ public final class Membership {
 
 	private boolean removalLogged;
 
+	private boolean missingJoinLogged;
+
 	/**
 	 * Create the membership of a node.
 	 * @param identity the node
@@ -104,6 +106,11 @@ public final class Membership {
 	 * @param named the members as reported by a leader
 	 */
 	public void update(List<NodeInfo> named) {
+		if (this.configured.isEmpty() && named.size() > 1 && !this.missingJoinLogged) {
+			this.missingJoinLogged = true;
+			logger.warn("The dqlite node at {} has no addresses to join, so it would found a second cluster if it lost"
+					+ " its disk. Set 'join' to the other members: {}", this.identity.address(), others(named));
+		}
 		if (named.isEmpty() || named.equals(this.members)) {
 			return;
 		}
