@@ -76,6 +76,7 @@ public final class Fixtures {
 		try (ZipInputStream zip = new ZipInputStream(resource)) {
 			for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
 				if (!entry.isDirectory()) {
+					Files.createDirectories(directory.resolve(entry.getName()).resolveSibling(""));
 					Files.copy(zip, directory.resolve(entry.getName()));
 				}
 			}

@@ -63,7 +63,8 @@ final class ParentStore implements ArchiveStore {
 		}
 		catch (IOException | RuntimeException | LinkageError ex) {
 			Outcome outcome = (ex instanceof NoSuchFileException) ? Outcome.MISSING : Outcome.FAILED;
-			return Message.of(Message.Kind.STORE_ANSWER, call.field(0), outcome.name(), ex.toString());
+			return Message.of(Message.Kind.STORE_ANSWER, call.field(0), outcome.name(),
+					(ex.getClass() == IOException.class) ? String.valueOf(ex.getMessage()) : ex.toString());
 		}
 	}
 

@@ -1,0 +1,73 @@
+package io.github.dqlite4j.node.internal.archive;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+
+import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.testing.Fixtures;
+import io.github.dqlite4j.testing.ReleasedData;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static io.github.dqlite4j.node.internal.archive.TestArchive.url;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+/**
+ * Tests that stored archives restore whole, and that the directories of all releases can
+ * be archived.
+ */
+class ReleasedArchiveTests {
+
+	@TempDir
+	private Path directory;
+
+	/**
+	 * The fixture has two bases, a gap, a copy, and entries with and without a time.
+	 */
+	@Test
+	void restoresFormat1() throws Exception {
+		TestArchive test = new TestArchive(this.directory);
+		Fixtures.unpack("archive-1", "archive", test.root);
+		assertThat(test.verify()).isEmpty();
+		assertThat(test.archive.histories()).extracting(History::gaps).containsExactly(1);
+		try (DqliteNode node = test.seeded(test.replay(Moment.at(Instant.parse("2026-12-27T17:42:39.207914Z"))))
+			.start()) {
+			ReleasedData.verifyApp(Fixtures.THIRD_RELEASE, url(node, "app"));
+			assertThat(Sql.rows(url(node, "copy"), "SELECT text FROM note")).containsExactly("before");
+		}
+		try (DqliteNode node = test.seeded(test.replay(Moment.LATEST)).start()) {
+			assertThat(Sql.rows(url(node, "copy"), "SELECT text FROM note")).containsExactly("after");
+			assertThat(Sql.number(url(node, "notes"), "SELECT count(*) FROM note")).isEqualTo(101);
+		}
+		Instant first = test.archive.histories().get(0).spans().get(0).from();
+		assertThat(test.replay(Moment.at(first)).warnings()).singleElement().asString().contains("no time");
+	}
+
+	@Test
+	void refusesALaterFormat() throws Exception {
+		TestArchive test = new TestArchive(this.directory);
+		Fixtures.unpack("archive-1", "archive", test.root);
+		Files.createFile(test.root.resolve("histories/0000000000000002-0123456789abcdef-1.archive-2"));
+		assertThatIOException().isThrownBy(() -> test.replay(Moment.LATEST)).withMessageContaining("the format 2");
+	}
+
+	@ParameterizedTest
+	@MethodSource("io.github.dqlite4j.testing.Fixtures#releases")
+	@Tag("slow")
+	void archivesTheDirectoryOfARelease(String release) throws Exception {
+		TestArchive test = new TestArchive(this.directory);
+		Fixtures.unpack(release, "killed", this.directory.resolve("a"));
+		test.node("a").start().close();
+		try (DqliteNode node = test.seeded(test.replay(Moment.LATEST)).start()) {
+			ReleasedData.verifyReadings(url(node, "archive"));
+			ReleasedData.verifyApp(release, url(node, "app"));
+		}
+	}
+
+}
