@@ -7,6 +7,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -22,6 +23,7 @@ import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.BareNodeMain;
+import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
@@ -181,6 +183,9 @@ public final class ChaosCluster implements AutoCloseable {
 		if (this.topology == Topology.WRITE_CACHES) {
 			options.addAll(LATE_LIMITS);
 		}
+		if (this.topology != Topology.PROXIED) {
+			options.addAll(List.of("--archive", new ClusterArchive(this.directory).url()));
+		}
 		if (this.sharedCommit.isOff(number)) {
 			options.addAll(List.of("--shared-commit", "false"));
 		}
@@ -228,16 +233,26 @@ public final class ChaosCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Compare the databases of all members. No client may be writing.
+	 * Compare the databases of all members and of their archive. No client may be
+	 * writing.
 	 * @throws IOException if a node does not answer
 	 */
 	public void compareReplicas() throws IOException {
 		logger.info("Comparing the members");
+		Instant beforeMark = Instant.now();
 		awaitWhole();
 		for (String database : this.databases) {
 			new Replicas(addresses()).awaitEqual(database, TIMEOUT);
 		}
 		logger.info("All members have the same pages");
+		if (this.topology != Topology.PROXIED) {
+			try (DqliteNode restored = new ClusterArchive(this.directory).restore(beforeMark)) {
+				for (String database : this.databases) {
+					new Replicas(List.of(addresses().get(0), restored.address())).awaitEqual(database, TIMEOUT);
+				}
+			}
+			logger.info("The archive has the same pages");
+		}
 	}
 
 	/**
