@@ -435,6 +435,31 @@
 			</build>
 		</profile>
 		<profile>
+			<!-- mvn verify -pl :benchmarks -am -DskipTests -Parchive: the cost of an archive, and of a restore -->
+			<id>archive</id>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>exec-maven-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>run-archive-check</id>
+								<phase>verify</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+								<configuration>
+									<executable>java</executable>
+									<commandlineArgs>-cp %classpath io.github.dqlite4j.benchmarks.ArchiveCheck ${comparison.args}</commandlineArgs>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
 			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pedits: what each edit of the engine for speed or memory gains -->
 			<id>edits</id>
 			<properties>
