@@ -13,6 +13,8 @@ import java.time.ZoneId;
 import java.util.Calendar;
 import java.util.UUID;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -22,7 +24,6 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.jdbc.type.TemporalText;
 import io.github.dqlite4j.protocol.RowBatch;
 import io.github.dqlite4j.protocol.ValueType;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads values whose type only the translation of their query knows: calculated decimals,
@@ -161,6 +162,7 @@ final class TypedValues {
 		}
 		CatalogType declared = switch (type.kind()) {
 			case BOOLEAN -> CatalogType.BOOLEAN;
+			case INTEGER -> CatalogType.INTEGER;
 			case DATE -> CatalogType.DATE;
 			case TIME -> CatalogType.TIME;
 			case TIMESTAMP, MOMENT -> CatalogType.TIMESTAMP;

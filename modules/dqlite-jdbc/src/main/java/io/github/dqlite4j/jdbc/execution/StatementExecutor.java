@@ -12,6 +12,8 @@ import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.TransactionMode;
 import io.github.dqlite4j.client.net.Deadline;
@@ -25,7 +27,6 @@ import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.ProtocolException;
 import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.protocol.RowBatch;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the statements of one connection, either in auto-commit mode or in a transaction.
@@ -175,6 +176,16 @@ public final class StatementExecutor {
 			rows.close();
 			return value;
 		});
+	}
+
+	/**
+	 * Return when the transaction began, or {@code null} if a statement runs alone.
+	 */
+	public @Nullable String transactionTime(Deadline deadline) throws SQLException {
+		if (!this.autoCommit || this.transaction.isActive()) {
+			prepareContext(TransactionClock.QUERY, deadline);
+		}
+		return this.transaction.isActive() ? this.transaction.clock().time(this.retry, this.sessions, deadline) : null;
 	}
 
 	private RowStream run(SqlStatement statement, Parameters parameters, Deadline deadline) throws SQLException {

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.WriteQueue;
 import io.github.dqlite4j.client.net.Deadline;
@@ -19,7 +21,6 @@ import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The transaction of one connection: whether it has begun on the server, whether it may
@@ -85,6 +86,8 @@ public final class Transaction {
 
 	private final PlacedActions actions = new PlacedActions(this);
 
+	private final TransactionClock clock = new TransactionClock();
+
 	private State state = State.NONE;
 
 	private WriteQueue.@Nullable Permit permit;
@@ -128,6 +131,10 @@ public final class Transaction {
 			this.atEnd.accept(committed);
 			this.atEnd = null;
 		}
+	}
+
+	TransactionClock clock() {
+		return this.clock;
 	}
 
 	Nesting nesting() {
@@ -245,6 +252,7 @@ public final class Transaction {
 	 * @param snapshot whether all statements read the snapshot of the first one
 	 */
 	void open(boolean snapshot) {
+		this.clock.start();
 		this.state = snapshot ? State.BEFORE_SNAPSHOT : State.OPEN;
 	}
 

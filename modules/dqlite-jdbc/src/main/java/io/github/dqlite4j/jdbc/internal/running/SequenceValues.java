@@ -12,6 +12,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.SequenceDefinition;
 import io.github.dqlite4j.client.net.Deadline;
@@ -31,7 +33,6 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.protocol.RowsEncoder;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Takes, repeats and sets the values of sequences for one connection. The name of a
@@ -106,7 +107,8 @@ final class SequenceValues {
 		Generation generation = translated.translation().generation();
 		List<Generation.Step> steps = generation.steps();
 		if (steps.isEmpty()) {
-			return translated.bind(given);
+			return Parameters.forSchema(translated.schemaVersion(),
+					translated.translation().bind(given, time(translated, deadline)));
 		}
 		int results = steps.get(0).argument();
 		@Nullable Object[] arguments = Arrays.copyOf(given, results + steps.size() * Generation.Step.RESULTS);
@@ -138,7 +140,8 @@ final class SequenceValues {
 				i += nextForSteps(steps.subList(i, steps.size()), name, arguments, deadline) - 1;
 			}
 		}
-		return translated.bind(arguments);
+		return Parameters.forSchema(translated.schemaVersion(),
+				translated.translation().bind(arguments, time(translated, deadline)));
 	}
 
 	private static void put(@Nullable Object[] arguments, Generation.Step step, Block values, long count) {
@@ -168,10 +171,14 @@ final class SequenceValues {
 		return count;
 	}
 
+	private @Nullable String time(Translations.Translated translated, Deadline deadline) throws SQLException {
+		return translated.translation().readsClock() ? this.executor.transactionTime(deadline) : null;
+	}
+
 	private List<@Nullable Object[]> rows(Translation query, Translations.Translated main, @Nullable Object[] arguments,
 			Deadline deadline) throws SQLException {
 		RowStream stream = this.executor.query(query.statement(),
-				Parameters.forSchema(main.schemaVersion(), query.bind(arguments)), deadline);
+				Parameters.forSchema(main.schemaVersion(), query.bind(arguments, time(main, deadline))), deadline);
 		return this.executor.reading(() -> {
 			List<@Nullable Object[]> rows = new ArrayList<>();
 			while (stream.next()) {

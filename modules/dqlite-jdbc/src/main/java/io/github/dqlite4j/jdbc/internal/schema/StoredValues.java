@@ -3,15 +3,19 @@ package io.github.dqlite4j.jdbc.internal.schema;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
+import io.github.dqlite4j.jdbc.internal.values.JsonSyntax;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Converts a parameter or literal to what a column of a type stores.
@@ -29,6 +33,8 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 
 	private static final Pattern NUMBER = Pattern
 		.compile("\\s*+[-+]?+(\\d++(\\.\\d*+)?+|\\.\\d++)([eE][-+]?+\\d{1,9}+)?+\\s*+");
+
+	private static final Pattern FAR_YEAR = Pattern.compile("\\+\\d{5,}+-");
 
 	private static final Pattern HEX = Pattern.compile("\\\\x(\\p{XDigit}{2})*+");
 
@@ -56,6 +62,10 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 			throw ArrayType.notAnArray(this.name);
 		}
 		Object plain = TypedText.plain(value);
+		if (this.strict && this.type.kind() == Kind.TIMESTAMP && TypedText.kindOf(value) == Kind.INSTANT
+				&& !TimeValue.isUtc(ZoneId.systemDefault())) {
+			Difference.INSTANT_WITHOUT_ZONE.appliesTo(this.name);
+		}
 		return switch (this.type.kind()) {
 			case DECIMAL -> decimal(value);
 			case INTEGER -> integer(value);
@@ -75,8 +85,19 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 	 * programs that bind one here expect to read it back as it is.
 	 */
 	public @Nullable Object ofParameter(Object value) throws SQLException {
+		if (!this.strict && this.type.kind().isTemporal() && isBeyond9999(value)) {
+			Difference.FAR_YEAR.appliesTo(this.name);
+		}
 		boolean spelled = this.type.kind().isTemporal() || hasSpellings(this.type.kind());
 		return (value instanceof String && spelled && !this.strict) ? value : apply(value);
+	}
+
+	/**
+	 * Return whether a value is a time such as {@code LocalDate.MAX}, whose sign sorts
+	 * before all digits.
+	 */
+	public static boolean isBeyond9999(Object value) {
+		return value instanceof String text && text.startsWith("+") && FAR_YEAR.matcher(text).lookingAt();
 	}
 
 	private @Nullable String refusal() {
@@ -138,6 +159,11 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 								+ this.name + ". Declare the column as JSON_TEXT, or put the number into an object",
 						"22023");
 			}
+		}
+		String repeated = (this.strict && plain instanceof String text) ? JsonSyntax.repeatedKey(text) : null;
+		if (repeated != null) {
+			throw SqlExceptions.data("The key " + ColumnReader.shorten(repeated) + " occurs twice in an object of "
+					+ this.name + ". SQLite would read its first value, and PostgreSQL its last: remove one", "22030");
 		}
 		return this.strict ? convert(plain, "json", -1) : plain;
 	}

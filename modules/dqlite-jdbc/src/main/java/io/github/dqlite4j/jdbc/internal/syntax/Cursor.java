@@ -23,7 +23,7 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
 final class Cursor {
 
 	private static final List<String> LONG_OPERATORS = List.of("->>", "->", "||", "<=", ">=", "<>", "!=", "==", "<<",
-			">>", "::", "!~~*", "!~~", "!~*", "!~", "~~*", "~~", "~*", "#>>", "#>", "@>", "<@", "&&");
+			">>", "::", "!~~*", "!~~", "!~*", "!~", "~~*", "~~", "~*", "#>>", "#>", "#-", "@>", "<@", "&&");
 
 	/**
 	 * Words that are never a name.

@@ -54,7 +54,7 @@ final class ExpressionParser {
 			case "ILIKE" -> this.cursor.endsItem(1) ? 0 : EQUALITY;
 			case "<", "<=", ">", ">=" -> 5;
 			case "&", "|", "<<", ">>" -> 6;
-			case "||" -> 7;
+			case "||", "#-" -> 7;
 			case "+", "-" -> 8;
 			case "*", "/", "%" -> 9;
 			case "->", "->>", "#>", "#>>" -> 10;

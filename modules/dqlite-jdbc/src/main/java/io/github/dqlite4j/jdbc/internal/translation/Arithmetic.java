@@ -49,6 +49,9 @@ final class Arithmetic {
 		}
 		String second = DecimalSql.number(context, right);
 		String sql = plain.with(DecimalSql.number(context, left), checked(context, left, operator, right, second));
+		if (left.isInt() && right.isInt()) {
+			return Value.ofInt(sql);
+		}
 		if (isWhole(left) && isWhole(right) && (left.isBigint() || right.isBigint())) {
 			return Value.of(sql, SqlType.BIGINT, Form.STORED);
 		}
@@ -61,9 +64,13 @@ final class Arithmetic {
 	 */
 	static String checked(Context context, Value left, String operator, Value right, String sql) throws SQLException {
 		Object literal = (right.known() != null && !right.is(Kind.TEXT)) ? right.known().literal() : null;
-		if (!"/%".contains(operator) || !context.checksOnNode()
+		if (!"/%".contains(operator) || !context.checksOnNode() && !context.failsClosed()
 				|| literal != null && Decimals.of(TypedText.plain(literal)).signum() != 0) {
 			return sql;
+		}
+		if (!context.hasFunctions()) {
+			return "iif((" + sql + ") = 0 AND (" + left.sql() + ") NOTNULL, "
+					+ context.failure("22012", "Division by zero: use nullif(divisor, 0)") + ", " + sql + ")";
 		}
 		return "dqlite_divisor(iif((" + left.sql() + ") IS NULL, NULL, " + sql + "))";
 	}
@@ -111,7 +118,7 @@ final class Arithmetic {
 		if (subtracts && (left.is(Kind.DATE) || right.is(Kind.DATE)) && isDate(left) && isDate(right)) {
 			return Value
 				.of(unlessNumber(left, "CAST(julianday(" + day(left) + ") - julianday(" + day(right) + ") AS INTEGER)",
-						plain.with(left.sql(), right.sql())), Kind.INTEGER);
+						plain.with(left.sql(), right.sql())), SqlType.INTEGER, Form.STORED);
 		}
 		boolean addsToLeft = (subtracts || operator.equals("+")) && left.is(Kind.DATE) && isDays(right);
 		if (addsToLeft || operator.equals("+") && right.is(Kind.DATE) && isDays(left)) {

@@ -47,7 +47,7 @@ final class ArrayCalls {
 	@Nullable Value translate(Expression.Call call, List<Value> arguments, Splice text) throws SQLException {
 		String name = call.name();
 		if (name.equals("PG_ARRAY")) {
-			return ArrayValues.of(arguments);
+			return ArrayValues.of(this.context, arguments);
 		}
 		if (name.equals("PG_ANY") && arguments.size() == 2) {
 			return Value.of(any(arguments.get(0), arguments.get(1)), Kind.BOOLEAN);

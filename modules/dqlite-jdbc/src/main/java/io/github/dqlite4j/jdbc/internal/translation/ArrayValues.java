@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -74,14 +74,14 @@ final class ArrayValues {
 	/**
 	 * Return the value of {@code ARRAY[…]}.
 	 */
-	static Value of(List<Value> items) throws SQLException {
+	static Value of(Context context, List<Value> items) throws SQLException {
 		if (occurIn(items)) {
 			throw ArrayText.severalDimensions();
 		}
 		List<Value> typed = items.stream().filter((item) -> !item.is(Kind.NULL)).toList();
 		List<@Nullable String> constants = constants(items);
 		if (constants == null) {
-			return calculated(items, typed);
+			return calculated(context, items, typed);
 		}
 		// a text takes the type of the others
 		Value widest = typed.stream()
@@ -127,17 +127,20 @@ final class ArrayValues {
 		return Value.of(Quoting.literal(json), type.sqlType(), Form.STORED).knownAs(new Value.Known(0, literal));
 	}
 
-	private static Value calculated(List<Value> items, List<Value> typed) throws SQLException {
-		boolean texts = typed.stream().allMatch((item) -> item.is(Kind.TEXT) && !item.is(Form.JSON_PART));
-		if (!texts && !typed.stream().allMatch((item) -> item.is(Kind.INTEGER))) {
-			throw Unsupported.of("ARRAY[…] of calculated values that are not all texts or all integers",
-					"Bind the whole array with setArray");
+	private static Value calculated(Context context, List<Value> items, List<Value> typed) throws SQLException {
+		Value first = typed.isEmpty() ? Literals.text("") : typed.get(0);
+		boolean spelled = context.hasFunctions() || first.is(Kind.TEXT) || first.is(Kind.INTEGER);
+		if (!spelled || first.is(Kind.UNKNOWN) || !typed.stream().allMatch((item) -> item.is(first.kind()))) {
+			throw Unsupported.of("ARRAY[…] of these calculated values",
+					"Cast them to one type, or bind the whole array with setArray");
 		}
-		return Value.of(
-				items.stream()
-					.map((item) -> texts ? "(" + item.sql() + ") || ''" : item.sql())
-					.collect(Collectors.joining(", ", "json_array(", ")")),
-				new ArrayType(texts ? ElementType.TEXT : integers(typed), "").sqlType(), Form.STORED);
+		StringJoiner sql = new StringJoiner(", ", "json_array(", ")");
+		for (Value item : items) {
+			sql.add(item(context, item));
+		}
+		return Value.of(sql.toString(),
+				(first.is(Kind.INTEGER) ? new ArrayType(integers(typed), "") : collecting(first)).sqlType(),
+				Form.STORED);
 	}
 
 	static Value cast(Context context, Value value, String declared) throws SQLException {
@@ -241,7 +244,8 @@ final class ArrayValues {
 	static String item(Context context, Value value) throws SQLException {
 		return switch (value.kind()) {
 			case BOOLEAN -> "json(" + Texts.text(context, value) + ")";
-			case INTEGER -> value.sql();
+			case INTEGER -> (value.isInt() && value.column() == null)
+					? Coercions.stored(context, value, SqlType.INTEGER, "the array") : value.sql();
 			case TEXT, DECIMAL -> "(" + Texts.text(context, value) + ") || ''";
 			default -> TimeSql.stored(context, TimeCalls.precise(context, value)).sql();
 		};

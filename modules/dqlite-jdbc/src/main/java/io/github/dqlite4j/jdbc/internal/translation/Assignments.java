@@ -8,16 +8,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Stores values in the columns of a table.
@@ -139,6 +141,9 @@ final class Assignments {
 		}
 		this.spellings.adopt(values, this.spellings.takeNotes(), target);
 		new UniqueCase(this.context, this.table).guard(values, target);
+		for (TimeTrigger trigger : (this.table != null) ? this.table.timeTriggers() : List.<TimeTrigger>of()) {
+			values.computeIfPresent(trigger.column(), (name, sql) -> TimeSql.ofStatement(this.context, sql));
+		}
 		values.forEach((name, sql) -> text.put(Objects.requireNonNull(places.get(name)), sql));
 		if (!assignments.isEmpty() && this.table != null && !this.table.timeTriggers().isEmpty()) {
 			Set<String> assigned = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);

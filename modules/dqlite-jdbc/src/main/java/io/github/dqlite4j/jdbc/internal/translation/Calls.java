@@ -18,6 +18,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 
 /**
  * Translates one call of a function.
@@ -124,6 +125,9 @@ final class Calls {
 		if (name.equals("COUNT")) {
 			return Value.of(write(sql), SqlType.BIGINT, Form.STORED);
 		}
+		if (INTEGERS.contains(name) && !name.matches("ROW_NUMBER|.*RANK|SIGN")) {
+			return Value.ofInt(write(sql));
+		}
 		return Value.of(write(sql), textual ? Kind.TEXT
 				: INTEGERS.contains(name) ? Kind.INTEGER : DOUBLES.contains(name) ? Kind.DOUBLE : Kind.UNKNOWN);
 	}
@@ -146,6 +150,9 @@ final class Calls {
 	 */
 	private Value finite(String name) throws SQLException {
 		Value result = other(name);
+		if (this.arguments.stream().anyMatch((value) -> !DecimalSql.isSoft(value))) {
+			Difference.APPROXIMATE.appliesTo(name.toLowerCase(Locale.ROOT));
+		}
 		if (!this.context.checksOnNode() || this.context.isIndexed(this.call)) {
 			return result;
 		}

@@ -1,19 +1,27 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import org.jspecify.annotations.Nullable;
+import io.github.dqlite4j.jdbc.internal.values.Cases;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 
 /**
  * {@code lower} and {@code upper} beyond ASCII. The built-in functions stay as they are,
  * because indexes depend on them.
  */
 final class CaseFolding {
+
+	private static final String MISSED = "A CHECK, a generated column or a trigger cannot change the case of a letter beyond ASCII. "
+			+ "Change it in the statement";
 
 	private CaseFolding() {
 	}
@@ -24,7 +32,11 @@ final class CaseFolding {
 	 */
 	static Value of(Context context, boolean lower, Value argument, String builtIn) throws SQLException {
 		String text = Texts.text(context, argument);
-		String sql = context.hasFunctions() ? "dqlite_" + (lower ? "lower(" : "upper(") + text + ")" : builtIn;
+		String sql = context.hasFunctions() ? "dqlite_" + (lower ? "lower(" : "upper(") + text + ")"
+				: context.failsClosed() ? guarded(context, lower, text) : builtIn;
+		if (context.runsOnWrites() && !context.failsClosed()) {
+			Difference.STORED_CASE.appliesTo(lower ? "lower" : "upper");
+		}
 		return Value.of(sql, SqlType.of(Kind.TEXT), lower ? Form.LOWER : Form.UPPER).around(argument.at(text));
 	}
 
@@ -90,6 +102,45 @@ final class CaseFolding {
 			}
 		});
 		return pattern.toString();
+	}
+
+	/**
+	 * Return a call of the built-in function that fails for a letter which it would miss.
+	 */
+	static String guarded(Context context, boolean lower, String text) {
+		return (lower ? "lower" : "upper") + "(iif(" + missesLetter(lower, text) + ", "
+				+ context.failure(SqlExceptions.NOT_SUPPORTED, MISSED) + ", " + text + "))";
+	}
+
+	/**
+	 * Warn if stored SQL can fail for the letters of a row.
+	 */
+	static void warnOfGuards(String sql) {
+		if (sql.contains(MISSED)) {
+			Difference.STORED_CASE.appliesTo("lower, upper or ILIKE");
+		}
+	}
+
+	private static String missesLetter(boolean lower, String text) {
+		return "(" + text + ") GLOB '*[" + Cases.changedBeyondAscii(!lower) + "]*'";
+	}
+
+	static boolean isAscii(Value value) {
+		String text = value.text();
+		return text != null && text.chars().allMatch((c) -> c <= Byte.MAX_VALUE);
+	}
+
+	/**
+	 * Return an operand of a stored test for equality, without a guard if the answer
+	 * needs none: beside literals of ASCII, and in {@code a = lower(a)}.
+	 */
+	static String among(Value value, List<Value> operands) {
+		Value text = value.inner();
+		List<Value> others = operands.stream().filter((other) -> other != value).toList();
+		if (isFolded(value) && text != null && others.stream().allMatch((other) -> other.sql().equals(text.sql()))) {
+			return "iif(" + missesLetter(value.is(Form.LOWER), text.sql()) + ", '', " + builtIn(value) + ")";
+		}
+		return others.stream().allMatch(CaseFolding::isAscii) ? builtIn(value) : value.sql();
 	}
 
 }

@@ -10,17 +10,20 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Converts a value to a type: for a column, a cast, or beside other values.
@@ -133,6 +136,14 @@ final class Coercions {
 	private static String time(Context context, Value value, SqlType type, String name, boolean casts)
 			throws SQLException {
 		int digits = StoredValues.digits(type, context.isStrict());
+		boolean shifts = value.kind().isTemporal() && value.is(Kind.INSTANT) != (type.kind() == Kind.INSTANT)
+				|| value.sql().contains("'now'") && !value.is(Kind.INSTANT);
+		if (context.isStrictTrigger() && !casts && shifts && !value.is(Form.SPELLED) && !context.isInUtc()) {
+			context.doubt(
+					"A trigger would store the time of UTC in " + name + ", and a statement that of " + context.zone(),
+					new Place("", 0, 0),
+					"declare the columns as TIMESTAMP WITH TIME ZONE, or write datetime('now') for UTC");
+		}
 		if (type.kind() == Kind.INSTANT) {
 			String utc = TimeSql.utc(context, value);
 			return (value.is(Form.NOW) && digits < 0) ? utc : converted(context, utc, type, digits, name);
@@ -166,6 +177,9 @@ final class Coercions {
 			case DECIMAL -> castToDecimal(context, value, type, plain);
 			case INTEGER -> Value.of(plain.of(whole(context, value, type)), castType(type), Form.STORED);
 			case TEXT -> {
+				if (value.is(Kind.BINARY) && value.column() != null) {
+					Difference.BYTES_AS_TEXT.appliesTo(value.column().fullName());
+				}
 				String text = plain
 					.of(value.kind().isTemporal() ? TimeSql.text(context, value) : Texts.text(context, value));
 				yield Value.of((type.size() > 0) ? "substr(" + text + ", 1, " + type.size() + ")" : text, Kind.TEXT);
@@ -191,6 +205,7 @@ final class Coercions {
 	 */
 	static Value exactCast(Context context, Value given, String declared) throws SQLException {
 		SqlType type = SqlType.declared(declared);
+		FalseFriends.inType(declared);
 		Value value = TimeCalls.precise(context, textOf(context, given));
 		if (isOfOtherDatabase(declared, type)) {
 			return unchanged(context, value, declared);
@@ -239,6 +254,12 @@ final class Coercions {
 		}
 		Value same = (value.known() != null || value.column() != null) ? value : value.at("(" + value.sql() + ")");
 		List<String> labels = context.labels(new SqlTokens(declared).takeQualifiedName());
+		if (labels.isEmpty() && !context.isDefinition()) {
+			Difference.AS_WRITTEN.appliesTo("A cast to " + declared);
+		}
+		else if (context.isStrictStatement() && value.known() != null && !labels.isEmpty()) {
+			same = same.at(context.derive(value, (given) -> new EnumOrder(labels).checked(given, declared)));
+		}
 		return labels.isEmpty() ? same : same.sortedBy(new EnumOrder(labels));
 	}
 
@@ -286,6 +307,10 @@ final class Coercions {
 		if (ArrayValues.occurIn(given)) {
 			return ArrayValues.unify(context, given);
 		}
+		given.stream()
+			.map(Value::column)
+			.filter(Objects::nonNull)
+			.forEach((column) -> FalseFriends.inType(column.declaredType()));
 		List<Value> values = (context.isStrict() && !context.isDefinition()) ? Literals.besideNumbers(given) : given;
 		if (values.stream().anyMatch((value) -> value.is(Kind.DECIMAL))) {
 			return unifyNumbers(context, values.stream().map(Literals::unquoted).toList());
@@ -316,7 +341,9 @@ final class Coercions {
 					|| converts && value.known() != null
 							&& (value.is(Kind.TEXT) || widest.is(Kind.BOOLEAN) && value.is(Kind.INTEGER)
 									|| widest.is(Kind.BYTEA) && value.is(Kind.BINARY)));
-		SqlType type = typed.stream().anyMatch(Value::isBigint) ? SqlType.BIGINT : SqlType.of(widest.kind());
+		SqlType type = typed.stream().anyMatch(Value::isBigint) ? SqlType.BIGINT
+				: (widest.isInt() && typed.stream().allMatch(Value::isInt)) ? SqlType.INTEGER
+						: SqlType.of(widest.kind());
 		Value common = alike ? Value.of("", type, widest.form()) : mixed(typed);
 		common = common.sortedBy(EnumOrder.forChoice(values));
 		List<Value> unified = new ArrayList<>();
@@ -340,7 +367,7 @@ final class Coercions {
 	}
 
 	private static SqlType castType(SqlType number) {
-		return number.equals(SqlType.BIGINT) ? number : SqlType.of(number.kind());
+		return (number.kind() == Kind.INTEGER) ? number : SqlType.of(number.kind());
 	}
 
 	private static List<Value> typed(List<Value> values) {

@@ -66,7 +66,7 @@ final class Comparisons {
 		}
 		TimeComparisons times = TimeComparisons.of(context, operands);
 		if (times != null) {
-			return times.forms(operands);
+			return times.forms(operands, orders);
 		}
 		if (operands.stream().anyMatch((value) -> value.is(Form.DIGITS))) {
 			return decimals(context, operands, orders);
@@ -90,6 +90,9 @@ final class Comparisons {
 			}
 			else if (typed != null && value.is(Kind.TEXT) && value.known() != null) {
 				forms.add(Coercions.known(context, value, typed.type(), "the value in the comparison"));
+			}
+			else if (context.failsClosed() && !orders && !value.is(Form.JSON_PART)) {
+				forms.add(CaseFolding.among(value, operands));
 			}
 			else if (value.is(Form.JSON_PART)) {
 				forms.add(withText ? Texts.text(context, value) : Texts.jsonValue(context, value));

@@ -23,6 +23,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
 
 /**
@@ -68,6 +69,12 @@ final class Context {
 	private @Nullable String storedClock;
 
 	private @Nullable Doubt firstDoubt;
+
+	private Keeper keeper = Keeper.OTHER;
+
+	private boolean failsClosed;
+
+	private @Nullable String clockSlot;
 
 	private boolean exact;
 
@@ -205,15 +212,15 @@ final class Context {
 	}
 
 	boolean isStrict() {
-		return this.translator.strict() || this.exact;
+		return this.translator.strict() || this.exact || isStrictTrigger();
 	}
 
 	/**
-	 * Return whether this is a query or write of a strict connection. What a schema
-	 * stores must not depend on that.
+	 * Return whether this is a query or write of a strict connection, or of a trigger
+	 * that one creates.
 	 */
 	boolean isStrictStatement() {
-		return this.translator.strict() && !isDefinition();
+		return this.translator.strict() && !isDefinition() || isStrictTrigger();
 	}
 
 	/**
@@ -404,6 +411,59 @@ final class Context {
 					"cast an operand, which makes the driver translate this part");
 		}
 		return foreign(value);
+	}
+
+	/**
+	 * Note what keeps this SQL, and whether a strict connection defines it.
+	 */
+	Context keptBy(Keeper owner, boolean strict) {
+		this.keeper = owner;
+		this.failsClosed = strict;
+		return this;
+	}
+
+	boolean runsOnWrites() {
+		return this.keeper != Keeper.OTHER;
+	}
+
+	/**
+	 * Return whether stored SQL should refuse a row for which plain SQLite has no right
+	 * answer.
+	 */
+	boolean failsClosed() {
+		return this.failsClosed;
+	}
+
+	boolean isStrictTrigger() {
+		return this.failsClosed && this.keeper == Keeper.TRIGGER;
+	}
+
+	/**
+	 * Note that a rule needs the zone of the JVM, which stored SQL does not know.
+	 */
+	void needsZone() {
+		if (runsOnWrites() && !isInUtc()) {
+			Difference.STORED_ZONE
+				.appliesTo((this.keeper == Keeper.TRIGGER) ? "A trigger" : "A CHECK or a generated column");
+		}
+	}
+
+	/**
+	 * Return the SQL for the time at which the transaction began, or without one the
+	 * statement.
+	 */
+	String transactionClock() {
+		this.clockSlot = (this.clockSlot != null) ? this.clockSlot : add(Translation.CLOCK);
+		return "coalesce(" + this.clockSlot + ", dqlite_now())";
+	}
+
+	/**
+	 * What calculates stored SQL when a row is written.
+	 */
+	enum Keeper {
+
+		TABLE, TRIGGER, OTHER
+
 	}
 
 	@FunctionalInterface

@@ -108,7 +108,7 @@ final class DecimalSql {
 					+ left.type().leastScale() + ", " + second + ", " + right.type().leastScale() + ")", scale, soft);
 		}
 		String first = "(" + number(context, left) + ")";
-		String second = "(" + number(context, right) + ")";
+		String second = "(" + Arithmetic.checked(context, left, operator, right, number(context, right)) + ")";
 		String sql = switch (operator) {
 			case "/" -> "(" + first + " * 1.0 / " + second + ")";
 			case "%" -> rounded(first + " - " + second + " * CAST(round(" + first + " * 1.0 / " + second + ", "

@@ -82,6 +82,7 @@ final class Definitions {
 	private void putExpressions(TableDefinition definition, Table table, Splice text) throws SQLException {
 		for (TableDefinition.Column declared : definition.columns()) {
 			Table.Column column = Objects.requireNonNull(table.column(declared.name()));
+			FalseFriends.inType(column.declaredType());
 			Expression value = declared.defaultValue();
 			if (value != null) {
 				text.put(value, this.stored.defaultValue(value, column));

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.ElementType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
@@ -18,6 +19,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.ForeignExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.JsonSyntax;
@@ -51,10 +53,8 @@ final class Documents {
 		if (function != null) {
 			return "(" + function + "(" + left + ", " + right + "))";
 		}
-		if (!PATH.matcher(right).matches()) {
-			throw Unsupported.of(
-					"The operator " + operator + " with a path that is no literal of plain keys and positions",
-					"Write document -> 'a' ->> 'b'");
+		if (operator.equals("#-") || !PATH.matcher(right).matches()) {
+			return withPath(operator, left, right);
 		}
 		String[] steps = right.replaceAll("['{}\\s]", "").split(",");
 		String sql = left;
@@ -66,6 +66,25 @@ final class Documents {
 			Limits.requireProportion(sql.length(), operation.place().sql());
 		}
 		return "(" + sql + ")";
+	}
+
+	private static String withPath(String operator, String document, String path) throws SQLException {
+		if (operator.equals("#-")) {
+			if (!PATH.matcher(path).matches() || path.matches("(?s).*[{,]\\s*+\\d.*")) {
+				throw Unsupported.of("The operator #- with a path that is no literal of plain keys",
+						"Write json_remove(document, '$.key[0]')");
+			}
+			return "pg_cast(json_remove(" + document + ", '$." + path.replaceAll("['{}\\s]", "").replace(',', '.')
+					+ "'), 'jsonb')";
+		}
+		if (!(StatementParser.expression(path) instanceof Expression.Call array) || !array.name().equals("PG_ARRAY")
+				|| array.arguments().isEmpty()) {
+			throw Unsupported.of(
+					"The operator " + operator + " with a path that is no literal of plain keys and positions",
+					"Write ARRAY['a', 'b'], or document -> 'a' ->> 'b'");
+		}
+		return "(jsonb_extract_path" + (operator.equals("#>>") ? "_text(" : "(") + document + ", "
+				+ path.substring("pg_array(".length()) + ")";
 	}
 
 	/**
@@ -81,9 +100,12 @@ final class Documents {
 	 * operands.
 	 */
 	static @Nullable List<String> forms(Context context, List<Value> operands) throws SQLException {
-		if (!context.isStrictStatement() || operands.stream().noneMatch((value) -> value.is(Kind.JSON))
+		if (operands.stream().noneMatch((value) -> value.is(Kind.JSON))
 				|| !operands.stream().allMatch(Documents::fits)) {
 			return null;
+		}
+		if (!context.isStrictStatement()) {
+			return context.failsClosed() ? withoutBlanks(context, operands) : null;
 		}
 		List<String> forms = new ArrayList<>();
 		for (Value value : operands) {
@@ -198,6 +220,30 @@ final class Documents {
 		String failure = context.failure("54001", "The operator @> looks for at most " + JsonSql.DEEPEST
 				+ " levels of objects and arrays. Select a part with -> first");
 		return Value.of(JsonSql.contains(operand(whole), operand(part), failure), Kind.BOOLEAN);
+	}
+
+	/**
+	 * The engine gives any other document than an array the length 0.
+	 */
+	static Value length(Context context, String document) {
+		String length = "json_array_length(" + document + ")";
+		return Value.of(context.isStrictStatement() ? "iif(json_type(" + document + ") <> 'array', "
+				+ context.failure("22023", "jsonb_array_length got JSON that is no array. Ask jsonb_typeof first")
+				+ ", " + length + ")" : length, SqlType.INTEGER, Form.STORED);
+	}
+
+	/**
+	 * A CHECK can have no subquery. Empty documents and words have only one spelling
+	 * without their blanks.
+	 */
+	private static List<String> withoutBlanks(Context context, List<Value> operands) {
+		if (operands.stream()
+			.filter((value) -> !value.sql().matches("\\(*+'(\\{}|\\[]|null|true|false)'\\)*+"))
+			.count() > 1) {
+			context.doubt("A CHECK or a generated column compares the texts of JSON", new Place("", 0, 0),
+					"compare its parts with ->>");
+		}
+		return operands.stream().map((value) -> "json(" + value.sql() + ")").toList();
 	}
 
 }

@@ -1,14 +1,19 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import org.jspecify.annotations.Nullable;
+import io.github.dqlite4j.jdbc.type.ColumnReader;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 
 /**
  * Sorts the values of an enum by the order of its labels, although they are stored as
@@ -72,6 +77,18 @@ record EnumOrder(List<String> labels) {
 			.mapToObj((i) -> " WHEN " + i + " THEN " + Quoting.literal(this.labels.get(i)))
 			.collect(Collectors.joining("", "CASE " + position, " END"));
 		return sample.like(sql).sortedBy(this);
+	}
+
+	/**
+	 * Return a literal or parameter if it is one of the labels.
+	 */
+	Object checked(Object given, String type) throws SQLException {
+		String label = TypedText.plain(given).toString();
+		if (!this.labels.contains(label)) {
+			throw SqlExceptions.data("The value '" + ColumnReader.shorten(label) + "' is no label of " + type
+					+ ". Use one of " + this.labels, "22P02");
+		}
+		return label;
 	}
 
 }

@@ -275,8 +275,8 @@ final class Expressions {
 			case "IN" ->
 				Value.of(new Splice(unary.place()).put(unary.operand(), DecimalSql.number(this.context, value)).text(),
 						Kind.BOOLEAN);
-			case "COLLATE" ->
-				value.is(Form.DIGITS) ? value : value.is(Kind.TEXT) ? value.like(sql) : Value.of(sql, Kind.UNKNOWN);
+			case "COLLATE" -> value.is(Form.DIGITS) ? value : value.is(Kind.TEXT)
+					? value.like(sql.replaceFirst("[`\"](C|POSIX)[`\"]$", " BINARY")) : Value.of(sql, Kind.UNKNOWN);
 			default -> Value.of(sql, unary.operator().equals("~") ? Kind.INTEGER : Kind.BOOLEAN);
 		};
 	}
@@ -315,7 +315,8 @@ final class Expressions {
 		return switch (operator) {
 			case "->>" -> Texts.jsonPart(this.context, left, right, sql);
 			case "->" -> Documents.part(this.context, right, sql);
-			default -> Value.of(sql, (operator.equals("AND") || operator.equals("OR")) ? Kind.BOOLEAN : Kind.INTEGER);
+			case "AND", "OR" -> Value.of(sql, Kind.BOOLEAN);
+			default -> (left.isInt() && right.isInt()) ? Value.ofInt(sql) : Value.of(sql, Kind.INTEGER);
 		};
 	}
 

@@ -15,6 +15,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
@@ -39,6 +40,9 @@ final class FalseFriends {
 	private static final Pattern STORED_AS_WRITTEN = Pattern.compile("[-.\\d]*+|[-\\da-f]{36}");
 
 	private static final Set<String> BIT_OPERATORS = Set.of("&", "|", "<<", ">>");
+
+	private static final Pattern WRITTEN_TYPES = Pattern.compile(
+			"(?i)(INTERVAL|INET|CIDR|MACADDR|MONEY|TIMETZ|VARBIT)\\b|TIME\\b.*WITH\\s|BIT\\s*+(VARYING|\\((?!1\\)))");
 
 	private final Context context;
 
@@ -187,6 +191,13 @@ final class FalseFriends {
 	 */
 	void ordered(Expression term, Value value) {
 		Table.Column column = value.column();
+		if (this.context.isStrictStatement() && value.is(Kind.TEXT) && value.known() == null
+				&& EnumOrder.forSorting(value) == null && !(term.bare() instanceof Expression.Unary)) {
+			Difference.TEXT_ORDER.appliesTo((column != null) ? column.fullName() : "A calculated text");
+		}
+		if (column != null) {
+			inType(column.declaredType());
+		}
 		if (column != null && UNORDERED_TYPES.matcher(column.declaredType()).lookingAt()) {
 			differs("The order of the type " + column.declaredType(), term.place(),
 					"keep a number in another column, and use that");
@@ -253,6 +264,33 @@ final class FalseFriends {
 		return format != null && !OWN_FORMATS.matcher(format).find()
 				&& (!format.matches("(?s).*%[-*\\d]*+s.*") || arguments.stream()
 					.allMatch((value) -> value.is(Kind.TEXT) || value.is(Kind.INTEGER) || value.is(Kind.NULL)));
+	}
+
+	/**
+	 * Warn of a type of PostgreSQL whose values are only texts here.
+	 */
+	static void inType(String declared) {
+		if (WRITTEN_TYPES.matcher(declared).lookingAt()) {
+			Difference.AS_WRITTEN.appliesTo("The type " + declared);
+		}
+	}
+
+	/**
+	 * A row that is deleted by its key is counted before any cascade.
+	 */
+	static void inDelete(Statement.Change delete, Table table) {
+		Expression where = delete.where();
+		while (where != null && where.bare() instanceof Expression.Binary both && both.operator().equals("AND")) {
+			where = both.left();
+		}
+		boolean byKey = where != null && where.bare() instanceof Expression.Binary test && test.operator().equals("=")
+				&& table.key(null).size() == 1 && test.left().uses(table.key(null).get(0));
+		if (!byKey && table.foreignKeys()
+			.stream()
+			.anyMatch((key) -> key.reference().changesChildren()
+					&& key.reference().parent().text().equalsIgnoreCase(table.name()))) {
+			Difference.OWN_CASCADE.appliesTo(table.name());
+		}
 	}
 
 }

@@ -32,6 +32,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.internal.values.Digests;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -68,7 +69,7 @@ final class ForeignCalls {
 		add("NUM_NULLS", 1, MANY, (call) -> call.count("ISNULL"));
 		add("JSON_BUILD_OBJECT JSONB_BUILD_OBJECT", 0, MANY, (call) -> call.json("json_object"));
 		add("JSON_BUILD_ARRAY JSONB_BUILD_ARRAY", 0, MANY, (call) -> call.json("json_array"));
-		add("JSONB_ARRAY_LENGTH", 1, 1, (call) -> call.renamed("json_array_length", Kind.INTEGER));
+		add("JSONB_ARRAY_LENGTH", 1, 1, (call) -> Documents.length(call.context, call.sql(0)));
 		add("TO_JSON TO_JSONB", 1, 1, (call) -> Value.of(
 				"iif((" + call.sql(0) + ") IS NULL, NULL, json_quote(" + call.jsonValue(call.arguments.get(0)) + "))",
 				Kind.JSON));
@@ -142,7 +143,7 @@ final class ForeignCalls {
 		add("STRPOS", 2, 2,
 				(call) -> Value.of("instr(" + (call.arguments.get(0).is(Kind.BYTEA)
 						? call.sql(0) + ", " + Coercions.exactCast(call.context, call.arguments.get(1), "bytea").sql()
-						: call.text(0) + ", " + call.text(1)) + ")", Kind.INTEGER));
+						: call.text(0) + ", " + call.text(1)) + ")", SqlType.INTEGER, Form.STORED));
 		add("PG_SUBSTRING", 2, 3, ForeignCalls::substring);
 		add("TRANSLATE", 3, 3, (call) -> text(TextSql.translate(call.text(0), call.literal(1), call.literal(2))));
 		add("INITCAP", 1, 1,
@@ -150,10 +151,10 @@ final class ForeignCalls {
 						call.context.hasFunctions() ? TextSql.initcap(call.text(0), "dqlite_lower", "dqlite_upper")
 								: TextSql.initcap(call.text(0), "lower", "upper")));
 		add("MD5", 1, 1, ForeignCalls::md5);
-		add("REGEXP_LIKE", 2, 3, (call) -> Value
-			.of(RegexSql.matches(call.text(0), call.literal(1), call.hasFlag(2, "i")), Kind.BOOLEAN));
+		add("REGEXP_LIKE", 2, 3,
+				(call) -> Value.of(RegexSql.matches(call.text(0), call.pattern(), call.hasFlag(2, "i")), Kind.BOOLEAN));
 		add("PG_SIMILAR", 2, 2, (call) -> Value
-			.of(RegexSql.matches(call.text(0), RegexSql.ofSimilar(call.literal(1)), false), Kind.BOOLEAN));
+			.of(RegexSql.matches(call.text(0), RegexSql.ofSimilar(call.pattern()), false), Kind.BOOLEAN));
 		add("REGEXP_REPLACE", 3, 4, ForeignCalls::replace);
 	}
 
@@ -220,7 +221,8 @@ final class ForeignCalls {
 				case DATE, TIME -> TimeCalls.wall(this.context, this.arguments.get(i));
 			});
 		}
-		Value value = Value.of(function.sql(values), function.result());
+		Value value = (function.result() == Kind.INTEGER) ? Value.ofInt(function.sql(values))
+				: Value.of(function.sql(values), function.result());
 		return (function.nature() == SqlFunction.Nature.RANDOM) ? this.context.random(value) : value;
 	}
 
@@ -255,6 +257,13 @@ final class ForeignCalls {
 					+ " instead of a literal", "Write the text into the statement");
 		}
 		return literal;
+	}
+
+	private String pattern() throws SQLException {
+		if (literal(1).matches("(?s).*(\\\\[wWsS]|\\[:(?!x?digit)).*")) {
+			Difference.ASCII_CLASS.appliesTo(name());
+		}
+		return literal(1);
 	}
 
 	private boolean hasFlag(int index, String flag) throws SQLException {
@@ -319,7 +328,7 @@ final class ForeignCalls {
 	private Value count(String test) {
 		return Value.of(this.arguments.stream()
 			.map((value) -> "((" + value.sql() + ") " + test + ")")
-			.collect(Collectors.joining(" + ", "(", ")")), Kind.INTEGER);
+			.collect(Collectors.joining(" + ", "(", ")")), SqlType.INTEGER, Form.STORED);
 	}
 
 	private Value json(String function) throws SQLException {
@@ -363,9 +372,11 @@ final class ForeignCalls {
 		String key = "coalesce((" + text(0) + ") || '', "
 				+ this.context.failure("22023", "A key of " + name() + " is NULL. Add FILTER (WHERE key IS NOT NULL)")
 				+ ")";
-		String distinct = this.call.distinct() ? "DISTINCT " : "";
+		if (this.call.distinct()) {
+			throw Unsupported.of("DISTINCT in " + name(), "Select the distinct rows in a subquery");
+		}
 		String keys = renamed("json_group_object", List.of(key, "0"));
-		String object = renamed("json_group_object", List.of(distinct + key, jsonValue(this.arguments.get(1))));
+		String object = renamed("json_group_object", List.of(key, jsonValue(this.arguments.get(1))));
 		return Value.of(
 				"iif(json_patch('{}', " + keys + ") = " + keys + ", nullif(" + object + ", '{}'), "
 						+ this.context
@@ -470,7 +481,7 @@ final class ForeignCalls {
 			throw Unsupported.of("regexp_replace of the first match",
 					"Add the flag 'g', or use position with substring");
 		}
-		return text(RegexSql.replaceAll(text(0), literal(1), literal(2)));
+		return text(RegexSql.replaceAll(text(0), pattern(), literal(2)));
 	}
 
 	private Value md5() throws SQLException {

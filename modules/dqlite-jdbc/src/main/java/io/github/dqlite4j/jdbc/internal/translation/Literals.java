@@ -7,6 +7,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
@@ -14,7 +16,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes literals.
@@ -49,7 +50,9 @@ final class Literals {
 	 */
 	static Value number(String sql, String digits) {
 		if (INTEGER.matcher(digits).matches() && new BigDecimal(digits).unscaledValue().bitLength() < Long.SIZE) {
-			return Value.of(sql, Kind.INTEGER).knownAs(new Value.Known(0, Long.parseLong(digits)));
+			long number = Long.parseLong(digits);
+			return ((number == (int) number) ? Value.ofInt(sql) : Value.of(sql, Kind.INTEGER))
+				.knownAs(new Value.Known(0, number));
 		}
 		if (DECIMAL.matcher(digits).matches()) {
 			BigDecimal number = new BigDecimal(digits);

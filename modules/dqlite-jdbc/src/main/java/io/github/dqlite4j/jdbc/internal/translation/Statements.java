@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -16,7 +18,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates a query or a write.
@@ -117,7 +118,7 @@ final class Statements {
 			boolean time = value.is(Kind.INSTANT) || value.kind().isTemporal() && value.column() != null;
 			boolean calculated = (exact || this.context.isForeign() && value.known() == null)
 					&& (value.kind().isTemporal() || value.is(Kind.BOOLEAN));
-			boolean typed = isDecimal(value) || time || calculated || exact && value.is(Kind.UUID);
+			boolean typed = isDecimal(value) || time || calculated || exact && (value.is(Kind.UUID) || value.isInt());
 			SqlType type = value.is(Kind.ARRAY) ? ArrayValues.type(value).sqlType() : typed ? value.type() : null;
 			types.add(new Translation.Result(type, value.kind().isTemporal(),
 					strict ? relation.columns().get(types.size()).label() : null));
@@ -183,6 +184,9 @@ final class Statements {
 		}
 		expressions.putOrder(this.text, change.order());
 		this.context.falseFriends().inReturning(change);
+		if (table != null && change.assignments().isEmpty()) {
+			FalseFriends.inDelete(change, table);
+		}
 		return returning(change.returning(), change.target(), table, outer, changes);
 	}
 

@@ -86,17 +86,17 @@ final class StoredSql {
 	 */
 	String ofRow(Expression written, Table table, Table.@Nullable Column column) throws SQLException {
 		String sql = Placeholders.numbered(written.place().text(), this.strict);
-		String exact = exact(sql, written.place(), table, column);
+		String exact = exact(ofTable(), sql, written.place(), table, column);
 		if (exact != null) {
 			return exact;
 		}
-		String foreign = foreign(Context.stored(NO_TABLES, NOW_IN_CHECK), sql, written.place(),
-				scope(table.name(), Relation.of(table)), column);
+		String foreign = foreign(ofTable(), sql, written.place(), scope(table.name(), Relation.of(table)), column);
 		Expression expression = foreign.equals(sql) ? StatementParser.expression(sql) : null;
 		if (expression == null) {
 			return foreign;
 		}
-		Context context = new Context(new Translator(NO_TABLES, false, false));
+		Context context = new Context(new Translator(NO_TABLES, false, false)).keptBy(Context.Keeper.TABLE,
+				this.strict);
 		Value value = new Expressions(context, scope(table.name(), decimalsAndSpellings(table))).of(expression);
 		if (column != null && column.type().array() != null) {
 			return ArrayValues.stored(context, value, column.type(), column.fullName());
@@ -111,6 +111,7 @@ final class StoredSql {
 				&& value.is(SqlType.Kind.DECIMAL)) ? Coercions.stored(context, value, column.type(), column.fullName())
 						: value.sql();
 		note(context, written.place());
+		CaseFolding.warnOfGuards(translated);
 		return context.slots().isEmpty()
 				? new Splice(new Place(sql, 0, sql.length())).put(expression, translated).text() : sql;
 	}
@@ -120,7 +121,7 @@ final class StoredSql {
 	 * without {@code strict} may rely on that way, so for them it is only a doubt.
 	 * @return {@code null} if it is left to the other rules
 	 */
-	private @Nullable String exact(String sql, Place part, Table table, Table.@Nullable Column column)
+	private @Nullable String exact(Context context, String sql, Place part, Table table, Table.@Nullable Column column)
 			throws SQLException {
 		String respelled = Respelling.expression(sql);
 		Expression expression = StatementParser.expression(respelled);
@@ -134,7 +135,6 @@ final class StoredSql {
 			note(difference, part);
 			return null;
 		}
-		Context context = Context.stored(NO_TABLES, NOW_IN_CHECK);
 		Value value = context
 			.strictly(() -> new Expressions(context, scope(table.name(), Relation.of(table))).of(expression));
 		return stored(context, value, part, column);
@@ -177,6 +177,7 @@ final class StoredSql {
 
 	private static String checked(Context context, String sql) throws SQLException {
 		Intervals.requireNoneLeft(sql);
+		CaseFolding.warnOfGuards(sql);
 		if (!context.slots().isEmpty()) {
 			throw Unsupported.of("The time zone of the application in a view, trigger, index or CHECK",
 					"Calculate the time in the query");
@@ -293,7 +294,7 @@ final class StoredSql {
 	}
 
 	private String ofIndex(Place part, Table table, boolean unique) throws SQLException {
-		String exact = unique ? exact(part.text(), part, table, null) : null;
+		String exact = unique ? exact(Context.stored(NO_TABLES, NOW_IN_CHECK), part.text(), part, table, null) : null;
 		return (exact != null) ? exact
 				: condition(Context.stored(NO_TABLES, NOW_IN_CHECK), part, scope(table.name(), Relation.of(table)));
 	}
@@ -340,10 +341,10 @@ final class StoredSql {
 		scope.add("old", row);
 		Expression when = trigger.when();
 		if (when != null) {
-			text.put(when, condition(Context.stored(this.catalog, NOW), when.place(), scope));
+			text.put(when, condition(ofTrigger(), when.place(), scope));
 		}
 		for (Place part : trigger.statements()) {
-			Context context = Context.stored(this.catalog, NOW);
+			Context context = ofTrigger();
 			Parsed<Statement> parsed = Respelling.statement(part.text(), this.catalog);
 			Splice translated = new Splice(new Place(parsed.sql(), 0, parsed.sql().length()));
 			if (isForeign(part.text(), parsed.sql())) {
@@ -353,6 +354,9 @@ final class StoredSql {
 			}
 			else {
 				check(context, part, () -> new Statements(context, translated, scope).translate(parsed.tree()));
+				if (this.strict && context.firstDoubt() == null) {
+					text.put(part, checked(context, translated.text()));
+				}
 			}
 		}
 		return text.text();
@@ -370,13 +374,16 @@ final class StoredSql {
 		Expression expression = StatementParser.expression(sql);
 		if (expression != null) {
 			check(context, part, () -> new Expressions(context, scope).of(expression));
+			if (context.isStrictTrigger() && context.firstDoubt() == null) {
+				return stored(context, new Expressions(context, scope).of(expression), part, null);
+			}
 		}
 		return sql;
 	}
 
 	/**
-	 * Apply the rules to a part that is stored as it is written, only for their doubts.
-	 * What a rule refuses is one too.
+	 * Apply the rules to a part in the spelling of SQLite, and note their doubts. What a
+	 * rule refuses is one too.
 	 */
 	private void check(Context context, Place part, Trial rules) throws SQLException {
 		context.leaveAsWritten();
@@ -393,6 +400,14 @@ final class StoredSql {
 			throw SqlExceptions.state(found.problem() + ": " + found.remedy(), SqlExceptions.NOT_SUPPORTED);
 		}
 		note(context, part);
+	}
+
+	private Context ofTable() {
+		return Context.stored(NO_TABLES, NOW_IN_CHECK).keptBy(Context.Keeper.TABLE, this.strict);
+	}
+
+	private Context ofTrigger() {
+		return Context.stored(this.catalog, NOW).keptBy(Context.Keeper.TRIGGER, this.strict);
 	}
 
 	@FunctionalInterface

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,9 @@ final class Texts {
 		}
 		if (value.is(Kind.BYTEA)) {
 			return "iif(" + value.sql() + " IS NULL, NULL, '\\x' || lower(hex(" + value.sql() + ")))";
+		}
+		if (value.is(Kind.DOUBLE) && context.isStrictStatement()) {
+			return "rtrim(replace((" + value.sql() + ") || 'e', '.0e', 'e'), 'e')";
 		}
 		if (value.is(Kind.BOOLEAN)) {
 			String other = (value.column() != null) ? " ELSE " + value.sql() : "";
@@ -94,13 +98,17 @@ final class Texts {
 	 */
 	static @Nullable String like(Context context, Expression.Like like, Value value, Value pattern,
 			@Nullable Value escape) throws SQLException {
-		String start = "((" + text(context, value) + ")" + (like.negated() ? " NOT" : "");
+		String start = "((" + text(context,
+				(context.failsClosed() && CaseFolding.isAscii(pattern)) ? value.at(CaseFolding.builtIn(value)) : value)
+				+ ")" + (like.negated() ? " NOT" : "");
 		if (like.operator().equals("ILIKE")) {
 			String fold = context.hasFunctions() ? "dqlite_lower(" : "lower(";
 			String character = (escape != null) ? fold + escape.sql() + ")" : Quoting.literal(BACKSLASH);
 			boolean none = escape != null && escape.known() != null && "".equals(escape.known().literal());
-			return "(" + fold + text(context, value) + ")" + (like.negated() ? " NOT" : "") + " LIKE " + fold
-					+ pattern.sql() + ")" + (none ? "" : " ESCAPE " + character) + ")";
+			UnaryOperator<String> folded = (context.failsClosed() && !CaseFolding.isAscii(pattern))
+					? (sql) -> CaseFolding.guarded(context, true, sql) : (sql) -> fold + sql + ")";
+			return "(" + folded.apply(text(context, value)) + (like.negated() ? " NOT" : "") + " LIKE "
+					+ folded.apply(pattern.sql()) + (none ? "" : " ESCAPE " + character) + ")";
 		}
 		if (!like.operator().equals("LIKE") || !context.isStrict()) {
 			if (StoredMeaning.hasOtherPattern(like)) {
@@ -113,6 +121,9 @@ final class Texts {
 			return start + " GLOB "
 					+ context.derive(pattern, (text) -> LikePatterns.glob(TypedText.plain(text).toString(), given))
 					+ ")";
+		}
+		if (context.failsClosed()) {
+			context.doubt(StoredMeaning.LIKE + " if its pattern is calculated", like.place(), StoredMeaning.FOR_LIKE);
 		}
 		return !context.hasFunctions() ? null : start + " GLOB dqlite_glob(" + pattern.sql() + ", "
 				+ ((escape != null) ? escape.sql() : Quoting.literal(BACKSLASH)) + "))";

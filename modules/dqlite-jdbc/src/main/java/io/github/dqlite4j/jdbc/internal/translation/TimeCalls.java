@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.functions.CalendarSql;
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
@@ -21,7 +23,6 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The functions of dates and times that SQLite lacks.
@@ -105,7 +106,9 @@ final class TimeCalls {
 	 * Translate a function without arguments, or with the digits after the seconds.
 	 */
 	@Nullable Value clock(SystemValue clock) throws SQLException {
-		Value time = read(this.context, clock);
+		Value reading = read(this.context, clock);
+		Value time = this.name.matches("(statement|clock)_timestamp|sysdate")
+				? reading.at(TimeSql.ofStatement(this.context, reading.sql())) : reading;
 		if (this.arguments.isEmpty()) {
 			return time;
 		}

@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
@@ -16,7 +18,6 @@ import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger.Condition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a write set the columns of {@linkplain TimeTrigger time triggers} itself.
@@ -29,7 +30,8 @@ final class TimeColumns {
 
 	TimeColumns(Context context, @Nullable Table table) {
 		this.context = context;
-		this.table = table;
+		// the stored triggers serve the writes of other triggers
+		this.table = context.isStrictTrigger() ? null : table;
 	}
 
 	private List<TimeTrigger> triggers(boolean onInsert) {
@@ -102,7 +104,11 @@ final class TimeColumns {
 			times.put(column, conditions.isEmpty() ? time(trigger) : "CASE WHEN " + String.join(" AND ", conditions)
 					+ " THEN " + time(trigger) + " ELSE " + otherwise + " END");
 		}
-		times.forEach((column, sql) -> added.append(", ").append(Quoting.identifier(column)).append(" = ").append(sql));
+		// if the time stayed the same, the stored trigger would update the row once more
+		times.forEach((column, sql) -> added.append(", ")
+			.append(Quoting.identifier(column))
+			.append(" = ")
+			.append(TimeSql.ofStatement(this.context, sql)));
 		return added.toString();
 	}
 

@@ -7,15 +7,18 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.type.TemporalText;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Compares times by their value, although they are stored in several spellings. Both
@@ -36,6 +39,8 @@ final class TimeComparisons {
 	 * The spelling: {@code date}, {@code time}, {@code wall} or {@code utc}.
 	 */
 	private final String form;
+
+	private boolean orders;
 
 	private TimeComparisons(Context context, @Nullable Value subject, String form) {
 		this.context = context;
@@ -88,7 +93,8 @@ final class TimeComparisons {
 				&& (value.kind().isTemporal() || value.is(Kind.NULL) || value.is(Kind.TEXT) && value.column() == null);
 	}
 
-	List<String> forms(List<Value> operands) throws SQLException {
+	List<String> forms(List<Value> operands, boolean byOrder) throws SQLException {
+		this.orders = byOrder;
 		// a join of dates keeps its indexes
 		boolean joins = operands.stream().allMatch((value) -> value.column() != null);
 		List<String> forms = new ArrayList<>();
@@ -195,11 +201,20 @@ final class TimeComparisons {
 
 	private Object spelled(Object given, boolean utc) throws SQLException {
 		TimeValue time = new TimeValue(given);
-		String name = this.context.isStrict() ? NAME : null;
+		String name = (this.context.isStrict() || this.orders && StoredValues.isBeyond9999(given)) ? NAME : null;
 		if (this.form.equals("date") || this.form.equals("time")) {
 			return time.stored(this.form.equals("date") ? Kind.DATE : Kind.TIME, -1, name);
 		}
-		if (this.subject != null && this.subject.is(Kind.DATE) && TypedText.kindOf(given) == Kind.INSTANT) {
+		Table.Column column = (this.subject != null) ? this.subject.column() : null;
+		boolean date = this.subject != null && this.subject.is(Kind.DATE);
+		String text = TypedText.plain(given).toString();
+		if (date && TypedText.kindOf(given) == Kind.MOMENT && !text.endsWith("00:00:00.000000000")) {
+			Difference.TIME_BESIDE_DATE.appliesTo((column != null) ? column.fullName() : "A calculated date");
+		}
+		// the local time of the first or last day may have no year of four digits
+		boolean local = !utc && column != null && column.type().kind() == Kind.TIMESTAMP
+				&& this.context.isStrictStatement() && !text.startsWith("9999") && !text.startsWith("0000");
+		if ((date || local) && TypedText.kindOf(given) == Kind.INSTANT) {
 			return time.local();
 		}
 		return utc ? time.utc(name) : time.wall(name);
@@ -225,7 +240,10 @@ final class TimeComparisons {
 					: null;
 		}
 		if (!rows.is(Kind.TIMESTAMP) || !this.form.equals("wall")
-				|| !(value.is(Kind.MOMENT) || value.is(Form.NOW) && isNowLocal()) || this.context.isInUtc()) {
+				|| !(value.is(Kind.MOMENT)
+						|| value.is(Kind.INSTANT) && value.known() != null && this.context.isStrictStatement()
+						|| value.is(Form.NOW) && isNowLocal())
+				|| this.context.isInUtc()) {
 			return null;
 		}
 		return value.is(Form.NOW) ? utcNow() : this.context.derive(value, (given) -> edge.apply(spelled(given, true)));

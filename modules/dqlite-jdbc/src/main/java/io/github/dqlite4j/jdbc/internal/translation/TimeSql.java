@@ -49,14 +49,18 @@ final class TimeSql {
 		if (stored != null) {
 			return stored;
 		}
+		if (context.isStrictStatement() && context.hasFunctions()) {
+			return context.transactionClock();
+		}
 		return context.hasFunctions() ? "dqlite_now()" : "(" + MILLISECONDS + ") || '000000Z')";
 	}
 
 	static String localNow(Context context) {
+		context.needsZone();
 		if (context.isStored()) {
 			return "substr(" + now(context) + ", 1, " + TimeValue.TIMESTAMP_LENGTH + ")";
 		}
-		return context.hasFunctions() ? "dqlite_shift(dqlite_now(), " + context.currentOffset() + ", 'local')"
+		return context.hasFunctions() ? "dqlite_shift(" + now(context) + ", " + context.currentOffset() + ", 'local')"
 				: "(" + MILLISECONDS + ", " + context.currentOffsetModifier() + ") || '000000')";
 	}
 
@@ -72,6 +76,9 @@ final class TimeSql {
 	 * Return the local time of an instant, and any other time as it is.
 	 */
 	static String local(Context context, Value value) {
+		if (value.is(Kind.INSTANT)) {
+			context.needsZone();
+		}
 		if (!context.hasFunctions() && value.sql().equals(now(context)) && !context.isStored()) {
 			return localNow(context);
 		}
@@ -91,6 +98,9 @@ final class TimeSql {
 		}
 		boolean local = value.is(Kind.TIMESTAMP) || value.is(Kind.DATE)
 				|| value.is(Kind.TEXT) && value.column() != null;
+		if (local) {
+			context.needsZone();
+		}
 		return (local && !value.is(Form.SPELLED) && context.hasFunctions() && !context.isInUtc())
 				? "dqlite_shift(" + value.sql() + ", " + context.zoneRules() + ", 'utc')" : value.sql();
 	}
@@ -158,6 +168,13 @@ final class TimeSql {
 	 */
 	static String isLocalInstant(String column) {
 		return column + " GLOB '????-??-?? ??:??:??.???[0-9]????[0-9]'";
+	}
+
+	/**
+	 * Return SQL with the time of the statement in place of that of its transaction.
+	 */
+	static String ofStatement(Context context, String sql) {
+		return context.hasFunctions() ? sql.replace(now(context), "dqlite_now()") : sql;
 	}
 
 }

@@ -5,6 +5,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.OtherSpellings;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -13,12 +15,16 @@ import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A translated statement, with the way from the application's values to its parameters.
  */
 public final class Translation {
+
+	/**
+	 * The parameter for the time of the transaction.
+	 */
+	static final Slot CLOCK = new Slot(0, (none) -> null, null);
 
 	private final SqlStatement statement;
 
@@ -180,9 +186,28 @@ public final class Translation {
 	 * @throws SQLException if one does not fit its column
 	 */
 	public @Nullable Object[] bind(@Nullable Object[] arguments) throws SQLException {
+		return bind(arguments, null);
+	}
+
+	/**
+	 * Return whether the statement uses the time of its transaction.
+	 */
+	public boolean readsClock() {
+		for (Slot slot : this.slots) {
+			if (slot == CLOCK) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	/**
+	 * Like {@link #bind(Object[])}, with the time of the transaction if there is one.
+	 */
+	public @Nullable Object[] bind(@Nullable Object[] arguments, @Nullable String time) throws SQLException {
 		@Nullable Object[] values = new Object[this.slots.length];
 		for (int i = 0; i < values.length; i++) {
-			values[i] = this.slots[i].value(arguments);
+			values[i] = (this.slots[i] == CLOCK) ? time : this.slots[i].value(arguments);
 		}
 		return values;
 	}

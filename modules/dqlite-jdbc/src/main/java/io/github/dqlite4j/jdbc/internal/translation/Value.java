@@ -1,10 +1,11 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A translated expression.
@@ -30,6 +31,10 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 
 	static Value of(String sql, SqlType type, Form form) {
 		return new Value(sql, type, form, false, null, null, null, null, null, null);
+	}
+
+	static Value ofInt(String sql) {
+		return of(sql, SqlType.INTEGER, Form.STORED);
 	}
 
 	static Value untyped(String sql) {
@@ -66,6 +71,13 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 
 	boolean isBigint() {
 		return is(Kind.INTEGER) && this.type.size() == Long.SIZE;
+	}
+
+	/**
+	 * Return whether this is an integer that has at most 32 bits in PostgreSQL.
+	 */
+	boolean isInt() {
+		return is(Kind.INTEGER) && this.type.size() > 0 && this.type.size() <= Integer.SIZE;
 	}
 
 	boolean isIndexedColumn() {

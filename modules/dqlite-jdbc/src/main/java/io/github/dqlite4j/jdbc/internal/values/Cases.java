@@ -1,12 +1,18 @@
 package io.github.dqlite4j.jdbc.internal.values;
 
 import java.sql.SQLException;
+import java.util.BitSet;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 
 /**
  * Lower and upper case by the one-to-one mappings of Unicode 13, on every version of
  * Java, because the engine has those.
  */
 public final class Cases {
+
+	private static final Map<Boolean, String> changed = new ConcurrentHashMap<>();
 
 	private Cases() {
 	}
@@ -23,6 +29,27 @@ public final class Cases {
 	 */
 	public static String upper(String text) {
 		return map(text, true);
+	}
+
+	/**
+	 * Return the letters beyond ASCII that a mapping changes, as the content of a class
+	 * of GLOB.
+	 */
+	public static String changedBeyondAscii(boolean upper) {
+		return changed.computeIfAbsent(upper, Cases::ranges);
+	}
+
+	private static String ranges(boolean upper) {
+		BitSet letters = new BitSet();
+		IntStream.range(0x80, 0x20000).filter((point) -> map(point, upper) != point).forEach(letters::set);
+		StringBuilder ranges = new StringBuilder();
+		for (int first = letters.nextSetBit(0); first >= 0; first = letters.nextSetBit(letters.nextClearBit(first))) {
+			ranges.appendCodePoint(first);
+			if (letters.get(first + 1)) {
+				ranges.append('-').appendCodePoint(letters.nextClearBit(first) - 1);
+			}
+		}
+		return ranges.toString();
 	}
 
 	static boolean isUpper(String name) throws SQLException {

@@ -1,5 +1,12 @@
 package io.github.dqlite4j.jdbc.internal.values;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
 /**
  * Checks a text against the grammar of RFC 8259.
  */
@@ -19,6 +26,13 @@ public final class JsonSyntax {
 	 */
 	private final StringBuilder closers = new StringBuilder();
 
+	/**
+	 * The keys of each open object or array, the innermost first.
+	 */
+	private final Deque<Set<String>> keys = new ArrayDeque<>();
+
+	private @Nullable String repeated;
+
 	private int position;
 
 	private JsonSyntax(String text) {
@@ -32,6 +46,15 @@ public final class JsonSyntax {
 		return new JsonSyntax(text).document();
 	}
 
+	/**
+	 * Return a key that an object has twice in one spelling, with its quotes, or
+	 * {@code null}.
+	 */
+	public static @Nullable String repeatedKey(String text) {
+		JsonSyntax syntax = new JsonSyntax(text);
+		return syntax.document() ? syntax.repeated : null;
+	}
+
 	private boolean document() {
 		do {
 			blanks();
@@ -43,6 +66,7 @@ public final class JsonSyntax {
 				blanks();
 				if (!take(closer)) {
 					this.closers.append(closer);
+					this.keys.push(new HashSet<>());
 					continue;
 				}
 			}
@@ -69,14 +93,20 @@ public final class JsonSyntax {
 		blanks();
 		while (!this.closers.isEmpty() && take(closer())) {
 			this.closers.setLength(this.closers.length() - 1);
+			this.keys.pop();
 			blanks();
 		}
 	}
 
 	private boolean key() {
 		blanks();
+		int start = this.position;
 		if (!take("\"") || !restOfString()) {
 			return false;
+		}
+		String key = this.text.substring(start, this.position);
+		if (!this.keys.element().add(key)) {
+			this.repeated = key;
 		}
 		blanks();
 		return take(":");

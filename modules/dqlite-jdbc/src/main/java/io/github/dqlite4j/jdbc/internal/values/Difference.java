@@ -1,0 +1,70 @@
+package io.github.dqlite4j.jdbc.internal.values;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A difference from PostgreSQL that ordinary statements meet, so that even {@code strict}
+ * does not refuse them. Each is a warning once in a JVM.
+ */
+public enum Difference {
+
+	TEXT_ORDER(
+			"Texts are sorted by code point, as with PostgreSQL's locale C: Z comes before a, and letters with accents come last. "
+					+ "For the order of a language, sort by a column with the bytes of a java.text.CollationKey"),
+
+	APPROXIMATE(
+			"Roots, powers and logarithms of decimals are doubles with 15 digits. Round the result, or use BigDecimal"),
+
+	OWN_CASCADE(
+			"DELETE neither counts nor returns the rows that a cascade to its own table has deleted first. Select them before"),
+
+	AS_WRITTEN(
+			"Values of this type are neither checked nor converted, and are compared and sorted as they are written. "
+					+ "Write them in one spelling, and sort by another column"),
+
+	TIME_BESIDE_DATE(
+			"A Timestamp keeps its time of day when it is compared with a date, where PostgreSQL's driver drops it. Bind a date"),
+
+	INSTANT_WITHOUT_ZONE("An instant is kept in UTC in a column without a zone, where PostgreSQL has the local time. "
+			+ "Declare TIMESTAMP WITH TIME ZONE"),
+
+	FAR_YEAR("A time after the year 9999 is stored, but counts as earlier than all others. Use NULL or 9999-12-31"),
+
+	BYTES_AS_TEXT("A BLOB that is cast to a text is read as UTF-8. Use hex, or declare BYTEA"),
+
+	ASCII_CLASS("Classes such as \\w and [[:alpha:]] know only ASCII. List other letters in brackets"),
+
+	STORED_CASE("A CHECK, a generated column or a trigger can only change the case of ASCII letters. "
+			+ "With strict, a row that needs more is refused. Change the case in the statement"),
+
+	STORED_ZONE("What a schema stores takes local times in UTC, and the JVM has another zone. "
+			+ "Use TIMESTAMP WITH TIME ZONE, or calculate in the statement");
+
+	private static final Logger logger = LoggerFactory.getLogger("io.github.dqlite4j.differences");
+
+	private static final Set<Difference> warned = ConcurrentHashMap.newKeySet();
+
+	private final String message;
+
+	Difference(String message) {
+		this.message = message;
+	}
+
+	/**
+	 * Log that this difference applies.
+	 * @param subject a column, a type or a construct; never a value
+	 */
+	public void appliesTo(String subject) {
+		if (!warned.contains(this) && warned.add(this)) {
+			logger.warn("{}: {}. Further places are logged at DEBUG", subject, this.message);
+		}
+		else {
+			logger.debug("{}: {}", subject, this.message);
+		}
+	}
+
+}

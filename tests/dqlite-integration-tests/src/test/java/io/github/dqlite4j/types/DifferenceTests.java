@@ -1,0 +1,93 @@
+package io.github.dqlite4j.types;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.github.dqlite4j.testing.Nodes;
+import io.github.dqlite4j.testing.RestoresTimeZone;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The differences that are logged instead of refused.
+ */
+@RestoresTimeZone
+class DifferenceTests {
+
+	@RegisterExtension
+	static final Nodes nodes = new Nodes();
+
+	private static String url;
+
+	@BeforeAll
+	static void createTables() throws SQLException {
+		url = "jdbc:dqlite://" + nodes.single().address() + "/differences";
+		Sql.execute(url, AnswerTests.ITEM,
+				"create table tree (id int primary key, up int references tree on delete cascade, ip inet, data blob)");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '§', textBlock = """
+			true  | select id from item order by name                                     | item.name: Texts are sorted
+			true  | select sqrt(price) from item                                          | sqrt: Roots
+			true  | delete from tree where id > 1                                         | tree: DELETE neither
+			true  | select id from tree order by coalesce(ip, '::1')                      | : Values of this type
+			true  | create table shift (starts timetz)                                    | : Values of this type
+			true  | select 1 from item where due = ?[timestamp 2024-03-01T10:00:00Z]      | item.due: A Timestamp
+			true  | update item set created = ?[instant 2024-03-01T10:00:00Z]             | item.created: An instant
+			false | update item set due = ?[date +999999999-12-31]                        | item.due: A time after
+			true  | select cast(data as text) from tree                                   | tree.data: A BLOB
+			true  | select name ~ '[[:alpha:]]' from item                                 | know only ASCII
+			true  | create table t (a text, b text generated always as (lower(a)) stored) | case of ASCII letters
+			true  | create table t (at timestamp check (at <= now()))                     | local times in UTC
+			true  | select id from item order by due, name collate "C"                    |
+			true  | delete from tree where id = 1 and up = 2                              |
+			true  | create table t (a text check (a = lower(a)), at timestamp default now()) |
+			""")
+	void isLoggedWhereItApplies(boolean strict, String sql, String message) throws SQLException {
+		AnswerTests.enterZone("@Europe/Berlin");
+		Logger logger = (Logger) LoggerFactory.getLogger("io.github.dqlite4j.differences");
+		ListAppender<ILoggingEvent> log = new ListAppender<>();
+		log.start();
+		logger.addAppender(log);
+		logger.setLevel(Level.DEBUG);
+		try {
+			run(strict, sql);
+			log.list.clear();
+			run(strict, sql);
+		}
+		finally {
+			logger.detachAppender(log);
+			logger.setLevel(null);
+		}
+		if (message == null) {
+			assertThat(log.list).isEmpty();
+		}
+		else {
+			assertThat(log.list).allMatch((line) -> line.getLevel() == Level.DEBUG)
+				.anyMatch((line) -> line.getFormattedMessage().contains(message));
+		}
+	}
+
+	private static void run(boolean strict, String sql) throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url + "?strict=" + strict);
+				PreparedStatement statement = AnswerTests.prepare(connection, sql)) {
+			connection.setAutoCommit(false);
+			statement.execute();
+			connection.rollback();
+		}
+	}
+
+}
