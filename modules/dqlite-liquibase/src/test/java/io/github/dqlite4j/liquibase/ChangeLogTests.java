@@ -1,9 +1,16 @@
 package io.github.dqlite4j.liquibase;
 
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
+import io.github.dqlite4j.liquibase.internal.ChangeLogTrial;
 import liquibase.Liquibase;
 import liquibase.command.CommandScope;
 import liquibase.database.jvm.JdbcConnection;
@@ -75,6 +82,27 @@ class ChangeLogTests {
 				"name, \"unique\" from pragma_index_list('product') order by 1")) {
 			assertThat(copy.query("select " + details)).isEqualTo(this.database.query("select " + details));
 		}
+	}
+
+	@Test
+	void aTrialReadsTheSourcesBeforeTheirCompiledCopy() throws Exception {
+		List<URL> roots = new ArrayList<>();
+		for (String name : List.of("sources", "classes")) {
+			Path root = Files.createDirectories(this.database.directory().resolve(name).resolve("parts")).getParent();
+			Files.writeString(root.resolve("log.yaml"), "databaseChangeLog: [includeAll: {path: parts}]");
+			Files.writeString(root.resolve("parts/1.sql"), "create table " + name + " (n int)");
+			roots.add(root.toUri().toURL());
+		}
+		ClassLoader before = Thread.currentThread().getContextClassLoader();
+		try (URLClassLoader loader = new URLClassLoader(roots.toArray(URL[]::new), before);
+				Connection connection = this.database.connect()) {
+			Thread.currentThread().setContextClassLoader(loader);
+			assertThat(new ChangeLogTrial(connection, "log.yaml", Map.of()).call()).isEmpty();
+		}
+		finally {
+			Thread.currentThread().setContextClassLoader(before);
+		}
+		assertThat(this.database.query("select name from sqlite_schema")).contains("sources").doesNotContain("classes");
 	}
 
 	private List<String> schema() throws SQLException {

@@ -11,6 +11,7 @@ import java.util.logging.Logger;
 
 import io.github.dqlite4j.liquibase.DqliteDatabase;
 import io.github.dqlite4j.liquibase.internal.PostgreSqlReading.Omission;
+import liquibase.GlobalConfiguration;
 import liquibase.Scope;
 import liquibase.change.Change;
 import liquibase.changelog.ChangeLogHistoryServiceFactory;
@@ -70,9 +71,10 @@ public final class ChangeLogTrial implements Callable<List<List<String>>> {
 		ClassLoader loader = Thread.currentThread().getContextClassLoader();
 		try (ResourceAccessor files = new ClassLoaderResourceAccessor(loader)) {
 			this.database.setConnection(new JdbcConnection(this.connection));
-			Scope.child(
-					Map.of(Scope.Attr.database.name(), this.database, Scope.Attr.resourceAccessor.name(), files,
-							Scope.Attr.classLoader.name(), loader, Scope.Attr.ui.name(), new LoggerUIService()),
+			Scope.child(Map.of(Scope.Attr.database.name(), this.database, Scope.Attr.resourceAccessor.name(), files,
+					Scope.Attr.classLoader.name(), loader, Scope.Attr.ui.name(), new LoggerUIService(),
+					// the sources come before their copy among the classes
+					GlobalConfiguration.DUPLICATE_FILE_MODE.getKey(), GlobalConfiguration.DuplicateFileMode.WARN),
 					() -> run(files));
 			return this.problems;
 		}
