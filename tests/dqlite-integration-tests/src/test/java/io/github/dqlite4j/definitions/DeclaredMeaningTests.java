@@ -18,6 +18,7 @@ import java.util.UUID;
 
 import io.github.dqlite4j.testing.InProcessNode;
 import io.github.dqlite4j.testing.RestoresTimeZone;
+import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -173,6 +174,23 @@ class DeclaredMeaningTests {
 			execute(connection, "alter type mood add value 'sad'");
 			assertThat(query.executeQuery().next()).isTrue();
 		}
+	}
+
+	@Test
+	void aLiteralContinuesOnTheNextLine() throws SQLException {
+		Connection connection = node.connect();
+		execute(connection, "create table t (a text default 'a'\n'b', b text)",
+				"insert into t (b) values ('c' -- more\n 'd')");
+		assertThat(Sql.rows(connection, "select a, b, 'e'\n'f' from t")).containsExactly("ab|cd|ef");
+	}
+
+	@Test
+	void strictRefusesBitsAndKeepsTheNameOfAPrimaryKey() throws SQLException {
+		Connection connection = node.connect("?strict=true");
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> execute(connection, "create table t (a bit(8))"))
+			.withMessageContaining("leading zeros");
+		execute(connection, "create table t (id serial primary key, a bit(1))", "alter table t rename to u");
+		assertThat(Sql.rows(connection, "select conname from pg_constraint")).containsExactly("t_pkey");
 	}
 
 }

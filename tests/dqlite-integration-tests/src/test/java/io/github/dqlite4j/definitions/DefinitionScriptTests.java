@@ -50,7 +50,7 @@ class DefinitionScriptTests {
 	}
 
 	static Stream<Named<List<String>>> guards() throws IOException {
-		return scripts().filter((script) -> script.getName().contains("guards.txt"));
+		return scripts().filter((script) -> script.getName().matches("definitions/(guards|scripts).*"));
 	}
 
 	@ParameterizedTest

@@ -50,7 +50,7 @@ final class ScriptCheck {
 			"LIKE");
 
 	private static final Pattern KNOWN_TYPE = Pattern
-		.compile("^(|ANY|UUID|JSONB?|BYTEA|RAW|OID)$|INT|CHAR|CLOB|TEXT|BLOB"
+		.compile("^(|ANY|UUID|JSONB?|BYTEA|RAW|OID)$|^JSON_ARRAY_OF_|INT|CHAR|CLOB|TEXT|BLOB"
 				+ "|REAL|FLOA|DOUB|NUM|DEC|BOOL|BIT|DATE|TIME|YEAR|SERIAL|BINARY|IDENTITY|NATIONAL|LONG");
 
 	private static final String MISSING_PARENTS = """

@@ -204,7 +204,7 @@ final class Alteration {
 	void applyAnd(String action) throws SQLException {
 		apply();
 		this.outdated = true;
-		session().executeStored(List.of("ALTER TABLE " + this.table.qualified() + " " + action));
+		Views.alterBesideBroken(this.catalog, this.table, action);
 	}
 
 	/**

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
@@ -62,8 +63,8 @@ final class CatalogContent {
 		if (view.equals("information_schema.columns")) {
 			return "the declared size of a generated ID, or the type of a view's column";
 		}
-		if (view.matches("pg_constraint|information_schema.*(constraints|usage)")) {
-			return "whether a unique index with a quoted name was declared as a constraint";
+		if (view.matches("pg_(constraint|indexes|class)|information_schema.*(constraints|usage)")) {
+			return "whether a unique index with a quoted name was declared as a constraint, or the former name of a table";
 		}
 		return view.matches("pg_roles|pg_user") ? "users" : null;
 	}
@@ -218,9 +219,26 @@ final class CatalogContent {
 						folded(ConstraintNames.shortened(table.name, folded(column.name(), table.definition), "seq")));
 			}
 		}
-		ConstraintNames.of(draft)
+		Clause key = draft.primaryKey();
+		if (this.reading > 0 && key != null && key.name().isEmpty()) {
+			addFormerKeyNames(table, key);
+		}
+		ConstraintNames.among(draft, this.tables.values().stream().map(Draft::table).toList())
 			.forEach((clause, name) -> addConstraint(table, clause,
 					(clause.name().isEmpty() && this.asked.contains(name)) ? name : folded(name, table.definition)));
+	}
+
+	/**
+	 * A primary key without a name may have had that of a renamed table, or a number.
+	 */
+	private void addFormerKeyNames(Owner table, Clause key) {
+		for (String name : this.asked) {
+			if (name.endsWith("_pkey") && !this.tables.containsKey(name.replaceFirst("_pkey$", ""))
+					&& table.definition.startsWith("CREATE TABLE \"")
+					|| name.matches(Pattern.quote(table.name) + "_pkey\\d+")) {
+				addConstraint(table, key, name);
+			}
+		}
 	}
 
 	private void addDerivedColumns(Owner table, SchemaObject view) throws SQLException {

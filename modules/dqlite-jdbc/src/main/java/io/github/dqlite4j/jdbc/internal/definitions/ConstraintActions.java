@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
@@ -178,6 +179,12 @@ final class ConstraintActions {
 		if (clause == null) {
 			clause = ConstraintNames.findNumbered(draft, name);
 		}
+		if (clause == null && name.matches(".*\\d")) {
+			for (Map.Entry<Clause, String> each : ConstraintNames.among(draft, alteration.catalog().all("table"))
+				.entrySet()) {
+				clause = each.getValue().equalsIgnoreCase(name) ? each.getKey() : clause;
+			}
+		}
 		return (clause != null) ? clause : renamedPrimaryKey(alteration, name);
 	}
 
@@ -216,7 +223,13 @@ final class ConstraintActions {
 			drop(alteration, clause);
 		}
 		else if (!ifExists) {
-			throw missing(alteration, name);
+			// the table that had the plain name may be gone, or have lost it
+			Clause key = name.matches("(?i).*_pkey\\d+")
+					? ConstraintNames.find(alteration.draft(), name.replaceFirst("\\d+$", "")) : null;
+			if (key == null || !key.name().isEmpty()) {
+				throw missing(alteration, name);
+			}
+			drop(alteration, key);
 		}
 	}
 

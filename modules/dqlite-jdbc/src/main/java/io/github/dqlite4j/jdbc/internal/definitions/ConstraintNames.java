@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,31 @@ final class ConstraintNames {
 				taken.add(name);
 				names.put(clause, name);
 			}
+		}
+		return names;
+	}
+
+	/**
+	 * Like {@link #of}, but a made-up name has a number if another table declares it.
+	 * That is so after a table was renamed and created again.
+	 * @param draft the table
+	 * @param tables all tables
+	 */
+	static Map<Clause, String> among(Draft draft, List<SchemaObject> tables) {
+		Map<Clause, String> names = of(draft);
+		List<String> taken = tables.stream()
+			.filter((other) -> other.isPlainTable() && !other.equals(draft.table())
+					&& other.sql().contains("CONSTRAINT \"" + draft.table().name()))
+			.flatMap((other) -> new Draft(other).clauses().stream())
+			.map(Clause::name)
+			.collect(Collectors.toCollection(ArrayList::new));
+		List<Clause> colliding = names.keySet()
+			.stream()
+			.filter((clause) -> clause.name().isEmpty() && Name.isAmong(names.getOrDefault(clause, ""), taken))
+			.toList();
+		for (Clause clause : colliding) {
+			taken.addAll(names.values());
+			names.put(clause, choose(draft, clause, taken));
 		}
 		return names;
 	}

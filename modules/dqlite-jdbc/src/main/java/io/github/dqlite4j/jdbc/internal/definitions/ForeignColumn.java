@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -160,6 +161,12 @@ final class ForeignColumn {
 		if (this.type.words().stream().anyMatch((word) -> word.is("TO"))) {
 			throw Refusals.unsupported("The type " + Place.shown(written),
 					"an interval has no fields: declare INTERVAL, or keep a number of seconds");
+		}
+		if (this.type.name().matches("VARBIT|BIT VARYING")
+				|| this.type.name().equals("BIT") && SqlType.declared(written).size() > 1) {
+			this.table.surroundings()
+				.tolerate("The type " + written + " of " + this.name,
+						"bits would be stored as a decimal number, without leading zeros: declare VARCHAR or BIGINT");
 		}
 		List<String> arguments = this.type.arguments().stream().map(Place::text).toList();
 		List<String> sizes = arguments.stream()

@@ -41,7 +41,7 @@ final class Renaming {
 	static void table(Alteration alteration, String newName) throws SQLException {
 		alteration.apply();
 		String oldName = alteration.name();
-		List<String> names = names(alteration.draft());
+		List<String> names = names(alteration);
 		alteration.applyAnd("RENAME TO " + Quoting.name(newName));
 		alteration.renamed(newName);
 		OwnedSequences.tableRenamed(alteration.session(), oldName, newName);
@@ -52,27 +52,32 @@ final class Renaming {
 		alteration.apply();
 		Column column = alteration.column(name);
 		if (!column.name().equals(newName)) {
-			List<String> names = names(alteration.draft());
+			List<String> names = names(alteration);
 			alteration.applyAnd("RENAME COLUMN " + Quoting.name(name) + " TO " + Quoting.name(newName));
 			keep(alteration, names);
 		}
 	}
 
-	private static List<Clause> constraints(Draft draft) {
-		return draft.clauses()
+	/**
+	 * A program for SQLite renames its copies of tables, and should not pay for the name
+	 * of their primary keys.
+	 */
+	private static List<Clause> constraints(Alteration alteration) throws SQLException {
+		return alteration.draft()
+			.clauses()
 			.stream()
-			.filter((clause) -> clause.is(Kind.UNIQUE) || clause.is(Kind.FOREIGN_KEY) || clause.is(Kind.CHECK))
+			.filter((clause) -> clause.is(Kind.UNIQUE) || clause.is(Kind.FOREIGN_KEY) || clause.is(Kind.CHECK)
+					|| clause.is(Kind.PRIMARY_KEY) && alteration.session().isStrict())
 			.toList();
 	}
 
-	private static List<String> names(Draft draft) {
-		Map<Clause, String> names = ConstraintNames.of(draft);
-		return constraints(draft).stream().map((clause) -> names.getOrDefault(clause, clause.name())).toList();
+	private static List<String> names(Alteration alteration) throws SQLException {
+		Map<Clause, String> names = ConstraintNames.of(alteration.draft());
+		return constraints(alteration).stream().map((clause) -> names.getOrDefault(clause, clause.name())).toList();
 	}
 
 	private static void keep(Alteration alteration, List<String> before) throws SQLException {
-		Draft draft = alteration.draft();
-		List<String> now = names(draft);
+		List<String> now = names(alteration);
 		if (now.equals(before)) {
 			return;
 		}
@@ -80,7 +85,7 @@ final class Renaming {
 			logger.info("The constraints {} of {} are now called {}", before, alteration.name(), now);
 			return;
 		}
-		List<Clause> constraints = constraints(draft);
+		List<Clause> constraints = constraints(alteration);
 		for (int i = 0; i < constraints.size(); i++) {
 			if (!now.get(i).equals(before.get(i))) {
 				constraints.get(i).rename(before.get(i));

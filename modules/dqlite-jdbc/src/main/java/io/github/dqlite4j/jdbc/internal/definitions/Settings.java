@@ -80,12 +80,15 @@ final class Settings {
 			require(!OFF.contains(value), name, written,
 					"a backslash is only an escape in E'…': write the texts that way, and remove the statement");
 		}
+		else if (name.equals("DATESTYLE")) {
+			require(restores || written.matches("(?i)(ISO|MDY|US|['\", ])++"), name, written,
+					"a date has its month first, unless the year is: write dates like 2026-11-21, and remove the statement");
+		}
 		else if (name.equals("SQL_MODE")) {
 			require(!value.matches(".*(EMPTY_STRING_IS_NULL|ORACLE).*"), name, written, "remove the statement");
 		}
 		else {
-			require(WITHOUT_EFFECT.contains(name) || restores || name.equals("AUTOCOMMIT")
-					|| name.equals("DATESTYLE") && value.startsWith("ISO"), name, written,
+			require(WITHOUT_EFFECT.contains(name) || restores || name.equals("AUTOCOMMIT"), name, written,
 					"there is no such setting: remove the statement if the script does not depend on it");
 		}
 		return SchemaChange.NOTHING;

@@ -22,6 +22,16 @@ interface Surroundings {
 
 	boolean isStrict();
 
+	/**
+	 * Refuse a construct on a strict connection, and warn of it on others.
+	 */
+	default void tolerate(String construct, String remedy) throws SQLException {
+		boolean strict = isStrict();
+		if (!(this instanceof Unknown)) {
+			Refusals.unlessTolerated(strict, construct, remedy);
+		}
+	}
+
 	static Surroundings of(SchemaSession session) {
 		return new Surroundings() {
 

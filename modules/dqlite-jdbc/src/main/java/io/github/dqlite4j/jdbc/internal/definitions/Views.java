@@ -126,6 +126,33 @@ final class Views {
 		}
 	}
 
+	/**
+	 * Run an ALTER TABLE of SQLite, which fails for any view that can't be read. One that
+	 * has nothing to do with the table is absent meanwhile.
+	 */
+	static void alterBesideBroken(Catalog catalog, StoredTable table, String action) throws SQLException {
+		SchemaSession session = catalog.session();
+		try {
+			session.executeStored(List.of("ALTER TABLE " + table.qualified() + " " + action));
+		}
+		catch (SQLSyntaxErrorException ex) {
+			String message = String.valueOf(ex.getMessage());
+			SchemaObject broken = (message.startsWith("error in view ") ? catalog.all("view") : List.<SchemaObject>of())
+				.stream()
+				.filter((view) -> message.startsWith("error in view " + view.name() + ": ")
+						&& !view.selectsFrom(table.name()))
+				.findFirst()
+				.orElseThrow(() -> ex);
+			List<SchemaObject> triggers = catalog.get(new Name(broken.schema(), broken.name())).triggers();
+			if (!triggers.isEmpty()) {
+				throw ex;
+			}
+			session.executeStored(List.of(broken.drop()));
+			alterBesideBroken(catalog, table, action);
+			session.executeStored(List.of(broken.create()));
+		}
+	}
+
 	static boolean isReadable(SchemaSession session, SchemaObject view) throws SQLException {
 		try {
 			session.rows("SELECT 1 FROM pragma_table_info(?)", view.name());

@@ -142,6 +142,11 @@ final class Translations {
 			}
 			catch (SQLException ex) {
 				if (!recover(ex, translated, attempts)) {
+					Doubt doubt = (translated != null) ? translated.translation.doubt() : null;
+					if (doubt != null && String.valueOf(ex.getMessage())
+						.startsWith("no such column: " + doubt.place().text() + " ")) {
+						throw doubt.refusal();
+					}
 					throw EngineErrors.explain(ex, statement);
 				}
 			}

@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.syntax.Expression.Literal;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses expressions with the precedence of SQLite, except that {@code ||} binds less
@@ -347,7 +346,7 @@ final class ExpressionParser {
 		if (token.type() == SqlToken.Type.NUMBER || token.is("NULL")
 				|| token.type() == SqlToken.Type.LITERAL && !this.cursor.is(1, '.')) {
 			Cursor.require(!token.text().regionMatches(true, 0, "B'", 0, 2));
-			return literal();
+			return this.foreign.continued(literal());
 		}
 		String name = this.cursor.name();
 		if (this.cursor.skip('(')) {
@@ -439,7 +438,8 @@ final class ExpressionParser {
 		boolean distinct = !this.cursor.skip("ALL") && this.cursor.skip("DISTINCT");
 		List<Expression> arguments = (this.cursor.skip('*') || this.cursor.is(0, ')') || this.cursor.is(0, "ORDER"))
 				? List.of() : expressions();
-		if (arguments.size() == 1 && (this.cursor.is(0, "FROM") || this.cursor.is(0, "FOR"))) {
+		if (arguments.size() == 1
+				&& (this.cursor.is(0, "FROM") || this.cursor.is(0, "FOR") || this.cursor.is(0, "USING"))) {
 			return this.foreign.callWithWords(start, name, arguments.get(0));
 		}
 		List<Expression> order = order();

@@ -109,6 +109,14 @@ public sealed interface ForeignClause extends Spelling {
 	}
 
 	/**
+	 * MySQL's UPDATE with a left join, from its table on. The joins begin with that
+	 * table.
+	 */
+	record UpdateOuterJoined(Place place, Place table, String name, Place joins, List<Statement.Assignment> assignments,
+			@Nullable Expression where) implements ForeignClause {
+	}
+
+	/**
 	 * MySQL's {@code SET a = 1} as the row of an INSERT.
 	 */
 	record AssignedRow(Place place, List<Statement.Assignment> assignments) implements ForeignClause {

@@ -3,9 +3,8 @@ package io.github.dqlite4j.jdbc.internal.syntax;
 import java.util.List;
 import java.util.Locale;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.sql.SqlToken;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An expression that only other databases parse.
@@ -174,6 +173,12 @@ public sealed interface ForeignExpression extends Expression, Spelling {
 	 * A text behind the name of its character set.
 	 */
 	record Introduced(Place place, Expression text) implements ForeignExpression {
+	}
+
+	/**
+	 * A literal that continues on other lines.
+	 */
+	record Continued(Place place, String value) implements ForeignExpression {
 	}
 
 	/**

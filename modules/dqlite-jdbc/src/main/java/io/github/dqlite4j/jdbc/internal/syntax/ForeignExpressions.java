@@ -8,10 +8,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses the expressions that only other databases have.
@@ -56,6 +55,26 @@ final class ForeignExpressions {
 	Expression cast(Expression operand) {
 		TypeName type = this.types.ofCast();
 		return this.cursor.foreign(new ForeignExpression.Typed(from(operand), operand, type));
+	}
+
+	/**
+	 * Read the parts of a text that follow on other lines.
+	 */
+	Expression continued(Expression first) {
+		if (!(first instanceof Expression.Literal literal) || literal.kind() != Expression.Literal.Kind.TEXT
+				|| !isAtContinuation()) {
+			return first;
+		}
+		StringBuilder value = new StringBuilder(literal.value());
+		while (isAtContinuation()) {
+			value.append(this.cursor.take().name());
+		}
+		return this.cursor.foreign(new ForeignExpression.Continued(from(first), value.toString()));
+	}
+
+	private boolean isAtContinuation() {
+		return this.cursor.readsForeign() && this.cursor.isText(0)
+				&& this.cursor.place(this.cursor.previousEnd(), this.cursor.start()).text().contains("\n");
 	}
 
 	private Place from(Expression first) {
@@ -315,13 +334,20 @@ final class ForeignExpressions {
 	}
 
 	/**
-	 * Read the rest of a call whose first argument is followed by FROM or FOR.
+	 * Read the rest of a call whose first argument is followed by FROM, FOR or USING.
 	 */
 	Expression callWithWords(int start, String name, Expression first) throws SQLException {
 		if (name.equals("TRIM")) {
 			this.cursor.expect("FROM");
 			Expression text = this.expressions.expression();
 			return this.cursor.foreign(new ForeignExpression.Trim(close(start), "btrim", first, text));
+		}
+		if (name.equals("CONVERT") && this.cursor.skip("USING")) {
+			if (!this.cursor.skipAny(Set.of("UTF8", "UTF8MB3", "UTF8MB4"))) {
+				throw this.cursor.unsupported("CONVERT to " + this.cursor.operator(),
+						"All text is Unicode: write USING utf8mb4");
+			}
+			return this.cursor.foreign(new ForeignExpression.Typed(close(start), first, TypeName.parse("text")));
 		}
 		Cursor.require(name.equals("SUBSTRING"));
 		Expression from = this.queries.condition("FROM");

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Parses the clauses of INSERT, UPDATE and DELETE that only other databases have.
@@ -56,13 +57,16 @@ final class ForeignWrites {
 	 * Return whether MySQL's joins follow the table of an UPDATE.
 	 */
 	boolean isAtJoin() {
-		int alias = (this.cursor.is(0, "JOIN") || this.cursor.is(0, "INNER") || this.cursor.is(0, "SET")
-				|| this.cursor.is(0, ',')) ? 0 : 1;
-		return this.cursor.is(alias, "JOIN") || this.cursor.is(alias, "INNER") || this.cursor.is(alias, ',');
+		return isAtJoin(0) || !this.cursor.is(0, "SET") && isAtJoin(1);
+	}
+
+	private boolean isAtJoin(int ahead) {
+		return this.cursor.is(ahead, ',')
+				|| Stream.of("JOIN", "INNER", "LEFT").anyMatch((word) -> this.cursor.is(ahead, word));
 	}
 
 	/**
-	 * Read the rest of an UPDATE with inner joins, which changes only its first table.
+	 * Read the rest of an UPDATE with joins, which changes only its first table.
 	 */
 	void updateJoined(Query.Source target) throws SQLException {
 		int start = this.cursor.start();
@@ -70,12 +74,16 @@ final class ForeignWrites {
 		String name = Objects.requireNonNullElse(alias, Objects.requireNonNullElse(target.alias(), target.name()));
 		List<Place> tables = new ArrayList<>();
 		List<Expression> conditions = new ArrayList<>();
-		while (this.cursor.skip("JOIN") || this.cursor.skip("INNER", "JOIN") || this.cursor.skip(',')) {
+		boolean outer = false;
+		while (isAtJoin(0)) {
+			outer |= this.cursor.skip("LEFT", "OUTER") || this.cursor.skip("LEFT");
+			Cursor.require(this.cursor.skip("JOIN") || this.cursor.skip("INNER", "JOIN") || this.cursor.skip(','));
 			int table = this.cursor.start();
 			this.queries.source();
 			tables.add(this.cursor.since(table));
 			addCondition("ON", conditions);
 		}
+		Place joins = this.cursor.since(target.place().start());
 		this.cursor.expect("SET");
 		List<Statement.Assignment> assignments = new ArrayList<>();
 		do {
@@ -89,6 +97,12 @@ final class ForeignWrites {
 			assignments.add(new Statement.Assignment(List.of(column), this.expressions.expression()));
 		}
 		while (this.cursor.skip(','));
+		if (outer) {
+			Expression where = this.queries.condition("WHERE");
+			this.cursor.foreign(new ForeignClause.UpdateOuterJoined(this.cursor.since(joins.start()), target.place(),
+					name, joins, assignments, where));
+			return;
+		}
 		addCondition("WHERE", conditions);
 		this.cursor
 			.foreign(new ForeignClause.UpdateJoined(this.cursor.since(start), alias, tables, conditions, assignments));

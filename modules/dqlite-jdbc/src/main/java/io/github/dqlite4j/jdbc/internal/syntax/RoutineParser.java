@@ -132,7 +132,11 @@ final class RoutineParser {
 		List<String> texts = new ArrayList<>();
 		List<Expression> values = new ArrayList<>();
 		if (this.cursor.is(0, SqlToken.Type.LITERAL)) {
-			texts.addAll(parts(this.cursor.name()));
+			StringBuilder format = new StringBuilder();
+			while (this.cursor.is(0, SqlToken.Type.LITERAL)) {
+				format.append(this.cursor.name());
+			}
+			texts.addAll(parts(format.toString()));
 			while (this.cursor.skip(',')) {
 				values.add(value());
 			}

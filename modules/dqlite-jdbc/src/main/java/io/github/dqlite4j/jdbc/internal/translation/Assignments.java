@@ -8,8 +8,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
@@ -20,6 +18,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores values in the columns of a table.
@@ -68,7 +67,9 @@ final class Assignments {
 						needsValue(column) ? column.fullName() : null)));
 	}
 
-	String sql(Table.@Nullable Column column, Value value) throws SQLException {
+	String sql(Table.@Nullable Column column, Value given) throws SQLException {
+		Value value = (column != null && column.type().kind().isTemporal()) ? TimeLiterals.forColumn(given, column)
+				: given;
 		if (column == null) {
 			ArrayValues.refuse(value, "A view or an unknown column that is given");
 			return DecimalSql.loose(this.context, value);

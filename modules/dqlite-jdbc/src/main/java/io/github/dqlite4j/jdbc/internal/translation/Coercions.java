@@ -10,8 +10,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
@@ -24,6 +22,7 @@ import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts a value to a type: for a column, a cast, or beside other values.
@@ -105,7 +104,8 @@ final class Coercions {
 					"The time '" + word + "' is not supported. Use current_date, or a date in the years 0000 to 9999",
 					"22007");
 		}
-		return (word.equals("now") || word.equals("now()")) ? TimeSql.instantNow(context) : value;
+		return (word.equals("now") || word.equals("now()")) ? TimeSql.instantNow(context)
+				: (text != null) ? TimeLiterals.standard(value) : value;
 	}
 
 	private static String decimal(Context context, Value value, SqlType type, String name) throws SQLException {

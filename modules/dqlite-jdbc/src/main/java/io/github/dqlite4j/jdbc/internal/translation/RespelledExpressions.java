@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.ForeignExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -15,6 +13,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the expressions of other databases as calls and lists.
@@ -69,6 +68,9 @@ final class RespelledExpressions {
 		if (expression instanceof ForeignExpression.Qualified) {
 			// a function of another schema may be another one, so it is not understood
 			return this.text.of(expression);
+		}
+		if (expression instanceof ForeignExpression.Continued literal) {
+			return Quoting.literal(literal.value());
 		}
 		if (expression instanceof ForeignExpression.NewValue value) {
 			return "excluded." + Quoting.identifier(value.column());

@@ -67,6 +67,9 @@ final class RespelledWrites {
 		if (spelling instanceof ForeignClause.UpdateJoined update) {
 			return update(update);
 		}
+		if (spelling instanceof ForeignClause.UpdateOuterJoined update) {
+			return update(update);
+		}
 		if (spelling instanceof ForeignClause.AssignedRow row) {
 			return row(row.assignments());
 		}
@@ -94,6 +97,23 @@ final class RespelledWrites {
 		return ((alias != null) ? "AS " + Quoting.identifier(alias) : "") + " SET " + String.join(", ", assignments)
 				+ " FROM " + String.join(", ", tables)
 				+ (conditions.isEmpty() ? "" : " WHERE " + String.join(" AND ", conditions));
+	}
+
+	private String update(ForeignClause.UpdateOuterJoined update) throws SQLException {
+		List<String> assignments = new ArrayList<>();
+		StringBuilder values = new StringBuilder();
+		for (Statement.Assignment assignment : update.assignments()) {
+			String value = this.text.of(assignment.value());
+			String name = "dqlite_value" + assignments.size();
+			values.append(", ").append(value).append(" AS ").append(name);
+			assignments.add(Respelling.list(assignment.columns()) + " = "
+					+ ((assignment.value() instanceof Expression.Literal) ? value : name));
+		}
+		Expression where = update.where();
+		return update.table().text() + " AS dqlite_target SET " + String.join(", ", assignments) + " FROM (SELECT "
+				+ Quoting.identifier(update.name()) + "._rowid_ AS dqlite_row" + values + " FROM "
+				+ this.text.of(update.joins()) + ((where != null) ? " WHERE " + this.text.of(where) : "")
+				+ ") AS dqlite_joined WHERE dqlite_target._rowid_ = dqlite_row";
 	}
 
 	private String row(List<Statement.Assignment> assignments) throws SQLException {

@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -19,6 +17,7 @@ import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.type.TemporalText;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares times by their value, although they are stored in several spellings. Both
@@ -87,7 +86,8 @@ final class TimeComparisons {
 
 	private static boolean mayBeTime(Context context, Value value) {
 		if (value.known() != null && value.known().literal() instanceof String text) {
-			return context.isStrict() || TimeValue.parse(new TimeValue(text).value()) != null;
+			return context.isStrict() || TimeValue.parse(new TimeValue(text).value()) != null
+					|| TimeLiterals.standard(value) != value;
 		}
 		return value.indexed() == null
 				&& (value.kind().isTemporal() || value.is(Kind.NULL) || value.is(Kind.TEXT) && value.column() == null);
@@ -154,7 +154,7 @@ final class TimeComparisons {
 	 */
 	private String main(Value value, UnaryOperator<Object> edge) throws SQLException {
 		if (value.known() != null) {
-			return this.context.derive(value, (given) -> edge
+			return this.context.derive(TimeLiterals.standard(value), (given) -> edge
 				.apply(isStoredAsGiven(value) ? asGiven(given) : spelled(given, this.form.equals("utc"))));
 		}
 		if (this.form.equals("date")) {
@@ -233,9 +233,9 @@ final class TimeComparisons {
 		}
 		if (rows.is(Kind.INSTANT) && this.form.equals("utc")) {
 			boolean local = !value.is(Kind.INSTANT)
-					&& !(value.known() != null && value.known().literal() instanceof String text && hasOffset(text));
+					&& !(value.known() != null && hasOffset(String.valueOf(TimeLiterals.standard(value).text())));
 			return (local && !this.context.isInUtc())
-					? this.context.derive(value,
+					? this.context.derive(TimeLiterals.standard(value),
 							(given) -> edge.apply(spelled(given, given instanceof String text && hasOffset(text))))
 					: null;
 		}
