@@ -56,6 +56,7 @@ tests_of() {
 			;;
 		engine)
 			echo 'dqlite-native all'
+			echo 'dqlite-node quick ArchiveTests'
 			echo 'dqlite-integration-tests all **/engine/*Tests,**/guard/*Tests,**/functions/*Tests'
 			;;
 		node) echo 'dqlite-node all' ;;

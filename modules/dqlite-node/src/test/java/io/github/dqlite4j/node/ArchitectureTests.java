@@ -40,7 +40,7 @@ class ArchitectureTests {
 	 * Each package with those that it may use.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "failure, ''", "raft, ''", "archive, ''", "internal.log, raft directory",
+	@CsvSource({ "failure, ''", "raft, raft.internal", "archive, ''", "internal.log, raft raft.internal directory",
 			"internal.archive, archive internal.log raft directory transport", "engine, failure", "tls, engine",
 			"directory, engine failure", "transport, tls engine failure",
 			"internal.cluster, transport directory failure",

@@ -105,8 +105,9 @@ public final class ArchiveCheck {
 			List<Round> with = new ArrayList<>();
 			// the first round warms up
 			for (int i = 0; i <= options.rounds(); i++) {
-				without.add(write(plain, options.round()));
-				with.add(write(archived, options.round()));
+				Duration length = options.round().multipliedBy((i == 0) ? 2 : 1);
+				without.add(write(plain, length));
+				with.add(write(archived, length));
 				NodeProcess.awaitQuiet(all, Duration.ofSeconds(2));
 			}
 			archived.forEach(NodeProcess::close);

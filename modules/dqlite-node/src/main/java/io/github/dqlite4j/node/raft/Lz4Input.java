@@ -5,6 +5,8 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
+import io.github.dqlite4j.node.raft.internal.XxHash;
+
 /**
  * Decompresses one LZ4 frame, as the engine writes it for a snapshot. A frame consists of
  * blocks. A compressed block alternates between literal bytes and matches, which repeat

@@ -19,8 +19,7 @@ import java.nio.file.Path;
  * @param openFirst the first entry of that segment
  * @param vote the newest term and vote
  */
-public record Progress(long node, boolean stopped, long last, long closed, long openCounter, long openFirst,
-		Vote vote) {
+record Progress(long node, boolean stopped, long last, long closed, long openCounter, long openFirst, Vote vote) {
 
 	/**
 	 * For a directory without a record.
@@ -31,10 +30,7 @@ public record Progress(long node, boolean stopped, long last, long closed, long 
 
 	private static final int CONTENT = 10 * Long.BYTES;
 
-	/**
-	 * Read the record, which need not exist.
-	 */
-	public static Progress read(Path file) throws IOException {
+	static Progress read(Path file) throws IOException {
 		// the file is created before it is written
 		if (!Files.exists(file) || Files.size(file) == 0) {
 			return NONE;

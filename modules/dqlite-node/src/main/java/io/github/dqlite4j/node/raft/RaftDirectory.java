@@ -1,5 +1,6 @@
 package io.github.dqlite4j.node.raft;
 
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,6 +114,32 @@ public final class RaftDirectory {
 		return valid(databases);
 	}
 
+	/**
+	 * Return how far the log of a running node has come.
+	 * @throws FormatException if the record is damaged, or is just being written
+	 */
+	public static Extent extent(Path directory) throws IOException {
+		Progress progress = Progress.read(directory.resolve(PROGRESS));
+		return new Extent(progress.last(), progress.closed(), directory.resolve("open-" + progress.openCounter()),
+				progress.openFirst());
+	}
+
+	/**
+	 * Read a whole snapshot.
+	 * @throws FormatException if it is damaged
+	 */
+	public static void verifySnapshot(Path file) throws IOException {
+		SnapshotReader.verify(file);
+	}
+
+	/**
+	 * Pass on each database of a snapshot.
+	 * @throws FormatException if it is damaged, which may only show at its end
+	 */
+	public static void readSnapshot(Path file, Databases databases) throws IOException {
+		SnapshotReader.read(file, databases);
+	}
+
 	private static List<String> list(Path directory) throws IOException {
 		try (Stream<Path> files = Files.list(directory)) {
 			return files.map((file) -> file.getFileName().toString()).sorted().toList();
@@ -146,6 +173,30 @@ public final class RaftDirectory {
 			}
 		}
 		return Set.copyOf(databases);
+	}
+
+	/**
+	 * How far a log has come. Its entries may not be committed.
+	 *
+	 * @param last the last entry on the disk
+	 * @param closed the last entry in a closed segment or a snapshot
+	 * @param open the open segment that was written last
+	 * @param openFirst its first entry, or 0 if there is no such segment
+	 */
+	public record Extent(long last, long closed, Path open, long openFirst) {
+	}
+
+	/**
+	 * Receives the databases of a snapshot.
+	 */
+	@FunctionalInterface
+	public interface Databases {
+
+		/**
+		 * Read all bytes of a database, and then those of its write-ahead log.
+		 */
+		void take(String name, long size, long logSize, DataInputStream content) throws IOException;
+
 	}
 
 }

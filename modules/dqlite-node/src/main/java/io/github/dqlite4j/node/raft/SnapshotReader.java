@@ -20,7 +20,7 @@ import java.util.List;
  * Reads a snapshot, which may be compressed: a format number, the number of databases,
  * and for each one its name, the sizes of its two files, and their content.
  */
-public final class SnapshotReader {
+final class SnapshotReader {
 
 	private static final int FORMAT = 1;
 
@@ -52,7 +52,7 @@ public final class SnapshotReader {
 	 * Read a whole snapshot. Only a compressed one has a checksum.
 	 * @throws IOException if it is damaged
 	 */
-	public static void verify(Path file) throws IOException {
+	static void verify(Path file) throws IOException {
 		read(file, (name, size, logSize, content) -> content.skipNBytes(size + logSize));
 	}
 
@@ -60,7 +60,7 @@ public final class SnapshotReader {
 	 * Pass on each database of a snapshot.
 	 * @throws IOException if the snapshot is damaged, which may only show at its end
 	 */
-	public static void read(Path file, Databases databases) throws IOException {
+	static void read(Path file, RaftDirectory.Databases databases) throws IOException {
 		try (InputStream stored = new BufferedInputStream(Files.newInputStream(file))) {
 			DataInputStream content = open(stored);
 			for (long left = readWord(content); left > 0; left--) {
@@ -126,19 +126,6 @@ public final class SnapshotReader {
 		}
 		content.skipNBytes(WORD - 1 - name.size() % WORD);
 		return name.toString(StandardCharsets.UTF_8);
-	}
-
-	/**
-	 * Receives the databases of a snapshot.
-	 */
-	@FunctionalInterface
-	public interface Databases {
-
-		/**
-		 * Read all bytes of a database, and then those of its write-ahead log.
-		 */
-		void take(String name, long size, long logSize, DataInputStream content) throws IOException;
-
 	}
 
 }

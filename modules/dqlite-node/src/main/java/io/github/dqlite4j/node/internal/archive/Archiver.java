@@ -49,6 +49,8 @@ public final class Archiver {
 
 	private static final int BEHIND_INTERVALS = 5;
 
+	private static final Duration SLOW = Duration.ofMinutes(1);
+
 	private final ArchiveSettings settings;
 
 	private final Path directory;
@@ -67,6 +69,8 @@ public final class Archiver {
 	private volatile Duration lagAtStart = Duration.ZERO;
 
 	private volatile boolean hasStopped;
+
+	private Deadline silence = Deadline.within(SLOW);
 
 	/**
 	 * Prepare to archive.
@@ -111,10 +115,24 @@ public final class Archiver {
 	private boolean watch() throws IOException {
 		this.commits.poll();
 		Work current = (this.work != null) ? this.work : begin();
-		current.spool.update(current.shipper.cursor(), this.commits.committed());
+		current.updateSpool(this.commits.committed());
 		this.commits.forget(archived());
 		noteLag(current, this.settings.interval().multipliedBy(BEHIND_INTERVALS));
+		warnIfSlow(current);
 		return true;
+	}
+
+	/**
+	 * A slow store causes no failure that would be logged.
+	 */
+	private void warnIfSlow(Work current) {
+		Duration lag = lag();
+		if (lag.compareTo(this.settings.interval().multipliedBy(BEHIND_INTERVALS).plus(SLOW)) > 0
+				&& current.problem() == null && this.silence.isOver()) {
+			logger.warn("The archive {} lacks the commits of the last {} s. Its store is slow or does not answer.",
+					this.settings.store(), lag.toSeconds());
+			this.silence = Deadline.within(SLOW);
+		}
 	}
 
 	private Work begin() throws IOException {
@@ -213,7 +231,7 @@ public final class Archiver {
 						this.settings.store(), lag().toSeconds(),
 						Objects.toString(current.problem(), "The store is slow."));
 			}
-			current.spool.update(current.shipper.cursor(), this.commits.committed());
+			current.updateSpool(this.commits.committed());
 			noteLag(current, Duration.ZERO);
 		}
 		catch (IOException ex) {
@@ -256,6 +274,10 @@ public final class Archiver {
 	}
 
 	private record Work(Spool spool, LocalLog log, LogShipper shipper, BaseKeeper keeper, List<Chore> chores) {
+
+		void updateSpool(long committed) throws IOException {
+			this.spool.update(this.shipper.cursor(), Math.min(committed, this.log.closed()));
+		}
 
 		@Nullable String problem() {
 			return this.chores.stream().map(Chore::problem).filter(Objects::nonNull).findFirst().orElse(null);

@@ -17,7 +17,7 @@ import io.github.dqlite4j.node.internal.log.LogFile;
 import io.github.dqlite4j.node.internal.log.Seed;
 import io.github.dqlite4j.node.internal.log.Spool;
 import io.github.dqlite4j.node.raft.FormatException;
-import io.github.dqlite4j.node.raft.SnapshotReader;
+import io.github.dqlite4j.node.raft.RaftDirectory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -218,7 +218,7 @@ final class BaseKeeper {
 
 	private void putBase(long index, Path snapshot) throws IOException {
 		try {
-			SnapshotReader.verify(snapshot);
+			RaftDirectory.verifySnapshot(snapshot);
 		}
 		catch (FormatException ex) {
 			throw new IOException("The node's snapshot at entry " + index + " is damaged: " + ex.getMessage(), ex);

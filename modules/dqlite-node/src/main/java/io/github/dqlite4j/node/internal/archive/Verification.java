@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-import io.github.dqlite4j.node.raft.SnapshotReader;
+import io.github.dqlite4j.node.raft.RaftDirectory;
 
 /**
  * Fetches and decodes each object of a history, and looks for holes between them.
@@ -64,7 +64,7 @@ final class Verification {
 
 	private void decode(Item item, Path file, Item before) throws IOException {
 		if (item.kind() == Item.Kind.BASE) {
-			SnapshotReader.verify(file);
+			RaftDirectory.verifySnapshot(file);
 		}
 		else if (item.kind() == Item.Kind.LOG) {
 			long mark = LogReader.read(item, file, before.last(), (entry, pages) -> true);

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.github.dqlite4j.node.raft.SnapshotReader;
+import io.github.dqlite4j.node.raft.RaftDirectory;
 
 /**
  * The databases of a cluster as SQLite files, to which entries are applied as the engine
@@ -48,7 +48,7 @@ public final class DatabaseFiles implements Closeable {
 	 * Write the databases of a snapshot.
 	 */
 	public void load(Path snapshot) throws IOException {
-		SnapshotReader.read(snapshot, (name, size, logSize, content) -> {
+		RaftDirectory.readSnapshot(snapshot, (name, size, logSize, content) -> {
 			for (int number = 1; number <= size / Entry.PAGE_SIZE; number++) {
 				content.readFully(this.page);
 				write(name, number);

@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 
 import io.github.dqlite4j.node.raft.FormatException;
-import io.github.dqlite4j.node.raft.Progress;
 import io.github.dqlite4j.node.raft.RaftDirectory;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +66,14 @@ public final class LocalLog {
 	}
 
 	/**
+	 * Return the last entry in a closed segment or a snapshot, which may not be
+	 * committed.
+	 */
+	public long closed() throws IOException {
+		return progress().closed();
+	}
+
+	/**
 	 * Pass on entries in their order. This ends early at one that can't be found: it is
 	 * gone if a snapshot had it before this call, and is otherwise still being written.
 	 * @throws FormatException if a segment is damaged; what was passed on is then void
@@ -117,20 +124,19 @@ public final class LocalLog {
 	 * Only the record of progress says where an open segment begins.
 	 */
 	private List<LogFile> files() throws IOException {
-		Progress progress = progress();
+		RaftDirectory.Extent progress = progress();
 		List<LogFile> files = new ArrayList<>(LogFile.segments(this.directory));
 		if (progress.openFirst() > 0) {
-			files.add(new LogFile(this.directory.resolve("open-" + progress.openCounter()), progress.openFirst(),
-					progress.last()));
+			files.add(new LogFile(progress.open(), progress.openFirst(), progress.last()));
 		}
 		files.addAll(this.spool.segments());
 		return files;
 	}
 
-	private Progress progress() throws IOException {
+	private RaftDirectory.Extent progress() throws IOException {
 		for (int attempt = 1;; attempt++) {
 			try {
-				return Progress.read(this.directory.resolve(RaftDirectory.PROGRESS));
+				return RaftDirectory.extent(this.directory);
 			}
 			catch (FormatException ex) {
 				// the engine overwrites the file in place

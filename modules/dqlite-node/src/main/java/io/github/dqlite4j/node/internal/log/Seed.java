@@ -18,7 +18,7 @@ import java.util.Map;
 
 import io.github.dqlite4j.node.directory.AtomicFile;
 import io.github.dqlite4j.node.raft.Checksum;
-import io.github.dqlite4j.node.raft.XxHash;
+import io.github.dqlite4j.node.raft.internal.XxHash;
 
 /**
  * Writes the files from which the engine starts as the only member of a cluster with

@@ -39,6 +39,9 @@ public final class Spool {
 	private final NavigableMap<LogFile, Long> sizes = new ConcurrentSkipListMap<>(
 			Comparator.comparingLong(LogFile::last));
 
+	/** The entry up to which the closed segments have been dealt with. */
+	private long listed;
+
 	/**
 	 * Open the spool of a history, and remove those of others.
 	 * @param limit the most bytes to keep
@@ -79,8 +82,8 @@ public final class Spool {
 	 * Drop what is no longer needed, and keep new segments. A full spool keeps its oldest
 	 * ones, because only those continue the archive.
 	 * @param done the last entry that is not needed
-	 * @param committed an entry that was committed before this call; the engine may still
-	 * replace later ones
+	 * @param committed an entry in a closed segment that was committed before this call;
+	 * the engine may still replace later ones
 	 */
 	public void update(long done, long committed) throws IOException {
 		boolean hasRoom = hasRoomFor(0);
@@ -90,7 +93,7 @@ public final class Spool {
 				Files.deleteIfExists(segment.path());
 			}
 		}
-		if (!hasRoom || committed <= done) {
+		if (!hasRoom || committed <= Math.max(done, this.listed)) {
 			return;
 		}
 		for (LogFile segment : LogFile.segments(this.dataDirectory)) {
@@ -99,6 +102,7 @@ public final class Spool {
 				return;
 			}
 		}
+		this.listed = committed;
 	}
 
 	private boolean keep(LogFile segment) throws IOException {

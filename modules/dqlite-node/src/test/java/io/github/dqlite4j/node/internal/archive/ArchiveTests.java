@@ -21,6 +21,13 @@ import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.archive.ArchiveStatus;
 import io.github.dqlite4j.node.internal.log.Spool;
+import io.github.dqlite4j.node.supervisor.SupervisedNode;
+import io.github.dqlite4j.node.transport.NodeSession;
+import io.github.dqlite4j.node.transport.TcpAddress;
+import io.github.dqlite4j.protocol.DatabaseName;
+import io.github.dqlite4j.protocol.Parameters;
+import io.github.dqlite4j.protocol.Request;
+import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
@@ -152,12 +159,12 @@ class ArchiveTests {
 	void spoolBridgesAnOutageAndARestart() throws Exception {
 		Instant during;
 		Duration lag;
-		try (DqliteNode node = this.test.node("a").snapshots(4, 4).start()) {
+		try (DqliteNode node = this.test.node("a").snapshots(4, 16).start()) {
 			this.test.commit(node, CREATE);
 			this.test.store.fails = () -> true;
 			Sql.execute(url(node, "app"), INSERT);
 			during = Instant.now();
-			for (int i = 0; i < 5; i++) {
+			for (int i = 0; i < 10; i++) {
 				long spooled = node.archiveStatus().spoolBytes();
 				Sql.execute(url(node, "app"), INSERT, INSERT, INSERT, INSERT);
 				Awaiting.holdsWithin(Duration.ofSeconds(1), () -> node.archiveStatus().spoolBytes() > spooled);
@@ -175,7 +182,7 @@ class ArchiveTests {
 			assertThat(node.archiveStatus()).isEqualTo(new ArchiveStatus(Duration.ZERO, 0, 0, null));
 		}
 		assertThat(this.test.rows(Moment.at(during), COUNT)).containsExactly("1");
-		assertThat(this.test.rows(Moment.LATEST, COUNT)).containsExactly("21");
+		assertThat(this.test.rows(Moment.LATEST, COUNT)).containsExactly("41");
 		this.test.node("a").archiveStore(null).start().close();
 		assertThat(this.directory.resolve("a").resolve(Spool.NAME)).doesNotExist();
 	}
@@ -294,6 +301,51 @@ class ArchiveTests {
 			assertThat(follower.archiveStatus().problem()).isNull();
 			assertThat(this.test.rows(Moment.LATEST, COUNT)).containsExactly("1");
 		}
+	}
+
+	@Test
+	void deletedDatabaseIsNotRestored() throws Exception {
+		Instant before;
+		try (DqliteNode node = this.test.node("a").start();
+				NodeSession session = new NodeSession(TcpAddress.resolve(node.address()), Awaiting.DEADLINE)) {
+			before = this.test.commit(node, CREATE);
+			session.ask(Request.open(new DatabaseName("app")), Response.class);
+			session.ask(Request.execute("BEGIN IMMEDIATE; PRAGMA delete_database; COMMIT", Parameters.NONE),
+					Response.Result.class);
+		}
+		assertThat(this.test.replay(Moment.at(before)).databases()).containsOnlyKeys("app");
+		assertThat(this.test.replay(Moment.LATEST).databases()).isEmpty();
+	}
+
+	@Test
+	@Tag("slow")
+	void transactionLargerThanTheHeapOfItsNodeIsArchivedAtTheStop() throws Exception {
+		try (SupervisedNode node = SupervisedNode.builder(this.directory.resolve("a"))
+			.setting(NodeKey.ARCHIVE, "file:" + this.test.root)
+			.start()) {
+			Sql.execute(url(node, "app") + "?readTimeout=4m", CREATE,
+					"WITH RECURSIVE n (i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n LIMIT 140)"
+							+ " INSERT INTO t SELECT zeroblob(1000000) FROM n");
+		}
+		assertThat(this.test.rows(Moment.LATEST, COUNT)).containsExactly("140");
+	}
+
+	@Test
+	@Tag("slow")
+	void newMemberOfARestoredClusterGetsItsData() throws Exception {
+		try (DqliteNode node = this.test.node("a").start()) {
+			Sql.execute(url(node, "app"), CREATE, INSERT);
+		}
+		try (DqliteNode founder = this.test.seeded(this.test.replay(Moment.LATEST)).start();
+				DqliteNode member = this.test.node("b")
+					.address(FreePort.address())
+					.join(List.of(founder.address()))
+					.start()) {
+			founder.leave(Awaiting.DEADLINE);
+			this.test.commit(member, INSERT);
+		}
+		assertThat(this.test.archive.historyIds()).hasSize(2);
+		assertThat(this.test.rows(Moment.LATEST, COUNT)).containsExactly("2");
 	}
 
 	private void damage(Item item) throws IOException {

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.node.raft;
+package io.github.dqlite4j.node.raft.internal;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
