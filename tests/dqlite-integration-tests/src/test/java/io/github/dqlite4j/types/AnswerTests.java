@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -246,6 +247,7 @@ class AnswerTests {
 			case "local" -> text.startsWith("now") ? LocalDateTime.now().plusSeconds(Long.parseLong(text.substring(3)))
 					: LocalDateTime.parse(text);
 			case "instant" -> Instant.parse(text);
+			case "offset" -> OffsetDateTime.parse(text);
 			case "now" -> Instant.now().truncatedTo(ChronoUnit.MICROS);
 			case "timestamp" -> Timestamp.from(Instant.parse(text));
 			case "texts" -> text.split(",");

@@ -39,23 +39,25 @@ class DifferenceTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', quoteCharacter = '§', textBlock = """
-			true  | select id from item order by name                                     | item.name: Texts are sorted
-			true  | select sqrt(price) from item                                          | sqrt: Roots
-			true  | delete from tree where id > 1                                         | tree: DELETE neither
-			true  | select id from tree order by coalesce(ip, '::1')                      | : Values of this type
-			true  | create table shift (starts timetz)                                    | : Values of this type
-			true  | select 1 from item where due = ?[timestamp 2024-03-01T10:00:00Z]      | item.due: A Timestamp
-			true  | update item set created = ?[instant 2024-03-01T10:00:00Z]             | item.created: An instant
-			false | update item set due = ?[date +999999999-12-31]                        | item.due: A time after
-			true  | select cast(data as text) from tree                                   | tree.data: A BLOB
-			true  | select name ~ '[[:alpha:]]' from item                                 | know only ASCII
-			true  | create table t (a text, b text generated always as (lower(a)) stored) | case of ASCII letters
-			true  | create table t (at timestamp check (at <= now()))                     | local times in UTC
-			true  | select id from item order by due, name collate "C"                    |
-			true  | delete from tree where id = 1 and up = 2                              |
-			true  | create table t (a text check (a = lower(a)), at timestamp default now()) |
-			""")
+	@CsvSource(delimiter = '|', quoteCharacter = '§',
+			textBlock = """
+					true  | select id from item order by name                                     | item.name: Texts are sorted
+					true  | select sqrt(price) from item                                          | sqrt: Roots
+					true  | delete from tree where id > 1                                         | tree: DELETE neither
+					true  | select id from tree order by coalesce(ip, '::1')                      | : Values of this type
+					true  | create table shift (starts timetz)                                    | : Values of this type
+					true  | select 1 from item where due = ?[timestamp 2024-03-01T10:00:00Z]      | item.due: A Timestamp
+					true  | update item set created = ?[instant 2024-03-01T10:00:00Z]             | item.created: An instant
+					false | update item set due = ?[date +999999999-12-31]                        | item.due: A time after
+					true  | select cast(data as text) from tree                                   | tree.data: A BLOB
+					true  | select name ~ '[[:alpha:]]' from item                                 | know only ASCII
+					true  | create table t (a text, b text generated always as (lower(a)) stored) | case of ASCII letters
+					true  | create table t (at timestamp check (at <= now()))                     | local times in UTC
+					true  | create view v as select id::text from tree; alter table tree rename to bush; select * from v | was renamed
+					true  | select id from item order by due, name collate "C"                    |
+					true  | delete from tree where id = 1 and up = 2                              |
+					true  | create table t (a text check (a = lower(a)), at timestamp default now()) |
+					""")
 	void isLoggedWhereItApplies(boolean strict, String sql, String message) throws SQLException {
 		AnswerTests.enterZone("@Europe/Berlin");
 		Logger logger = (Logger) LoggerFactory.getLogger("io.github.dqlite4j.differences");
@@ -82,10 +84,13 @@ class DifferenceTests {
 	}
 
 	private static void run(boolean strict, String sql) throws SQLException {
-		try (Connection connection = DriverManager.getConnection(url + "?strict=" + strict);
-				PreparedStatement statement = AnswerTests.prepare(connection, sql)) {
+		try (Connection connection = DriverManager.getConnection(url + "?strict=" + strict)) {
 			connection.setAutoCommit(false);
-			statement.execute();
+			for (String step : sql.split("; ")) {
+				try (PreparedStatement statement = AnswerTests.prepare(connection, step)) {
+					statement.execute();
+				}
+			}
 			connection.rollback();
 		}
 	}

@@ -1,5 +1,7 @@
 package io.github.dqlite4j.hibernate.type;
 
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -45,6 +47,15 @@ public final class TextInstantJdbcType extends DqliteTemporalJdbcType<OffsetDate
 	@Override
 	protected <X> X fromJdbc(JavaType<X> javaType, OffsetDateTime value, WrapperOptions options) {
 		return javaType.wrap(value.toInstant(), options);
+	}
+
+	/**
+	 * In a column without a zone, only an {@code Instant} is compared as a time of UTC,
+	 * which is how it is read.
+	 */
+	@Override
+	protected void set(PreparedStatement statement, int index, OffsetDateTime value) throws SQLException {
+		statement.setObject(index, value.toInstant());
 	}
 
 }

@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
@@ -20,8 +22,9 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Adds, changes and drops columns.
@@ -287,6 +290,20 @@ final class ColumnActions {
 				&& (old.kind() != type.kind() || old.scale() != type.scale());
 		boolean days = old.kind().isTemporal() && type.kind().isTemporal()
 				&& (old.kind() == SqlType.Kind.DATE) != (type.kind() == SqlType.Kind.DATE);
+		for (SchemaObject trigger : (decimals || days) ? alteration.catalog().all("trigger")
+				: List.<SchemaObject>of()) {
+			// these are the calls by which a translated trigger rounds a decimal, or cuts
+			// a time
+			List<String> words = SqlTokens.all(trigger.sql()).stream().map(SqlToken::name).toList();
+			if (!trigger.isOfVersions() && !trigger.sql().contains(TimeTrigger.MARK)
+					&& Name.isAmong(alteration.name(), words)
+					&& trigger.sql().matches(days ? "(?s).*(\\bdate\\(|, 1, 10\\)).*" : "(?s).*round\\(round\\(.*")) {
+				Refusals.unlessTolerated(alteration.session().isStrict(),
+						"Changing the type of " + column.name() + " while the trigger " + trigger.name()
+								+ " converts such values",
+						"that keeps the rules of the old type: drop it first, and create it again afterwards");
+			}
+		}
 		for (Clause clause : alteration.draft().clauses()) {
 			if (decimals && clause.calculatesWith(column.name()) || days && clause.compares(column.name())) {
 				String part = clause.is(Kind.CHECK) ? "constraint " + ConstraintNames.of(alteration.draft()).get(clause)

@@ -107,8 +107,7 @@ final class SequenceValues {
 		Generation generation = translated.translation().generation();
 		List<Generation.Step> steps = generation.steps();
 		if (steps.isEmpty()) {
-			return Parameters.forSchema(translated.schemaVersion(),
-					translated.translation().bind(given, time(translated, deadline)));
+			return translated.bind(given, time(translated, deadline));
 		}
 		int results = steps.get(0).argument();
 		@Nullable Object[] arguments = Arrays.copyOf(given, results + steps.size() * Generation.Step.RESULTS);
@@ -140,8 +139,7 @@ final class SequenceValues {
 				i += nextForSteps(steps.subList(i, steps.size()), name, arguments, deadline) - 1;
 			}
 		}
-		return Parameters.forSchema(translated.schemaVersion(),
-				translated.translation().bind(arguments, time(translated, deadline)));
+		return translated.bind(arguments, time(translated, deadline));
 	}
 
 	private static void put(@Nullable Object[] arguments, Generation.Step step, Block values, long count) {

@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.FailureKind;
@@ -30,7 +32,6 @@ import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the statements of one connection, and keeps the results until the schema
@@ -386,8 +387,8 @@ final class Translations {
 		 * @return the parameters
 		 * @throws SQLException if a value does not fit its column
 		 */
-		Parameters bind(@Nullable Object[] arguments) throws SQLException {
-			return Parameters.forSchema(this.schemaVersion, this.translation.bind(arguments));
+		Parameters bind(@Nullable Object[] arguments, @Nullable String time) throws SQLException {
+			return Parameters.forSchema(this.schemaVersion, this.translation.bind(arguments, time));
 		}
 
 	}

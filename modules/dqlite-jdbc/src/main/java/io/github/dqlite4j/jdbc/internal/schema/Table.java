@@ -11,15 +11,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A table with the types of its columns and its indexes, or a view.
@@ -104,8 +106,15 @@ public final class Table {
 	}
 
 	private static Statement.@Nullable Derived view(String definition) throws SQLException {
-		return (StatementParser.parse(definition) instanceof Statement.Derived view)
-				? WrittenView.restore(definition, view) : null;
+		if (!(StatementParser.parse(definition) instanceof Statement.Derived stored)) {
+			return null;
+		}
+		Statement.Derived view = WrittenView.restore(definition, stored);
+		int note = definition.indexOf("/* means (");
+		if (view == stored && note >= 0) {
+			Difference.RENAMED_VIEW.appliesTo(definition.substring(0, note).strip());
+		}
+		return view;
 	}
 
 	private void noteKey(Constraint key) {

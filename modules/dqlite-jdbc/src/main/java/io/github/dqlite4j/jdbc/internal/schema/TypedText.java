@@ -4,19 +4,23 @@ import java.math.BigDecimal;
 import java.sql.Timestamp;
 import java.sql.Types;
 import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
 import java.time.temporal.TemporalAccessor;
 import java.util.Calendar;
 import java.util.List;
 
-import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 
 /**
  * The value of a parameter that the engine gets as text, although it is none.
  *
  * @param kind what it is
  * @param text the text for the engine
- * @param instant the instant of a {@link Kind#MOMENT}
+ * @param instant the instant of a {@link Kind#MOMENT}, or of a time with an offset or a
+ * zone
  */
 public record TypedText(Kind kind, String text, @Nullable Instant instant) {
 
@@ -45,6 +49,9 @@ public record TypedText(Kind kind, String text, @Nullable Instant instant) {
 	}
 
 	private static @Nullable Instant instant(@Nullable Object given) {
+		if (given instanceof OffsetDateTime || given instanceof ZonedDateTime) {
+			return Instant.from((TemporalAccessor) given);
+		}
 		if (given instanceof Timestamp timestamp) {
 			return timestamp.toInstant();
 		}

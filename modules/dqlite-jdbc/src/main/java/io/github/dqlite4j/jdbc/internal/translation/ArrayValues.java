@@ -183,6 +183,18 @@ final class ArrayValues {
 		if (value.is(Kind.NULL) || value.is(Kind.ARRAY) && type.includes(type(value))) {
 			return value.sql();
 		}
+		Kind target = type.elements().kind();
+		Kind source = value.is(Kind.ARRAY) ? type(value).elements().kind() : Kind.UNKNOWN;
+		if (value.column() == null && context.hasFunctions()
+				&& (source == Kind.TEXT && (target == source || target == Kind.UUID)
+						|| source == Kind.INTEGER && target == source)) {
+			Value element = element(type(value), "atom");
+			String checked = context
+				.strictly(() -> element.at(Coercions.stored(context, element, type.elements(), name)))
+				.sql();
+			return ArrayOperations.overElements(value, "NULL",
+					"SELECT json_group_array(" + checked + ") FROM json_each(dqlite_left)");
+		}
 		throw SqlExceptions.syntax("Converting " + (value.is(Kind.ARRAY) ? type(value) : "a value that is no array")
 				+ " to " + type + " for " + name + " is not supported. Bind the whole array with setArray", "42804");
 	}

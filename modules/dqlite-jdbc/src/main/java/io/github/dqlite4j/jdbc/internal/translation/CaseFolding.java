@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +21,13 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
  */
 final class CaseFolding {
 
-	private static final String MISSED = "A CHECK, a generated column or a trigger cannot change the case of a letter beyond ASCII. "
+	private static final String MISSED = "A CHECK or a generated column cannot change the case of a letter beyond ASCII. "
 			+ "Change it in the statement";
+
+	/**
+	 * Older versions of SQLite parse only about thirty nested calls.
+	 */
+	private static final int MOST_REPLACED = 16;
 
 	private CaseFolding() {
 	}
@@ -33,7 +39,7 @@ final class CaseFolding {
 	static Value of(Context context, boolean lower, Value argument, String builtIn) throws SQLException {
 		String text = Texts.text(context, argument);
 		String sql = context.hasFunctions() ? "dqlite_" + (lower ? "lower(" : "upper(") + text + ")"
-				: context.failsClosed() ? guarded(context, lower, text) : builtIn;
+				: context.failsClosed() ? stored(context, lower, text) : builtIn;
 		if (context.runsOnWrites() && !context.failsClosed()) {
 			Difference.STORED_CASE.appliesTo(lower ? "lower" : "upper");
 		}
@@ -105,11 +111,25 @@ final class CaseFolding {
 	}
 
 	/**
-	 * Return a call of the built-in function that fails for a letter which it would miss.
+	 * Change the case in stored SQL. A trigger looks up each distinct character of a text
+	 * beyond ASCII. A table can have no subquery, so it fails for a letter that it would
+	 * miss.
 	 */
-	static String guarded(Context context, boolean lower, String text) {
-		return (lower ? "lower" : "upper") + "(iif(" + missesLetter(lower, text) + ", "
-				+ context.failure(SqlExceptions.NOT_SUPPORTED, MISSED) + ", " + text + "))";
+	static String stored(Context context, boolean lower, String text) {
+		String function = lower ? "lower" : "upper";
+		if (!context.isStrictTrigger() || RepeatedOperands.isBoundToRows(text)) {
+			return function + "(iif(" + missesLetter(lower, text) + ", "
+					+ context.failure(SqlExceptions.NOT_SUPPORTED, MISSED) + ", " + text + "))";
+		}
+		String letters = Cases.changedBeyondAscii(!lower);
+		return ("(WITH RECURSIVE dqlite_case(done, rest) AS (SELECT given, given FROM (SELECT %1$s(%2$s) AS given) UNION ALL "
+				+ "SELECT replace(done, %3$s, substr('%5$s' || %3$s, instr('%4$s' || %3$s, %3$s), 1)), replace(rest, %3$s, '') "
+				+ "FROM dqlite_case WHERE rest GLOB '*[^ -~]*') SELECT done FROM dqlite_case WHERE rest NOT GLOB '*[^ -~]*')")
+			.formatted(function, text, "substr(rest, 1, 1)", letters, fold(lower, letters));
+	}
+
+	private static String fold(boolean lower, String text) {
+		return lower ? Cases.lower(text) : Cases.upper(text);
 	}
 
 	/**
@@ -122,25 +142,45 @@ final class CaseFolding {
 	}
 
 	private static String missesLetter(boolean lower, String text) {
-		return "(" + text + ") GLOB '*[" + Cases.changedBeyondAscii(!lower) + "]*'";
-	}
-
-	static boolean isAscii(Value value) {
-		String text = value.text();
-		return text != null && text.chars().allMatch((c) -> c <= Byte.MAX_VALUE);
+		return "(" + text + ") GLOB '*[" + Cases.changedRanges(!lower) + "]*'";
 	}
 
 	/**
-	 * Return an operand of a stored test for equality, without a guard if the answer
-	 * needs none: beside literals of ASCII, and in {@code a = lower(a)}.
+	 * Change the case of a text as far as it matters beside the letters of some literals.
 	 */
-	static String among(Value value, List<Value> operands) {
-		Value text = value.inner();
-		List<Value> others = operands.stream().filter((other) -> other != value).toList();
-		if (isFolded(value) && text != null && others.stream().allMatch((other) -> other.sql().equals(text.sql()))) {
-			return "iif(" + missesLetter(value.is(Form.LOWER), text.sql()) + ", '', " + builtIn(value) + ")";
+	static String beside(Context context, boolean lower, String text, String literals) {
+		List<String> letters = Cases.changedBeyondAscii(!lower)
+			.codePoints()
+			.mapToObj(Character::toString)
+			.filter((letter) -> literals.contains(letter) || literals.contains(fold(lower, letter)))
+			.toList();
+		if (letters.size() > MOST_REPLACED) {
+			return stored(context, lower, text);
 		}
-		return others.stream().allMatch(CaseFolding::isAscii) ? builtIn(value) : value.sql();
+		String sql = text;
+		for (String letter : letters) {
+			sql = "replace(" + sql + ", '" + letter + "', '" + fold(lower, letter) + "')";
+		}
+		return (lower ? "lower(" : "upper(") + sql + ")";
+	}
+
+	/**
+	 * Return an operand of a stored test for equality or a pattern. It needs no table of
+	 * letters beside literals, and no failure in {@code a = lower(a)}.
+	 */
+	static String among(Context context, Value value, List<Value> operands) {
+		Value text = value.inner();
+		if (!isFolded(value) || text == null) {
+			return value.sql();
+		}
+		List<Value> others = operands.stream().filter((other) -> other != value).toList();
+		if (others.stream().allMatch((other) -> other.text() != null)) {
+			return beside(context, value.is(Form.LOWER), text.sql(),
+					others.stream().map(Value::text).collect(Collectors.joining()));
+		}
+		return others.stream().allMatch((other) -> other.sql().equals(text.sql()))
+				? "iif(" + missesLetter(value.is(Form.LOWER), text.sql()) + ", '', " + builtIn(value) + ")"
+				: value.sql();
 	}
 
 }

@@ -92,7 +92,7 @@ final class Comparisons {
 				forms.add(Coercions.known(context, value, typed.type(), "the value in the comparison"));
 			}
 			else if (context.failsClosed() && !orders && !value.is(Form.JSON_PART)) {
-				forms.add(CaseFolding.among(value, operands));
+				forms.add(CaseFolding.among(context, value, operands));
 			}
 			else if (value.is(Form.JSON_PART)) {
 				forms.add(withText ? Texts.text(context, value) : Texts.jsonValue(context, value));

@@ -246,4 +246,15 @@ final class Documents {
 		return operands.stream().map((value) -> "json(" + value.sql() + ")").toList();
 	}
 
+	/**
+	 * Without {@code strict}, the result of {@code ->} has no type. It is JSON beside
+	 * other JSON or a key.
+	 */
+	static Value asOperand(Expression written, Value value, Value other) {
+		boolean part = value.is(Kind.UNKNOWN) && written.bare() instanceof Expression.Binary step
+				&& step.operator().equals("->");
+		return (part && (other.is(Kind.JSON) || other.text() != null && Literals.unquoted(other) == other))
+				? Value.of(value.sql(), Kind.JSON) : value;
+	}
+
 }

@@ -154,7 +154,7 @@ public final class EngineErrors {
 				return token.text();
 			}
 		}
-		return "a subquery, initcap or regexp_replace of a class";
+		return "a subquery, initcap, regexp_replace of a class, or a search in JSON or an array";
 	}
 
 }

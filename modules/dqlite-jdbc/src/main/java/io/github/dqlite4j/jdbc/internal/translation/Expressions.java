@@ -284,7 +284,8 @@ final class Expressions {
 	private Value binary(Expression.Binary binary, Value left) throws SQLException {
 		String operator = binary.operator();
 		Value right = orArray(binary.right());
-		Value document = Documents.change(this.context, left, operator, right);
+		Value document = Documents.change(this.context, Documents.asOperand(binary.left(), left, right), operator,
+				Documents.asOperand(binary.right(), right, left));
 		if (document != null) {
 			return this.context.respelled(document);
 		}

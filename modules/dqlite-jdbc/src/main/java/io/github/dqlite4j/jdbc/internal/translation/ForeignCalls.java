@@ -420,7 +420,7 @@ final class ForeignCalls {
 			Value time = TimeCalls.precise(this.context, value);
 			return "replace(" + TimeSql.text(this.context, Value.of(time.sql(), time.kind()), ":00") + ", ' ', 'T')";
 		}
-		String sql = Texts.text(this.context, value);
+		String sql = value.is(Kind.DOUBLE) ? value.sql() : Texts.text(this.context, value);
 		return (value.is(Kind.BOOLEAN) || value.is(Kind.DECIMAL) || value.is(Kind.JSON)) ? "json(" + sql + ")" : sql;
 	}
 

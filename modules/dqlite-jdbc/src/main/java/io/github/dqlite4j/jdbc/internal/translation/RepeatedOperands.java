@@ -156,6 +156,14 @@ final class RepeatedOperands {
 	 * other rows there, and is refused.
 	 */
 	static String inSubquery(String sql) throws SQLException {
+		if (isBoundToRows(sql)) {
+			throw Unsupported.of("This use of JSON or of an array with a random value, an aggregate or a window in it",
+					"Select that value in a subquery first");
+		}
+		return sql;
+	}
+
+	static boolean isBoundToRows(String sql) {
 		List<SqlToken> tokens = SqlTokens.all(sql);
 		int queries = 0;
 		for (int i = 0; i + 1 < tokens.size(); i++) {
@@ -166,12 +174,10 @@ final class RepeatedOperands {
 			}
 			else if (token.is("OVER") || next.is('(') && (BOUND_TO_ROWS.contains(token.text().toUpperCase(Locale.ROOT))
 					|| (token.is("MIN") || token.is("MAX")) && !hasComma(tokens, i + 1))) {
-				throw Unsupported.of(
-						"This use of JSON or of an array with a random value, an aggregate or a window in it",
-						"Select that value in a subquery first");
+				return true;
 			}
 		}
-		return sql;
+		return false;
 	}
 
 }

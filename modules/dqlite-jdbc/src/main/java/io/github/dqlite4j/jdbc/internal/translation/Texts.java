@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -12,6 +13,7 @@ import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.values.Cases;
 import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
 
 /**
@@ -98,15 +100,19 @@ final class Texts {
 	 */
 	static @Nullable String like(Context context, Expression.Like like, Value value, Value pattern,
 			@Nullable Value escape) throws SQLException {
-		String start = "((" + text(context,
-				(context.failsClosed() && CaseFolding.isAscii(pattern)) ? value.at(CaseFolding.builtIn(value)) : value)
+		String start = "(("
+				+ text(context,
+						(context.failsClosed() && pattern.text() != null)
+								? value.at(CaseFolding.among(context, value, List.of(pattern))) : value)
 				+ ")" + (like.negated() ? " NOT" : "");
 		if (like.operator().equals("ILIKE")) {
 			String fold = context.hasFunctions() ? "dqlite_lower(" : "lower(";
 			String character = (escape != null) ? fold + escape.sql() + ")" : Quoting.literal(BACKSLASH);
 			boolean none = escape != null && escape.known() != null && "".equals(escape.known().literal());
-			UnaryOperator<String> folded = (context.failsClosed() && !CaseFolding.isAscii(pattern))
-					? (sql) -> CaseFolding.guarded(context, true, sql) : (sql) -> fold + sql + ")";
+			String literal = pattern.text();
+			UnaryOperator<String> folded = (sql) -> !context.failsClosed() ? fold + sql + ")"
+					: (literal != null) ? CaseFolding.beside(context, true, sql, Cases.lower(literal))
+							: CaseFolding.stored(context, true, sql);
 			return "(" + folded.apply(text(context, value)) + (like.negated() ? " NOT" : "") + " LIKE "
 					+ folded.apply(pattern.sql()) + (none ? "" : " ESCAPE " + character) + ")";
 		}

@@ -211,13 +211,27 @@ final class TimeComparisons {
 		if (date && TypedText.kindOf(given) == Kind.MOMENT && !text.endsWith("00:00:00.000000000")) {
 			Difference.TIME_BESIDE_DATE.appliesTo((column != null) ? column.fullName() : "A calculated date");
 		}
-		// the local time of the first or last day may have no year of four digits
-		boolean local = !utc && column != null && column.type().kind() == Kind.TIMESTAMP
-				&& this.context.isStrictStatement() && !text.startsWith("9999") && !text.startsWith("0000");
-		if ((date || local) && TypedText.kindOf(given) == Kind.INSTANT) {
+		if (TypedText.kindOf(given) == Kind.INSTANT
+				&& (date || !utc && column != null && isLocalBeside(column, (TypedText) given))) {
 			return time.local();
 		}
 		return utc ? time.utc(name) : time.wall(name);
+	}
+
+	/**
+	 * Return whether an instant is compared by its local time, as PostgreSQL does with an
+	 * {@code OffsetDateTime}. An {@code Instant} is not, because Hibernate keeps those as
+	 * times of UTC.
+	 */
+	private boolean isLocalBeside(Table.Column column, TypedText instant) {
+		if (column.type().kind() != Kind.TIMESTAMP || !this.context.isStrictStatement() || this.context.isInUtc()) {
+			return false;
+		}
+		if (instant.instant() == null) {
+			Difference.INSTANT_WITHOUT_ZONE.appliesTo(column.fullName());
+		}
+		// the local time of the first or last day may have no year of four digits
+		return instant.instant() != null && !instant.text().startsWith("9999") && !instant.text().startsWith("0000");
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -32,16 +33,22 @@ public final class Cases {
 	}
 
 	/**
-	 * Return the letters beyond ASCII that a mapping changes, as the content of a class
-	 * of GLOB.
+	 * Return the letters beyond ASCII that a mapping changes, in their order.
 	 */
 	public static String changedBeyondAscii(boolean upper) {
-		return changed.computeIfAbsent(upper, Cases::ranges);
+		return changed.computeIfAbsent(upper,
+				(key) -> IntStream.range(0x80, 0x20000)
+					.filter((point) -> map(point, upper) != point)
+					.mapToObj(Character::toString)
+					.collect(Collectors.joining()));
 	}
 
-	private static String ranges(boolean upper) {
+	/**
+	 * Like {@link #changedBeyondAscii}, as the content of a class of GLOB.
+	 */
+	public static String changedRanges(boolean upper) {
 		BitSet letters = new BitSet();
-		IntStream.range(0x80, 0x20000).filter((point) -> map(point, upper) != point).forEach(letters::set);
+		changedBeyondAscii(upper).codePoints().forEach(letters::set);
 		StringBuilder ranges = new StringBuilder();
 		for (int first = letters.nextSetBit(0); first >= 0; first = letters.nextSetBit(letters.nextClearBit(first))) {
 			ranges.appendCodePoint(first);

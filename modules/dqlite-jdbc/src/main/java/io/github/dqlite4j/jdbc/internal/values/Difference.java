@@ -29,8 +29,9 @@ public enum Difference {
 	TIME_BESIDE_DATE(
 			"A Timestamp keeps its time of day when it is compared with a date, where PostgreSQL's driver drops it. Bind a date"),
 
-	INSTANT_WITHOUT_ZONE("An instant is kept in UTC in a column without a zone, where PostgreSQL has the local time. "
-			+ "Declare TIMESTAMP WITH TIME ZONE"),
+	INSTANT_WITHOUT_ZONE(
+			"An instant counts as its time in UTC in a column without a zone, while now() and literals are local there. "
+					+ "Declare TIMESTAMP WITH TIME ZONE"),
 
 	FAR_YEAR("A time after the year 9999 is stored, but counts as earlier than all others. Use NULL or 9999-12-31"),
 
@@ -38,8 +39,11 @@ public enum Difference {
 
 	ASCII_CLASS("Classes such as \\w and [[:alpha:]] know only ASCII. List other letters in brackets"),
 
-	STORED_CASE("A CHECK, a generated column or a trigger can only change the case of ASCII letters. "
+	STORED_CASE("A CHECK, a generated column, and without strict a trigger, can only change the case of ASCII letters. "
 			+ "With strict, a row that needs more is refused. Change the case in the statement"),
+
+	RENAMED_VIEW(
+			"Since a table or column of this view was renamed, it takes local times in UTC and decimals as doubles. Create it again"),
 
 	STORED_ZONE("What a schema stores takes local times in UTC, and the JVM has another zone. "
 			+ "Use TIMESTAMP WITH TIME ZONE, or calculate in the statement");
