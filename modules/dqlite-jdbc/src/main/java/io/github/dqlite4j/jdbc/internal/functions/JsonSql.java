@@ -39,6 +39,18 @@ public final class JsonSql {
 	}
 
 	/**
+	 * Return whether two documents are equal. Most pairs differ in a scalar, which is
+	 * much cheaper to find than their spellings.
+	 */
+	public static String equal(String left, String right, boolean functions) {
+		String scalars = "SELECT iif(type = 'integer', atom + 0.0, atom) FROM json_tree(%s)";
+		return test("json(" + left + ")", "json(" + right + ")",
+				"CASE WHEN dqlite_left = dqlite_right THEN 1 WHEN EXISTS (" + scalars.formatted("dqlite_left")
+						+ " EXCEPT " + scalars.formatted("dqlite_right") + ") THEN 0 ELSE "
+						+ canonical("dqlite_left", functions) + " = " + canonical("dqlite_right", functions) + " END");
+	}
+
+	/**
 	 * Return the JSON of a row of {@code json_each}. A number that would lose digits as a
 	 * double is looked up again.
 	 */

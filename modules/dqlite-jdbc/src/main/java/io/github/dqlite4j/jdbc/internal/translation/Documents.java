@@ -100,8 +100,7 @@ final class Documents {
 	 * operands.
 	 */
 	static @Nullable List<String> forms(Context context, List<Value> operands) throws SQLException {
-		if (operands.stream().noneMatch((value) -> value.is(Kind.JSON))
-				|| !operands.stream().allMatch(Documents::fits)) {
+		if (!areDocuments(operands)) {
 			return null;
 		}
 		if (!context.isStrictStatement()) {
@@ -202,6 +201,23 @@ final class Documents {
 
 	static Value existsAmong(Context context, Value document, Value keys, boolean all) throws SQLException {
 		return Value.of(JsonSql.existsAmong(operand(document), keys(context, keys), all), Kind.BOOLEAN);
+	}
+
+	/**
+	 * Return {@code =} or {@code <>} of documents, or {@code null} for any other test.
+	 */
+	static @Nullable String compare(Context context, Value left, String operator, Value right) {
+		if (!context.isStrictStatement() || !operator.equals("=") && !operator.equals("<>")
+				|| !areDocuments(List.of(left, right))) {
+			return null;
+		}
+		return (operator.equals("=") ? "(" : "(NOT ") + JsonSql.equal(left.sql(), right.sql(), context.hasFunctions())
+				+ ")";
+	}
+
+	private static boolean areDocuments(List<Value> operands) {
+		return operands.stream().anyMatch((value) -> value.is(Kind.JSON))
+				&& operands.stream().allMatch(Documents::fits);
 	}
 
 	private static boolean fits(Value value) {

@@ -53,6 +53,10 @@ final class Predicates {
 		}
 		boolean single = items(binary.left()).size() == 1;
 
+		String documents = single ? Documents.compare(this.context, values.get(0), operator, values.get(1)) : null;
+		if (documents != null) {
+			return documents;
+		}
 		String whole = single ? EqualSpellings.compare(this.context, values.get(0), operator, values.get(1)) : null;
 		if (whole == null && single && operator.equals("=")) {
 			whole = CaseFolding.byPattern(this.context, values.get(0), values.get(1));
