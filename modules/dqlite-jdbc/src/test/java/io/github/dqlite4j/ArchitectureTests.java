@@ -72,7 +72,7 @@ class ArchitectureTests {
 			Map.entry("jdbc.internal.hook", "jdbc.internal.session client jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.definitions",
 					"jdbc.internal.syntax jdbc.internal.schema jdbc.type jdbc.sql jdbc.internal.text "
-							+ "jdbc.internal.functions"),
+							+ "jdbc.internal.functions jdbc.internal.values"),
 
 			Map.entry("jdbc.execution",
 					"jdbc.internal.session protocol client.net client client.internal jdbc.type jdbc.sql "

@@ -35,7 +35,9 @@ class DifferenceTests {
 	static void createTables() throws SQLException {
 		url = "jdbc:dqlite://" + nodes.single().address() + "/differences";
 		Sql.execute(url, AnswerTests.ITEM,
-				"create table tree (id int primary key, up int references tree on delete cascade, ip inet, data blob)");
+				"create table tree (id int primary key, up int references tree on delete cascade, ip inet, data blob)",
+				"create table land (code char(3), ref binary(16), name text)",
+				"create unique index on land (lower(name))", "create view lands as select * from land");
 	}
 
 	@ParameterizedTest
@@ -54,6 +56,13 @@ class DifferenceTests {
 					true  | create table t (a text, b text generated always as (lower(a)) stored) | case of ASCII letters
 					true  | create table t (at timestamp check (at <= now()))                     | local times in UTC
 					true  | create view v as select id::text from tree; alter table tree rename to bush; select * from v | was renamed
+					true  | insert into land (code) values (?[text de])                           | land.code: CHAR(n)
+					true  | update land set code = 'de '                                          | land.code: CHAR(n)
+					true  | update land set ref = x'0a000000000040008000000000000001'             | land.ref: A UUID
+					true  | insert into land (name) select name from item                         | land: A unique index
+					true  | alter table land rename code to iso                                   | lands: The columns
+					true  | alter table land alter code set not null                              |
+					true  | insert into land (code) values ('deu')                                |
 					true  | select id from item order by due, name collate "C"                    |
 					true  | delete from tree where id = 1 and up = 2                              |
 					true  | create table t (a text check (a = lower(a)), at timestamp default now()) |

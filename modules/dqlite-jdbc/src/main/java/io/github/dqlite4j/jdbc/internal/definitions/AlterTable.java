@@ -2,13 +2,16 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 
 import java.sql.SQLException;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 
 /**
  * Runs the actions of an ALTER TABLE.
@@ -41,6 +44,7 @@ record AlterTable(Definition.AlterTable tree, String sql) implements SchemaChang
 			session.executeWithoutRules(this.sql);
 		}
 		else {
+			Map<String, List<String>> views = Views.columnsOfViews(session, table.name());
 			Alteration alteration = new Alteration(catalog, table);
 			for (TableAction action : this.tree.actions()
 				.stream()
@@ -49,6 +53,13 @@ record AlterTable(Definition.AlterTable tree, String sql) implements SchemaChang
 				run(action, alteration);
 			}
 			alteration.finish();
+			if (!views.isEmpty()) {
+				Views.columnsOfViews(session, alteration.name()).forEach((view, columns) -> {
+					if (!columns.equals(views.get(view))) {
+						Difference.VIEW_COLUMNS.appliesTo(view);
+					}
+				});
+			}
 		}
 	}
 

@@ -128,9 +128,13 @@ final class ForeignConstraint {
 		boolean unique = constraint.kind() == Constraint.Kind.UNIQUE;
 		String index = Objects.requireNonNullElse(constraint.name(),
 				key.name().isEmpty() ? new IndexTerm(key.terms().get(0)).label() : key.name());
+		String stored = (unique && constraint.label() != null) ? index
+				: key.nullsEqual()
+						? ConstraintNames.shortened(this.table.name(),
+								key.terms().stream().map(Term::name).collect(Collectors.joining("_")), "key")
+						: this.table.name() + "." + index;
 		this.table.after()
-			.add("CREATE " + (unique ? "UNIQUE " : key.search() ? "FULLTEXT " : "") + "INDEX "
-					+ Quoting.name((unique && constraint.label() != null) ? index : this.table.name() + "." + index)
+			.add("CREATE " + (unique ? "UNIQUE " : key.search() ? "FULLTEXT " : "") + "INDEX " + Quoting.name(stored)
 					+ " ON " + Quoting.name(this.table.name())
 					+ key.terms()
 						.stream()

@@ -1,11 +1,13 @@
 package io.github.dqlite4j.jdbc.internal.definitions;
 
 import java.sql.SQLException;
+import java.sql.SQLIntegrityConstraintViolationException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -66,7 +68,40 @@ final class Indexes {
 	 */
 	static @Nullable SchemaChange plan(Statement.Index tree, String sql) {
 		Indexes index = new Indexes(tree, sql);
+		if (tree.unique() && tree.terms()
+			.stream()
+			.anyMatch((term) -> term.bare() instanceof Expression.Call call
+					&& Set.of("LOWER", "UPPER").contains(call.name()))) {
+			return index::createIgnoringCase;
+		}
 		return (index.conditional && !index.foreign) ? null : index::create;
+	}
+
+	/**
+	 * The index only knows the case of ASCII letters, and a query knows all.
+	 */
+	private void createIgnoringCase(SchemaSession session) throws SQLException {
+		Catalog catalog = new Catalog(session);
+		StoredTable filled = catalog.find(new Name("", this.table));
+		List<List<String>> repeated = List.of();
+		if (filled != null && catalog.hasRows(filled.object())
+				&& !(this.conditional && catalog.named(new Name("", this.name)) != null)) {
+			List<String> key = this.terms.stream().map((term) -> "(" + term.value(true) + ")").toList();
+			repeated = session.query("SELECT 1 FROM " + filled.qualified() + " "
+					+ this.index.written().condition().text() + " GROUP BY " + String.join(", ", key) + " HAVING "
+					+ key.stream().map((term) -> "count" + term + " > 1").collect(Collectors.joining(" AND "))
+					+ " LIMIT 1");
+		}
+		create(session);
+		if (!repeated.isEmpty()) {
+			String message = "Rows of " + this.table
+					+ " differ only in the case of letters beyond ASCII, which the unique index " + this.name
+					+ " forbids. Change or delete them";
+			if (session.isStrict()) {
+				throw new SQLIntegrityConstraintViolationException(message, "23505");
+			}
+			logger.warn("{}. The index is created all the same, which strict=true prevents", message);
+		}
 	}
 
 	private void create(SchemaSession session) throws SQLException {

@@ -3,10 +3,13 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
@@ -88,12 +91,21 @@ final class Views {
 	}
 
 	/**
-	 * Return the steps of DROP VIEW, or {@code null} for one view without CASCADE and
-	 * RESTRICT.
+	 * Return the steps of DROP VIEW. In its plain form, SQLite lets other views wait for
+	 * a new one of the name.
 	 */
-	static @Nullable SchemaChange planDrop(Definition.Drop drop) {
+	static SchemaChange planDrop(Definition.Drop drop) {
 		if (!drop.foreign()) {
-			return null;
+			return (session) -> {
+				Identifier name = drop.names().get(0);
+				List<String> before = List.copyOf(columnsOfViews(session, name.text()).keySet());
+				session.executeWithoutRules(DROP + (drop.conditional() ? " IF EXISTS " : " ") + name.place().text());
+				if (!before.isEmpty() && columnsOfViews(session, name.text()).size() < before.size()) {
+					Refusals.unlessTolerated(session.isStrict(),
+							"Dropping the view " + name.text() + " while " + before.get(0) + " selects from it",
+							"drop that first, or write CASCADE");
+				}
+			};
 		}
 		return (session) -> {
 			Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
@@ -105,6 +117,20 @@ final class Views {
 			}
 			dropDependents(session, names, drop.cascades());
 		};
+	}
+
+	/**
+	 * Return the columns of the working views that select from a table or view.
+	 */
+	static Map<String, List<String>> columnsOfViews(SchemaSession session, String name) throws SQLException {
+		Map<String, List<String>> columns = new TreeMap<>();
+		for (SchemaObject view : new Catalog(session).viewsOf(name)) {
+			if (!view.name().startsWith("dolt_") && !view.name().startsWith("vc_")
+					&& !view.name().equalsIgnoreCase(name) && isReadable(session, view)) {
+				columns.put(view.name(), session.texts("SELECT name FROM pragma_table_info(?)", view.name()));
+			}
+		}
+		return columns;
 	}
 
 	/**

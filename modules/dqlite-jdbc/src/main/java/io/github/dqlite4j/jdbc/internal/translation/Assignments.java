@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -18,12 +19,17 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Stores values in the columns of a table.
  */
 final class Assignments {
+
+	private static final Pattern PADDED = Pattern.compile("(?i)(BPCHAR|CHAR|CHARACTER)\\s*\\(.*");
+
+	private static final Pattern BYTES = Pattern.compile("(?i)x'|unhex\\b");
 
 	private final Context context;
 
@@ -61,10 +67,8 @@ final class Assignments {
 		}
 		Value given = Value.of(parameter.place().text(), Kind.UNKNOWN)
 			.knownAs(new Value.Known(parameter.number(), null));
-		return this.spellings.note(column, given,
-				this.context.add(new Slot(parameter.number(),
-						new StoredValues(column.type(), column.fullName(), this.context.isStrict())::ofParameter,
-						needsValue(column) ? column.fullName() : null)));
+		return this.spellings.note(column, given, this.context
+			.add(new Slot(parameter.number(), conversion(column), needsValue(column) ? column.fullName() : null)));
 	}
 
 	String sql(Table.@Nullable Column column, Value given) throws SQLException {
@@ -73,6 +77,13 @@ final class Assignments {
 		if (column == null) {
 			ArrayValues.refuse(value, "A view or an unknown column that is given");
 			return DecimalSql.loose(this.context, value);
+		}
+		if (value.known() != null && isPadded(column)) {
+			notePadding(column, value.known().literal());
+		}
+		if (value.column() == null && column.declaredType().equalsIgnoreCase("BINARY(16)")
+				&& BYTES.matcher(value.sql()).lookingAt()) {
+			Difference.UUID_AS_BYTES.appliesTo(column.fullName());
 		}
 		String sql = this.spellings.note(column, value,
 				Coercions.stored(this.context, value, column.type(), column.fullName()));
@@ -84,6 +95,24 @@ final class Assignments {
 		}
 		return !this.context.hasFunctions() ? sql : "coalesce(" + sql + ", dqlite_fail('23502', "
 				+ Quoting.literal(Slot.nullMessage(column.fullName())) + "))";
+	}
+
+	private Slot.Conversion conversion(Table.Column column) {
+		StoredValues stored = new StoredValues(column.type(), column.fullName(), this.context.isStrict());
+		return !isPadded(column) ? stored::ofParameter : (value) -> {
+			notePadding(column, value);
+			return stored.ofParameter(value);
+		};
+	}
+
+	private static boolean isPadded(Table.Column column) {
+		return column.type().kind() == Kind.TEXT && PADDED.matcher(column.declaredType()).matches();
+	}
+
+	private static void notePadding(Table.Column column, @Nullable Object value) {
+		if (value instanceof String text && (text.length() < column.type().size() || text.endsWith(" "))) {
+			Difference.PADDING.appliesTo(column.fullName());
+		}
 	}
 
 	static boolean isDefault(Expression expression) {

@@ -22,6 +22,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -350,6 +351,9 @@ final class Inserts {
 	 * they are, or if its columns can't be named.
 	 */
 	private void select(Query query) throws SQLException {
+		if (this.unique.applies()) {
+			Difference.CASE_OF_KEY.appliesTo(this.insert.target().name());
+		}
 		this.context.sequences().useMain(query, false);
 		Rows rows = Rows.of(this.context, query, this.scope);
 		Relation relation = rows.relation();

@@ -4,9 +4,9 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
-import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredDefault;
@@ -25,6 +25,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the expressions that a schema keeps. The result has only the functions that
@@ -304,6 +305,9 @@ final class StoredSql {
 	 * them, because the engine compares the texts.
 	 */
 	static void putTarget(Splice text, Statement.Upsert upsert, Table table) {
+		if (upsert.key().stream().allMatch((term) -> term instanceof Expression.Name)) {
+			putNullsAsEqual(text, upsert.key(), table);
+		}
 		List<Expression> calculated = Stream
 			.concat(upsert.key().stream().filter((term) -> !(term instanceof Expression.Name)),
 					Stream.ofNullable(upsert.condition()))
@@ -322,6 +326,22 @@ final class StoredSql {
 			catch (SQLException ex) {
 				// no index has a translation of it, so the engine judges it as written
 			}
+		}
+	}
+
+	/**
+	 * An index with NULLS NOT DISTINCT has two terms for each column.
+	 */
+	private static void putNullsAsEqual(Splice text, List<Expression> key, Table table) {
+		Set<String> terms = key.stream()
+			.map(Table::signature)
+			.flatMap((name) -> Stream.of(name + " IS NULL", "IFNULL " + name + " , 0"))
+			.collect(Collectors.toSet());
+		if (table.indexes()
+			.stream()
+			.anyMatch((index) -> index.unique()
+					&& index.terms().stream().map(Table::signature).collect(Collectors.toSet()).equals(terms))) {
+			key.forEach((column) -> text.put(column, "%1$s IS NULL, ifnull(%1$s, 0)".formatted(column.place().text())));
 		}
 	}
 

@@ -33,6 +33,17 @@ public enum Difference {
 			"An instant counts as its time in UTC in a column without a zone, while now() and literals are local there. "
 					+ "Declare TIMESTAMP WITH TIME ZONE"),
 
+	PADDING("CHAR(n) is not padded with blanks, and blanks at the end count in comparisons. Declare VARCHAR, and trim the values"),
+
+	UUID_AS_BYTES(
+			"A UUID of the application is stored as text, which joins and keys tell from these 16 bytes. If they are a UUID, write its text"),
+
+	CASE_OF_KEY(
+			"A unique index on lower or upper compares the rows of one INSERT … SELECT with each other by their ASCII letters only. Select DISTINCT ON that expression"),
+
+	VIEW_COLUMNS(
+			"The columns of a view follow those of its table, where PostgreSQL keeps them. List them in the view, each with an alias"),
+
 	FAR_YEAR("A time after the year 9999 is stored, but counts as earlier than all others. Use NULL or 9999-12-31"),
 
 	BYTES_AS_TEXT("A BLOB that is cast to a text is read as UTF-8. Use hex, or declare BYTEA"),
