@@ -9,12 +9,14 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.sql.SqlStatement.Mention;
+
 /**
  * Finds the schemas in the names of a text, and removes them: the engine knows an object
  * by its name alone. A table or alias may have the name of a schema, and goes on
  * qualifying its columns.
  */
-public final class SchemaNames {
+final class SchemaNames {
 
 	/**
 	 * The schemas that every PostgreSQL has.
@@ -92,10 +94,7 @@ public final class SchemaNames {
 		return (copied == 0) ? sql : text.append(sql, copied, sql.length()).toString();
 	}
 
-	/**
-	 * Return all names of a statement in their order, also its keywords.
-	 */
-	public static List<Mention> in(SqlStatement statement) {
+	static List<Mention> in(SqlStatement statement) {
 		List<Mention> mentions = new ArrayList<>();
 		for (SchemaNames part : statements(Objects.requireNonNullElse(statement.qualified(), statement.sql()))) {
 			for (Chain chain : part.chains) {
@@ -174,10 +173,7 @@ public final class SchemaNames {
 				|| word(index - 1).equals("RECURSIVE") || is(index - 1, ',') && is(index - 2, ')'));
 	}
 
-	/**
-	 * Return the names that the WITH clauses of a statement may give to queries.
-	 */
-	public static List<String> commonTables(SqlStatement statement) {
+	static List<String> commonTables(SqlStatement statement) {
 		return statements(statement.sql()).stream()
 			.flatMap((part) -> part.chains.stream().map(Chain::first).filter(part::isCommonTable).map(part::name))
 			.toList();
@@ -240,16 +236,6 @@ public final class SchemaNames {
 
 	private boolean has(int index) {
 		return index >= 0 && index < this.tokens.size();
-	}
-
-	/**
-	 * A name in a statement, in lower case.
-	 *
-	 * @param schema its schema; empty if it has none
-	 * @param name the name of the object, without a column
-	 * @param table whether it stands where a table may
-	 */
-	public record Mention(String schema, String name, boolean table) {
 	}
 
 	private enum Clause {

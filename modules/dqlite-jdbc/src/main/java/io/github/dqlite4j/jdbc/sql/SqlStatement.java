@@ -45,6 +45,20 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 		this(sql, kind, words, pragma, parameterCount, traits, lockTimeout, null);
 	}
 
+	/**
+	 * Return all names of the statement in their order, also its keywords.
+	 */
+	public List<Mention> mentions() {
+		return SchemaNames.in(this);
+	}
+
+	/**
+	 * Return the names that its WITH clauses may give to queries.
+	 */
+	public List<String> commonTables() {
+		return SchemaNames.commonTables(this);
+	}
+
 	SqlStatement withQualified(String written) {
 		return new SqlStatement(this.sql, this.kind, this.words, this.pragma, this.parameterCount, this.traits,
 				this.lockTimeout, written);
@@ -58,6 +72,16 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 	 */
 	public static SqlStatement ofCatalog(String sql, int parameterCount) {
 		return new SqlStatement(sql, StatementKind.CATALOG_QUERY, List.of(), null, parameterCount, Set.of());
+	}
+
+	/**
+	 * A name in a statement, in lower case.
+	 *
+	 * @param schema its schema; empty if it has none
+	 * @param name the name of the object, without a column
+	 * @param table whether it stands where a table may
+	 */
+	public record Mention(String schema, String name, boolean table) {
 	}
 
 	/**

@@ -15,9 +15,8 @@ import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.SchemaNames;
-import io.github.dqlite4j.jdbc.sql.SchemaNames.Mention;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.SqlStatement.Mention;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +49,7 @@ public final class Placement {
 		this.path = path;
 		this.statement = statement;
 		this.warnings = warnings;
-		this.mentions = new ArrayList<>(SchemaNames.in(statement));
+		this.mentions = new ArrayList<>(statement.mentions());
 		this.schema = path.current();
 	}
 
@@ -173,7 +172,7 @@ public final class Placement {
 	 * @param isTable whether a name without a schema is one
 	 */
 	public void checkTables(Predicate<String> isTable) throws SQLException {
-		List<String> queries = SchemaNames.commonTables(this.statement);
+		List<String> queries = this.statement.commonTables();
 
 		for (Mention mention : this.mentions) {
 			boolean qualified = !mention.schema().isEmpty();

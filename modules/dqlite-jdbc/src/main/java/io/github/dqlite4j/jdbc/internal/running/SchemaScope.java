@@ -22,7 +22,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
-import io.github.dqlite4j.jdbc.sql.SchemaNames;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -201,9 +200,9 @@ public final class SchemaScope {
 	}
 
 	private boolean isInPublic(SqlStatement statement) {
-		return !namesSchemas(statement) || this.path.isEmpty() && SchemaNames.in(statement)
+		return !namesSchemas(statement) || this.path.isEmpty() && statement.mentions()
 			.stream()
-			.map(SchemaNames.Mention::schema)
+			.map(SqlStatement.Mention::schema)
 			.allMatch((name) -> name.isEmpty() || name.equals(Schemas.PUBLIC) || SearchPath.isOfEngine(name));
 	}
 
