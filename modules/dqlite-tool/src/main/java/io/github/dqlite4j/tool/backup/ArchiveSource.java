@@ -86,6 +86,10 @@ final class ArchiveSource {
 	 */
 	Map<String, Object> backUp(Path target, Output output) throws IOException, SQLException {
 		Moment moment = moment();
+		Instant asked = moment.time();
+		if (asked != null && asked.isAfter(Instant.now())) {
+			output.err().println("Warning: " + asked + " is in the future. Check the offset of the time.");
+		}
 		ReplayedBackup.requireFree(target);
 		Progress progress = new Progress(output.err(), output.isJson());
 		try (ArchiveStore opened = this.store.open(Objects.requireNonNull(this.url));

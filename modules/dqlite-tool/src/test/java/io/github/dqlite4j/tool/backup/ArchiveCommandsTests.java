@@ -103,6 +103,7 @@ class ArchiveCommandsTests {
 		restore("--to-file", file, "--at", "2026-11-21T14:30").failed(ExitStatus.USAGE, "with its offset");
 		restore("--to-file", file, "--at", "latest", "--entry", "4").failed(ExitStatus.USAGE, "can't be combined");
 		restore("--to-file", file, "-d", "app").failed(ExitStatus.USAGE, "--from");
+		restore("--to-file", file, "--at", "2999-01-01T00:00Z").failed(ExitStatus.FAILED, "in the future");
 		restore(file).failed(ExitStatus.USAGE, "--to-file");
 		Tool.run("restore", file, "--at", "latest").failed(ExitStatus.USAGE, "need --archive");
 		Tool.run("archive", archive + "-mistyped").failed(ExitStatus.FAILED, "nothing to restore");
