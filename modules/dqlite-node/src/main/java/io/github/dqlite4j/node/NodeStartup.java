@@ -238,7 +238,7 @@ final class NodeStartup {
 			new ClusterFile(this.directory.path()).begin(founds);
 			this.directory.writeIdentity(identity);
 			if (founds) {
-				this.restored = data.found(identity);
+				this.restored = data.found(identity, hasJoin());
 			}
 			else {
 				data.logUnused();
@@ -250,6 +250,10 @@ final class NodeStartup {
 			return new AddressChange(this.engine, this.directory).apply(stored, address, !isConfigured);
 		}
 		return stored;
+	}
+
+	private boolean hasJoin() {
+		return !this.settings.list(NodeKey.JOIN).isEmpty();
 	}
 
 	static long newId() {
@@ -288,10 +292,10 @@ final class NodeStartup {
 				identity.address(), this.directory.path(),
 				(known != null) ? "cluster " + known : "its cluster has no identity yet", Build.commit());
 		return new NodeService(identity, node, transport, agent, membership, new Handover(identity, own, transport),
-				indexes, startArchiver(own, cluster));
+				indexes, startArchiver(own, membership));
 	}
 
-	private @Nullable Archiver startArchiver(NodeEndpoint own, OwnCluster cluster) {
+	private @Nullable Archiver startArchiver(NodeEndpoint own, Membership membership) {
 		if (this.store == null) {
 			Archiver.removeSpool(this.directory.path());
 			return null;
@@ -299,7 +303,8 @@ final class NodeStartup {
 		ArchiveSettings archive = new ArchiveSettings(this.store, this.settings.time(NodeKey.ARCHIVE_INTERVAL),
 				this.settings.time(NodeKey.ARCHIVE_RETENTION), this.settings.number(NodeKey.ARCHIVE_SPOOL),
 				this.settings.number(NodeKey.DISK_RESERVE));
-		Archiver archiver = new Archiver(archive, this.directory.path(), own, cluster::identity);
+		Archiver archiver = new Archiver(archive, this.directory.path(), own, membership.cluster()::identity,
+				() -> !hasJoin() && membership.members().size() > 1);
 		archiver.start();
 		return archiver;
 	}

@@ -16,10 +16,14 @@ import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.backup.BackupListener;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.node.directory.IdentityFile;
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.internal.archive.Archive;
+import io.github.dqlite4j.node.internal.archive.JoinNotice;
 import io.github.dqlite4j.node.internal.log.Seed;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -131,6 +135,22 @@ class RestoreAtStartTests {
 			assertThat(Ledger.payments(String.join(",", addresses))).isEqualTo(6);
 		}
 		assertStartsWith(6, "again", "latest");
+	}
+
+	@Test
+	@Tag("slow")
+	void memberWithoutJoinRestoresNoSecondCluster() throws Exception {
+		try (DqliteNode first = builder("lost", "latest").start();
+				DqliteNode second = builder("second", "latest").join(List.of(first.address())).start();
+				ArchiveStore store = ArchiveStore.open(archive("archive"), Map.of())) {
+			Awaiting.until("the archive knows of " + second,
+					() -> JoinNotice.isIn(store, new Archive(store).historyIds().get(0)));
+		}
+		assertRefused(builder("new", "latest"), "Set join");
+		String address = FreePort.address();
+		try (DqliteNode alone = builder("new", "latest").address(address).join(List.of(address)).start()) {
+			assertThat(Ledger.payments(alone.address())).isEqualTo(5);
+		}
 	}
 
 	/**

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
@@ -57,6 +58,8 @@ public final class Archiver {
 
 	private final Supplier<@Nullable ClusterIdentity> cluster;
 
+	private final BooleanSupplier lacksJoin;
+
 	private final CommitWatch commits;
 
 	private final Chore watching;
@@ -77,9 +80,11 @@ public final class Archiver {
 	 * @param directory the data directory
 	 * @param own the node's engine
 	 * @param cluster tells the identity of the cluster, once it has one
+	 * @param lacksJoin tells whether the node has other members, and no addresses to join
 	 */
 	public Archiver(ArchiveSettings settings, Path directory, NodeEndpoint own,
-			Supplier<@Nullable ClusterIdentity> cluster) {
+			Supplier<@Nullable ClusterIdentity> cluster, BooleanSupplier lacksJoin) {
+		this.lacksJoin = lacksJoin;
 		this.settings = settings;
 		this.directory = directory;
 		this.cluster = cluster;
@@ -151,9 +156,11 @@ public final class Archiver {
 		LocalLog log = new LocalLog(this.directory, spool);
 		LogShipper shipper = new LogShipper(history, this.settings, this.commits, log, spool);
 		BaseKeeper keeper = new BaseKeeper(history, this.settings, this.commits, shipper, log, spool, begun);
+		JoinNotice notice = new JoinNotice(this.settings, history.id(), spool, this.lacksJoin);
 		Work started = new Work(spool, log, shipper, keeper,
 				List.of(new Chore("log", history.store(), () -> shipper.run(this.hasStopped)),
-						new Chore("base", history.store(), () -> keeper.run(this.hasStopped))));
+						new Chore("base", history.store(), () -> keeper.run(this.hasStopped)),
+						new Chore("notice", history.store(), notice)));
 		this.work = started;
 		started.chores.forEach(Chore::start);
 		logger.info("Archiving to {} as the history {}", history.store(), history.id());

@@ -23,6 +23,7 @@ import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.internal.archive.Archive;
+import io.github.dqlite4j.node.internal.archive.JoinNotice;
 import io.github.dqlite4j.node.internal.archive.Moment;
 import io.github.dqlite4j.node.internal.archive.Replayed;
 import io.github.dqlite4j.node.internal.archive.UnreachableMomentException;
@@ -110,11 +111,12 @@ public final class FirstData {
 	/**
 	 * Give the data to a founder, whose identity is on disk and whose engine has no
 	 * files.
+	 * @param hasJoin whether its settings name the members
 	 * @return whether data was restored
 	 * @throws NodeStartException if no cluster must be founded
 	 */
-	public boolean found(NodeIdentity founder) throws NodeStartException {
-		if (this.source.backups().isEmpty() && (this.store == null || beginsEmpty(this.store))) {
+	public boolean found(NodeIdentity founder, boolean hasJoin) throws NodeStartException {
+		if (this.source.backups().isEmpty() && (this.store == null || beginsEmpty(this.store, hasJoin))) {
 			return false;
 		}
 		Moment moment = this.source.moment();
@@ -137,10 +139,13 @@ public final class FirstData {
 		}
 	}
 
-	private boolean beginsEmpty(ArchiveStore archive) throws NodeStartException {
+	private boolean beginsEmpty(ArchiveStore archive, boolean hasJoin) throws NodeStartException {
 		List<String> histories;
+		boolean needsJoin;
 		try {
 			histories = new Archive(archive).historyIds();
+			needsJoin = !hasJoin && !histories.isEmpty()
+					&& JoinNotice.isIn(archive, histories.get(histories.size() - 1));
 		}
 		catch (IOException ex) {
 			throw new NodeStartException(Reason.ARCHIVE_NOT_USABLE,
@@ -156,6 +161,12 @@ public final class FirstData {
 							+ ". No cluster was founded, and the archive is unchanged.",
 					"If a data directory still exists, mount its volume, or name its node in join. If all are lost, set restore"
 							+ " (--restore) to latest or to a time. To begin without data, set archive to another URL.");
+		}
+		if (needsJoin) {
+			throw new NodeStartException(Reason.JOIN_FAILED, "The cluster in the archive " + archive
+					+ " has several members, which may still have"
+					+ " their data, but this node has no addresses to join. Nothing was restored, and no cluster was founded.",
+					"Set join to the addresses of all members. If the others are gone for good, set address, and join to that address alone.");
 		}
 		if (histories.isEmpty() && Moment.LATEST.equals(this.source.moment())) {
 			logger.warn(

@@ -1,0 +1,65 @@
+package io.github.dqlite4j.node.internal.archive;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.node.archive.ArchiveStore;
+import io.github.dqlite4j.node.internal.log.Spool;
+
+/**
+ * Notes in a history that one of several members has no addresses to join. With a new
+ * disk, that node knows nothing of the others, and would restore a second cluster beside
+ * them.
+ */
+public final class JoinNotice implements Chore.Step {
+
+	private static final String NAME = "needs-join";
+
+	private final ArchiveSettings settings;
+
+	private final String history;
+
+	private final Path scratch;
+
+	private final BooleanSupplier lacksJoin;
+
+	private Deadline pause = Deadline.within(Duration.ZERO);
+
+	private boolean written;
+
+	JoinNotice(ArchiveSettings settings, String history, Spool spool, BooleanSupplier lacksJoin) {
+		this.settings = settings;
+		this.history = history;
+		this.scratch = spool.file(NAME);
+		this.lacksJoin = lacksJoin;
+	}
+
+	/**
+	 * Return whether a history has the notice.
+	 */
+	public static boolean isIn(ArchiveStore store, String history) throws IOException {
+		List<String> names = new ArrayList<>();
+		store.list(history, "", (name, size) -> names.add(name));
+		return names.contains(NAME);
+	}
+
+	@Override
+	public boolean run() throws IOException {
+		if (this.written || !this.lacksJoin.getAsBoolean() || !this.pause.isOver()) {
+			return false;
+		}
+		this.pause = this.settings.afterIntervals(1);
+		Files.writeString(this.scratch,
+				"This cluster has several members. Only a node with the setting join restores it.\n");
+		this.settings.store().put(this.history + "/" + NAME, this.scratch);
+		this.written = true;
+		return true;
+	}
+
+}
