@@ -7,7 +7,10 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 
 import io.github.dqlite4j.testing.Nodes;
 import io.github.dqlite4j.testing.Sql;
@@ -81,6 +84,70 @@ class SchemaTests {
 			assertThat(column(metadata.getColumns(null, null, "c", "%"), "TABLE_SCHEM")).containsExactly("a_b");
 			assertThat(column(metadata.getExportedKeys(null, "public", "p"), "FKTABLE_SCHEM")).containsExactly("a_b");
 		}
+	}
+
+	/**
+	 * The model has a table for each schema and name, as PostgreSQL does. Only a second
+	 * table of a name may be refused.
+	 */
+	@Test
+	void randomStatementsNeverReachATableOfAnotherSchema() throws SQLException {
+		Random random = new Random(Long.getLong("dqlite.test.seed", 1));
+		List<String> schemas = List.of("public", "a", "b");
+		Map<String, Integer> model = new HashMap<>();
+		try (Connection first = DriverManager.getConnection(url + "model");
+				Connection second = DriverManager.getConnection(url + "model?strict=true")) {
+			Sql.execute(first, "create schema a", "create schema b");
+			for (int step = Integer.getInteger("dqlite.test.cases", 300); step > 0; step--) {
+				Connection connection = random.nextBoolean() ? first : second;
+				String schema = schemas.get(random.nextInt(3));
+				String name = random.nextBoolean() ? "t" : "a";
+				String table = schema + "." + name;
+				String other = schemas.get(random.nextInt(3));
+				boolean byPath = !schema.equals("public") && random.nextBoolean();
+				Sql.execute(connection, "set search_path to " + (byPath ? schema : other));
+				String written = byPath ? name : table;
+				boolean exists = model.containsKey(table);
+				switch (random.nextInt(5)) {
+					case 0 -> {
+						boolean free = exists || model.keySet().stream().noneMatch((each) -> each.endsWith("." + name));
+						if (runs(connection, "create table if not exists " + written + " (n int)", free)) {
+							model.putIfAbsent(table, 0);
+						}
+					}
+					case 1 -> {
+						Sql.execute(connection, "drop table if exists " + written);
+						model.remove(table);
+					}
+					case 2 -> {
+						if (runs(connection, "alter table " + written + " set schema " + other, exists)) {
+							model.put(other + "." + name, model.remove(table));
+						}
+					}
+					default -> {
+						if (runs(connection, "insert into " + written + " values (1)", exists)) {
+							model.merge(table, 1, Integer::sum);
+						}
+					}
+				}
+				for (Map.Entry<String, Integer> each : model.entrySet()) {
+					assertThat(Sql.rows(second, "select count(*) from " + each.getKey()))
+						.containsExactly(each.getValue().toString());
+				}
+			}
+		}
+	}
+
+	private static boolean runs(Connection connection, String sql, boolean expected) throws SQLException {
+		if (expected) {
+			Sql.execute(connection, sql);
+		}
+		else {
+			assertThatExceptionOfType(SQLException.class).as(sql)
+				.isThrownBy(() -> Sql.execute(connection, sql))
+				.satisfies((ex) -> assertThat(ex.getSQLState()).startsWith("42"));
+		}
+		return expected;
 	}
 
 	private static List<String> column(ResultSet rows, String label) throws SQLException {

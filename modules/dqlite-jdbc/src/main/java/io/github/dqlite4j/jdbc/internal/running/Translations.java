@@ -81,13 +81,22 @@ final class Translations {
 	}
 
 	/**
-	 * Refuse a query or write whose tables are in other schemas than it says.
+	 * Refuse a query or write whose tables are in other schemas than it says. This is for
+	 * one that is sent in another form, so the node can't report that the check is
+	 * outdated.
 	 */
 	void checkSchemas(SqlStatement statement, Deadline deadline) throws SQLException {
 		if (this.schemas.affects(statement)) {
 			this.tables.check(deadline);
-			this.schemas.check(statement, this.tables.generation(), deadline);
+			this.tables.hasChanged(deadline);
+			checkKnownSchemas(statement, deadline);
 		}
+	}
+
+	private void checkKnownSchemas(SqlStatement statement, Deadline deadline) throws SQLException {
+		// a generation only has a version of the schema once a table was looked up
+		this.tables.find("main", "dqlite_definition", deadline);
+		this.schemas.check(statement, this.tables.generation(), deadline);
 	}
 
 	/**
@@ -175,7 +184,9 @@ final class Translations {
 				return known;
 			}
 		}
-		checkSchemas(statement, deadline);
+		if (this.schemas.affects(statement)) {
+			checkKnownSchemas(statement, deadline);
+		}
 		Translated translated = translate(statement, arguments, variants, deadline);
 		// another table may have been read from a newer schema than the first one
 		return (this.generation == this.tables.generation() && this.functions == this.sessions.hasFunctions())
