@@ -5,6 +5,7 @@ import io.github.dqlite4j.libraries.events.ModulithJpaTests.Ordered;
 import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
@@ -28,7 +29,7 @@ import static org.awaitility.Awaitility.await;
 @Tag("slow")
 class ModulithJdbcTests {
 
-	private static volatile boolean fails = true;
+	private static volatile boolean fails;
 
 	@Autowired
 	private JdbcTemplate jdbc;
@@ -37,6 +38,7 @@ class ModulithJdbcTests {
 	void failedEventIsDeliveredAgain(@Autowired ApplicationEventPublisher events,
 			@Autowired TransactionTemplate transactions, @Autowired IncompleteEventPublications incomplete,
 			@Autowired CompletedEventPublications completed) {
+		fails = true;
 		transactions.executeWithoutResult((status) -> events.publishEvent(new Ordered("pen")));
 		awaitStored("FAILED");
 		fails = false;
