@@ -6,6 +6,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -108,9 +109,10 @@ final class DatabaseConversion {
 			ForeignColumn narrow = create(source, fitting);
 			while (narrow != null) {
 				execute("DROP TABLE " + ForeignTable.quote(table.name()));
-				fitting = fitting.with(narrow.asText());
+				fitting = withoutRefusedExpressions(fitting.with(narrow.asText()));
 				narrow = create(source, fitting);
 			}
+			listLostTypes(table, fitting);
 			if (source != this.schemas.get(0) && table.name().equals(ForeignSchema.HISTORY)) {
 				execute("ALTER TABLE " + table.name() + " RENAME TO "
 						+ Quoting.name(source.name() + "." + table.name()));
@@ -175,7 +177,7 @@ final class DatabaseConversion {
 			String name = ForeignTable.quote(view.getKey());
 			String refusal = attempt("CREATE VIEW " + name + " AS " + view.getValue());
 			if (refusal == null) {
-				// SQLite checks the definition only when it is used
+				// the driver only warns of a table that is missing
 				refusal = attempt("SELECT * FROM " + name + " LIMIT 0");
 				if (refusal != null) {
 					execute("DROP VIEW " + name);
@@ -216,7 +218,17 @@ final class DatabaseConversion {
 			for (long number = 1; rows.next(); number++) {
 				for (int i = 0; i < columns.size(); i++) {
 					ForeignColumn column = columns.get(i);
-					Object value = read(table, column, rows, i + 1);
+					Object value;
+					try {
+						value = column.read(rows, i + 1);
+					}
+					catch (SQLException ex) {
+						if (column.isStructured()) {
+							return column;
+						}
+						throw new SQLException("A value of " + table.name() + "." + column.name() + " can't be copied: "
+								+ ex.getMessage() + ". Change it in the other database", ex.getSQLState(), ex);
+					}
 					if (column.isDecimal() && value != null && !fits(new BigDecimal(value.toString()))) {
 						return column;
 					}
@@ -233,14 +245,17 @@ final class DatabaseConversion {
 		return null;
 	}
 
-	private static @Nullable Object read(ForeignTable table, ForeignColumn column, ResultSet rows, int index)
-			throws SQLException {
-		try {
-			return column.read(rows, index);
-		}
-		catch (SQLException ex) {
-			throw new SQLException("A value of " + table.name() + "." + column.name() + " can't be copied: "
-					+ ex.getMessage() + ". Change it in the other database", ex.getSQLState(), ex);
+	private void listLostTypes(ForeignTable original, ForeignTable copy) {
+		for (int i = 0; i < copy.columns().size(); i++) {
+			ForeignColumn column = copy.columns().get(i);
+			String type = "TYPE of " + copy.name() + "." + column.name();
+			if (column.type() == Types.ARRAY && !column.isStructured()) {
+				this.omissions
+					.add(type + ": no array here holds such elements or dimensions, so it is a text with JSON");
+			}
+			else if (column.type() != original.columns().get(i).type()) {
+				this.omissions.add(type + ": a number would lose digits, so it is a text");
+			}
 		}
 	}
 

@@ -13,10 +13,15 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.OffsetTime;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.type.ParameterConverter;
 import io.github.dqlite4j.tool.cli.Output;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +43,7 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 
 	private static final int LONGEST_VARCHAR = 65_535;
 
-	private static final Set<String> SPECIAL_TYPES = Set.of("uuid", "citext", "varchar_ignorecase");
+	private static final Set<String> SPECIAL_TYPES = Set.of("uuid", "citext", "varchar_ignorecase", "json", "jsonb");
 
 	private static final int MOST_DIGITS = 1_000;
 
@@ -54,7 +59,31 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 		return new ForeignColumn(row.getString("COLUMN_NAME"), type(row.getInt("DATA_TYPE"), typeName, size), size,
 				row.getInt("DECIMAL_DIGITS"), row.getInt("NULLABLE") == DatabaseMetaData.columnNoNulls, origin,
 				row.getString("COLUMN_DEF"),
-				SPECIAL_TYPES.contains(typeName) ? typeName.toUpperCase(Locale.ROOT) : enumType);
+				SPECIAL_TYPES.contains(typeName) ? typeName.toUpperCase(Locale.ROOT)
+						: (row.getInt("DATA_TYPE") == Types.ARRAY)
+								? arrayType(typeName, size, row.getInt("DECIMAL_DIGITS")) : enumType);
+	}
+
+	/**
+	 * Return the declaration of an array, or {@code null} if no array here has such
+	 * elements. PostgreSQL puts an underscore before their type.
+	 */
+	private static @Nullable String arrayType(String name, int size, int scale) {
+		String limit = (name.equals("_varchar") && size > 0 && size <= LONGEST_VARCHAR) ? "(" + size + ")"
+				: (name.equals("_numeric") && size > 0 && size <= MOST_DIGITS) ? "(" + size + "," + scale + ")" : "";
+		try {
+			return ArrayType.written(name.replaceFirst("^_", "") + limit).declaration();
+		}
+		catch (SQLException ex) {
+			return null;
+		}
+	}
+
+	/**
+	 * Return whether it is an array or a document that keeps its type.
+	 */
+	boolean isStructured() {
+		return this.specialType != null && this.specialType.startsWith("JSON");
 	}
 
 	private static int type(int type, String name, int size) {
@@ -78,12 +107,12 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 	}
 
 	/**
-	 * Return the same column with the type text, for numbers with more digits than SQLite
-	 * supports.
+	 * Return the same column with the type text, for values that its own type would not
+	 * hold here.
 	 */
 	ForeignColumn asText() {
-		return new ForeignColumn(this.name, Types.LONGVARCHAR, this.size, 0, this.required, this.origin,
-				this.expression, null);
+		return new ForeignColumn(this.name, (this.type == Types.ARRAY) ? Types.ARRAY : Types.LONGVARCHAR, this.size, 0,
+				this.required, this.origin, this.expression, null);
 	}
 
 	/**
@@ -105,7 +134,7 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 		if (this.origin == Origin.COMPUTED) {
 			return declaration + " GENERATED ALWAYS AS (" + this.expression + ") STORED";
 		}
-		if (this.type == Types.ARRAY) {
+		if (this.type == Types.ARRAY && !isStructured()) {
 			// any other array is refused, and never taken for a text
 			return declaration + " DEFAULT "
 					+ (this.expression.startsWith("'{}'") ? "'[]'" : "CAST(" + this.expression + " AS TEXT[])");
@@ -140,6 +169,15 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 	 * Return the value in the current row, converted as by the dqlite driver.
 	 */
 	@Nullable Object read(ResultSet rows, int index) throws SQLException {
+		if (isStructured()) {
+			String text = rows.getString(index);
+			// H2 writes no quotes around the elements
+			if (this.type == Types.ARRAY && text != null && !text.endsWith("}")) {
+				text = elementsAsTexts(rows.getArray(index));
+			}
+			return (text != null) ? new StoredValues(SqlType.declared(declaredType()), this.name, false).apply(text)
+					: null;
+		}
 		Object value = switch (this.type) {
 			case Types.BOOLEAN, Types.BIT -> rows.getBoolean(index);
 			case Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT -> rows.getLong(index);
@@ -156,6 +194,16 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 			default -> rows.getString(index);
 		};
 		return rows.wasNull() ? null : ParameterConverter.convert(value);
+	}
+
+	private static String elementsAsTexts(Array array) throws SQLException {
+		List<@Nullable String> texts = new ArrayList<>();
+		try (ResultSet elements = array.getResultSet()) {
+			while (elements.next()) {
+				texts.add(elements.getString(2));
+			}
+		}
+		return Output.toJson(texts.toArray());
 	}
 
 	private static @Nullable String json(@Nullable Array array) throws SQLException {

@@ -50,7 +50,8 @@ final class ForeignSchema {
 	 */
 	private static final String POSTGRESQL_INDEXES = """
 			SELECT i.relname, coalesce(a.attname::text, pg_get_indexdef(indexrelid, k, false)),
-			CASE indoption[k - 1] & 1 WHEN 1 THEN 'D' END, NOT indisunique, pg_get_expr(indpred, indrelid)
+			CASE indoption[k - 1] & 1 WHEN 1 THEN 'D' END, NOT indisunique, pg_get_expr(indpred, indrelid),
+				EXISTS (SELECT FROM pg_constraint WHERE conindid = indexrelid AND contype = 'u')
 			FROM pg_index JOIN pg_class i ON i.oid = indexrelid JOIN pg_class t ON t.oid = indrelid
 			JOIN pg_namespace n ON n.oid = t.relnamespace CROSS JOIN generate_series(1, indnkeyatts) k
 			LEFT JOIN pg_attribute a ON attrelid = indrelid AND attnum = indkey[k - 1]
@@ -309,8 +310,12 @@ final class ForeignSchema {
 		List<String> statements = new ArrayList<>();
 		indexes.forEach((name, rows) -> {
 			List<String> columns = rows.stream().map((row) -> row[1]).toList();
-			if (!columns.equals(table.primaryKey())) {
-				String[] first = rows.get(0);
+			String[] first = rows.get(0);
+			if (first.length > 5 && !NO.contains(first[5])) {
+				statements.add("ALTER TABLE " + ForeignTable.quote(table.name()) + " ADD CONSTRAINT "
+						+ ForeignTable.quote(name) + " UNIQUE " + ForeignTable.names(columns));
+			}
+			else if (!columns.equals(table.primaryKey())) {
 				boolean unique = NO.contains(first[3].toLowerCase(Locale.ROOT));
 				statements.add("CREATE " + (unique ? "UNIQUE " : "") + "INDEX " + ForeignTable.quote(name) + " ON "
 						+ ForeignTable.quote(table.name())

@@ -68,13 +68,13 @@ class ForeignDatabaseTests {
 						+ " date '1815-12-10', timestamp '2026-11-21 14:30:00')",
 				"insert into invoice values (7, 1)");
 		Tool run = restore("moved", "--driver", driver()).ok();
-		assertThat(run.err()).isEmpty();
+		assertThat(run.err().lines()).singleElement().asString().contains("TYPE of CUSTOMER.EXACT");
 		try (Connection connection = node.connect("moved")) {
 			assertThat(Content.query(connection,
-					"select concat_ws('|', id, name, credit, active, trim(created), ref, tags, hex(photo), exact, born, trim(made))"
+					"select concat_ws('|', id, name, credit, active, trim(created), ref, array_to_string(tags, ','), hex(photo), exact, born, trim(made))"
 							+ " from customer"))
 				.containsExactly("7|Ada|1.50|true|2026-11-21 13:30:00.000000000Z|123e4567-e89b-12d3-a456-426614174000|"
-						+ "[\"a\",\"b\"]|00FF|12345678901234567890.5000000000|1815-12-10|2026-11-21 14:30:00.000000000");
+						+ "a,b|00FF|12345678901234567890.5000000000|1815-12-10|2026-11-21 14:30:00.000000000");
 			assertThat(Content.query(connection, "select sql from sqlite_schema where name = 'invoice'"))
 				.singleElement()
 				.asString()
@@ -95,14 +95,15 @@ class ForeignDatabaseTests {
 	}
 
 	@Test
-	void convertsArraysToJson() throws Exception {
+	void keepsArrays() throws Exception {
 		create("create table shift (days date array, hours time array, starts timestamp array)",
 				"insert into shift values (array[date '2026-01-02', null], array[time '07:08:09'],"
 						+ " array[timestamp '2026-01-02 03:04:05.6'])");
 		restore("shifts", "--driver", driver()).ok();
 		try (Connection connection = node.connect("shifts")) {
-			assertThat(Content.query(connection, "select days || hours || starts from shift"))
-				.containsExactly("[\"2026-01-02\",null][\"07:08:09\"][\"2026-01-02T03:04:05.6\"]");
+			assertThat(Content.query(connection,
+					"select days from shift where hours = '{07:08:09}' and starts = '{2026-01-02 03:04:05.6}'"))
+				.containsExactly("{2026-01-02,NULL}");
 		}
 	}
 

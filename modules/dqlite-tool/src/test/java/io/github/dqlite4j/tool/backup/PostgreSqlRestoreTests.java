@@ -41,6 +41,10 @@ class PostgreSqlRestoreTests {
 			create rule keep as on delete to t do instead nothing;
 			create table log (day int) partition by range (day);
 			create table log_1 partition of log for values from (1) to (9);
+			create table post (id int generated always as identity (increment 5) primary key, tags varchar(3)[] default '{x}',
+				prices numeric(5, 2)[], times timestamptz[], grid int[], doc jsonb, code int unique);
+			insert into post values (default, '{"a,b",NULL}', '{1.5}', '{2026-01-02 03:00+01}', '{{1},{2}}', '{"b":1,"a":2}');
+			create operator === (function = int4eq, leftarg = int, rightarg = int);
 			create schema audit;
 			create table audit.note (id int);
 			create role reader login;
@@ -64,7 +68,14 @@ class PostgreSqlRestoreTests {
 				.containsExactlyInAnyOrder("COLLATE of t.Owner", "CONSTRAINT t_span_excl of t", "DOMAIN amount",
 						"FUNCTION twice(integer)", "GRANT", "MATERIALIZED VIEW total", "PARTITIONS of log",
 						"POLICY mine of t", "PROCEDURE tidy()", "ROW LEVEL SECURITY of t", "RULE keep of t",
-						"SCHEMA audit", "TYPE pair");
+						"SCHEMA audit", "TYPE pair", "TYPE of t.span", "TYPE of post.grid",
+						"GENERATED ALWAYS of post.id", "INCREMENT of post", "OPERATOR public.===(integer,integer)");
+			assertThat(Sql.rows(target,
+					"select tags, prices, grid from post where 'a,b' = any (tags) and times = '{2026-01-02 02:00Z}' and doc @> '{\"a\":2}'"))
+				.containsExactly("{\"a,b\",NULL}|{1.50}|[[1],[2]]");
+			assertThat(Sql.rows(target, "insert into post (code) values (1) returning tags")).containsExactly("{x}");
+			Sql.execute(target,
+					"do $$ begin if not exists (select from pg_constraint where conname = 'post_code_key') then raise 'lost'; end if; end $$");
 			assertThat(Sql.rows(target, "select name from pragma_index_list('t')")).contains("short_id");
 			assertThatExceptionOfType(SQLException.class)
 				.isThrownBy(() -> Sql.execute(target, "insert into t values (gen_random_uuid(), 'ada', 2, null)"))
