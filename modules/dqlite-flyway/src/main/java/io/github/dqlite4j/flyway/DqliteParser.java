@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.flyway.internal.ScriptSettings;
 import io.github.dqlite4j.jdbc.internal.script.Copy;
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter.Part;
@@ -85,9 +86,10 @@ public class DqliteParser extends Parser {
 		return text.toString();
 	}
 
-	private static List<SqlStatement> split(String script) throws IOException {
+	private List<SqlStatement> split(String script) throws IOException {
 		List<SqlStatement> statements = new ArrayList<>();
-		StatementSplitter splitter = new StatementSplitter(new StringReader(script));
+		StatementSplitter splitter = new StatementSplitter(new StringReader(script),
+				this.configuration.getConfigurationExtension(ScriptSettings.class).isMysqlScripts());
 		for (Part part = splitter.next(); part != null; part = splitter.next()) {
 			if (part.isStatement()) {
 				Copy copy = Copy.parse(part.text());

@@ -6,6 +6,7 @@ import java.util.List;
 
 import io.github.dqlite4j.client.TransactionMode;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.DeprecatedConfigurationProperty;
 import org.springframework.boot.context.properties.NestedConfigurationProperty;
@@ -97,6 +98,12 @@ public class DqliteProperties {
 	 * Whether all statements run by the rules of SQLite, without translation.
 	 */
 	private @Nullable Boolean verbatim;
+
+	/**
+	 * Whether Flyway's scripts were written for MySQL: a backslash is an escape, double
+	 * quotes enclose a text, and new text columns ignore the case.
+	 */
+	private boolean mysqlScripts;
 
 	/**
 	 * Whether to rewrite batches of inserts to multi-row statements if the result is the
@@ -248,6 +255,14 @@ public class DqliteProperties {
 
 	public void setStrict(@Nullable Boolean strict) {
 		this.strict = strict;
+	}
+
+	public boolean isMysqlScripts() {
+		return this.mysqlScripts;
+	}
+
+	public void setMysqlScripts(boolean mysqlScripts) {
+		this.mysqlScripts = mysqlScripts;
 	}
 
 	public @Nullable Boolean getVerbatim() {

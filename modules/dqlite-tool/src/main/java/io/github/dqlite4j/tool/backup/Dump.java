@@ -49,11 +49,11 @@ final class Dump {
 	 * Run a dump in an empty database, without printing its results.
 	 * @throws CommandFailure at the first error, with its line
 	 */
-	static void load(Path file, @Nullable Charset encoding, Connection connection, Progress progress)
+	static void load(Path file, @Nullable Charset encoding, boolean mysql, Connection connection, Progress progress)
 			throws IOException, SQLException {
-		requireComplete(file, encoding);
+		requireComplete(file, encoding, mysql);
 		try {
-			SqlCommand.runQuietly(file, encoding, connection, progress);
+			SqlCommand.runQuietly(file, encoding, mysql, connection, progress);
 		}
 		catch (CommandFailure ex) {
 			throw new CommandFailure(ex.status(), "Nothing was restored: " + ex.getMessage(), ex.getCause());
@@ -68,16 +68,27 @@ final class Dump {
 	/**
 	 * The keys and indexes of a dump come last, so one that is cut off could still run.
 	 */
-	private static void requireComplete(Path file, @Nullable Charset encoding) throws IOException {
-		boolean open = false;
+	private static void requireComplete(Path file, @Nullable Charset encoding, boolean mysql) throws IOException {
+		String missing = null;
 		try (BufferedReader text = new BufferedReader(ScriptFile.open(file, encoding))) {
 			for (String line = text.readLine(); line != null; line = text.readLine()) {
-				open = line.equals(FIRST_LINE) || open && !line.equals(FIRST_LINE + " complete");
+				if (line.equals(FIRST_LINE)) {
+					missing = FIRST_LINE + " complete";
+				}
+				else if (line.startsWith("-- MySQL dump ") || line.startsWith("-- MariaDB dump ")) {
+					if (!mysql) {
+						throw new CommandFailure("Nothing was restored: " + file + " is a dump of MySQL. Add --mysql");
+					}
+					missing = "-- Dump completed";
+				}
+				else if (missing != null && line.startsWith(missing)) {
+					missing = null;
+				}
 			}
 		}
-		if (open) {
-			throw new CommandFailure("Nothing was restored: " + file + " lacks the line '" + FIRST_LINE
-					+ " complete', so it is cut off. Make the dump again");
+		if (missing != null) {
+			throw new CommandFailure("Nothing was restored: " + file + " lacks the line '" + missing
+					+ "', so it is cut off. Make the dump again");
 		}
 	}
 

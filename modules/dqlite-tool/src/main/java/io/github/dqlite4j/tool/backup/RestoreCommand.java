@@ -74,6 +74,9 @@ public final class RestoreCommand implements Callable<Integer> {
 	@Option(names = "--encoding", paramLabel = "NAME", description = ScriptFile.ENCODING)
 	private @Nullable Charset encoding;
 
+	@Option(names = "--mysql", description = ScriptFile.MYSQL)
+	private boolean mysql;
+
 	@Option(names = "--keep-history",
 			description = "Also copy the table flyway_schema_history of the other database, to go on with the same scripts.")
 	private boolean keepsHistory;
@@ -175,7 +178,7 @@ public final class RestoreCommand implements Callable<Integer> {
 	private List<String> translate(Staging staging, boolean url, Progress progress) throws IOException, SQLException {
 		try (Connection connection = staging.connect()) {
 			if (!url) {
-				Dump.load(Path.of(this.source), this.encoding, connection, progress);
+				Dump.load(Path.of(this.source), this.encoding, this.mysql, connection, progress);
 				return List.of();
 			}
 			try (ForeignDatabase database = ForeignDatabase.open(this.source, this.driver)) {

@@ -83,6 +83,9 @@ public final class CheckCommand implements Callable<Integer> {
 	@Option(names = "--encoding", paramLabel = "NAME", description = ScriptFile.ENCODING)
 	private @Nullable Charset encoding;
 
+	@Option(names = "--mysql", description = ScriptFile.MYSQL)
+	private boolean mysql;
+
 	@Option(names = "--schema", paramLabel = "NAME", description = "The default schema of Flyway.")
 	private @Nullable String schema;
 
@@ -191,7 +194,7 @@ public final class CheckCommand implements Callable<Integer> {
 				Connection connection = connect(node)) {
 			ScriptCheck check = new ScriptCheck(connection, this.schema);
 			for (Path script : scripts) {
-				check.run(script.toString(), read(script));
+				check.run(script.toString(), read(script), this.mysql);
 			}
 			problems = check.finish();
 		}

@@ -105,9 +105,9 @@ final class ScriptCheck {
 		return this.problems;
 	}
 
-	void run(String name, String script) throws SQLException, IOException {
+	void run(String name, String script, boolean mysql) throws SQLException, IOException {
 		int first = this.problems.size();
-		StatementSplitter splitter = new StatementSplitter(new StringReader(script));
+		StatementSplitter splitter = new StatementSplitter(new StringReader(script), mysql);
 		for (Part part = splitter.next(); part != null; part = splitter.next()) {
 			Copy copy = part.isStatement() ? Copy.parse(part.text()) : null;
 			Place place = new Place(name, part.line(),
@@ -150,7 +150,7 @@ final class ScriptCheck {
 			checkTable(place, failure);
 		}
 		else if (creates && words.contains("VIEW") && failure == null) {
-			// SQLite checks the definition of a view only when it is used
+			// the driver only warns of a table that is missing
 			for (String view : texts(
 					"SELECT name FROM sqlite_schema WHERE type = 'view' ORDER BY rowid DESC LIMIT 1")) {
 				report(place, attempt("SELECT * FROM " + Quoting.name(view) + " LIMIT 0", true));

@@ -55,7 +55,7 @@ final class Script {
 	 * @throws IOException if the script can't be read
 	 */
 	int run(String name, Reader text) throws ScriptFailure, IOException {
-		StatementSplitter splitter = new StatementSplitter(text);
+		StatementSplitter splitter = new StatementSplitter(text, this.runner.settings().mysql());
 		Runnable progress = () -> {
 			if (text instanceof ScriptFile file) {
 				file.show(this.runner.progress());

@@ -75,6 +75,9 @@ public final class SqlCommand implements Callable<Integer> {
 	@Option(names = "--encoding", paramLabel = "NAME", description = ScriptFile.ENCODING)
 	private @Nullable Charset encoding;
 
+	@Option(names = "--mysql", description = ScriptFile.MYSQL)
+	private boolean mysql;
+
 	@Override
 	public Integer call() throws SQLException, IOException {
 		if (this.singleTransaction && this.keepsGoing) {
@@ -103,10 +106,11 @@ public final class SqlCommand implements Callable<Integer> {
 	 * Run a script without printing its results.
 	 * @throws CommandFailure at the first error, with its line
 	 */
-	public static void runQuietly(Path file, @Nullable Charset encoding, Connection connection, Progress progress)
-			throws IOException {
+	public static void runQuietly(Path file, @Nullable Charset encoding, boolean mysql, Connection connection,
+			Progress progress) throws IOException {
 		SqlSettings settings = new SqlSettings();
 		settings.encoding(encoding);
+		settings.mysql(mysql);
 		PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
 		SqlRunner runner = new SqlRunner(connection, settings, nowhere, false);
 		runner.progress(progress);
@@ -121,6 +125,7 @@ public final class SqlCommand implements Callable<Integer> {
 	private SqlSettings settings() {
 		SqlSettings settings = new SqlSettings();
 		settings.encoding(this.encoding);
+		settings.mysql(this.mysql);
 		settings.headers(!this.noHeaders);
 		if (this.output.isJson()) {
 			settings.mode(ResultMode.JSON);

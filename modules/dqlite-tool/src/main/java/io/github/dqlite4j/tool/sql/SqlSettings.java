@@ -19,6 +19,8 @@ final class SqlSettings {
 
 	private @Nullable Charset encoding;
 
+	private boolean mysql;
+
 	private boolean printedSheet;
 
 	/**
@@ -39,6 +41,14 @@ final class SqlSettings {
 		boolean first = !this.printedSheet;
 		this.printedSheet = true;
 		return first;
+	}
+
+	boolean mysql() {
+		return this.mysql;
+	}
+
+	void mysql(boolean value) {
+		this.mysql = value;
 	}
 
 	ResultMode mode() {

@@ -8,6 +8,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
@@ -47,6 +48,24 @@ class DumpTests {
 		Tool.run("sql", "--url", node.url("single"), "-1", "-f", DUMP.toString()).ok();
 		assertShop("single");
 		Tool.run("check", DUMP.toString()).ok();
+	}
+
+	@Test
+	void arraysOfADumpStayArrays(@TempDir Path directory) throws IOException, SQLException {
+		String file = Files
+			.writeString(directory.resolve("arrays.sql"),
+					"""
+							CREATE TABLE public.p (tags text[] DEFAULT '{}'::text[] NOT NULL, u uuid[], z timestamp with time zone[]);
+							COPY public.p (tags, u, z) FROM stdin;
+							{"a \\\\"b",NULL}\t\\N\t{"2026-01-02 02:00:00+00"}
+							\\.
+							""")
+			.toString();
+		Tool.run("check", file).ok();
+		Tool.run("restore", "--url", node.url("arrays"), file).ok();
+		assertThat(Sql.rows(node.url("arrays"),
+				"select cardinality(tags) from p where 'a \"b' = any (tags) and z = '{2026-01-02 03:00+01}'"))
+			.containsExactly("2");
 	}
 
 	@Test
@@ -96,6 +115,30 @@ class DumpTests {
 					.isThrownBy(() -> Sql.execute(connection, "update " + change + " where id = 2"))
 					.satisfies((ex) -> assertThat(ex.getSQLState()).startsWith("23"));
 			}
+		}
+	}
+
+	@Test
+	void scriptsOfMySqlKeepTheirMeaning(@TempDir Path directory) throws IOException, SQLException {
+		String file = Files
+			.writeString(directory.resolve("my.sql"),
+					"""
+							-- MySQL dump 10.13
+							create table `t'` (email varchar(50) not null unique comment 'it\\'s', code char(2) collate utf8mb4_bin # don't
+							) engine=InnoDB; /* don't **/
+							alter table `t'` add note text default "a\\n" after code, modify email varchar(60) not null;
+							insert into `t'` values ('Ada@x.org', "A'", 'it\\'s;\\n\\\\\\q\\%');
+							-- Dump completed
+							""")
+			.toString();
+		Tool.run("restore", "--url", node.url("my"), file).failed(ExitStatus.FAILED, "--mysql");
+		Tool.run("restore", "--mysql", "--url", node.url("my"), file).ok();
+		Tool.run("sql", "--mysql", "--url", node.url("mine"), "-f", file).ok();
+		Tool.run("check", "--mysql", file).ok();
+		for (String database : List.of("my", "mine")) {
+			assertThat(Sql.rows(node.url(database),
+					"select code, note from `t'` where email = 'ada@x.org' and code <> 'a''' and note = upper(note)"))
+				.containsExactly("A'|it's;\n\\q\\%");
 		}
 	}
 

@@ -8,6 +8,7 @@ import javax.sql.DataSource;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import org.flywaydb.core.api.Location;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
+
 import org.springframework.boot.flyway.autoconfigure.FlywayConfigurationCustomizer;
 import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.jdbc.support.MetaDataAccessException;
@@ -21,13 +22,19 @@ final class VendorLocationCustomizer implements FlywayConfigurationCustomizer {
 
 	private static final String PLACEHOLDER = VendorScripts.PLACEHOLDER;
 
+	private final String fallback;
+
+	VendorLocationCustomizer(String fallback) {
+		this.fallback = fallback;
+	}
+
 	@Override
 	public void customize(FluentConfiguration configuration) {
 		Location[] locations = configuration.getLocations();
 		Location[] callbackLocations = configuration.getCallbackLocations();
 		if ((hasPlaceholder(locations) || hasPlaceholder(callbackLocations))
 				&& isDqlite(configuration.getDataSource())) {
-			String vendor = new VendorScripts(configuration).vendor();
+			String vendor = new VendorScripts(configuration).vendor(this.fallback);
 			configuration.locations(replace(locations, vendor));
 			configuration.callbackLocations(replace(callbackLocations, vendor));
 		}

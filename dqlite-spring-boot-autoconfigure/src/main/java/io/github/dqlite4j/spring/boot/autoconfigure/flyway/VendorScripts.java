@@ -16,21 +16,21 @@ import org.flywaydb.core.api.Location;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.core.io.support.ResourcePatternResolver;
 import org.springframework.util.StringUtils;
 
 /**
- * Chooses whose scripts a dqlite database gets: its own, or else those of PostgreSQL.
+ * Chooses whose scripts a dqlite database gets: its own, or else those of another
+ * database.
  */
 final class VendorScripts {
 
 	static final String PLACEHOLDER = "{vendor}";
 
 	private static final String DQLITE = "dqlite";
-
-	private static final String POSTGRESQL = "postgresql";
 
 	private static final Logger logger = LoggerFactory.getLogger(VendorScripts.class);
 
@@ -50,26 +50,26 @@ final class VendorScripts {
 	 * Return the value of the placeholder.
 	 * @throws DqliteConfigurationException if all scripts are for other databases
 	 */
-	String vendor() {
+	String vendor(String fallback) {
 		if (!files(DQLITE).isEmpty() || files("*").isEmpty()) {
 			return DQLITE;
 		}
-		Set<String> scripts = files(POSTGRESQL);
+		Set<String> scripts = files(fallback);
 		Set<String> applied = applied();
 		// a database that was migrated without them must not get old scripts now
 		if (!scripts.isEmpty() && (applied.isEmpty() || applied.stream().anyMatch(scripts::contains))) {
-			logger.info("Flyway runs the scripts for postgresql in {}, because there are none for dqlite",
+			logger.info("Flyway runs the scripts for {} in {}, because there are none for dqlite", fallback,
 					this.locations);
-			return POSTGRESQL;
+			return fallback;
 		}
 		String remedy = "Replace " + PLACEHOLDER + " in spring.flyway.locations by the directory whose scripts"
 				+ " should run, or add a directory named dqlite.";
 		if (applied.isEmpty() && this.locations.size() == this.configuration.getLocations().length) {
 			throw new DqliteConfigurationException(
-					"There are scripts in " + this.locations + ", but none for dqlite or postgresql.", remedy);
+					"There are scripts in " + this.locations + ", but none for dqlite or " + fallback + ".", remedy);
 		}
 		logger.warn("Flyway leaves out the scripts in {}: there are none for dqlite, and this database has run none"
-				+ " for postgresql. {}", this.locations, remedy);
+				+ " for {}. {}", this.locations, fallback, remedy);
 		return DQLITE;
 	}
 

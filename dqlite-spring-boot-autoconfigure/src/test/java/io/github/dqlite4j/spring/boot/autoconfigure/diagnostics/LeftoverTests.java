@@ -186,6 +186,13 @@ class LeftoverTests {
 		assertThat(report(node(), locations("{vendor}"))).contains("Replace {vendor} in spring.flyway.locations");
 	}
 
+	@Test
+	void readsTheScriptsOfMySqlWithTheSetting() throws Exception {
+		script("mysql/V1__a.sql", "quoted (id int, a text default 'it\\'s'); create table last");
+		start(node(), locations("{vendor}"), "spring.datasource.dqlite.mysql-scripts=true").close();
+		assertThat(migrate("mysql")).containsExactlyInAnyOrder("quoted", "last");
+	}
+
 	private void script(String path, String table) throws Exception {
 		Path file = this.directory.resolve("db").resolve(path);
 		Files.createDirectories(file.getParent());

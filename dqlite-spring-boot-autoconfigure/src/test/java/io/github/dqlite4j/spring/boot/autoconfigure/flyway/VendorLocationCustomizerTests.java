@@ -6,6 +6,7 @@ import java.util.List;
 import org.flywaydb.core.api.Location;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.junit.jupiter.api.Test;
+
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,7 +43,7 @@ class VendorLocationCustomizerTests {
 	}
 
 	private List<String> customize() {
-		new VendorLocationCustomizer().customize(this.configuration);
+		new VendorLocationCustomizer("postgresql").customize(this.configuration);
 		return Arrays.stream(this.configuration.getLocations()).map(Location::getDescriptor).toList();
 	}
 

@@ -6,6 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +42,24 @@ final class Collations {
 					"The collation {} of the column {} has no effect: texts are sorted by code point, so Z comes "
 							+ "before a. Sort by lower({}), or by a column with the bytes of a java.text.CollationKey",
 					collation.name(), column, column);
+		}
+	}
+
+	/**
+	 * Warn of a table of MySQL whose texts would ignore the case there, but not here.
+	 */
+	static void warnOfCase(TableDefinition table) {
+		if (!table.has(TableDefinition.Option.Kind.COLLATE)
+				&& table.options()
+					.stream()
+					.anyMatch((option) -> option.place().text().matches("(?is)(DEFAULT\\s+)?(ENGINE|CHAR).*"))
+				&& table.columns()
+					.stream()
+					.anyMatch(
+							(column) -> ForeignColumn.isText(column.type()) && !column.has(Constraint.Kind.COLLATE))) {
+			logger.warn(
+					"Unlike in MySQL, the texts of {} are case-sensitive, and a backslash in a literal is no escape. {}",
+					table.name(), ForeignSql.MYSQL_SCRIPTS);
 		}
 	}
 

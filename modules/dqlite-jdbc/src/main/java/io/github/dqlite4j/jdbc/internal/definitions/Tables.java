@@ -38,6 +38,7 @@ final class Tables {
 			session.execute(statement);
 		}
 		session.executeWithoutRules(table.sql());
+		Collations.warnOfCase(definition);
 		for (String statement : table.after()) {
 			session.execute(statement);
 		}

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokenizer;
@@ -29,6 +30,8 @@ public final class StatementSplitter {
 	private static final int CHUNK = 8192;
 
 	private final Reader reader;
+
+	private final boolean mysql;
 
 	private final char[] chunk = new char[CHUNK];
 
@@ -57,7 +60,18 @@ public final class StatementSplitter {
 	 * Create a splitter. It does not close the reader.
 	 */
 	public StatementSplitter(Reader reader) {
-		this.reader = reader;
+		this(reader, false);
+	}
+
+	/**
+	 * Create a splitter.
+	 * @param reader the script, which is not closed
+	 * @param mysql whether it is MySQL's, so that its statements are rewritten to mean
+	 * the same here
+	 */
+	public StatementSplitter(Reader reader, boolean mysql) {
+		this.reader = mysql ? new MySqlReader(reader) : reader;
+		this.mysql = mysql;
 	}
 
 	/**
@@ -100,7 +114,8 @@ public final class StatementSplitter {
 			int before = this.position;
 			Part part = scan();
 			if (part != null) {
-				return part;
+				return (this.mysql && part.isStatement())
+						? new Part(part.kind, part.line, MySqlDefaults.apply(part.text)) : part;
 			}
 			if (this.position == before) {
 				readMore();
@@ -339,7 +354,8 @@ public final class StatementSplitter {
 				return "'" + shown + "' is a command of a shell, not SQL: remove it";
 			}
 			return this.text.startsWith("/*") ? "The comment " + shown + " is never closed: end it with */"
-					: "The quote at " + shown + " is never closed. Within a string, write an apostrophe as ''";
+					: "The quote at " + shown + " is never closed. Within a string, write an apostrophe as ''. "
+							+ ForeignSql.MYSQL_SCRIPTS;
 		}
 
 	}

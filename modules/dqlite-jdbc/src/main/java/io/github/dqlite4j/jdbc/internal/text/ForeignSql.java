@@ -10,6 +10,11 @@ public final class ForeignSql {
 	 */
 	public static final String PREFIX = "In dqlite (SQLite) ";
 
+	/**
+	 * The advice for a script that may be MySQL's.
+	 */
+	public static final String MYSQL_SCRIPTS = "For scripts of MySQL, set spring.datasource.dqlite.mysql-scripts=true, or give the tool --mysql";
+
 	private ForeignSql() {
 	}
 

@@ -28,6 +28,11 @@ public final class ScriptFile extends Reader {
 	public static final String ENCODING = "Encoding of scripts, such as windows-1252. UTF-8 and UTF-16 are recognized.";
 
 	/**
+	 * The description of the option {@code --mysql}.
+	 */
+	public static final String MYSQL = "The scripts are MySQL's: a backslash is an escape, double quotes enclose a text, and new text columns ignore the case.";
+
+	/**
 	 * Stands for bytes that are not valid. No script has it.
 	 */
 	private static final String INVALID = "\0";

@@ -1,0 +1,7 @@
+/**
+ * What Flyway loads besides the type of the database.
+ */
+@NullMarked
+package io.github.dqlite4j.flyway.internal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,79 @@
+package io.github.dqlite4j.jdbc.internal.script;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+
+/**
+ * Writes into a statement what MySQL assumes: texts without a collation ignore the case.
+ */
+final class MySqlDefaults {
+
+	private static final Pattern OTHER_SYNTAX = Pattern
+		.compile("(?is)sql_mode\\s*+=.*(NO_BACKSLASH_ESCAPES|ANSI|PIPES_AS_CONCAT)");
+
+	private MySqlDefaults() {
+	}
+
+	static String apply(String sql) throws IOException {
+		SqlTokens tokens = new SqlTokens(sql);
+		Matcher mode = OTHER_SYNTAX.matcher(sql);
+		if (tokens.isAt("SET") && mode.find(tokens.start())) {
+			throw new IOException("The sql_mode " + mode.group(1)
+					+ " changes how MySQL reads a script: remove it, or run the script without the setting for MySQL");
+		}
+		if (!tokens.isAny(Set.of("CREATE", "ALTER"))) {
+			return sql;
+		}
+		try {
+			Splice text = new Splice(new Place(sql, 0, sql.length()));
+			for (TableDefinition.Column column : columns(StatementParser.read(sql).tree())) {
+				CatalogType type = CatalogType.named(column.type().name());
+				if (type != null && type.isCharacter() && type != CatalogType.JSON
+						&& !column.has(Constraint.Kind.COLLATE)
+						&& SqlTokens.all(column.place().text()).stream().noneMatch((token) -> token.is("BINARY"))) {
+					text.put(column.place().behind(), " COLLATE NOCASE");
+				}
+			}
+			return text.text();
+		}
+		catch (SQLException ex) {
+			// the driver reports it when the statement runs
+			return sql;
+		}
+	}
+
+	private static List<TableDefinition.Column> columns(Statement tree) {
+		if (tree instanceof TableDefinition table) {
+			return table.has(TableDefinition.Option.Kind.COLLATE) ? List.of() : table.columns();
+		}
+		List<TableDefinition.Column> columns = new ArrayList<>();
+		for (TableAction action : (tree instanceof Definition.AlterTable alter) ? alter.actions()
+				: List.<TableAction>of()) {
+			if (action instanceof TableAction.AddColumn add) {
+				columns.add(Objects.requireNonNull(add.item().column()));
+			}
+			else if (action instanceof TableAction.OfColumn of && of.change() instanceof TableAction.Redefine change) {
+				columns.add(change.definition());
+			}
+		}
+		return columns;
+	}
+
+}
