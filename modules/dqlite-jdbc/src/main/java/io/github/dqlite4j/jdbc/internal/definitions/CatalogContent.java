@@ -61,7 +61,7 @@ final class CatalogContent {
 	 */
 	static @Nullable String unknownIn(String view) {
 		if (view.equals("information_schema.columns")) {
-			return "the declared size of a generated ID, or the type of a view's column";
+			return "the declared size of a generated ID, whether a column was named in quotes, or the type of a view's column";
 		}
 		if (view.matches("pg_(constraint|indexes|class)|information_schema.*(constraints|usage)")) {
 			return "whether a unique index with a quoted name was declared as a constraint, or the former name of a table";
@@ -252,7 +252,8 @@ final class CatalogContent {
 
 	private void addColumn(Owner table, String column, int position, String declared, boolean required,
 			boolean generated) {
-		String name = folded(column, table.definition);
+		String name = (this.reading == 0 && table.definition.contains(Quoting.name(column))) ? column
+				: folded(column, table.definition);
 		// without a type, it may have the one that is asked for
 		CatalogColumnType type = CatalogColumnType.of(!declared.isEmpty() ? declared
 				: this.asked.stream()

@@ -33,6 +33,12 @@ public final class CatalogViews {
 			"information_schema|pg_|reg(class|type|namespace)|current_schema|select\\s++from",
 			Pattern.CASE_INSENSITIVE);
 
+	/**
+	 * The ID of an object is its name, which no number or calculated text would match.
+	 */
+	private static final Pattern CALCULATED_ID = Pattern.compile(
+			"(?i)(::|\\bAS )\\s*+reg(class|type|namespace)\\b|\\b(oid|\\w+(relid|typid|namespace))\\s*+[<>=!]++\\s*+\\d");
+
 	private final String sql;
 
 	private final SchemaSession session;
@@ -138,7 +144,13 @@ public final class CatalogViews {
 			text.put(use.place(), answer + (use.labelled() ? ""
 					: " AS " + ((view != null) ? view.label() : use.kind().name().toLowerCase(Locale.ROOT))));
 		}
-		return text.text();
+		String answered = text.text();
+		if (this.uses.stream().anyMatch((use) -> use.kind() == CatalogUse.Kind.VIEW)
+				&& CALCULATED_ID.matcher(answered).find()) {
+			throw Refusals.unsupported("A number or an expression as the ID of an object",
+					"write 'name'::regclass, or join pg_class");
+		}
+		return answered;
 	}
 
 	private static String id(CatalogUse use, CatalogContent content, CatalogView view) throws SQLException {

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -176,9 +177,16 @@ final class RaisingTrigger {
 		String sql = condition.place().text();
 		Splice text = new Splice(new Place(sql, 0, sql.length()));
 		List<SqlToken> tokens = SqlTokens.all(sql);
+
 		for (int i = 0; i < tokens.size(); i++) {
 			SqlToken token = tokens.get(i);
 			String variable = variable(token.text());
+			SystemValue system = SystemValue.named(token.text().toUpperCase(Locale.ROOT),
+					i + 1 < tokens.size() && tokens.get(i + 1).is('('));
+			if (system != null) {
+				throw refused(sql,
+						"a trigger has neither the clock of the statement nor a user: check that in the application");
+			}
 			if (variable != null) {
 				text.put(new Place(sql, token.start(), token.end()), Quoting.literal(variable));
 			}
