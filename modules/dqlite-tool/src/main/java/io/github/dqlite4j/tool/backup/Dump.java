@@ -52,7 +52,11 @@ final class Dump {
 	static void load(Path file, @Nullable Charset encoding, boolean mysql, Connection connection, Progress progress)
 			throws IOException, SQLException {
 		requireComplete(file, encoding, mysql);
-		try {
+		try (Statement statement = connection.createStatement()) {
+			if (mysql) {
+				// its dumps fill the tables in the order of their names
+				statement.execute("PRAGMA foreign_keys = OFF");
+			}
 			SqlCommand.runQuietly(file, encoding, mysql, connection, progress);
 		}
 		catch (CommandFailure ex) {

@@ -69,6 +69,17 @@ class DumpTests {
 	}
 
 	@Test
+	void aDumpOfMySqlFillsChildrenFirst(@TempDir Path directory) throws IOException, SQLException {
+		Path file = Files.writeString(directory.resolve("my.sql"), """
+				create table a (b int, foreign key (b) references b (id)); insert into a values (1);
+				create table b (id int primary key); insert into b values (1);""");
+		Tool.run("restore", "--mysql", "--url", node.url("children"), file.toString()).ok();
+		assertThat(Sql.rows(node.url("children"), "select b from a")).containsExactly("1");
+		Tool.run("sql", "--mysql", "--url", node.url("children"), "-c", "select 0x00ff")
+			.failed(ExitStatus.FAILED, "bytes or a number");
+	}
+
+	@Test
 	void refusedDumpChangesNothing(@TempDir Path directory) throws IOException, SQLException {
 		Sql.execute(node.url("kept"), "create table old (a)");
 		String dump = Files.readString(DUMP);

@@ -46,19 +46,25 @@ final class Collations {
 	}
 
 	/**
-	 * Warn of a table of MySQL whose texts would ignore the case there, but not here.
+	 * Warn once of a table of MySQL whose texts would ignore the case there, but not
+	 * here.
 	 */
 	static void warnOfCase(TableDefinition table) {
-		if (!table.has(TableDefinition.Option.Kind.COLLATE)
-				&& table.options()
+		boolean ofMySql = table.options()
+			.stream()
+			.anyMatch((option) -> option.place().text().matches("(?is)(DEFAULT\\s+)?(ENGINE|CHAR).*"))
+				|| table.columns()
 					.stream()
-					.anyMatch((option) -> option.place().text().matches("(?is)(DEFAULT\\s+)?(ENGINE|CHAR).*"))
+					.map(TableDefinition.Column::identity)
+					.anyMatch((identity) -> identity != null
+							&& identity.place().text().equalsIgnoreCase("AUTO_INCREMENT"));
+		if (ofMySql && !table.has(TableDefinition.Option.Kind.COLLATE)
 				&& table.columns()
 					.stream()
-					.anyMatch(
-							(column) -> ForeignColumn.isText(column.type()) && !column.has(Constraint.Kind.COLLATE))) {
+					.anyMatch((column) -> ForeignColumn.isText(column.type()) && !column.has(Constraint.Kind.COLLATE))
+				&& warned.add("case of MySQL")) {
 			logger.warn(
-					"Unlike in MySQL, the texts of {} are case-sensitive, and a backslash in a literal is no escape. {}",
+					"Unlike in MySQL, texts such as those of {} are case-sensitive, and a backslash in a literal is no escape. {}",
 					table.name(), ForeignSql.MYSQL_SCRIPTS);
 		}
 	}

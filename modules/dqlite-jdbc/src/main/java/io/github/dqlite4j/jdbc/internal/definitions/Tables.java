@@ -20,6 +20,7 @@ final class Tables {
 	 * Return the steps, or {@code null} if the engine can have the statement as it is.
 	 */
 	static @Nullable SchemaChange plan(TableDefinition definition) throws SQLException {
+		Collations.warnOfCase(definition);
 		Surroundings.Unknown unknown = new Surroundings.Unknown();
 		ForeignTable table = ForeignTable.of(definition, unknown);
 		boolean plain = !unknown.wasAsked() && table.sql().equals(definition.place().text()) && table.after().isEmpty()
@@ -38,7 +39,7 @@ final class Tables {
 			session.execute(statement);
 		}
 		session.executeWithoutRules(table.sql());
-		Collations.warnOfCase(definition);
+
 		for (String statement : table.after()) {
 			session.execute(statement);
 		}

@@ -18,6 +18,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
@@ -37,6 +38,13 @@ final class MySqlDefaults {
 		if (tokens.isAt("SET") && mode.find(tokens.start())) {
 			throw new IOException("The sql_mode " + mode.group(1)
 					+ " changes how MySQL reads a script: remove it, or run the script without the setting for MySQL");
+		}
+		for (SqlToken token : (sql.contains("0x") || sql.contains("_binary")) ? SqlTokens.all(sql)
+				: List.<SqlToken>of()) {
+			if (token.is("_binary") || token.text().startsWith("0x")) {
+				throw new IOException("MySQL's " + Place.shown(token.text())
+						+ " can stand for bytes or a number: write x'00ff' or a decimal number");
+			}
 		}
 		if (!tokens.isAny(Set.of("CREATE", "ALTER"))) {
 			return sql;
