@@ -17,6 +17,7 @@
 		<automatic-module-name>io.github.dqlite4j.spring.boot.autoconfigure</automatic-module-name>
 		<!-- many tests wait for nodes, so two processes are faster -->
 		<forkCount>2</forkCount>
+		<excluded.streams>org.reactivestreams:reactive-streams</excluded.streams>
 	</properties>
 
 	<dependencies>
@@ -278,7 +279,7 @@
 						<!-- tested in reactive-tests; without them, these tests show that nothing else needs them -->
 						<classpathDependencyExclude>io.projectreactor:reactor-core</classpathDependencyExclude>
 						<classpathDependencyExclude>io.r2dbc:r2dbc-spi</classpathDependencyExclude>
-						<classpathDependencyExclude>org.reactivestreams:reactive-streams</classpathDependencyExclude>
+						<classpathDependencyExclude>${excluded.streams}</classpathDependencyExclude>
 						<classpathDependencyExclude>org.springframework:spring-r2dbc</classpathDependencyExclude>
 						<classpathDependencyExclude>org.springframework.boot:spring-boot-r2dbc</classpathDependencyExclude>
 						<classpathDependencyExclude>org.springframework.data:spring-data-r2dbc</classpathDependencyExclude>
@@ -346,6 +347,13 @@
 			<properties>
 				<test.tags>!s3</test.tags>
 				<argLine>-Ddqlite.test.processes=8 -Ddqlite.test.repetitions=10</argLine>
+			</properties>
+		</profile>
+		<profile>
+			<id>s3</id>
+			<properties>
+				<!-- the AWS SDK needs Reactive Streams -->
+				<excluded.streams>none:none</excluded.streams>
 			</properties>
 		</profile>
 	</profiles>
