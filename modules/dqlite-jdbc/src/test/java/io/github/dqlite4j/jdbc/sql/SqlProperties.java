@@ -167,7 +167,7 @@ final class SqlProperties {
 			values[i] = VALUES[(i + statement.sql().length()) % VALUES.length];
 		}
 		var translation = translator.translate(statement, values, null);
-		translation.bind(values);
+		translation.bind(values, null);
 		return translation.statement().sql();
 	}
 

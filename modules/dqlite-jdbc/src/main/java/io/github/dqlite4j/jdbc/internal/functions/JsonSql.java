@@ -18,7 +18,7 @@ public final class JsonSql {
 			(WITH RECURSIVE dqlite_parts(place, name, part) AS (SELECT '', '', json(%s) UNION ALL \
 			SELECT place || printf('%%08x', iif(typeof(key) = 'text', length(hex(key)), key)) || hex(key), \
 			iif(typeof(key) = 'text', json_quote(key) || ':', ''), %s \
-			FROM dqlite_parts CROSS JOIN json_each(part) AS member WHERE part GLOB '[[{]*') \
+			FROM dqlite_parts CROSS JOIN json_each(part) AS member WHERE part GLOB '[[{]*'%s) \
 			SELECT replace(replace(replace(rtrim(group_concat(piece, ''), char(1)), char(1, 93), ']'), char(1, 125), '}'), char(1), ',') \
 			FROM (SELECT CASE WHEN side = '~' THEN substr(part, -1) || char(1) WHEN part GLOB '[[{]*' THEN name || substr(part, 1, 1) \
 			ELSE name || CASE WHEN part GLOB '"*' THEN json_quote(part ->> '$') WHEN part NOT GLOB '[-0-9]*' THEN part ELSE %s END \
@@ -35,7 +35,15 @@ public final class JsonSql {
 	public static String canonical(String document, boolean functions) {
 		String number = functions ? "rtrim(rtrim(dqlite_decimal(part, 1), '0'), '.')"
 				: "rtrim(rtrim(CASE WHEN part LIKE '%e%' THEN printf('%.30f', part) WHEN part LIKE '%.%' THEN part ELSE part || '.' END, '0'), '.')";
-		return CANONICAL.formatted(document, member("member"), number);
+		return CANONICAL.formatted(document, member("member"), "", number);
+	}
+
+	/**
+	 * Return a document without the keys whose value is null, at any depth.
+	 */
+	public static String withoutNulls(String document) {
+		return "json(" + CANONICAL.formatted(document, member("member"),
+				" AND (type <> 'null' OR typeof(key) <> 'text')", "part") + ")";
 	}
 
 	/**

@@ -77,14 +77,17 @@ final class Documents {
 			return "pg_cast(json_remove(" + document + ", '$." + path.replaceAll("['{}\\s]", "").replace(',', '.')
 					+ "'), 'jsonb')";
 		}
+		String call = "(jsonb_extract_path" + (operator.equals("#>>") ? "_text(" : "(") + document;
+		if (path.equals("'{}'")) {
+			return call + "))";
+		}
 		if (!(StatementParser.expression(path) instanceof Expression.Call array) || !array.name().equals("PG_ARRAY")
 				|| array.arguments().isEmpty()) {
 			throw Unsupported.of(
 					"The operator " + operator + " with a path that is no literal of plain keys and positions",
 					"Write ARRAY['a', 'b'], or document -> 'a' ->> 'b'");
 		}
-		return "(jsonb_extract_path" + (operator.equals("#>>") ? "_text(" : "(") + document + ", "
-				+ path.substring("pg_array(".length()) + ")";
+		return call + ", " + path.substring("pg_array(".length()) + ")";
 	}
 
 	/**
@@ -182,10 +185,10 @@ final class Documents {
 	 * @param arguments the document and the steps
 	 */
 	static Value atPath(List<Value> arguments, boolean asText) throws SQLException {
-		String sql = arguments.get(0).sql();
+		String sql = "(" + arguments.get(0).sql() + ")";
 		for (Value step : arguments.subList(1, arguments.size())) {
 			String key = step.text();
-			sql = (key != null && key.matches("\\p{L}[-\\p{L}\\w ]*+")) ? "((" + sql + ") -> " + step.sql() + ")"
+			sql = (key != null && key.matches("\\p{L}[-\\p{L}\\w ]*+")) ? "(" + sql + " -> " + step.sql() + ")"
 					: JsonSql.test(RepeatedOperands.inSubquery(sql), "(" + operand(step) + ") || ''", "(SELECT "
 							+ JsonSql.member("member")
 							+ " FROM json_each(dqlite_left) AS member WHERE key || '' = dqlite_right OR typeof(key) = 'integer' AND (key - json_array_length(dqlite_left)) || '' = dqlite_right)");
@@ -271,6 +274,35 @@ final class Documents {
 				&& step.operator().equals("->");
 		return (part && (other.is(Kind.JSON) || other.text() != null && Literals.unquoted(other) == other))
 				? Value.of(value.sql(), Kind.JSON) : value;
+	}
+
+	/**
+	 * Translate {@code jsonb_set}. The engine would also create the objects on the way,
+	 * and would not append behind the end of an array.
+	 * @param creates the condition for adding what is missing, or {@code null} for always
+	 */
+	static Value set(String document, String literal, String value, @Nullable String creates) throws SQLException {
+		List<String> steps = List.of(literal.replaceAll("['{}\\s]", "").split(","));
+		// each position repeats the path before it
+		if (!PATH.matcher(literal).matches() || steps.stream().filter((step) -> step.matches("\\d++")).count() > 3) {
+			throw Unsupported.of("jsonb_set with the path " + literal,
+					"Use json_set(document, '$.key[0]', json(value))");
+		}
+		String path = "'$'";
+		String fits = "";
+		for (String step : steps) {
+			boolean position = step.matches("\\d++");
+			fits = "json_type(" + document + ", " + path + (position ? ") IN ('object', 'array')" : ") = 'object'");
+			path = position
+					? "%2$s || iif(json_type(%1$s, %2$s) = 'array', '[' || min(%3$s, json_array_length(%1$s, %2$s)) || ']', '.%3$s') || ''"
+						.formatted(document, path, step)
+					: path.substring(0, path.length() - 1) + "." + step + "'";
+		}
+		String allowed = (creates != null)
+				? " AND ((" + creates + ") OR json_type(" + document + ", " + path + ") NOTNULL)" : "";
+		return Value
+			.of("CASE WHEN (%2$s) IS NULL THEN NULL WHEN %3$s THEN json_set(%1$s, %4$s, json(%2$s)) ELSE %1$s END"
+				.formatted(document, value, fits + allowed, path), Kind.JSON);
 	}
 
 }

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.functions.FunctionTable;
+import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
 import io.github.dqlite4j.jdbc.internal.functions.RegexSql;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
@@ -50,9 +51,6 @@ final class ForeignCalls {
 
 	private static final Pattern RANDOM_TEXT = Pattern.compile("(?i)(pg_)?cast\\(\\s*+random\\(\\)(,| AS)");
 
-	private static final Pattern KEYS = Pattern
-		.compile("\\{\\s*+[A-Za-z_]\\w*+\\s*+(,\\s*+[A-Za-z_]\\w*+\\s*+){0,20}}");
-
 	private static final Map<String, Rule> RULES = new HashMap<>();
 
 	static {
@@ -79,11 +77,13 @@ final class ForeignCalls {
 		add("JSONB_EXISTS", 2, 2, (call) -> Documents.exists(call.arguments.get(0), call.text(1)));
 		add("JSONB_EXISTS_ANY JSONB_EXISTS_ALL", 2, 2, (call) -> Documents.existsAmong(call.context,
 				call.arguments.get(0), call.arguments.get(1), call.name().endsWith("all")));
-		add("JSON_EXTRACT_PATH JSONB_EXTRACT_PATH JSON_EXTRACT_PATH_TEXT JSONB_EXTRACT_PATH_TEXT", 2, MANY,
+		add("JSON_EXTRACT_PATH JSONB_EXTRACT_PATH JSON_EXTRACT_PATH_TEXT JSONB_EXTRACT_PATH_TEXT", 1, MANY,
 				(call) -> Documents.atPath(call.arguments, call.name().endsWith("text")));
 		add("JSON_OBJECT_AGG JSONB_OBJECT_AGG", 2, 2, ForeignCalls::jsonObject);
 		add("ARRAY_AGG", 1, 1, ForeignCalls::array);
 		add("JSONB_SET", 3, 4, ForeignCalls::jsonSet);
+		add("JSONB_STRIP_NULLS", 1, 1,
+				(call) -> Value.of(JsonSql.withoutNulls(RepeatedOperands.inSubquery(call.sql(0))), Kind.JSON));
 		add("UUID_TO_BIN BIN_TO_UUID", 1, 1,
 				(call) -> Coercions.exactCast(call.context, call.arguments.get(0), "uuid"));
 		add("ENCODE", 2, 2,
@@ -425,27 +425,15 @@ final class ForeignCalls {
 	}
 
 	/**
-	 * SQLite has a function of this name for its own paths. It would also create the
-	 * objects on the way.
+	 * SQLite has a function of this name for its own paths.
 	 */
 	private @Nullable Value jsonSet() throws SQLException {
 		String path = this.arguments.get(1).text();
 		if (path == null || !path.startsWith("{")) {
 			return null;
 		}
-		if (!KEYS.matcher(path).matches()) {
-			throw Unsupported.of("jsonb_set with the path " + Quoting.literal(path),
-					"Use json_set(document, '$.key[0]', json(value))");
-		}
-		String keys = "$." + path.replaceAll("[{}\\s]", "").replace(',', '.');
-		String parent = keys.substring(0, keys.lastIndexOf('.'));
-		return Value.of(
-				"CASE WHEN (%2$s) IS NULL THEN NULL WHEN json_type(%1$s, '%3$s') = 'object'%5$s THEN json_set(%1$s, '%4$s', json(%2$s)) ELSE %1$s END"
-					.formatted(sql(0), sql(2), parent, keys,
-							has(3) ? " AND (("
-									+ Coercions.exactCast(this.context, this.arguments.get(3), "boolean").sql()
-									+ ") OR json_type(" + sql(0) + ", '" + keys + "') NOTNULL)" : ""),
-				Kind.JSON);
+		return Documents.set(sql(0), Quoting.literal(path), sql(2),
+				has(3) ? Coercions.exactCast(this.context, this.arguments.get(3), "boolean").sql() : null);
 	}
 
 	private Value decode() throws SQLException {

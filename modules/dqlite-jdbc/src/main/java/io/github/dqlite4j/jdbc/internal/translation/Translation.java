@@ -180,16 +180,6 @@ public final class Translation {
 	}
 
 	/**
-	 * Return the values for the engine.
-	 * @param arguments the values of the application
-	 * @return the values in the order of the translated text
-	 * @throws SQLException if one does not fit its column
-	 */
-	public @Nullable Object[] bind(@Nullable Object[] arguments) throws SQLException {
-		return bind(arguments, null);
-	}
-
-	/**
 	 * Return whether the statement uses the time of its transaction.
 	 */
 	public boolean readsClock() {
@@ -202,7 +192,7 @@ public final class Translation {
 	}
 
 	/**
-	 * Like {@link #bind(Object[])}, with the time of the transaction if there is one.
+	 * Return the values for the engine, with the time of the transaction if there is one.
 	 */
 	public @Nullable Object[] bind(@Nullable Object[] arguments, @Nullable String time) throws SQLException {
 		@Nullable Object[] values = new Object[this.slots.length];
