@@ -25,7 +25,6 @@ import liquibase.exception.UnexpectedLiquibaseException;
 import liquibase.snapshot.SnapshotControl;
 import liquibase.structure.DatabaseObject;
 import liquibase.structure.core.Catalog;
-import liquibase.structure.core.Schema;
 import liquibase.structure.core.Table;
 import liquibase.structure.core.UniqueConstraint;
 import org.jspecify.annotations.Nullable;
@@ -135,8 +134,7 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 	 */
 	@Override
 	public boolean supports(Class<? extends DatabaseObject> object) {
-		return object != Catalog.class && object != Schema.class && object != UniqueConstraint.class
-				&& super.supports(object);
+		return object != Catalog.class && object != UniqueConstraint.class && super.supports(object);
 	}
 
 	@Override
@@ -205,7 +203,7 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 	@Override
 	public String escapeObjectName(@Nullable String catalog, @Nullable String schema, String name,
 			Class<? extends DatabaseObject> type) {
-		String plain = super.escapeObjectName(catalog, schema, name, type);
+		String plain = escapeObjectName(name, type);
 		if (schema == null || schema.equalsIgnoreCase(getDefaultSchemaName())
 				|| !(getConnection() instanceof JdbcConnection)) {
 			return plain;

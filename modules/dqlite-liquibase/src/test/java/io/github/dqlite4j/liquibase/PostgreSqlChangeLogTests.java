@@ -1,11 +1,16 @@
 package io.github.dqlite4j.liquibase;
 
+import liquibase.Liquibase;
+import liquibase.database.jvm.JdbcConnection;
+import liquibase.resource.DirectoryResourceAccessor;
+import liquibase.structure.core.Schema;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * A change log that was written for PostgreSQL has the results that it has there.
@@ -47,6 +52,42 @@ class PostgreSqlChangeLogTests {
 					- insert: {tableName: t, columns: [column: {name: id, valueSequenceNext: s}, column: {name: n, valueNumeric: 0}]}
 					""");
 		assertThat(this.database.query("select id, n from t order by id")).containsExactly("5|5", "6|0");
+	}
+
+	@Test
+	void aPreconditionMissesTheTableOfAnotherSchema() throws Exception {
+		this.database.execute("create schema a", "create table a.item (n int)");
+		this.database.changeSet("id: 1\npreConditions: [{tableExists: {schemaName: a, tableName: item}}, "
+				+ "{not: [tableExists: {tableName: item}]}, {not: [tableExists: {schemaName: public, tableName: item}]}]",
+				"- sql: insert into a.item values (1)")
+			.update();
+		assertThat(this.database.query("select n from a.item")).containsExactly("1");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "a, public", "a, b", "public, a", "c, a" })
+	void aChangeLogIsRefusedForASecondSchema(String first, String second) throws Exception {
+		this.database.execute("create schema a", "create schema b");
+		this.database.changeSet("id: 1", "- sql: create schema if not exists c; create table item (n int)");
+		updateIn(first);
+		updateIn(first);
+		assertThat(this.database.query("select count(*) from " + first + ".item")).containsExactly("0");
+		assertThatException().isThrownBy(() -> updateIn(second))
+			.withMessageContaining("has run in the schema " + first);
+	}
+
+	/**
+	 * Set the default schema as {@code SpringLiquibase} does.
+	 */
+	private void updateIn(String schema) throws Exception {
+		try (Liquibase liquibase = new Liquibase(TestDatabase.CHANGE_LOG,
+				new DirectoryResourceAccessor(this.database.directory()),
+				new JdbcConnection(this.database.connect()))) {
+			if (liquibase.getDatabase().supports(Schema.class) && !schema.equals("public")) {
+				liquibase.getDatabase().setDefaultSchemaName(schema);
+			}
+			liquibase.update("");
+		}
 	}
 
 	@Test

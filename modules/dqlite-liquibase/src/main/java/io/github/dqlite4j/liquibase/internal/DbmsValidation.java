@@ -1,6 +1,7 @@
 package io.github.dqlite4j.liquibase.internal;
 
 import java.util.List;
+import java.util.Optional;
 
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.liquibase.DqliteDatabase;
@@ -38,8 +39,9 @@ public final class DbmsValidation implements ValidatingVisitorGenerator {
 			@Override
 			public void validate(Database database, DatabaseChangeLog changeLog) {
 				if (database instanceof DqliteDatabase) {
-					spellBooleans(changeLog.getPreconditions());
-					changeLog.getChangeSets().forEach((changeSet) -> spellBooleans(changeSet.getPreconditions()));
+					secondSchema(changeLog, database, history).ifPresent(getValidationErrors()::addError);
+					adapt(changeLog.getPreconditions());
+					changeLog.getChangeSets().forEach((changeSet) -> adapt(changeSet.getPreconditions()));
 				}
 				super.validate(database, changeLog);
 				if (database instanceof DqliteDatabase && changeLog.getChangeLogParameters() != null) {
@@ -51,12 +53,13 @@ public final class DbmsValidation implements ValidatingVisitorGenerator {
 	}
 
 	/**
-	 * A {@code sqlCheck} compares texts, and PostgreSQL's for booleans are t and f. No
-	 * checksum covers a precondition.
+	 * Let preconditions decide as on PostgreSQL. A {@code sqlCheck} compares texts, and
+	 * PostgreSQL's for booleans are t and f. No checksum covers a precondition.
 	 */
-	private static void spellBooleans(@Nullable Precondition precondition) {
+	private static void adapt(@Nullable Precondition precondition) {
 		if (precondition instanceof PreconditionLogic logic) {
-			logic.getNestedPreconditions().forEach(DbmsValidation::spellBooleans);
+			logic.getNestedPreconditions().replaceAll(SchemaPrecondition::around);
+			logic.getNestedPreconditions().forEach(DbmsValidation::adapt);
 		}
 		else if (precondition instanceof SqlPrecondition check
 				&& String.valueOf(check.getExpectedResult()).matches("[tf]")) {
@@ -66,6 +69,22 @@ public final class DbmsValidation implements ValidatingVisitorGenerator {
 						+ ") SELECT CASE quote(v) WHEN '1' THEN 't' WHEN '0' THEN 'f' ELSE v || '' END FROM dqlite_check");
 			}
 		}
+	}
+
+	/**
+	 * All schemas share the history, so the change log that has begun it would seem to
+	 * have run in each.
+	 */
+	private static Optional<String> secondSchema(DatabaseChangeLog changeLog, Database database,
+			List<RanChangeSet> history) {
+		if (history.isEmpty() || changeLog.getChangeSet(history.get(0)) == null) {
+			return Optional.empty();
+		}
+		return Optional
+			.ofNullable(SchemaPrecondition.otherSchema(database, database.getLiquibaseSchemaName(),
+					database.getDatabaseChangeLogTableName()))
+			.map((schema) -> "The change log " + changeLog.getFilePath() + " has run in the schema " + schema
+					+ ", and two schemas can't have tables of the same name. Make that the default schema, or use another database");
 	}
 
 	private static List<String> errors(DatabaseChangeLog changeLog, Database database, List<RanChangeSet> history) {
