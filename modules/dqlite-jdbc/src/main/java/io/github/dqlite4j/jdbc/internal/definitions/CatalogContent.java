@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -225,7 +226,7 @@ final class CatalogContent {
 		}
 		ConstraintNames.among(draft, this.tables.values().stream().map(Draft::table).toList())
 			.forEach((clause, name) -> addConstraint(table, clause,
-					(clause.name().isEmpty() && this.asked.contains(name)) ? name : folded(name, table.definition)));
+					clause.name().isEmpty() ? madeUp(name, draft) : folded(name, table.definition)));
 	}
 
 	/**
@@ -239,6 +240,20 @@ final class CatalogContent {
 				addConstraint(table, key, name);
 			}
 		}
+	}
+
+	/**
+	 * A made-up name keeps the case of those parts that are in quotes.
+	 */
+	private String madeUp(String name, Draft draft) {
+		String result = name.toLowerCase(Locale.ROOT);
+		for (String part : Stream.concat(Stream.of(draft.table().name()), draft.columns().stream().map(Column::name))
+			.filter(name::contains)
+			.toList()) {
+			result = result.replaceFirst("(?<![^_])" + Pattern.quote(part.toLowerCase(Locale.ROOT)) + "(?=_)",
+					Matcher.quoteReplacement(folded(part, draft.table().sql())));
+		}
+		return folded(result);
 	}
 
 	private void addDerivedColumns(Owner table, SchemaObject view) throws SQLException {
