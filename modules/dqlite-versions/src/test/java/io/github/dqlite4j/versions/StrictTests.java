@@ -24,4 +24,15 @@ class StrictTests {
 		assertThat(Sql.number(url + "&at=HEAD", "(select id from p) intersect (select 1)")).isOne();
 	}
 
+	@Test
+	void changesOfArraysAndDocumentsCanBeRead() throws SQLException {
+		String url = SharedNode.createDatabase() + "?versions=true&strict=true";
+		Sql.execute(url, "create table t (id int primary key, r int[], d numeric[], doc jsonb)",
+				"insert into t values (1, '{1}', '{1.5}', '{}')", "call dolt_commit('-Am', 'first')",
+				"update t set r = r || 2", "call dolt_commit('-Am', 'second')", "update t set r = r || 3");
+		assertThat(Sql.number(url, "select sum(cardinality(to_r)) from dolt_diff_t")).isEqualTo(6);
+		assertThat(Sql.number(url, "select max(r[2]) from dolt_history_t")).isEqualTo(2);
+		assertThat(Sql.number(url, "select count(*) from dolt_blame_t")).isOne();
+	}
+
 }

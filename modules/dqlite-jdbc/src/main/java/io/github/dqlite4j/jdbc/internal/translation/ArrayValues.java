@@ -17,6 +17,7 @@ import io.github.dqlite4j.jdbc.internal.schema.ElementType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -278,6 +279,15 @@ final class ArrayValues {
 	static String text(Context context, Value element) throws SQLException {
 		String text = element.kind().isTemporal() ? TimeSql.text(context, element) : Texts.text(context, element);
 		return element.is(Kind.BOOLEAN) ? "substr(" + text + ", 1, 1)" : text;
+	}
+
+	/**
+	 * Return whether an operand asks to be compared as it is stored, as the views of
+	 * versions do.
+	 */
+	static boolean isAsStored(Expression operand) {
+		return operand instanceof Expression.Unary unary && unary.operator().equals("COLLATE")
+				&& unary.place().text().endsWith("COLLATE BINARY");
 	}
 
 }

@@ -267,7 +267,8 @@ final class Expressions {
 	}
 
 	private Value unary(Expression.Unary unary) throws SQLException {
-		Value value = unary.operator().equals("ISNULL") ? orArray(unary.operand()) : of(unary.operand());
+		Value value = (unary.operator().equals("ISNULL") || ArrayValues.isAsStored(unary)) ? orArray(unary.operand())
+				: of(unary.operand());
 		String sql = new Splice(unary.place()).put(unary.operand(), value.sql()).text();
 		return switch (unary.operator()) {
 			case "-" -> Arithmetic.negated(this.context, value, sql);
@@ -275,7 +276,7 @@ final class Expressions {
 			case "IN" ->
 				Value.of(new Splice(unary.place()).put(unary.operand(), DecimalSql.number(this.context, value)).text(),
 						Kind.BOOLEAN);
-			case "COLLATE" -> value.is(Form.DIGITS) ? value : value.is(Kind.TEXT)
+			case "COLLATE" -> value.is(Form.DIGITS) ? value : (value.is(Kind.TEXT) || value.is(Kind.ARRAY))
 					? value.like(sql.replaceFirst("[`\"](C|POSIX)[`\"]$", " BINARY")) : Value.of(sql, Kind.UNKNOWN);
 			default -> Value.of(sql, unary.operator().equals("~") ? Kind.INTEGER : Kind.BOOLEAN);
 		};

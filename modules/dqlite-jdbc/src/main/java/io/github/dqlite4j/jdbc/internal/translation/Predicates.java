@@ -97,7 +97,10 @@ final class Predicates {
 			}
 			List<Value> values = this.expressions.orArrays(column);
 			if (ArrayValues.occurIn(values)) {
-				text.put(column, new ArrayCalls(this.context).forms(values, orders));
+				boolean asStored = !orders && column.stream().anyMatch(ArrayValues::isAsStored)
+						&& values.stream().allMatch((value) -> value.known() == null);
+				text.put(column, asStored ? values.stream().map(Value::sql).toList()
+						: new ArrayCalls(this.context).forms(values, orders));
 				continue;
 			}
 			this.context.falseFriends().compared(column, values, orders);
