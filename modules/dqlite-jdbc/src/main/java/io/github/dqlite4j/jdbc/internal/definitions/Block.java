@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
+import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Routine;
@@ -94,10 +95,28 @@ final class Block {
 				this.session.executeForApplication(statement);
 			}
 			catch (SQLException ex) {
-				this.states.put(ex, Conditions.of(ex, statement));
+				String state = Conditions.of(ex, statement);
+				this.states.put(ex, (state == null || meetsOtherSchema(statement)) ? null : state);
 				throw ex;
 			}
 		}
+	}
+
+	/**
+	 * An object of another schema is only a duplicate here.
+	 */
+	private boolean meetsOtherSchema(SqlStatement statement) throws SQLException {
+		for (Subject subject : Subject.of(StatementParser.read(statement.sql()).tree())) {
+			if (subject.creates() && statement.mentions()
+				.stream()
+				.noneMatch(
+						(name) -> name.name().equalsIgnoreCase(subject.object().name()) && !name.schema().isEmpty())) {
+				SearchPath path = this.session.path();
+				String actual = path.schemas().of(subject.object());
+				return actual != null && !path.finds(path.current(), actual);
+			}
+		}
+		return false;
 	}
 
 	private List<Routine.Step> choose(Routine.Choice choice) throws SQLException {

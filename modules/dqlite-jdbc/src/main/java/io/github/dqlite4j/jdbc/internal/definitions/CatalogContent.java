@@ -20,8 +20,10 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,7 +76,17 @@ final class CatalogContent {
 		return this.path;
 	}
 
-	boolean finds(String written, String schema) {
+	/**
+	 * Return whether a name finds its object in a schema. Without a path, statements
+	 * search all schemas, and PostgreSQL may not have.
+	 */
+	boolean finds(Identifier name, String schema) throws SQLException {
+		String written = name.schema();
+		if (written.isEmpty() && this.path.names().isEmpty() && !schema.startsWith("pg_")
+				&& !this.path.finds(Schemas.PUBLIC, schema)) {
+			throw SqlExceptions.syntax(name.text() + " may or may not mean " + schema + "." + name.text()
+					+ ": write its schema, or set the search_path", "42P09");
+		}
 		return this.path.finds(written, schema) || written.isEmpty() && schema.startsWith("pg_");
 	}
 

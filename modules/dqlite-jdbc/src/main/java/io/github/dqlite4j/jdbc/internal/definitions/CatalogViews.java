@@ -156,8 +156,8 @@ public final class CatalogViews {
 	private static String id(CatalogUse use, CatalogContent content, CatalogView view) throws SQLException {
 		Identifier name = Identifier.parse(use.name());
 		for (List<String> row : content.rows(view)) {
-			if (row.get(0).equalsIgnoreCase(Quoting.literal(name.text())) && (view == CatalogView.PG_NAMESPACE
-					|| content.finds(name.schema(), Identifier.parse(row.get(2)).text()))) {
+			if (row.get(0).equalsIgnoreCase(Quoting.literal(name.text()))
+					&& (view == CatalogView.PG_NAMESPACE || content.finds(name, Identifier.parse(row.get(2)).text()))) {
 				return row.get(0);
 			}
 		}
