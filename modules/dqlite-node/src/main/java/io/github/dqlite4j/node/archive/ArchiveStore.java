@@ -71,8 +71,10 @@ public interface ArchiveStore extends Closeable {
 	void get(String name, Path file) throws IOException;
 
 	/**
-	 * List the objects directly in a folder, in any order.
-	 * @param folder the folder, without a slash at its end; it need not exist
+	 * List what is directly in a folder, in any order. A folder in it has a slash at the
+	 * end of its name, and the size 0.
+	 * @param folder the folder, without a slash at its end; it need not exist, and is
+	 * empty for the top
 	 * @param after only last parts that sort after this text are listed
 	 * @param each receives the last part of each name, and the size in bytes
 	 * @throws IOException if the store can't be reached, which is not the same as an

@@ -109,8 +109,9 @@ final class FileStore implements ArchiveStore {
 		try (DirectoryStream<Path> files = Files.newDirectoryStream(this.root.resolve(folder))) {
 			for (Path file : files) {
 				String name = file.getFileName().toString();
-				if (name.compareTo(after) > 0 && !Files.isDirectory(file)) {
-					each.accept(name, file.toFile().length());
+				if (name.compareTo(after) > 0) {
+					boolean isFolder = Files.isDirectory(file);
+					each.accept(isFolder ? name + "/" : name, isFolder ? 0 : file.toFile().length());
 				}
 			}
 		}

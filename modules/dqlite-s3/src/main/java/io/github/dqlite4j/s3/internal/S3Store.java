@@ -199,6 +199,11 @@ final class S3Store implements ArchiveStore {
 				if (page.isTruncated() == null || page.isTruncated() && page.nextContinuationToken() == null) {
 					throw new IOException("the answer is no whole list of objects. Check the endpoint");
 				}
+				page.commonPrefixes()
+					.stream()
+					.map((inner) -> inner.prefix().substring(prefix.length()))
+					.filter((name) -> name.compareTo(after) > 0)
+					.forEach((name) -> each.accept(name, 0));
 				for (S3Object object : page.contents()) {
 					String name = object.key().substring(prefix.length());
 					if (name.compareTo(after) > 0 && !name.contains("/")) {

@@ -61,9 +61,12 @@ class S3StoreTests {
 			}
 			store.put("h/log/deeper/1", file);
 			store.put("h/logs/1", file);
-			assertThat(list(store, "")).hasSize(1010);
-			assertThat(list(store, "1004")).hasSize(1005);
-			assertThat(list(store, "2008")).containsExactly("2009 3");
+			assertThat(list(store, "")).hasSize(1011);
+			assertThat(list(store, "1004")).hasSize(1006);
+			assertThat(list(store, "2008")).containsExactlyInAnyOrder("2009 3", "deeper/ 0");
+			List<String> top = new ArrayList<>();
+			store.list("", "", (name, size) -> top.add(name));
+			assertThat(top).containsExactly("h/");
 		}
 	}
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.node.archive.ArchiveStore;
 import org.jspecify.annotations.Nullable;
@@ -25,10 +26,14 @@ public final class Archive {
 	}
 
 	/**
-	 * Return the identities of the clusters that have a history, oldest first.
+	 * Return the identities of the clusters that have a history, oldest first. Those
+	 * whose place in this order is lost come last.
 	 */
 	public List<String> historyIds() throws IOException {
-		return HistoryName.list(this.store).stream().map(HistoryName::id).toList();
+		List<String> lost = HistoryName.lost(this.store);
+		return Stream.concat(HistoryName.list(this.store).stream().map(HistoryName::id), lost.stream())
+			.distinct()
+			.toList();
 	}
 
 	/**
@@ -37,11 +42,12 @@ public final class Archive {
 	public List<History> histories() throws IOException {
 		List<History> histories = new ArrayList<>();
 		for (String id : historyIds()) {
-			Catalog catalog = new HistoryStore(this.store, id).catalog();
+			HistoryStore history = new HistoryStore(this.store, id);
+			Catalog catalog = history.catalog();
 			List<History.Span> spans = catalog.spans();
 			int gaps = (int) spans.stream().filter((span) -> catalog.isRecordedGap(span.lastEntry() + 1)).count();
-			histories
-				.add(new History(id, spans, gaps, catalog.all().count(), catalog.all().mapToLong(Item::size).sum()));
+			histories.add(new History(id, spans, gaps, catalog.all().count(), catalog.all().mapToLong(Item::size).sum(),
+					new Verification(history, catalog, Progress.NONE).findHoles()));
 		}
 		return histories;
 	}
@@ -51,7 +57,8 @@ public final class Archive {
 	 * @return a sentence for each fault
 	 */
 	public List<String> verify(String historyId, Progress progress) throws IOException {
-		return new Verification(named(historyId), progress).run();
+		HistoryStore history = named(historyId);
+		return new Verification(history, history.catalog(), progress).run();
 	}
 
 	/**
@@ -80,6 +87,17 @@ public final class Archive {
 
 	private HistoryStore choose(@Nullable Instant time, List<String> warnings) throws IOException {
 		List<HistoryName> names = HistoryName.list(this.store);
+		List<String> lost = HistoryName.lost(this.store);
+		if (names.isEmpty() && lost.size() == 1) {
+			warnings
+				.add("The folder 'histories' of the archive has lost its object. Check what deletes from the store.");
+			return new HistoryStore(this.store, lost.get(0));
+		}
+		if (!lost.isEmpty()) {
+			throw new UnreachableMomentException("The folder 'histories' of " + this.store + " lacks the object for "
+					+ String.join(" and ", lost) + ", so the order of the histories is unknown. Choose one with"
+					+ " 'dqlite restore --history', or move the others out of the archive.", null);
+		}
 		if (names.isEmpty()) {
 			throw new UnreachableMomentException("There is no archive in " + this.store + ". Check the URL.", null);
 		}

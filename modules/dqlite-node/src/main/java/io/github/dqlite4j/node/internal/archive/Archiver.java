@@ -154,7 +154,7 @@ public final class Archiver {
 		long begun = Math.max(0,
 				Micros.of(Files.getLastModifiedTime(this.directory.resolve(DataDirectory.CLUSTER_FILE)).toInstant()));
 		LocalLog log = new LocalLog(this.directory, spool);
-		LogShipper shipper = new LogShipper(history, this.settings, this.commits, log, spool);
+		LogShipper shipper = new LogShipper(history, this.settings, this.commits, log, spool, begun);
 		BaseKeeper keeper = new BaseKeeper(history, this.settings, this.commits, shipper, log, spool, begun);
 		JoinNotice notice = new JoinNotice(this.settings, history.id(), spool, this.lacksJoin);
 		Work started = new Work(spool, log, shipper, keeper,

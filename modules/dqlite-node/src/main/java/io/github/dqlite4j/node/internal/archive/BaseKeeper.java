@@ -42,6 +42,8 @@ final class BaseKeeper {
 	/** The clock of a file system is up to one tick behind that of the entries. */
 	private static final long TICK_MICROS = 10_000;
 
+	private static final int NAMES_PER_REQUEST = 1000;
+
 	private static final int DELETIONS_AT_ONCE = 100;
 
 	private final HistoryStore history;
@@ -74,6 +76,8 @@ final class BaseKeeper {
 	private Deadline nextAttempt = Deadline.within(Duration.ZERO);
 
 	private Deadline nextAudit = this.nextAttempt;
+
+	private Deadline nextExpiry = this.nextAttempt;
 
 	/** Until when a follower leaves a hole to the leader. */
 	private @Nullable Deadline patience;
@@ -159,7 +163,7 @@ final class BaseKeeper {
 			}
 			return;
 		}
-		HistoryName.announce(this.history, this.begun, scratch);
+		HistoryName.announce(this.history, this.begun, this.spool);
 		this.checkedBreaks = breaks;
 		this.patience = null;
 		if (isOurs && !isLast) {
@@ -167,12 +171,20 @@ final class BaseKeeper {
 			// soon
 			this.nextAttempt = this.settings.afterIntervals(WAIT_INTERVALS);
 			renewIfDue(tail, base);
-			findExpired(tail, scratch);
+			if (this.nextExpiry.isOver()) {
+				findExpired(tail, scratch);
+				this.nextExpiry = after(AUDIT_INTERVALS);
+			}
 		}
 		this.auditedCursor = cursor;
-		Duration usual = this.settings.interval().multipliedBy(AUDIT_INTERVALS);
-		this.nextAudit = Deadline
-			.within((usual.compareTo(this.settings.basePeriod()) < 0) ? usual : this.settings.basePeriod());
+		// a short log is cheap to list, so the uploader soon notices a lost object
+		int requests = 1 + tail.logs().size() / NAMES_PER_REQUEST;
+		this.nextAudit = after(isOurs ? Math.min(AUDIT_INTERVALS, WAIT_INTERVALS * requests) : AUDIT_INTERVALS);
+	}
+
+	private Deadline after(int intervals) {
+		Duration usual = this.settings.interval().multipliedBy(intervals);
+		return Deadline.within((usual.compareTo(this.settings.basePeriod()) < 0) ? usual : this.settings.basePeriod());
 	}
 
 	/**
@@ -185,9 +197,10 @@ final class BaseKeeper {
 		if (base == null && (reach > 0 || snapshot == null)) {
 			Seed.writeEmptySnapshot(scratch);
 			this.history.put(Item.of(Item.Kind.BASE, 0, 0, Micros.now()), scratch);
-			HistoryName.announce(this.history, this.begun, scratch);
 		}
 		else if (snapshot == null || snapshot.last() <= reach) {
+			logger.warn("The archive {} lacks the object with entry {}. The node sends it again.", this.history.store(),
+					reach + 1);
 			this.shipper.rewind(reach);
 		}
 		else {
@@ -197,7 +210,6 @@ final class BaseKeeper {
 					recordGap(reach + 1, snapshot.last(), scratch);
 				}
 				putBase(snapshot.last(), held);
-				HistoryName.announce(this.history, this.begun, scratch);
 			}
 			finally {
 				Files.deleteIfExists(held);

@@ -11,8 +11,9 @@ import java.util.List;
  * @param gaps how many of the spans end at a recorded gap
  * @param objects the number of objects
  * @param bytes their size
+ * @param faults a sentence for each fault that the names of the objects show
  */
-public record History(String id, List<Span> spans, int gaps, long objects, long bytes) {
+public record History(String id, List<Span> spans, int gaps, long objects, long bytes, List<String> faults) {
 
 	/**
 	 * A time of which each moment can be restored.

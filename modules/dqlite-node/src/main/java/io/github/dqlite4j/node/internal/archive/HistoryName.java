@@ -11,9 +11,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.node.archive.ArchiveStore;
+import io.github.dqlite4j.node.internal.log.Spool;
 
 /**
- * The object that announces a history, once that has a base.
+ * The object that announces a history, before its other objects.
  *
  * @param number one more than that of the newest history at the time, so that no clock
  * decides their order
@@ -47,16 +48,49 @@ record HistoryName(long number, String id, long begun) {
 	}
 
 	/**
+	 * Return the histories that have objects, but whose announcement is lost. It is their
+	 * oldest object, so a rule of a bucket that expires objects takes it first.
+	 */
+	static List<String> lost(ArchiveStore store) throws IOException {
+		List<String> folders = new ArrayList<>();
+		store.list("", "", (name, size) -> folders.add(name));
+		list(store).forEach((known) -> folders.remove(known.id + "/"));
+		List<String> lost = new ArrayList<>();
+		for (String folder : folders.stream().filter((name) -> name.matches("[0-9a-f]{16}/")).sorted().toList()) {
+			HistoryStore history = new HistoryStore(store, folder.replace("/", ""));
+			if (history.tail().all().findAny().isPresent()) {
+				lost.add(history.id());
+			}
+		}
+		return lost;
+	}
+
+	/**
 	 * Announce a history unless that has been done.
 	 */
-	static void announce(HistoryStore history, long begun, Path scratch) throws IOException {
+	static void announce(HistoryStore history, long begun, Spool spool) throws IOException {
 		List<HistoryName> known = list(history.store());
-		if (known.stream().noneMatch((each) -> each.id.equals(history.id()))) {
-			long number = known.stream().mapToLong(HistoryName::number).max().orElse(0) + 1;
-			Files.writeString(scratch, "The dqlite cluster " + history.id() + " has an archive here.\n");
-			history.store()
-				.put(FOLDER + "/" + Item.digits(number) + "-" + history.id() + "-" + begun + ".archive-" + FORMAT,
-						scratch);
+		if (known.stream().anyMatch((each) -> each.id.equals(history.id()))) {
+			return;
+		}
+		List<String> others = lost(history.store()).stream().filter((id) -> !id.equals(history.id())).toList();
+		if (known.isEmpty() && others.size() == 1) {
+			// it came before this one, and the next restore must know that
+			new HistoryName(0, others.get(0), 0).put(history.store(), spool);
+		}
+		long number = known.stream().mapToLong(HistoryName::number).max().orElse(0) + 1;
+		new HistoryName(number, history.id(), begun).put(history.store(), spool);
+	}
+
+	private void put(ArchiveStore store, Spool spool) throws IOException {
+		Path file = spool.temporary();
+		try {
+			Files.writeString(file, "The dqlite cluster " + this.id + " has an archive here.\n");
+			store.put(FOLDER + "/" + Item.digits(this.number) + "-" + this.id + "-" + this.begun + ".archive-" + FORMAT,
+					file);
+		}
+		finally {
+			Files.deleteIfExists(file);
 		}
 	}
 

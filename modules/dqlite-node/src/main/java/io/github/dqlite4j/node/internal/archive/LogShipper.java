@@ -51,6 +51,8 @@ final class LogShipper {
 
 	private final Spool spool;
 
+	private final long begun;
+
 	private final AtomicLong rewind = new AtomicLong(Long.MAX_VALUE);
 
 	private final AtomicLong breaks = new AtomicLong();
@@ -75,12 +77,14 @@ final class LogShipper {
 
 	private Deadline nextLook = NOW;
 
-	LogShipper(HistoryStore history, ArchiveSettings settings, CommitWatch commits, LocalLog log, Spool spool) {
+	LogShipper(HistoryStore history, ArchiveSettings settings, CommitWatch commits, LocalLog log, Spool spool,
+			long begun) {
 		this.history = history;
 		this.settings = settings;
 		this.commits = commits;
 		this.log = log;
 		this.spool = spool;
+		this.begun = begun;
 	}
 
 	/**
@@ -111,6 +115,9 @@ final class LogShipper {
 		this.followerRound = this.settings.afterIntervals(FOLLOWER_INTERVALS);
 		long before = this.cursor;
 		this.hasFailed = true;
+		if (before < 0) {
+			HistoryName.announce(this.history, this.begun, this.spool);
+		}
 		lookIfDue(committed);
 		this.stillLooks = (this.cursor == before && !leads) ? this.stillLooks + 1 : 0;
 		this.uploads = leads || isLast || this.stillLooks >= STILL_LOOKS;

@@ -246,7 +246,8 @@ final class Replay {
 			.findFirst()
 			.ifPresent((span) -> text.add("The first later moment that can be reached is " + span.from() + "."));
 		if (spans.isEmpty()) {
-			text.add("It lacks a sound base or its first log, so no moment can be reached.");
+			text.add("It lacks a sound base or its first log, so no moment can be reached."
+					+ " To use an earlier history, name it, or remove this one from the archive.");
 		}
 		return new UnreachableMomentException(String.join(" ", text), (before != null) ? before.to() : null);
 	}

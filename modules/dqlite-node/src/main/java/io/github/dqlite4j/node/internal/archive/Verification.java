@@ -25,10 +25,10 @@ final class Verification {
 
 	private long done;
 
-	Verification(HistoryStore history, Archive.Progress progress) throws IOException {
+	Verification(HistoryStore history, Catalog catalog, Archive.Progress progress) throws IOException {
 		this.history = history;
 		this.progress = progress;
-		this.catalog = history.catalog();
+		this.catalog = catalog;
 		this.total = this.catalog.all().mapToLong(Item::size).sum();
 	}
 
@@ -39,8 +39,7 @@ final class Verification {
 		}
 		read(this.catalog.gaps());
 		read(this.catalog.logs());
-		findHoles();
-		return this.faults;
+		return findHoles();
 	}
 
 	private void read(List<Item> items) throws IOException {
@@ -82,7 +81,13 @@ final class Verification {
 		return !bases.isEmpty() && bases.get(0).last() > item.last();
 	}
 
-	private void findHoles() throws IOException {
+	/**
+	 * Add the faults that need no download, and return all.
+	 */
+	List<String> findHoles() throws IOException {
+		if (HistoryName.list(this.history.store()).stream().noneMatch((name) -> name.id().equals(this.history.id()))) {
+			this.faults.add("The object in the folder 'histories' that names " + this.history.id() + " is missing.");
+		}
 		if (this.catalog.bases().isEmpty()) {
 			this.faults.add("The history " + this.history.id() + " has no base, so nothing of it can be restored.");
 		}
@@ -95,6 +100,7 @@ final class Verification {
 				}
 			}
 		}
+		return this.faults;
 	}
 
 	private void describeHole(long reached) {

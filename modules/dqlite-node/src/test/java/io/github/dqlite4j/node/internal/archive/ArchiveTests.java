@@ -118,10 +118,12 @@ class ArchiveTests {
 		try (DqliteNode node = this.test.node("a").start()) {
 			this.test.commit(node, CREATE);
 			Awaiting.until("there is no lag", () -> node.archiveStatus().lag().isZero());
-			long calls = this.test.store.calls.get();
-			assertThat(Awaiting.holdsWithin(Duration.ofSeconds(1),
-					() -> Sql.number(url(node, "app"), COUNT) > 0 || this.test.store.calls.get() > calls))
-				.isFalse();
+			// one check of the history follows the last commit
+			Awaiting.until("a second passes without a call", () -> {
+				long calls = this.test.store.calls.get();
+				return !Awaiting.holdsWithin(Duration.ofSeconds(1),
+						() -> Sql.number(url(node, "app"), COUNT) > 0 || this.test.store.calls.get() > calls);
+			});
 		}
 	}
 
@@ -145,6 +147,7 @@ class ArchiveTests {
 			damage(bad);
 		}
 		assertThat(this.test.verify()).singleElement().asString().contains(isMissing ? "missing" : "damaged");
+		assertThat(this.test.archive.histories().get(0).faults()).hasSize(isMissing ? 1 : 0);
 		Moment before = Moment.at(this.test.replay(Moment.entry(bad.first() - 1)).reached());
 		for (Moment moment : List.of(Moment.LATEST, Moment.at(lost), Moment.at(Instant.now()))) {
 			assertThatExceptionOfType(UnreachableMomentException.class).isThrownBy(() -> this.test.replay(moment))
@@ -346,6 +349,36 @@ class ArchiveTests {
 		}
 		assertThat(this.test.archive.historyIds()).hasSize(2);
 		assertThat(this.test.rows(Moment.LATEST, COUNT)).containsExactly("2");
+	}
+
+	@Test
+	@Tag("slow")
+	void runningNodeSendsALostObjectAgain() throws Exception {
+		try (DqliteNode node = this.test.node("a").start()) {
+			Instant created = this.test.commit(node, CREATE);
+			this.test.commit(node, INSERT);
+			Files.delete(this.test.file(this.test.history().catalog().logs().get(0)));
+			this.test.commit(node, INSERT);
+			assertThat(this.test.verify()).isEmpty();
+			assertThat(this.test.rows(Moment.at(created), COUNT)).containsExactly("0");
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void historyWhoseNameIsLostIsNotPassedOver() throws Exception {
+		try (DqliteNode node = this.test.node("a").start()) {
+			Sql.execute(url(node, "app"), CREATE, INSERT);
+		}
+		TemporaryDirectory.remove(this.test.root.resolve("histories"));
+		assertThat(this.test.verify()).singleElement().asString().contains("'histories'");
+		try (DqliteNode node = this.test.node("b").setting(NodeKey.RESTORE, "latest").start()) {
+			Sql.execute(url(node, "app"), INSERT);
+		}
+		assertThat(this.test.rows(Moment.LATEST, COUNT)).containsExactly("2");
+		TemporaryDirectory.remove(this.test.root.resolve("histories"));
+		assertThatExceptionOfType(UnreachableMomentException.class).isThrownBy(() -> this.test.replay(Moment.LATEST))
+			.withMessageContaining("the order of the histories is unknown");
 	}
 
 	private void damage(Item item) throws IOException {

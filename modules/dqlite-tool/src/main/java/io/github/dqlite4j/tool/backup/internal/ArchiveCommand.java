@@ -61,11 +61,14 @@ public final class ArchiveCommand implements Callable<Integer> {
 				this.output.say(
 						String.format(Locale.ROOT, "The history %s has %,d objects of %,d bytes, and %d recorded gaps.",
 								each.id(), each.objects(), each.bytes(), each.gaps()));
-				faults += this.verifies ? verify(archive, each.id()) : 0;
+				List<String> found = this.verifies ? verify(archive, each.id()) : each.faults();
+				found.forEach(this.output.err()::println);
+				faults += found.size();
 			}
 			if (faults > 0) {
 				throw new CommandFailure("The archive " + store + " is damaged (faults: " + faults
-						+ "). If the cluster runs, take a backup now.");
+						+ "). If the cluster runs, delete the damaged objects: after its next commit, it replaces"
+						+ " those that the latest moment needs.");
 			}
 			if (rows.isEmpty()) {
 				throw new CommandFailure("There is nothing to restore in " + store
@@ -79,17 +82,14 @@ public final class ArchiveCommand implements Callable<Integer> {
 		}
 	}
 
-	private int verify(Archive archive, String id) throws IOException {
+	private List<String> verify(Archive archive, String id) throws IOException {
 		Progress progress = new Progress(this.output.err(), this.output.isJson());
-		List<String> faults;
 		try {
-			faults = archive.verify(id, (done, total) -> progress.show("verify " + id, done, total, "bytes"));
+			return archive.verify(id, (done, total) -> progress.show("verify " + id, done, total, "bytes"));
 		}
 		finally {
 			progress.clear();
 		}
-		faults.forEach(this.output.err()::println);
-		return faults.size();
 	}
 
 	private static Map<String, Object> row(History history, History.Span span) {
