@@ -233,8 +233,8 @@ public final class Archiver {
 			this.hasStopped = true;
 			if (!awaitUploads(current) && archived() < this.commits.committed()) {
 				logger.error(
-						"The node has stopped, and the archive {} may lack the commits of the last {} s. Another member"
-								+ " or the next start sends them, so keep the data directory. {}",
+						"The node has stopped, and the archive {} may lack the commits of the last {} s. Keep the data"
+								+ " directory: the next start tries again. {}",
 						this.settings.store(), lag().toSeconds(),
 						Objects.toString(current.problem(), "The store is slow."));
 			}

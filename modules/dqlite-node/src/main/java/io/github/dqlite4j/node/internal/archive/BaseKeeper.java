@@ -156,6 +156,10 @@ final class BaseKeeper {
 		Item base = tail.baseFor(Long.MAX_VALUE).orElse(null);
 		boolean isOurs = isLast || this.commits.leads() || this.shipper.uploads();
 		if (base == null || tail.reach(base.last()) < cursor) {
+			if (base == null && this.checkedBreaks >= 0) {
+				logger.warn("The archive {} has lost its base, and gets a new one. Check what deletes from the store.",
+						this.history.store());
+			}
 			this.checkedBreaks = -1;
 			this.patience = (this.patience != null) ? this.patience : this.settings.afterIntervals(AUDIT_INTERVALS);
 			if (isOurs || this.patience.isOver()) {

@@ -181,12 +181,12 @@ final class Replay {
 				route.add(log);
 			}
 		}
-		Instant time = this.moment.time();
-		this.reached = (time != null) ? Math.min(base.latest(), Micros.of(time)) : base.latest();
+		this.reached = 0;
 		DatabaseFiles files = new DatabaseFiles(this.directory);
 		try (files) {
 			apply(route, target, files);
 			files.remove(CLUSTER_DATABASE);
+			this.reached = (this.reached != 0) ? this.reached : timeOf(base);
 		}
 		catch (IOException | RuntimeException ex) {
 			for (String name : files.byName().keySet()) {
@@ -196,6 +196,26 @@ final class Replay {
 		}
 		return new Replayed(this.history.id(), target, Micros.instant(this.reached), files.byName(),
 				List.copyOf(this.warnings));
+	}
+
+	/**
+	 * Return the time of the last commit in a base, whose snapshot may have been written
+	 * much later.
+	 */
+	private long timeOf(Item base) throws IOException {
+		List<Item> logs = this.catalog.logs()
+			.stream()
+			.filter((log) -> log.hasData() && log.first() <= base.last())
+			.toList();
+		for (int i = logs.size() - 1; i >= 0 && this.catalog.reach(logs.get(i).last()) >= base.last(); i--) {
+			Optional<Entry> last = commits(logs.get(i)).stream()
+				.filter((entry) -> entry.index() <= base.last())
+				.reduce((older, newer) -> newer);
+			if (last.isPresent()) {
+				return last.get().time();
+			}
+		}
+		return base.latest();
 	}
 
 	private void apply(List<Item> route, long target, DatabaseFiles files) throws IOException {

@@ -351,13 +351,14 @@ class ArchiveTests {
 		assertThat(this.test.rows(Moment.LATEST, COUNT)).containsExactly("2");
 	}
 
-	@Test
+	@ParameterizedTest
+	@ValueSource(strings = { "BASE", "LOG" })
 	@Tag("slow")
-	void runningNodeSendsALostObjectAgain() throws Exception {
+	void runningNodeSendsALostObjectAgain(Item.Kind kind) throws Exception {
 		try (DqliteNode node = this.test.node("a").start()) {
 			Instant created = this.test.commit(node, CREATE);
 			this.test.commit(node, INSERT);
-			Files.delete(this.test.file(this.test.history().catalog().logs().get(0)));
+			Files.delete(this.test.file(this.test.history().list(kind, 0).get(0)));
 			this.test.commit(node, INSERT);
 			assertThat(this.test.verify()).isEmpty();
 			assertThat(this.test.rows(Moment.at(created), COUNT)).containsExactly("0");

@@ -50,6 +50,14 @@ class ReleasedArchiveTests {
 	}
 
 	@Test
+	void restoreThatEndsAtABaseReportsItsLastCommit() throws Exception {
+		TestArchive test = new TestArchive(this.directory);
+		Fixtures.unpack("archive-1", "archive", test.root);
+		long base = test.history().catalog().bases().get(1).last();
+		assertThat(test.replay(Moment.entry(base)).reached()).isBefore(test.replay(Moment.entry(base + 1)).reached());
+	}
+
+	@Test
 	void refusesALaterFormat() throws Exception {
 		TestArchive test = new TestArchive(this.directory);
 		Fixtures.unpack("archive-1", "archive", test.root);
