@@ -70,6 +70,15 @@ class RestoreAtStartTests {
 	}
 
 	@Test
+	void forgottenSettingDoesNotTakeTheClusterBackAgain() throws Exception {
+		assertStartsWith(3, "second", this.afterThree.toString());
+		assertRefused(builder("new", this.afterThree.toString()), "has already started from");
+		assertStartsWith(3, "third", "ledger=" + this.backup);
+		assertRefused(builder("new", "ledger=" + this.backup), "has already started from");
+		assertStartsWith(3, "fourth", this.afterThree.plusNanos(1000).toString());
+	}
+
+	@Test
 	void existingDataStays() throws Exception {
 		assertStartsWith(5, "lost", this.afterThree.toString());
 		assertStartsWith(6, "lost", "ledger=" + this.backup);
@@ -92,7 +101,6 @@ class RestoreAtStartTests {
 
 	@Test
 	void takesOnlyASoundBackup() throws Exception {
-		assertStartsWith(3, "second", "ledger=" + this.backup);
 		byte[] bytes = Files.readAllBytes(this.backup);
 		bytes[bytes.length / 2] ^= 1;
 		assertRefused(builder("new", "ledger=" + Files.write(this.backup, bytes)), "does not match its checksum");

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.backup.DatabaseBackup;
@@ -27,6 +28,7 @@ import io.github.dqlite4j.node.internal.archive.JoinNotice;
 import io.github.dqlite4j.node.internal.archive.Moment;
 import io.github.dqlite4j.node.internal.archive.Replayed;
 import io.github.dqlite4j.node.internal.archive.UnreachableMomentException;
+import io.github.dqlite4j.node.internal.cluster.ClusterFile;
 import io.github.dqlite4j.node.internal.log.Seed;
 import io.github.dqlite4j.protocol.DatabaseName;
 import org.jspecify.annotations.Nullable;
@@ -116,7 +118,7 @@ public final class FirstData {
 	 * @throws NodeStartException if no cluster must be founded
 	 */
 	public boolean found(NodeIdentity founder, boolean hasJoin) throws NodeStartException {
-		if (this.source.backups().isEmpty() && (this.store == null || beginsEmpty(this.store, hasJoin))) {
+		if ((this.store != null) ? beginsEmpty(this.store, hasJoin) : !this.source.isSet()) {
 			return false;
 		}
 		Moment moment = this.source.moment();
@@ -124,6 +126,10 @@ public final class FirstData {
 			Path work = Files.createDirectory(this.directory.path().resolve(WORK));
 			Map<String, Path> databases = (moment != null) ? replay(moment, work) : unpack(work);
 			Seed.write(this.directory.path(), founder.id(), founder.address(), databases);
+			if (this.store != null && this.source.isFixed()) {
+				new RestoreRecord(this.store, this.source)
+					.write(String.valueOf(new ClusterFile(this.directory.path()).identity()), work);
+			}
 			delete(work);
 			return true;
 		}
@@ -142,8 +148,10 @@ public final class FirstData {
 	private boolean beginsEmpty(ArchiveStore archive, boolean hasJoin) throws NodeStartException {
 		List<String> histories;
 		boolean needsJoin;
+		Optional<String> earlier;
 		try {
 			histories = new Archive(archive).historyIds();
+			earlier = new RestoreRecord(archive, this.source).findAmong(histories);
 			needsJoin = !hasJoin && !histories.isEmpty()
 					&& JoinNotice.isIn(archive, histories.get(histories.size() - 1));
 		}
@@ -161,6 +169,13 @@ public final class FirstData {
 							+ ". No cluster was founded, and the archive is unchanged.",
 					"If a data directory still exists, mount its volume, or name its node in join. If all are lost, set restore"
 							+ " (--restore) to latest or to a time. To begin without data, set archive to another URL.");
+		}
+		if (earlier.isPresent()) {
+			throw new NodeStartException(Reason.NOT_RESTORED,
+					"The cluster " + earlier.get() + " in the archive " + archive + " has already started from "
+							+ this.source
+							+ ". Another start from there would lack all later commits, so nothing was restored.",
+					"Set restore to latest. To go back once more, add a microsecond to the time, or move the backup.");
 		}
 		if (needsJoin) {
 			throw new NodeStartException(Reason.JOIN_FAILED, "The cluster in the archive " + archive
@@ -248,9 +263,8 @@ public final class FirstData {
 		else if (this.source.isSet()) {
 			logger.warn(
 					"The dqlite node in {} restores nothing: it has data, or gets it from its cluster. Remove the setting restore"
-							+ " once the cluster runs, or a later loss of all disks takes it back to {}.",
-					this.directory.path(),
-					(this.source.moment() != null) ? this.source.moment() : this.source.backups());
+							+ " once the cluster runs, or set it to latest: it still names {}.",
+					this.directory.path(), this.source);
 		}
 	}
 

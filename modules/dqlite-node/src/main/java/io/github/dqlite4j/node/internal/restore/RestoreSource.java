@@ -87,6 +87,21 @@ public record RestoreSource(@Nullable Moment moment, Map<DatabaseName, Path> bac
 		}
 	}
 
+	/**
+	 * Return the time or the backups. Archives have a hash of this text.
+	 */
+	@Override
+	public String toString() {
+		return String.valueOf((this.moment != null) ? this.moment : this.backups);
+	}
+
+	/**
+	 * Return whether it is a time or backups, which later commits outdate.
+	 */
+	boolean isFixed() {
+		return isSet() && !Moment.LATEST.equals(this.moment);
+	}
+
 	boolean isSet() {
 		return this.moment != null || !this.backups.isEmpty();
 	}
