@@ -49,6 +49,8 @@ class RestoreAtStartTests {
 
 	@BeforeEach
 	void loseACluster() throws Exception {
+		Files.createDirectory(this.directory.resolve("archive"));
+		Files.createDirectory(this.directory.resolve("empty"));
 		try (DqliteNode node = builder("lost", "latest").start()) {
 			Ledger.create(node.address());
 			Ledger.pay(node.address(), 3);
@@ -94,8 +96,7 @@ class RestoreAtStartTests {
 		assertRefused(builder("new", this.afterThree.toString()).setting(NodeKey.ARCHIVE, archive("empty")),
 				"Check the URL");
 		for (String restore : List.of("", "latest")) {
-			assertRefused(builder("new", restore).setting(NodeKey.ARCHIVE, archive("unmounted/archive")),
-					"can't be read");
+			assertRefused(builder("new", restore).setting(NodeKey.ARCHIVE, archive("unmounted")), "can't be read");
 		}
 	}
 

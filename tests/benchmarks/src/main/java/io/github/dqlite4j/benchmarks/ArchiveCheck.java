@@ -62,9 +62,9 @@ public final class ArchiveCheck {
 
 	private final PrintStream out = System.out;
 
-	private ArchiveCheck(Path directory) {
+	private ArchiveCheck(Path directory) throws IOException {
 		this.directory = directory;
-		this.url = "file:" + directory.resolve("archive");
+		this.url = "file:" + Files.createDirectories(directory.resolve("archive"));
 		this.archive = new Archive(ArchiveStore.open(this.url, Map.of()));
 	}
 

@@ -16,8 +16,7 @@ import java.util.function.ObjLongConsumer;
 
 /**
  * A store in a directory. A volume that is not mounted must not pass for an empty store.
- * So only the directory itself is created, not its parents, and not again once it has
- * been seen.
+ * So the directory itself is never created.
  */
 final class FileStore implements ArchiveStore {
 
@@ -26,8 +25,6 @@ final class FileStore implements ArchiveStore {
 	private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
 
 	private final Path root;
-
-	private volatile boolean seen;
 
 	private FileStore(Path root) {
 		this.root = root.toAbsolutePath().normalize();
@@ -130,14 +127,10 @@ final class FileStore implements ArchiveStore {
 	}
 
 	private void checkRoot() throws IOException {
-		boolean wasSeen = this.seen;
-		if (Files.isDirectory(this.root)) {
-			this.seen = true;
-		}
-		else if (Files.isRegularFile(this.root)) {
+		if (Files.isRegularFile(this.root)) {
 			throw new IOException(this.root + " is a file. Name a directory for the archive");
 		}
-		else if (wasSeen || !Files.isDirectory(this.root.resolveSibling(""))) {
+		if (!Files.isDirectory(this.root)) {
 			throw new IOException("The directory " + this.root + " does not exist. Mount its volume, or create it");
 		}
 	}

@@ -41,10 +41,11 @@ class FileStoreTests {
 	void volumeThatIsNotMountedIsNoEmptyStore() throws IOException {
 		Path root = this.directory.resolve("volume/archive");
 		Path content = Files.writeString(this.directory.resolve("content"), "abc");
+		Files.createDirectory(root.getParent());
 		ArchiveStore store = ArchiveStore.open("file:" + root, Map.of());
 		Map<String, Long> listed = new HashMap<>();
 		assertThatIOException().isThrownBy(() -> store.list("a", "", listed::put)).withMessageContaining("Mount");
-		Files.createDirectory(root.getParent());
+		Files.createDirectory(root);
 		store.put("a/1", content);
 		store.put("a/2", content);
 		store.list("a", "1", listed::put);

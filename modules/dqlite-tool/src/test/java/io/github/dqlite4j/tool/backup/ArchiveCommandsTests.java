@@ -49,7 +49,7 @@ class ArchiveCommandsTests {
 
 	@BeforeAll
 	static void makeAMistake() throws Exception {
-		archive = "file:" + directory.resolve("archive");
+		archive = "file:" + Files.createDirectory(directory.resolve("archive"));
 		try (DqliteNode node = node("lost", NodeKey.ARCHIVE, archive)) {
 			VersionedContent app = new VersionedContent(url(node.address(), "app"));
 			app.run("main", "CREATE TABLE t (id INTEGER PRIMARY KEY, b TEXT)", "CREATE SEQUENCE s",
@@ -106,7 +106,7 @@ class ArchiveCommandsTests {
 		restore("--to-file", file, "--at", "2999-01-01T00:00Z").failed(ExitStatus.FAILED, "in the future");
 		restore(file).failed(ExitStatus.USAGE, "--to-file");
 		Tool.run("restore", file, "--at", "latest").failed(ExitStatus.USAGE, "need --archive");
-		Tool.run("archive", archive + "-mistyped").failed(ExitStatus.FAILED, "nothing to restore");
+		Tool.run("archive", "file:" + directory).failed(ExitStatus.FAILED, "nothing to restore");
 		Tool.run("server", "--data-dir", file, "--archive", "").failed(ExitStatus.USAGE, "is no URL");
 		assertThat(Path.of(file)).doesNotExist();
 	}

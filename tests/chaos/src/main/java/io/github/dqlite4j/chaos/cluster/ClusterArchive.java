@@ -1,6 +1,7 @@
 package io.github.dqlite4j.chaos.cluster;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +36,12 @@ record ClusterArchive(Path directory) {
 	private static final Duration PATIENCE = Duration.ofSeconds(90);
 
 	String url() {
-		return "file:" + this.directory.resolve("archive");
+		try {
+			return "file:" + Files.createDirectories(this.directory.resolve("archive"));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.alarm;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -28,10 +29,10 @@ class ArchiveAlarmTests {
 	private Path directory;
 
 	@Test
-	void storeFailsForLongerThanTheSpoolLasts() {
+	void storeFailsForLongerThanTheSpoolLasts() throws IOException {
 		Alarm lagging = Alarm.named("lagging archive");
 		Alarm gap = Alarm.named("gap in the archive");
-		Path archive = this.directory.resolve("archive");
+		Path archive = Files.createDirectory(this.directory.resolve("archive"));
 		Monitored
 			.application("node.data-dir=" + this.directory.resolve("data"), "node.archive=file:" + archive,
 					"node.archive-interval=200ms", "node.archive-spool=1MB", "node.snapshot-threshold=8",

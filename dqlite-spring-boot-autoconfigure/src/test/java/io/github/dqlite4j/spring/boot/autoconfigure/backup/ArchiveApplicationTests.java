@@ -68,7 +68,8 @@ class ArchiveApplicationTests {
 	}
 
 	@Test
-	void comesBackBeforeFlyway(CapturedOutput output) {
+	void comesBackBeforeFlyway(CapturedOutput output) throws IOException {
+		Files.createDirectory(this.directory.resolve("archive"));
 		live(archive());
 		assertThatException().isThrownBy(() -> live(archive()));
 		assertThat(output).contains("APPLICATION FAILED TO START", "The property is " + NODE + "restore");

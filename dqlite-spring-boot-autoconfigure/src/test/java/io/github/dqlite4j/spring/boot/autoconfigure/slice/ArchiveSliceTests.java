@@ -1,5 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.slice;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
@@ -35,14 +37,16 @@ class ArchiveSliceTests {
 	private static Path directory;
 
 	@Test
-	void ignoresTheArchiveOfTheApplication(CapturedOutput output) {
+	void ignoresTheArchiveOfTheApplication(CapturedOutput output) throws IOException {
+		Files.createDirectory(directory.resolve("production"));
 		run(Plain.class);
-		assertThat(directory.resolve("production")).doesNotExist();
+		assertThat(directory.resolve("production")).isEmptyDirectory();
 		assertThat(output).contains(NODE + "archive is ignored", NODE + "restore is ignored");
 	}
 
 	@Test
-	void usesItsOwnArchive() {
+	void usesItsOwnArchive() throws IOException {
+		Files.createDirectory(directory.resolve("own"));
 		run(WithArchive.class);
 		assertThat(directory.resolve("own")).isNotEmptyDirectory();
 	}

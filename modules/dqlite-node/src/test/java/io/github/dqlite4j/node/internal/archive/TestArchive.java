@@ -42,6 +42,7 @@ final class TestArchive {
 	TestArchive(Path directory) {
 		this.directory = directory;
 		this.root = directory.resolve("archive");
+		this.root.toFile().mkdirs();
 		this.store = new FailingStore(this.root);
 		this.archive = new Archive(new FailingStore(this.root));
 	}
