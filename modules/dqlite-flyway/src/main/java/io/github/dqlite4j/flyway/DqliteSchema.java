@@ -36,7 +36,12 @@ public class DqliteSchema extends Schema<DqliteDatabase, DqliteTable> {
 
 	@Override
 	protected boolean doEmpty() throws SQLException {
-		return members("('table', 'view', 'virtual')").isEmpty();
+		SearchPath path = SchemaName.driver(this.jdbcTemplate).searchPath();
+		boolean asPublic = !this.name.equals(MAIN) && path.meansPublic(new SchemaName(this.name).name());
+		return members("('table', 'view', 'virtual')").isEmpty() && !(asPublic && path.schemas()
+			.in(Schemas.PUBLIC)
+			.stream()
+			.anyMatch((object) -> object.kind() == Schemas.Kind.TABLE));
 	}
 
 	@Override
@@ -83,7 +88,8 @@ public class DqliteSchema extends Schema<DqliteDatabase, DqliteTable> {
 	private Set<String> own(SearchPath path) throws SQLException {
 		String schema = this.name.equals(MAIN) ? path.current() : new SchemaName(this.name).name();
 		Set<String> own = new LinkedHashSet<>();
-		if (this.name.equals(MAIN) && !path.schemas().hasPublicObjects() || path.meansPublic(schema)) {
+		if (this.name.equals(MAIN) && !path.schemas().hasPublicObjects() || schema.equals(Schemas.PUBLIC)
+				|| path.meansPublic(schema) && hasHistoryInPublic(path)) {
 			own.add(Schemas.PUBLIC);
 		}
 		own.add(schema);
@@ -93,6 +99,15 @@ public class DqliteSchema extends Schema<DqliteDatabase, DqliteTable> {
 			own.add(created);
 		}
 		return own;
+	}
+
+	/**
+	 * Only that shows that the tables of {@code public} are those of this schema's
+	 * scripts.
+	 */
+	private boolean hasHistoryInPublic(SearchPath path) {
+		String history = getTable(this.database.getConfiguration().getTable()).getName();
+		return Schemas.PUBLIC.equals(path.schemas().of(Schemas.Member.table(history)));
 	}
 
 	private List<String> members(String types) throws SQLException {

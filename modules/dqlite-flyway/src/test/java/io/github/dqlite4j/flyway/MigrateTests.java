@@ -204,6 +204,14 @@ class MigrateTests {
 	}
 
 	@Test
+	void cleaningAnotherSchemaLeavesPublic(TestDatabase database) throws SQLException {
+		database.script("V1__a.sql", "create table a (x); insert into a values (1)").flyway().migrate();
+		database.configure().schemas("other").load().clean();
+		database.configure().schemas("other").load().clean();
+		assertThat(database.query("select x from a")).containsExactly("1");
+	}
+
+	@Test
 	void scriptCreatesTwoSchemasAndLeavesNoSearchPath(TestDatabase database) throws SQLException {
 		database.script("V1__a.sql",
 				"create schema sales; create schema stock; create table sales.a (x); set search_path to stock; create table b (x)")

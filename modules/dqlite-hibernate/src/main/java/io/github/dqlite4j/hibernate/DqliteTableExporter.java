@@ -5,6 +5,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.hibernate.internal.MappedSchemas;
+import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.hibernate.boot.Metadata;
 import org.hibernate.boot.model.relational.SqlStringGenerationContext;
@@ -39,7 +40,7 @@ final class DqliteTableExporter extends StandardTableExporter {
 					: withRowId(commands[0], column.getQuotedName(this.dialect));
 		}
 		String schema = MappedSchemas.of(table, metadata);
-		if (schema == null) {
+		if (schema == null || SearchPath.isOfEngine(schema)) {
 			return commands;
 		}
 		commands[0] = qualified(commands[0], Quoting.name(schema), table, context);

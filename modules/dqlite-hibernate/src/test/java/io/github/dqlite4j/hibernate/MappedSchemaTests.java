@@ -58,6 +58,9 @@ class MappedSchemaTests {
 		database.execute("create schema audit; create schema other; create table other.note (id bigint)");
 		assertThatExceptionOfType(MappingException.class).isThrownBy(() -> database.create(Sale.class, Note.class))
 			.withMessageContainingAll("audit.note", "other.note");
+		assertThatExceptionOfType(MappingException.class)
+			.isThrownBy(() -> database.build("update", Map.of(), PlainNote.class))
+			.withMessageContainingAll("public.note", "other.note");
 	}
 
 	@Entity(name = "Sale")

@@ -1,6 +1,5 @@
 package io.github.dqlite4j.hibernate.internal;
 
-import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -15,6 +14,7 @@ import org.hibernate.boot.Metadata;
 import org.hibernate.boot.model.naming.Identifier;
 import org.hibernate.boot.spi.BootstrapContext;
 import org.hibernate.cfg.MappingSettings;
+import org.hibernate.cfg.SchemaToolingSettings;
 import org.hibernate.engine.config.spi.ConfigurationService;
 import org.hibernate.engine.config.spi.StandardConverters;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
@@ -51,10 +51,17 @@ public final class MappedSchemas implements Integrator {
 				named.put(table.getName(), schema);
 			}
 		}
-		if (!named.isEmpty()) {
-			BootConnection.use(factory, "check the schemas of the tables",
-					(connection) -> check(named, connection.unwrap(CatalogConnection.class)));
-		}
+		all.keySet().removeAll(named.keySet());
+		boolean updates = "update"
+			.equals(String.valueOf(factory.getProperties().get(SchemaToolingSettings.HBM2DDL_AUTO)));
+		BootConnection.use(factory, "check the schemas of the tables", (connection) -> {
+			if (connection.isWrapperFor(CatalogConnection.class)) {
+				CatalogConnection driver = connection.unwrap(CatalogConnection.class);
+				SearchPath path = driver.searchPath();
+				check(named, path, driver);
+				all.keySet().forEach((table) -> checkWithoutSchema(table, path, updates));
+			}
+		});
 	}
 
 	/**
@@ -70,8 +77,23 @@ public final class MappedSchemas implements Integrator {
 				: Identifier.toIdentifier(schema).getText().toLowerCase(Locale.ROOT);
 	}
 
-	private static void check(Map<String, String> tables, CatalogConnection driver) throws SQLException {
-		SearchPath path = driver.searchPath();
+	/**
+	 * PostgreSQL would not find a table of another schema, and an update would create a
+	 * second one.
+	 */
+	private static void checkWithoutSchema(String table, SearchPath path, boolean updates) {
+		String actual = path.schemas().of(Schemas.Member.table(table));
+		if (actual != null && path.names().isEmpty() && !path.finds(Schemas.PUBLIC, actual)) {
+			if (updates && !path.announced().contains(actual)) {
+				throw twice(table, Schemas.PUBLIC, actual);
+			}
+			logger.warn(
+					"The entities of {} have no schema, and use the table {}.{}. If that is meant, set hibernate.default_schema or @Table(schema)",
+					table, actual, table);
+		}
+	}
+
+	private static void check(Map<String, String> tables, SearchPath path, CatalogConnection driver) {
 		tables.forEach((table, schema) -> {
 			String actual = path.schemas().of(Schemas.Member.table(table));
 			if (actual != null && !path.finds(schema, actual)

@@ -182,10 +182,17 @@ public final class Placement {
 			if (mention.table() && (qualified || !queries.contains(mention.name()) && isTable.test(mention.name()))) {
 				check(mention.schema(), Member.table(mention.name()));
 			}
+			else if (qualified) {
+				check(mention.schema(), new Member(Schemas.Kind.TYPE, mention.name()));
+			}
 		}
 	}
 
 	private void check(String written, Member object) throws SQLException {
+		if (!written.isEmpty() && !SearchPath.isOfEngine(written) && isTemporary(object)) {
+			throw SqlExceptions.syntax("A temporary table hides " + written + "." + object.name()
+					+ ": give it another name, or write main." + object.name(), "42P09");
+		}
 		String actual = this.path.schemas().of(object);
 		if (actual != null && !this.path.finds(written, actual) && !(written.isEmpty() && isTemporary(object))) {
 			String warning = this.path.check(written, object, this.session.isStrict());
@@ -195,8 +202,8 @@ public final class Placement {
 		}
 	}
 
-	private boolean isTemporary(Member object) throws SQLException {
-		return new Catalog(this.session).named(new Name("temp", object.name())) != null;
+	private boolean isTemporary(Member object) {
+		return this.path.schemas().isTemporary(object);
 	}
 
 	/**

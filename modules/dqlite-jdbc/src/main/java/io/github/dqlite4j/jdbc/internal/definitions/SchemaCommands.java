@@ -33,9 +33,18 @@ public record SchemaCommands(SchemaSession session, SearchPath path) {
 	 * Run CREATE SCHEMA. A name that the application already uses for the tables of
 	 * {@code public} keeps that meaning.
 	 */
-	public void create(String name) throws SQLException {
-		if (!isPublic(name) && !schemas().isCreated(name)
-				&& !(this.path.announced().contains(name) && schemas().hasPublicObjects())) {
+	public void create(Definition.CreateSchema create) throws SQLException {
+		if (create.name().equals("temp") || create.name().equals("main")) {
+			Refusals.unlessTolerated(this.session.isStrict() || create.name().equals("temp"),
+					"A schema " + create.name(),
+					"main means every schema, and temp the temporary tables: choose another name");
+		}
+		create(create.name());
+	}
+
+	private void create(String name) throws SQLException {
+		if (!isPublic(name) && !schemas().isCreated(name) && !(this.path.announced().contains(name)
+				&& !schemas().wasCreated(name) && schemas().hasPublicObjects())) {
 			new Remembered(this.session, Schemas.CREATED).put(name, "CREATE SCHEMA " + Quoting.name(name));
 		}
 	}
@@ -68,7 +77,7 @@ public record SchemaCommands(SchemaSession session, SearchPath path) {
 			throw Refusals.unsupported("Renaming the schema " + name + " to " + newName,
 					"only a schema of CREATE SCHEMA can get a name, and only a new one: move each table with ALTER TABLE … SET SCHEMA");
 		}
-		new Remembered(this.session, Schemas.CREATED).remove(name);
+		forget(name);
 		create(newName);
 		move(schemas().in(name), newName);
 	}
@@ -127,7 +136,7 @@ public record SchemaCommands(SchemaSession session, SearchPath path) {
 			}
 			// a first script may clear its schema, and Flyway then needs its history
 			members.stream().filter((member) -> !member.name().endsWith("flyway_schema_history")).forEach(objects::add);
-			new Remembered(this.session, Schemas.CREATED).remove(name);
+			forget(name);
 		}
 		List<String> statements = new ArrayList<>();
 		for (String type : List.of("view", "table")) {
@@ -142,6 +151,13 @@ public record SchemaCommands(SchemaSession session, SearchPath path) {
 					objects.stream().filter((object) -> object.kind() == kind).map(Member::name));
 		}
 		return statements;
+	}
+
+	private void forget(String name) throws SQLException {
+		if (schemas().isCreated(name)) {
+			new Remembered(this.session, Schemas.CREATED).remove(name);
+			new Remembered(this.session, Schemas.FORMER).put(name, "DROP SCHEMA " + Quoting.name(name));
+		}
 	}
 
 	private static void addDrop(List<String> statements, String object, Stream<String> names) {

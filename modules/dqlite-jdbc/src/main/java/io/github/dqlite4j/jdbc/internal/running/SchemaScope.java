@@ -176,7 +176,11 @@ public final class SchemaScope {
 		return statement.kind().writes() && !statement.kind().countsRows() && !this.defining
 				&& !statement.has(SqlStatement.Trait.VERBATIM) && !statement.words().isEmpty()
 				&& VERBS.contains(statement.words().get(0))
-				&& (statement.qualified() != null || !statement.changesSession());
+				&& (statement.qualified() != null || !createsTemporary(statement.words()));
+	}
+
+	private static boolean createsTemporary(List<String> words) {
+		return words.size() > 1 && words.get(0).equals("CREATE") && words.get(1).startsWith("TEMP");
 	}
 
 	/**
@@ -257,7 +261,7 @@ public final class SchemaScope {
 
 	private void run(Definition.OfSchemas command, SchemaCommands commands, Call call) throws SQLException {
 		if (command instanceof Definition.CreateSchema create) {
-			commands.create(create.name());
+			commands.create(create);
 		}
 		else if (command instanceof Definition.UseSchema use) {
 			set(commands.use(use.name()) ? List.of() : List.of(use.name()), false, call.deadline());

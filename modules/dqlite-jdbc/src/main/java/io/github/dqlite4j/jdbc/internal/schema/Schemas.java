@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -33,17 +34,29 @@ public final class Schemas {
 	public static final String CREATED = "schema";
 
 	/**
+	 * The kind of the row for a schema that was dropped or renamed. Connections that
+	 * still have it must not fall back on {@code public}.
+	 */
+	public static final String FORMER = "former schema";
+
+	/**
 	 * The kind of the row with another name of {@code public}.
 	 */
 	public static final String ALIAS = "schema alias";
 
-	private static final String TABLES = "SELECT name FROM main.sqlite_schema WHERE type IN ('table', 'view')";
+	private static final String TABLES = """
+			SELECT name, 'table' FROM main.sqlite_schema WHERE type IN ('table', 'view')
+			UNION ALL SELECT name, 'temporary' FROM sqlite_temp_schema WHERE type IN ('table', 'view')""";
 
 	private static final Pattern SYSTEM = Pattern.compile("(sqlite|dqlite|vc|dolt)_.*");
 
 	private static final Pattern HISTORY = Pattern.compile("flyway_schema_history|databasechangelog(lock)?");
 
 	private final Set<String> created = new TreeSet<>();
+
+	private final Set<String> former = new HashSet<>();
+
+	private final Set<Member> temporary = new HashSet<>();
 
 	private final Set<Member> objects = new LinkedHashSet<>();
 
@@ -66,7 +79,7 @@ public final class Schemas {
 				case "dqlite_definition" -> queries
 					.add("SELECT kind, name, iif(kind GLOB 'schema *', definition, '') FROM main.dqlite_definition");
 				case "dqlite_sequence" -> queries.add("SELECT 'sequence', name, '' FROM main.dqlite_sequence");
-				default -> schemas.add("table", row.get(0), "");
+				default -> schemas.add(row.get(1), row.get(0), "");
 			}
 		}
 		if (!queries.isEmpty()) {
@@ -82,6 +95,12 @@ public final class Schemas {
 		}
 		else if (rowKind.equals(ALIAS)) {
 			this.alias = name;
+		}
+		else if (rowKind.equals(FORMER)) {
+			this.former.add(name);
+		}
+		else if (rowKind.equals("temporary")) {
+			this.temporary.add(Member.table(name));
 		}
 		for (Kind kind : Kind.values()) {
 			if (rowKind.equals(kind.word()) && !SYSTEM.matcher(name).matches()) {
@@ -108,6 +127,20 @@ public final class Schemas {
 	 */
 	public boolean isCreated(String schema) {
 		return this.created.contains(schema);
+	}
+
+	/**
+	 * Return whether a name is or was that of a created schema.
+	 */
+	public boolean wasCreated(String schema) {
+		return isCreated(schema) || this.former.contains(schema);
+	}
+
+	/**
+	 * Return whether the connection has a temporary table of this name.
+	 */
+	public boolean isTemporary(Member object) {
+		return this.temporary.contains(object);
 	}
 
 	/**

@@ -70,7 +70,7 @@ public record SearchPath(Schemas schemas, List<String> names, Set<String> announ
 	 */
 	public boolean meansPublic(String schema) {
 		return schema.equals(Schemas.PUBLIC) || schema.equals(this.schemas.alias())
-				|| !this.schemas.isCreated(schema) && (this.announced.contains(schema) || schema.equals(current()));
+				|| !this.schemas.wasCreated(schema) && (this.announced.contains(schema) || schema.equals(current()));
 	}
 
 	/**

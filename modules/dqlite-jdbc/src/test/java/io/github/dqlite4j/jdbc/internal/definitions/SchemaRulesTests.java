@@ -87,7 +87,7 @@ class SchemaRulesTests {
 			"create table t (id bigserial primary key, at timestamp default current_timestamp)",
 			"create virtual table t using fts5(a, b)", "create table t as select 1",
 			"create index if not exists i on t (a collate nocase desc)", "create temp table v as select (1)",
-			"create trigger x after insert on t begin select 1; end", "drop view v", "drop trigger x" })
+			"create trigger x after insert on t begin select 1; end", "drop trigger x" })
 	void definitionsOfSqliteNeedNoSteps(String sql) throws SQLException {
 		Parsed<Statement> parsed = StatementParser.read(sql);
 		assertThat(parsed.doubt()).isNull();
