@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.node.DqliteNode;
@@ -199,13 +200,25 @@ public final class ArchiveCheck {
 			}
 			awaitArchived(node);
 		}
-		restore((this.archive.histories().get(0).gaps() == 0) ? "the log" : "a base after a gap");
+		History history = this.archive.histories().get(0);
+		if (history.gaps() == 0) {
+			keepFirstBase(history);
+		}
+		restore((history.gaps() == 0) ? "the log" : "a base after a gap");
 		TemporaryDirectory.remove(this.directory.resolve("archive"));
 		Files.createDirectory(this.directory.resolve("archive"));
 		try (DqliteNode node = builder.start()) {
 			awaitArchived(node);
 		}
 		restore("a recent base");
+	}
+
+	private void keepFirstBase(History history) throws IOException {
+		try (Stream<Path> bases = Files.list(this.directory.resolve("archive/" + history.id() + "/base"))) {
+			for (Path later : bases.sorted().skip(1).toList()) {
+				Files.delete(later);
+			}
+		}
 	}
 
 	private void awaitArchived(DqliteNode node) {
