@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.Password;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.client.tls.TlsOptionsBuilder;
@@ -196,6 +197,22 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		}
 		Builder builder = toBuilder();
 		builder.values.keySet().removeAll(Set.of(OptionKey.VERSIONS, OptionKey.BRANCH, OptionKey.AT));
+		return builder.build();
+	}
+
+	/**
+	 * Return these options with the secret of the cluster.
+	 * @param secret the secret, or {@code null} to change nothing
+	 * @return the options
+	 * @throws IllegalArgumentException if certificates contradict the secret
+	 */
+	public ConnectionOptions withSecret(@Nullable ClusterSecret secret) {
+		TlsOptions secured = (secret != null) ? secret.forClient(this.tls) : null;
+		if (secured == null) {
+			return this;
+		}
+		Builder builder = toBuilder();
+		builder.tls = secured.toBuilder();
 		return builder.build();
 	}
 

@@ -90,19 +90,26 @@ public final class DqliteDataSource implements DataSource, DqliteWrapper {
 	 */
 	@Override
 	public Connection getConnection() throws SQLException {
+		return getConnection(null, null);
+	}
+
+	/**
+	 * Open a connection to the leader. dqlite has no users, so the arguments are ignored,
+	 * unless the password is the secret of the cluster.
+	 */
+	@Override
+	public Connection getConnection(@Nullable String username, @Nullable String password) throws SQLException {
 		ConnectionOptions current = this.options;
 		if (current == null) {
 			throw new SQLNonTransientConnectionException("The data source has no URL: call setUrl first", "08001");
 		}
-		return DqliteDriver.connect(withContext(current, this.sslContext), this.loginTimeout);
-	}
-
-	/**
-	 * Open a connection to the leader. dqlite has no users, so the arguments are ignored.
-	 */
-	@Override
-	public Connection getConnection(@Nullable String username, @Nullable String password) throws SQLException {
-		return getConnection();
+		try {
+			current = Passwords.apply(withContext(current, this.sslContext), password);
+		}
+		catch (IllegalArgumentException ex) {
+			throw new SQLNonTransientConnectionException("The password can't be used: " + ex.getMessage(), "08001", ex);
+		}
+		return DqliteDriver.connect(current, this.loginTimeout);
 	}
 
 	@Override

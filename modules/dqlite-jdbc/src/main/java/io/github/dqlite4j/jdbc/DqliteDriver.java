@@ -41,7 +41,7 @@ public final class DqliteDriver implements Driver {
 	 * Connect to the leader of a cluster.
 	 * @param url the URL
 	 * @param info more options, with the same keys; {@code user} and {@code password} are
-	 * ignored
+	 * ignored, unless the password is the secret of the cluster
 	 * @return the connection, or {@code null} if the URL belongs to another driver
 	 * @throws SQLException with SQLState 08001 if the URL is not valid or no leader is
 	 * found in time

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.OptionKey;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.ClusterSecret;
 
 /**
  * Parses and formats {@code
@@ -76,7 +77,7 @@ public final class DqliteUrl {
 	/**
 	 * Parse a URL and connection properties. An option must not be in both. dqlite has no
 	 * users: the properties {@code user} and {@code password}, which connection pools
-	 * set, are ignored.
+	 * set, are ignored, unless the password is the secret of the cluster.
 	 * @param url the URL
 	 * @param properties more options, with the same keys
 	 * @return the connection options
@@ -94,6 +95,9 @@ public final class DqliteUrl {
 	}
 
 	private static ConnectionOptions build(String url, Properties properties) {
+		if (ClusterSecret.isIn(url)) {
+			throw new IllegalArgumentException("it contains a secret, and URLs are logged: give it as the password");
+		}
 		if (!url.startsWith(PREFIX + "//")) {
 			throw new IllegalArgumentException("use the form " + FORM);
 		}
@@ -126,6 +130,11 @@ public final class DqliteUrl {
 		if (options.database().isReserved()) {
 			throw new IllegalArgumentException(
 					"the database name is reserved for the counters of sequences: use another name");
+		}
+		for (String key : properties.stringPropertyNames()) {
+			if (key.strip().equalsIgnoreCase("password")) {
+				options = Passwords.apply(options, properties.getProperty(key));
+			}
 		}
 		return options;
 	}
@@ -270,7 +279,7 @@ public final class DqliteUrl {
 	 * @return the URL with asterisks instead of passwords
 	 */
 	public static String redact(String url) {
-		return SECRET.matcher(USER.matcher(url).replaceFirst("$1***@")).replaceAll("$1=***");
+		return SECRET.matcher(USER.matcher(ClusterSecret.redact(url)).replaceFirst("$1***@")).replaceAll("$1=***");
 	}
 
 }

@@ -10,6 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.internal.SettingText;
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.protocol.DatabaseName;
@@ -119,7 +120,9 @@ public final class DqliteNodeMain {
 			}
 		}
 		List<String> databases = SettingText.entries(List.of(options.getOrDefault(DATABASE, "")));
-		return new Arguments(DqliteNode.builder(node).tls(tls(options)),
+		ClusterSecret secret = ClusterSecret.fromEnvironment();
+		return new Arguments(
+				DqliteNode.builder(node).tls((secret != null) ? secret.forNode(tls(options)) : tls(options)),
 				databases.stream().map(DatabaseName::new).toList());
 	}
 

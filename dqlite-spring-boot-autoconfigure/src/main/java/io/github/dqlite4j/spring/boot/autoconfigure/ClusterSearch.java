@@ -7,6 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.membership.Formation;
 import io.github.dqlite4j.node.transport.Parallel.Answer;
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * @param joinTimeout how long the node itself would try to join
  * @param tls the TLS of the node, or {@code null} for plain text
  */
-record ClusterSearch(List<NodeAddress> join, Duration joinTimeout, @Nullable BundleTls tls) {
+record ClusterSearch(List<NodeAddress> join, Duration joinTimeout, @Nullable TlsOptions tls) {
 
 	private static final Logger logger = LoggerFactory.getLogger(ClusterSearch.class);
 
@@ -45,7 +46,7 @@ record ClusterSearch(List<NodeAddress> join, Duration joinTimeout, @Nullable Bun
 			return false;
 		}
 		Deadline deadline = Deadline.within(Collections.min(List.of(this.joinTimeout, PATIENCE)));
-		try (Transport transport = (this.tls != null) ? new TlsTransport(this.tls.options()) : new PlainTransport()) {
+		try (Transport transport = (this.tls != null) ? new TlsTransport(this.tls) : new PlainTransport()) {
 			while (true) {
 				var answers = Formation.ask(this.join, transport);
 				if (answers.values().stream().anyMatch(ClusterSearch::hasMembers)) {

@@ -92,7 +92,7 @@ final class DevelopmentNodeStart {
 	}
 
 	private boolean needsEngine() {
-		return setting(NodeKey.JOIN) != null || this.settings.tls() != null || setting(NodeKey.ARCHIVE) != null
+		return setting(NodeKey.JOIN) != null || this.settings.tlsOptions() != null || setting(NodeKey.ARCHIVE) != null
 				|| setting(NodeKey.RESTORE) != null;
 	}
 
@@ -102,6 +102,9 @@ final class DevelopmentNodeStart {
 				return DatabaseSelection.NODE + "." + key.key() + " is set, and a development node can't " + key.key()
 						+ ".";
 			}
+		}
+		if (this.settings.secret() != null) {
+			return SecretSetting.PROPERTY + " is set, and a development node does not support TLS.";
 		}
 		return (this.settings.tls() != null)
 				? DatabaseSelection.NODE_SSL_BUNDLE + " is set, and a development node does not support TLS."

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.jdbc.DqliteDriver;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
@@ -24,6 +25,7 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.LazyInitializationExcludeFilter;
+import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -152,6 +154,7 @@ public final class DqliteDataSourceAutoConfiguration {
 			String url = R2dbcUrl.selectsCluster(environment) ? R2dbcUrl.asJdbcUrl(environment)
 					: dataSourceProperties.getUrl();
 			ConnectionOptions options = new ConnectionOptionsFactory(properties).forCluster(url, tls);
+			options = options.withSecret(SecretSetting.read(properties, environment, options.tls()));
 			strays.beforeConnecting(options);
 			return PropertiesDqliteConnectionDetails.of(options, dataSourceProperties);
 		}
@@ -174,7 +177,8 @@ public final class DqliteDataSourceAutoConfiguration {
 			options.validateForEmbeddedNode();
 			BundleTls tls = BundleTls.of(Use.NODE, properties.getNode().getSsl(), sslBundles);
 			EmbeddedNodeSettings settings = EmbeddedNodeSettings.of(properties.getNode(), tls)
-				.with(StoreAccess.of(properties.getNode(), beans), options.database());
+				.with(StoreAccess.of(properties.getNode(), beans), options.database())
+				.withSecret(SecretSetting.read(properties, environment, (tls != null) ? tls.options() : null));
 			Path directory = settings.node().dataDirectory();
 			if (!DataDirectory.holdsNode(directory)) {
 				strays.beforeNewNode(directory, options.database());
@@ -182,12 +186,13 @@ public final class DqliteDataSourceAutoConfiguration {
 				if (!Files.exists(directory.resolve(IdentityFile.NAME))
 						&& settings.node().get(NodeKey.RESTORE).isEmpty()) {
 					ClusterSearch search = new ClusterSearch(options.join(), properties.getNode().getJoinTimeout(),
-							tls);
+							settings.tlsOptions());
 					checks.forEach((check) -> check.beforeNewNode(directory, options.database(), search::finds));
 				}
 			}
 			EmbeddedNode node = EmbeddedNodeRegistry.SHARED.acquire(settings);
-			ConnectionOptions connections = options.forEmbeddedNode(node.address(), node.tls());
+			ConnectionOptions connections = options.forEmbeddedNode(node.address(), node.tls())
+				.withSecret(node.secret());
 			node.holdBackWritersOf(connections.database().value());
 			node.keepInCluster(connections);
 			return node;
@@ -204,9 +209,9 @@ public final class DqliteDataSourceAutoConfiguration {
 		@Primary
 		DqliteConnectionDetails dqliteConnectionDetails(DqliteProperties properties,
 				DataSourceProperties dataSourceProperties, EmbeddedNode node) {
-			DqliteConnectionDetails details = PropertiesDqliteConnectionDetails.of(
-					new ConnectionOptionsFactory(properties).forEmbeddedNode(node.address(), node.tls()),
-					dataSourceProperties);
+			DqliteConnectionDetails details = PropertiesDqliteConnectionDetails
+				.of(new ConnectionOptionsFactory(properties).forEmbeddedNode(node.address(), node.tls())
+					.withSecret(node.secret()), dataSourceProperties);
 			return new EmbeddedNodeConnectionDetails(details, node);
 		}
 
@@ -240,6 +245,20 @@ public final class DqliteDataSourceAutoConfiguration {
 							+ " require an embedded dqlite node, but dqlite-node is not on the class path.",
 					"Add the dependency io.github.dqlite4j:dqlite-node, or set the nodes of a cluster with "
 							+ DatabaseSelection.NODES + ".");
+		}
+
+	}
+
+	/**
+	 * Hides secrets from Actuator, even where it is told to show values.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(SanitizingFunction.class)
+	static class HiddenSecretConfiguration {
+
+		@Bean
+		SanitizingFunction dqliteSecretSanitizingFunction() {
+			return (data) -> ClusterSecret.isIn(String.valueOf(data.getValue())) ? data.withSanitizedValue() : data;
 		}
 
 	}

@@ -134,6 +134,12 @@ public class DqliteProperties {
 	 */
 	private Duration monitorInterval = Duration.ofSeconds(2);
 
+	/**
+	 * Secret from 'dqlite secret', which closes the cluster with mutual TLS. While the
+	 * cluster changes, a list: the first entry is used to connect, and all are accepted.
+	 */
+	private @Nullable List<String> secret;
+
 	@NestedConfigurationProperty
 	private final DqliteSslProperties ssl = new DqliteSslProperties();
 
@@ -311,6 +317,14 @@ public class DqliteProperties {
 
 	public void setMonitorInterval(Duration monitorInterval) {
 		this.monitorInterval = monitorInterval;
+	}
+
+	public @Nullable List<String> getSecret() {
+		return this.secret;
+	}
+
+	public void setSecret(@Nullable List<String> secret) {
+		this.secret = secret;
 	}
 
 	public DqliteSslProperties getSsl() {

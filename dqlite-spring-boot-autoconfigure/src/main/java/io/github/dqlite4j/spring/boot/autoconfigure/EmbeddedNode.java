@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.node.archive.ArchiveStatus;
 import io.github.dqlite4j.node.directory.MembersFile;
 import io.github.dqlite4j.node.internal.cluster.ClusterFile;
@@ -21,6 +22,8 @@ final class EmbeddedNode implements NodeStatus, ArchivingNode, AutoCloseable {
 
 	private final @Nullable BundleTls tls;
 
+	private final @Nullable ClusterSecret secret;
+
 	private final Runnable release;
 
 	private final AtomicBoolean closed = new AtomicBoolean();
@@ -30,9 +33,10 @@ final class EmbeddedNode implements NodeStatus, ArchivingNode, AutoCloseable {
 	 */
 	private @Nullable Cluster cluster;
 
-	EmbeddedNode(StartedNode started, @Nullable BundleTls tls, Runnable release) {
+	EmbeddedNode(StartedNode started, @Nullable BundleTls tls, @Nullable ClusterSecret secret, Runnable release) {
 		this.started = started;
 		this.tls = tls;
+		this.secret = secret;
 		this.release = release;
 	}
 
@@ -50,6 +54,15 @@ final class EmbeddedNode implements NodeStatus, ArchivingNode, AutoCloseable {
 	 */
 	@Nullable BundleTls tls() {
 		return this.tls;
+	}
+
+	@Nullable ClusterSecret secret() {
+		return this.secret;
+	}
+
+	@Override
+	public boolean stillAcceptsPlainText() {
+		return this.secret != null && this.secret.acceptsPlainText();
 	}
 
 	/**

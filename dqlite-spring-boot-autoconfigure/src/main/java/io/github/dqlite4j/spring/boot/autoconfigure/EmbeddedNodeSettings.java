@@ -5,6 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 
+import io.github.dqlite4j.client.tls.ClusterSecret;
+import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.NodeOptions;
@@ -26,9 +28,10 @@ import org.springframework.util.StringUtils;
  * @param isolation whether the node runs in a separate process
  * @param tls the TLS settings, or {@code null} for plain text
  * @param store how the archive is reached
+ * @param secret the secret of the cluster, if any
  */
 record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeIsolation isolation,
-		@Nullable BundleTls tls, StoreAccess store) {
+		@Nullable BundleTls tls, StoreAccess store, @Nullable ClusterSecret secret) {
 
 	static EmbeddedNodeSettings of(DqliteNodeProperties properties, @Nullable BundleTls tls) {
 		NodeOptions node = NodeOptions.of(realPath(dataDirectory(properties.getDataDir())));
@@ -38,7 +41,8 @@ record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeI
 				node = node.with(key, value);
 			}
 		}
-		return new EmbeddedNodeSettings(node, properties.getEngine(), properties.getIsolation(), tls, StoreAccess.NONE);
+		return new EmbeddedNodeSettings(node, properties.getEngine(), properties.getIsolation(), tls, StoreAccess.NONE,
+				null);
 	}
 
 	/**
@@ -50,7 +54,16 @@ record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeI
 	EmbeddedNodeSettings with(StoreAccess access, String database) {
 		String restore = RestoreSource.forDatabase(this.node.get(NodeKey.RESTORE), database);
 		return new EmbeddedNodeSettings(restore.isEmpty() ? this.node : this.node.with(NodeKey.RESTORE, restore),
-				this.engine, this.isolation, this.tls, access);
+				this.engine, this.isolation, this.tls, access, this.secret);
+	}
+
+	EmbeddedNodeSettings withSecret(@Nullable ClusterSecret secret) {
+		return new EmbeddedNodeSettings(this.node, this.engine, this.isolation, this.tls, this.store, secret);
+	}
+
+	@Nullable TlsOptions tlsOptions() {
+		TlsOptions certificates = (this.tls != null) ? this.tls.options() : null;
+		return (this.secret != null) ? this.secret.forNode(certificates) : certificates;
 	}
 
 	private static @Nullable Object property(DqliteNodeProperties properties, NodeKey key) {
@@ -128,6 +141,7 @@ record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeI
 	String describe() {
 		return "[" + this.node + ", engine: " + ((this.engine != null) ? this.engine : "default") + ", isolation: "
 				+ this.isolation + ", ssl.bundle: " + ((this.tls != null) ? this.tls.bundle() : "none")
+				+ ((this.secret != null) ? ", secret: " + this.secret : "")
 				+ (this.store.equals(StoreAccess.NONE) ? "" : ", s3: " + this.store) + "]";
 	}
 
@@ -176,13 +190,15 @@ record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeI
 
 	private DqliteNode.Builder inProcess() {
 		return DqliteNode.builder(this.node)
-			.tls((this.tls != null) ? this.tls.options() : null)
+			.tls(tlsOptions())
 			// the context stops the node after its users
 			.stopAtExit(false);
 	}
 
 	private SupervisedNodeBuilder isolated() {
-		return SupervisedNode.builder(this.node).tls((this.tls != null) ? this.tls.context() : null);
+		return SupervisedNode.builder(this.node)
+			.tls((this.tls != null) ? this.tls.context() : null)
+			.secret(this.secret);
 	}
 
 }

@@ -12,4 +12,12 @@ public interface NodeStatus {
 	 */
 	String describe();
 
+	/**
+	 * Return whether the node has a secret, but also admits those who have none.
+	 * @return whether the change to a secret is unfinished
+	 */
+	default boolean stillAcceptsPlainText() {
+		return false;
+	}
+
 }

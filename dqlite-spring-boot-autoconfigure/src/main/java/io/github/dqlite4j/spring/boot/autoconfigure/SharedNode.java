@@ -52,7 +52,7 @@ final class SharedNode {
 				requested.tls().knownBy(NodeAddress.parse(node.node().address()).host());
 				requested.tls().alsoRenew(tls);
 			}
-			return new EmbeddedNode(node, tls, this::release);
+			return new EmbeddedNode(node, tls, this.settings.secret(), this::release);
 		}
 		finally {
 			this.lock.unlock();

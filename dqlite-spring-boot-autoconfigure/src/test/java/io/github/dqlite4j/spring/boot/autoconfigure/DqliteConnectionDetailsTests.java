@@ -55,8 +55,9 @@ class DqliteConnectionDetailsTests {
 	@Test
 	void writesToOtherDatabasesArePausedDuringTheHandover() {
 		List<String> held = new ArrayList<>();
-		EmbeddedNode node = new EmbeddedNode(new StartedNode(new RecordingNode(held), () -> "recording"), null, () -> {
-		});
+		EmbeddedNode node = new EmbeddedNode(new StartedNode(new RecordingNode(held), () -> "recording"), null, null,
+				() -> {
+				});
 		DqliteConnectionDetails own = new EmbeddedNodeConnectionDetails(this.details, node);
 		own.forUrl("jdbc:dqlite://10.0.0.2:9001/elsewhere");
 		own.forUrl(URL);

@@ -6,6 +6,8 @@ import java.net.Socket;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Adds TLS to connections to a cluster. Thread-safe.
  */
@@ -15,6 +17,8 @@ public final class ClientTls {
 
 	private final boolean verifyHostName;
 
+	private final @Nullable SecretContext secret;
+
 	/**
 	 * Create an instance. No file is read yet.
 	 * @param options the TLS options
@@ -22,6 +26,9 @@ public final class ClientTls {
 	public ClientTls(TlsOptions options) {
 		this.context = new TlsContext(options);
 		this.verifyHostName = options.verifyHostName();
+		Object source = (options.sslContext() instanceof ClusterSecret.OfNode node) ? node.first()
+				: options.sslContext();
+		this.secret = (source instanceof SecretContext own) ? own : null;
 	}
 
 	/**
@@ -47,7 +54,10 @@ public final class ClientTls {
 		// certificates do not contain the trailing dot of an absolute name
 		String name = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
 		SSLSocket secured = (SSLSocket) this.context.get().getSocketFactory().createSocket(socket, name, port, true);
-		if (this.verifyHostName) {
+		if (this.secret != null) {
+			this.secret.configureClient(secured);
+		}
+		else if (this.verifyHostName) {
 			SSLParameters parameters = secured.getSSLParameters();
 			parameters.setEndpointIdentificationAlgorithm("HTTPS");
 			secured.setSSLParameters(parameters);

@@ -40,6 +40,9 @@ public class TlsException extends IOException {
 	public static IOException explain(IOException failure) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
 			if (cause instanceof CertificateException) {
+				if (SecretTrust.REFUSAL.equals(cause.getMessage())) {
+					return new TlsException(SecretTrust.REFUSAL, failure);
+				}
 				return new TlsException("its certificate was rejected: " + reason(cause) + REQUIREMENTS, failure);
 			}
 		}

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.RenewableSslContext;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.client.tls.TlsOptions;
@@ -22,8 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param node the options, with an absolute data directory
  * @param tls the TLS context of the node, or {@code null} for plain text
  * @param archive the store of the archive
+ * @param secret the secret of the cluster, if any
  */
-record ChildSettings(NodeOptions node, @Nullable RenewableSslContext tls, NodeStore archive) {
+record ChildSettings(NodeOptions node, @Nullable RenewableSslContext tls, NodeStore archive,
+		@Nullable ClusterSecret secret) {
 
 	/**
 	 * Read the settings from a message.
@@ -40,8 +43,10 @@ record ChildSettings(NodeOptions node, @Nullable RenewableSslContext tls, NodeSt
 		}
 		String tls = fields.next();
 		String store = fields.next();
+		String secret = fields.next();
 		return new ChildSettings(node, tls.isEmpty() ? null : new RenewableSslContext(KeyMaterialText.decode(tls)),
-				new NodeStore(store.isEmpty() ? null : new ParentStore(store, parent), !store.isEmpty()));
+				new NodeStore(store.isEmpty() ? null : new ParentStore(store, parent), !store.isEmpty()),
+				secret.isEmpty() ? null : ClusterSecret.parse(secret));
 	}
 
 	/**
@@ -56,6 +61,7 @@ record ChildSettings(NodeOptions node, @Nullable RenewableSslContext tls, NodeSt
 		}
 		fields.add((this.tls != null) ? KeyMaterialText.encode(this.tls.material()) : "");
 		fields.add(Objects.toString(this.archive.store(), ""));
+		fields.add((this.secret != null) ? this.secret.text() : "");
 		return new Message(Message.Kind.START, fields);
 	}
 
@@ -64,7 +70,7 @@ record ChildSettings(NodeOptions node, @Nullable RenewableSslContext tls, NodeSt
 	 * @param address the address
 	 */
 	ChildSettings at(String address) {
-		return new ChildSettings(this.node.with(NodeKey.ADDRESS, address), this.tls, this.archive);
+		return new ChildSettings(this.node.with(NodeKey.ADDRESS, address), this.tls, this.archive, this.secret);
 	}
 
 	/**
@@ -72,9 +78,10 @@ record ChildSettings(NodeOptions node, @Nullable RenewableSslContext tls, NodeSt
 	 * @return the builder
 	 */
 	DqliteNode.Builder builder() {
+		TlsOptions certificates = (this.tls != null) ? TlsOptions.of(this.tls) : null;
 		return DqliteNode.builder(this.node)
 			.archiveStore(this.archive.store())
-			.tls((this.tls != null) ? TlsOptions.of(this.tls) : null)
+			.tls((this.secret != null) ? this.secret.forNode(certificates) : certificates)
 			// ChildMain stops the node
 			.stopAtExit(false);
 	}

@@ -3,6 +3,7 @@ package io.github.dqlite4j.node.supervisor;
 import java.io.IOException;
 import java.nio.file.Path;
 
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.RenewableSslContext;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.node.NodeBuilder;
@@ -25,6 +26,8 @@ public final class SupervisedNodeBuilder extends NodeBuilder<SupervisedNodeBuild
 	private static final Logger logger = LoggerFactory.getLogger(SupervisedNodeBuilder.class);
 
 	private @Nullable RenewableSslContext tls;
+
+	private @Nullable ClusterSecret secret;
 
 	private Path java = Path.of(System.getProperty("java.home"), "bin", "java");
 
@@ -59,6 +62,16 @@ public final class SupervisedNodeBuilder extends NodeBuilder<SupervisedNodeBuild
 		return this;
 	}
 
+	/**
+	 * Set the secret of the cluster. The process receives it on its standard input.
+	 * @param secret the secret, or {@code null} for none
+	 * @return this builder
+	 */
+	public SupervisedNodeBuilder secret(@Nullable ClusterSecret secret) {
+		this.secret = secret;
+		return this;
+	}
+
 	@Override
 	public SupervisedNodeBuilder library(@Nullable Path file) {
 		return super.library((file != null) ? file.toAbsolutePath() : null);
@@ -82,7 +95,7 @@ public final class SupervisedNodeBuilder extends NodeBuilder<SupervisedNodeBuild
 	public SupervisedNode start() throws NodeStartException {
 		NodeStore archive = NodeStore.of(archiveStore(), options().get(NodeKey.ARCHIVE));
 		try {
-			return start(new ChildSettings(options(), this.tls, archive));
+			return start(new ChildSettings(options(), this.tls, archive, this.secret));
 		}
 		catch (NodeStartException | RuntimeException ex) {
 			archive.close();

@@ -7,8 +7,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ScheduledFuture;
 
-import javax.net.ssl.SSLSocket;
-
 import io.github.dqlite4j.client.tls.TlsException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,9 +80,7 @@ final class Handshakes {
 		long start = System.nanoTime();
 		ScheduledFuture<?> end = this.links.closeAfter(socket, this.timeout);
 		try {
-			SSLSocket secured = this.tls.secure(socket);
-			secured.startHandshake();
-			return new TlsChannel(socket, secured);
+			return this.tls.accept(socket);
 		}
 		catch (IOException ex) {
 			boolean late = System.nanoTime() - start >= this.timeout.toNanos();
@@ -98,7 +94,7 @@ final class Handshakes {
 						"it was dropped during the TLS handshake, because " + this.limit + " newer ones were waiting",
 						ex);
 			}
-			throw TlsException.explain(ex);
+			throw (ex instanceof TlsException) ? ex : TlsException.explain(ex);
 		}
 		finally {
 			this.pending.remove(socket);

@@ -9,6 +9,7 @@ import java.util.List;
 
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClientTls;
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.client.tls.TlsOptions;
 
@@ -48,7 +49,8 @@ public final class NodeTls implements Closeable {
 	 * @param maxHandshakes the maximum number of concurrent handshakes
 	 */
 	public NodeTls(TlsOptions options, Duration handshakeTimeout, int maxHandshakes) {
-		this.client = new ClientTls(options);
+		TlsOptions outgoing = (options.sslContext() instanceof ClusterSecret.OfNode node) ? node.outgoing() : null;
+		this.client = new ClientTls((outgoing != null) ? outgoing : options);
 		this.server = new ServerTls(options);
 		this.dialer = new TlsDialer(this.client, this.links);
 		this.handshakes = new Handshakes(this.server, this.links, handshakeTimeout, maxHandshakes);

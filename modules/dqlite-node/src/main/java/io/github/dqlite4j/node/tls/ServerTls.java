@@ -3,19 +3,24 @@ package io.github.dqlite4j.node.tls;
 import java.io.IOException;
 import java.net.Socket;
 
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.TlsContext;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.client.tls.TlsOptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The TLS layer for connections that a node accepts. Clients must present a certificate
- * of a trusted authority.
+ * of a trusted authority, or have the secret.
  */
 final class ServerTls {
 
 	private final TlsContext context;
+
+	private final @Nullable SecretGate gate;
 
 	/**
 	 * Create the TLS layer. No file is read yet.
@@ -31,6 +36,7 @@ final class ServerTls {
 					+ "certificates of its clients: set sslCert, sslKey and sslRootCert, or sslKeyStore and sslTrustStore");
 		}
 		this.context = new TlsContext(options);
+		this.gate = (options.sslContext() instanceof ClusterSecret.OfNode node) ? new SecretGate(node) : null;
 	}
 
 	/**
@@ -39,21 +45,32 @@ final class ServerTls {
 	 */
 	void prepare() throws TlsException {
 		this.context.get();
+		if (this.gate != null) {
+			this.gate.prepare();
+		}
 	}
 
 	/**
-	 * Add TLS to an accepted socket. The caller performs the handshake.
+	 * Perform the handshake on an accepted socket.
 	 * @param socket the socket; the caller closes it after the returned one. After a
 	 * failed handshake, closing it with unread data would discard the alert that tells
 	 * the client why
 	 */
-	SSLSocket secure(Socket socket) throws IOException {
+	TlsChannel accept(Socket socket) throws IOException {
+		if (this.gate != null) {
+			return this.gate.accept(socket);
+		}
 		SSLSocket secured = (SSLSocket) this.context.get()
 			.getSocketFactory()
 			.createSocket(socket, socket.getInetAddress().getHostAddress(), socket.getPort(), false);
 		secured.setUseClientMode(false);
 		secured.setNeedClientAuth(true);
-		return secured;
+		secured.startHandshake();
+		return new TlsChannel(socket, secured);
+	}
+
+	SSLContext context() throws TlsException {
+		return this.context.get();
 	}
 
 }

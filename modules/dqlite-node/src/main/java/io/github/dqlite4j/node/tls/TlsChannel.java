@@ -2,15 +2,21 @@ package io.github.dqlite4j.node.tls;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.Socket;
 
 import javax.net.ssl.SSLSocket;
 
 /**
  * An encrypted connection after its handshake. One thread can read and another one can
- * write, while any thread can close the connection, which wakes up the other two.
+ * write, while any thread can close the connection, which wakes up the other two. For a
+ * client that is admitted in plain text, both sockets are the same.
  */
-public record TlsChannel(Socket socket, SSLSocket tls) implements Closeable {
+public record TlsChannel(Socket socket, Socket tls, InputStream input) implements Closeable {
+
+	TlsChannel(Socket socket, SSLSocket tls) throws IOException {
+		this(socket, tls, tls.getInputStream());
+	}
 
 	/**
 	 * Close the connection immediately, without a TLS closure alert, which could block.

@@ -56,7 +56,7 @@ final class TlsLink implements Closeable {
 	 * Copy data from the network to the engine until the connection ends.
 	 */
 	void decrypt() {
-		carry(() -> copy(this.remote.tls().getInputStream(), this.feed::write), this.feed::end);
+		carry(() -> copy(this.remote.input(), this.feed::write), this.feed::end);
 	}
 
 	/**

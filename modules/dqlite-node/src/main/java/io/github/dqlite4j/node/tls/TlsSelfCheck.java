@@ -86,7 +86,7 @@ final class TlsSelfCheck {
 
 	private @Nullable IOException serve(Socket socket) {
 		try (socket) {
-			this.server.secure(socket).getOutputStream().write(0);
+			this.server.accept(socket).tls().getOutputStream().write(0);
 			return null;
 		}
 		catch (IOException ex) {

@@ -36,7 +36,8 @@ public final class PlainTransport implements Transport {
 		if (!bind.host().isLoopbackAddress()) {
 			logger
 				.warn("The dqlite node listens on {} without TLS. dqlite has no users or passwords: anyone who reaches"
-						+ " this port can read and change all data. Configure TLS (spring.datasource.dqlite.node.ssl.bundle,"
+						+ " this port can read and change all data. Set a secret (spring.datasource.dqlite.secret, or"
+						+ " DQLITE_SECRET), configure certificates (spring.datasource.dqlite.node.ssl.bundle,"
 						+ " or --ssl-cert, --ssl-key and --ssl-root-cert), or let a firewall admit only the other nodes and"
 						+ " your applications", bind);
 		}

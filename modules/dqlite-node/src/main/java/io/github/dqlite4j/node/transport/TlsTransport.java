@@ -7,11 +7,15 @@ import java.util.List;
 
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.tls.NodeTls;
 import io.github.dqlite4j.node.tls.TlsChannel;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Connections with TLS. This process encrypts them, and the engine listens on a socket
@@ -19,11 +23,17 @@ import io.github.dqlite4j.node.tls.TlsChannel;
  */
 public final class TlsTransport implements Transport {
 
+	private static final Logger logger = LoggerFactory.getLogger(TlsTransport.class);
+
 	private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(2);
 
 	private final NodeTls tls;
 
 	private final LocalAddress engine = LocalAddress.random();
+
+	private final boolean acceptsPlainText;
+
+	private final boolean dialsPlainText;
 
 	/**
 	 * Create the transport of a node.
@@ -31,6 +41,9 @@ public final class TlsTransport implements Transport {
 	 * @throws NodeStartException if either is missing
 	 */
 	public TlsTransport(TlsOptions options) throws NodeStartException {
+		ClusterSecret.OfNode node = (options.sslContext() instanceof ClusterSecret.OfNode own) ? own : null;
+		this.acceptsPlainText = node != null && node.secret().acceptsPlainText();
+		this.dialsPlainText = node != null && node.outgoing() == null;
 		try {
 			this.tls = new NodeTls(options);
 		}
@@ -56,13 +69,14 @@ public final class TlsTransport implements Transport {
 	}
 
 	@Override
-	public NodeEndpoint endpointOf(NodeAddress node) {
-		return new TlsEndpoint(this.tls, node);
+	public NodeEndpoint endpointOf(NodeAddress node) throws IOException {
+		return this.dialsPlainText ? TcpAddress.of(node) : new TlsEndpoint(this.tls, node);
 	}
 
 	@Override
 	public ClusterAdministration administration(List<NodeAddress> nodes, Duration timeout) {
-		return new ClusterAdministration(nodes, timeout, this.tls.client());
+		return this.dialsPlainText ? new ClusterAdministration(nodes, timeout)
+				: new ClusterAdministration(nodes, timeout, this.tls.client());
 	}
 
 	@Override
@@ -72,6 +86,11 @@ public final class TlsTransport implements Transport {
 
 	@Override
 	public void open(TcpAddress bind) throws NodeStartException {
+		if (this.acceptsPlainText) {
+			logger.warn("The dqlite node on {} still accepts plain text: anyone who reaches this port can read and"
+					+ " change all data. Remove the word plain from its secret once all nodes and clients"
+					+ " connect with the secret", bind);
+		}
 		try {
 			this.tls.listen(bind.socketAddress(), this.engine.name());
 		}
@@ -84,8 +103,8 @@ public final class TlsTransport implements Transport {
 	}
 
 	@Override
-	public Dialer dialer() {
-		return (node, hosts) -> this.tls.dial(node, hosts, DIAL_TIMEOUT);
+	public @Nullable Dialer dialer() {
+		return this.dialsPlainText ? null : (node, hosts) -> this.tls.dial(node, hosts, DIAL_TIMEOUT);
 	}
 
 	@Override

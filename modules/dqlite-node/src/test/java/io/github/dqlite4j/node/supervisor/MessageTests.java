@@ -2,6 +2,7 @@ package io.github.dqlite4j.node.supervisor;
 
 import java.nio.file.Path;
 
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.node.NodeOptions;
 import io.github.dqlite4j.node.NodeOptionsTests;
@@ -39,8 +40,9 @@ class MessageTests {
 			options = options.with(key, NodeOptionsTests.otherThanDefault(key));
 		}
 		NodeStore none = new NodeStore(null, false);
-		ChildSettings all = new ChildSettings(options.with(NodeKey.FAILURE_DOMAIN, "zone a"), null, none);
-		ChildSettings few = new ChildSettings(NodeOptions.of(Path.of("/a")), null, none);
+		ChildSettings all = new ChildSettings(options.with(NodeKey.FAILURE_DOMAIN, "zone a"), null, none,
+				ClusterSecret.generate());
+		ChildSettings few = new ChildSettings(NodeOptions.of(Path.of("/a")), null, none, null);
 		assertThat(ChildSettings.of(all.message(), Message::line)).isEqualTo(all);
 		assertThat(ChildSettings.of(few.message(), Message::line)).isEqualTo(few);
 	}

@@ -10,13 +10,15 @@ import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.OptionKey;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
  * Options of all commands that connect to a cluster. The defaults come from the
- * environment: {@code DQLITE_URL}, {@code DQLITE_NODES}, {@code DQLITE_DATABASE}.
+ * environment: {@code DQLITE_URL}, {@code DQLITE_NODES}, {@code DQLITE_DATABASE},
+ * {@code DQLITE_SECRET}.
  */
 public final class ClusterOptions {
 
@@ -119,7 +121,7 @@ public final class ClusterOptions {
 				.stream()
 				.flatMap((key) -> OptionKey.of(key).stream())
 				.anyMatch(OptionKey.LEADER_TIMEOUT::equals);
-			ConnectionOptions.Builder builder = parsed.toBuilder();
+			ConnectionOptions.Builder builder = parsed.withSecret(ClusterSecret.fromEnvironment()).toBuilder();
 			if (chosen != null) {
 				builder.database(chosen.strip());
 			}

@@ -10,6 +10,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 
 import io.github.dqlite4j.client.internal.SettingText;
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.Password;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.node.DqliteNode;
@@ -34,6 +35,7 @@ import picocli.CommandLine.Spec;
  * {@code server}: runs a node.
  */
 @Command(name = "server", description = { "Run a node until SIGTERM or SIGINT.",
+		"The secret of the cluster is read from DQLITE_SECRET.",
 		"Prints 'ready' and the address of the node when it has started. Transfers leadership before it stops." })
 public final class ServerCommand implements Callable<Integer> {
 
@@ -116,7 +118,8 @@ public final class ServerCommand implements Callable<Integer> {
 		DqliteNode.Builder builder;
 		List<DatabaseName> names;
 		try {
-			builder = DqliteNode.builder(options()).tls(tls());
+			ClusterSecret secret = ClusterSecret.fromEnvironment();
+			builder = DqliteNode.builder(options()).tls((secret != null) ? secret.forNode(tls()) : tls());
 			RestoreSource.parse(options().get(NodeKey.RESTORE));
 			if (!this.settings.get(NodeKey.ARCHIVE).originalStringValues().isEmpty()) {
 				// the node needs the store until the process ends

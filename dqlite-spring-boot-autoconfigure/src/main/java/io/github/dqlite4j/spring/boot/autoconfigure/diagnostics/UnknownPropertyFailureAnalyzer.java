@@ -2,6 +2,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.diagnostics;
 
 import java.util.Set;
 
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.PropertyNames;
 import org.jspecify.annotations.Nullable;
@@ -32,9 +33,12 @@ class UnknownPropertyFailureAnalyzer extends AbstractFailureAnalyzer<UnboundConf
 		StringBuilder action = new StringBuilder();
 		for (ConfigurationProperty property : properties) {
 			String name = property.getName().toString();
-			description.append(String.format("There is no property %s (value \"%s\", from %s).%n", name,
-					name.matches(".*(s3|key|secret|password).*") ? "******" : property.getValue(),
-					property.getOrigin()));
+			description.append(
+					String
+						.format("There is no property %s (value \"%s\", from %s).%n", name,
+								name.matches(".*(s3|key|secret|password).*") ? "******"
+										: ClusterSecret.redact(String.valueOf(property.getValue())),
+								property.getOrigin()));
 			names.nearest(name.substring(DqliteProperties.PREFIX.length()))
 				.ifPresent(
 						(nearest) -> action.append(String.format("Did you mean %s instead of %s?%n", nearest, name)));

@@ -56,6 +56,11 @@ final class DqliteHealthIndicator extends AbstractHealthIndicator {
 			builder.withDetail("memory", problem);
 		}
 		builder.up();
+		if (this.node.stream().anyMatch(NodeStatus::stillAcceptsPlainText)) {
+			builder.status(WARNING)
+				.withDetail("access", "The node still accepts plain text. Remove the word plain from its secret"
+						+ " once all nodes and clients connect with the secret.");
+		}
 		this.monitor.ifAvailable((members) -> describe(members.condition(), builder));
 		boolean stopped = own != null && hasStopped(cluster, own, builder);
 		ClusterState state = cluster.observe();

@@ -1,0 +1,186 @@
+package io.github.dqlite4j.client.tls;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
+
+import javax.net.ssl.SSLContext;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The secret that closes a cluster with mutual TLS. While a cluster changes, it is a list
+ * of secrets and one of the words {@code plain} and {@code certificates}: the first entry
+ * is used to connect, and a node accepts all. Immutable.
+ */
+public final class ClusterSecret {
+
+	private static final String PLAIN = "plain";
+
+	private static final String CERTIFICATES = "certificates";
+
+	private final List<String> entries;
+
+	private final List<SecretContext> secrets;
+
+	private ClusterSecret(List<String> entries) {
+		this.entries = entries;
+		this.secrets = entries.stream()
+			.filter((entry) -> !entry.equals(PLAIN) && !entry.equals(CERTIFICATES))
+			.map(SecretContext::new)
+			.toList();
+		if (this.secrets.isEmpty() || entries.size() > this.secrets.size() + 1) {
+			throw new IllegalArgumentException("the list of secrets needs a secret from 'dqlite secret', and can have"
+					+ " only one of the words plain and certificates");
+		}
+	}
+
+	/**
+	 * Create a random secret.
+	 * @return the secret
+	 */
+	public static ClusterSecret generate() {
+		return parse(SecretText.generate());
+	}
+
+	/**
+	 * Read a secret, or a list with commas.
+	 * @param text the text
+	 * @return the secret
+	 * @throws IllegalArgumentException with the reason, and without the text
+	 */
+	public static ClusterSecret parse(String text) {
+		return new ClusterSecret(Arrays.stream(text.split(",", -1)).map(String::strip).toList());
+	}
+
+	/**
+	 * Read the environment variable {@code DQLITE_SECRET}.
+	 * @return the secret, or {@code null} if the variable is not set
+	 * @throws IllegalArgumentException if it is empty or not valid
+	 */
+	public static @Nullable ClusterSecret fromEnvironment() {
+		String text = System.getenv("DQLITE_SECRET");
+		try {
+			return (text != null) ? parse(text) : null;
+		}
+		catch (IllegalArgumentException ex) {
+			throw new IllegalArgumentException("DQLITE_SECRET can't be used: " + ex.getMessage(), ex);
+		}
+	}
+
+	/**
+	 * Return whether a text, such as a password, contains a secret, even a mistyped one.
+	 * @param text the text
+	 * @return whether it has the prefix of secrets
+	 */
+	public static boolean isIn(String text) {
+		return text.toLowerCase(Locale.ROOT).contains(SecretText.PREFIX);
+	}
+
+	/**
+	 * Replace the secrets in a text with asterisks.
+	 * @param text the text
+	 * @return a text for messages
+	 */
+	public static String redact(String text) {
+		return text.replaceAll("(?i)" + SecretText.PREFIX + "\\w+", "***");
+	}
+
+	/**
+	 * Reveal the secret.
+	 * @return the text that {@link #parse} reads
+	 */
+	public String text() {
+		return String.join(",", this.entries);
+	}
+
+	/**
+	 * Return whether a node also admits those who have no secret.
+	 * @return whether the list has the word {@code plain}
+	 */
+	public boolean acceptsPlainText() {
+		return this.entries.contains(PLAIN);
+	}
+
+	/**
+	 * Return the options with which to connect.
+	 * @param certificates the TLS that is configured besides the secret, if any
+	 * @return the options of the first entry, or {@code null} for plain text
+	 * @throws IllegalArgumentException if the certificates contradict the list
+	 */
+	public @Nullable TlsOptions forClient(@Nullable TlsOptions certificates) {
+		boolean configured = certificates != null && (certificates.hasFiles()
+				|| certificates.sslContext() != null && !(certificates.sslContext() instanceof SecretContext));
+		if (configured != this.entries.contains(CERTIFICATES)) {
+			throw new IllegalArgumentException(configured
+					? "a secret and certificates are both set: remove one of them, or add the word certificates to"
+							+ " the list of secrets while the cluster changes"
+					: "the list of secrets has the word certificates, but none are set: set them, or remove the word");
+		}
+		return isIn(this.entries.get(0)) ? TlsOptions.of(this.secrets.get(0)) : certificates;
+	}
+
+	/**
+	 * Return the options of a node.
+	 * @param certificates the TLS that is configured besides the secret, if any
+	 * @return options that accept all entries
+	 * @throws IllegalArgumentException if the certificates contradict the list
+	 */
+	public TlsOptions forNode(@Nullable TlsOptions certificates) {
+		return TlsOptions.of(new OfNode(this, certificates, forClient(certificates)));
+	}
+
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return other instanceof ClusterSecret secret && secret.entries.equals(this.entries);
+	}
+
+	@Override
+	public int hashCode() {
+		return this.secrets.hashCode();
+	}
+
+	@Override
+	public String toString() {
+		return redact(text());
+	}
+
+	/**
+	 * What a node finds in its options. Not for applications.
+	 *
+	 * @param secret what the node accepts
+	 * @param certificates the certificates that it also accepts, if any
+	 * @param outgoing how it connects, or {@code null} for plain text
+	 */
+	public record OfNode(ClusterSecret secret, @Nullable TlsOptions certificates,
+			@Nullable TlsOptions outgoing) implements Supplier<SSLContext> {
+
+		@Override
+		public SSLContext get() {
+			return first().get();
+		}
+
+		SecretContext first() {
+			return this.secret.secrets.get(0);
+		}
+
+		/**
+		 * Find the secret that a client names. This grants nothing: the client has yet to
+		 * prove that it has the key.
+		 * @param hello the first record of the client
+		 * @return the context, or {@code null} if it names none of the secrets
+		 */
+		public @Nullable SSLContext namedIn(byte[] hello) {
+			String text = new String(hello, StandardCharsets.ISO_8859_1);
+			return this.secret.secrets.stream()
+				.filter((each) -> text.contains(each.name()))
+				.findFirst()
+				.map(SecretContext::get)
+				.orElse(null);
+		}
+
+	}
+
+}
