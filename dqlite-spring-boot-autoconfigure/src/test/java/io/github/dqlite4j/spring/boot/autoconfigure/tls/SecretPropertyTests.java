@@ -83,8 +83,12 @@ class SecretPropertyTests {
 	}
 
 	@Test
-	void warnsOfAPasswordThatProtectsNothing(CapturedOutput output) {
-		this.applications.start(List.of("spring.datasource.password=tiger"), "node.data-dir=" + this.directory);
+	void warnsOfPasswordsAndGrantsThatProtectNothing(CapturedOutput output) {
+		ApplicationContext member = this.applications.start(List.of("spring.datasource.password=tiger"),
+				"node.data-dir=" + this.directory);
+		JdbcTemplate jdbc = member.getBean(JdbcTemplate.class);
+		jdbc.execute("create table t (n integer); create user ann password 'tiger'; grant select on t to ann");
+		assertThat(output).contains("CREATE USER has no effect", "GRANT has no effect");
 		assertThat(output).contains("spring.datasource.password protects nothing").doesNotContain("tiger");
 	}
 

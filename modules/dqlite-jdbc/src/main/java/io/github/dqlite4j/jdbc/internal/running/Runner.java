@@ -219,6 +219,9 @@ public final class Runner {
 		if (change == null) {
 			return translateAndSend(statement, call);
 		}
+		if (change == SchemaChange.NOTHING) {
+			SqlLog.withoutEffect(statement);
+		}
 		if (outer != null) {
 			change.run(outer);
 		}

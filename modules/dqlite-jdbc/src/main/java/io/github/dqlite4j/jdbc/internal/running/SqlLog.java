@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.running;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -22,6 +23,9 @@ final class SqlLog {
 
 	private static final int LONGEST = 500;
 
+	private static final List<String> OF_ACCESS = List.of("GRANT", "REVOKE", "CREATE USER", "CREATE ROLE", "ALTER USER",
+			"ALTER ROLE");
+
 	private static final Set<String> logged = ConcurrentHashMap.newKeySet();
 
 	private SqlLog() {
@@ -37,6 +41,20 @@ final class SqlLog {
 	static void translated(String original, String sent) {
 		if (logger.isDebugEnabled()) {
 			logger.debug("{} {}", original, original.equals(sent) ? "needs no translation" : "becomes " + sent);
+		}
+	}
+
+	/**
+	 * Warn if a statement seems to restrict access. Its text can hold a password.
+	 */
+	static void withoutEffect(SqlStatement statement) {
+		String start = String.join(" ", statement.words());
+		for (String command : OF_ACCESS) {
+			if (start.startsWith(command)) {
+				once(command
+						+ " has no effect: dqlite has no users, and whoever can connect can change all data. To close"
+						+ " a cluster, set a secret (spring.datasource.dqlite.secret, or DQLITE_SECRET)");
+			}
 		}
 	}
 
