@@ -135,7 +135,7 @@ final class DqliteDatabaseMetaData implements DatabaseMetaData, DqliteWrapper {
 	@Override
 	public ResultSet getTableTypes() throws SQLException {
 		CatalogRows rows = new CatalogRows("TABLE_TYPE");
-		List.of("LOCAL TEMPORARY", "SYSTEM TABLE", "TABLE", "VIEW").forEach(rows::add);
+		List.of("LOCAL TEMPORARY", "SYSTEM TABLE", "SYSTEM VIEW", "TABLE", "VIEW").forEach(rows::add);
 		return rows.toResultSet(this.connection);
 	}
 

@@ -132,6 +132,14 @@ class HookTests {
 		assertThat(names(connection.getMetaData().getColumns(null, null, "dolt_log", null), "COLUMN_NAME"))
 			.containsExactly("commit_hash", "committer", "email", "date", "message");
 		Shop shop = Shop.create(node, "CREATE VIEW v AS SELECT 1", "CREATE SEQUENCE s");
+		try (Connection tool = DriverManager
+			.getConnection(connection.getMetaData().getURL().replaceFirst("\\?.*", ""))) {
+			assertThat(names(tool.getMetaData().getTables(null, null, "%", new String[] { "TABLE", "VIEW" }),
+					"TABLE_NAME"))
+				.containsExactly("t", "v");
+			assertThat(names(tool.getMetaData().getTables(null, null, "dolt_log", null), "TABLE_TYPE"))
+				.containsExactly("SYSTEM VIEW");
+		}
 		assertThat(names(connection.getMetaData().getTables(null, null, "%", new String[] { "TABLE" }), "TABLE_NAME"))
 			.containsExactly("t");
 		assertThat(names(connection.getMetaData().getTables(null, null, "%", new String[] { "VIEW" }), "TABLE_NAME"))

@@ -30,7 +30,7 @@ class MetadataTablesTests extends AbstractMetadataTests {
 		assertThat(tables("%", new String[0])).isEmpty();
 		assertThat(tables("%", "NO SUCH TYPE")).isEmpty();
 		assertThat(rows(this.metadata.getTableTypes(), "TABLE_TYPE")).containsExactly("LOCAL TEMPORARY", "SYSTEM TABLE",
-				"TABLE", "VIEW");
+				"SYSTEM VIEW", "TABLE", "VIEW");
 	}
 
 	@Test

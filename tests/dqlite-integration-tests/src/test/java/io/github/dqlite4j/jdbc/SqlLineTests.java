@@ -159,7 +159,7 @@ class SqlLineTests {
 		assertThat(this.console.type("!metadata supportsSavepoints")).containsExactly("true");
 		this.console.type("!set outputformat csv");
 		assertThat(this.console.type("!metadata getTableTypes")).containsExactly("'TABLE_TYPE'", "'LOCAL TEMPORARY'",
-				"'SYSTEM TABLE'", "'TABLE'", "'VIEW'");
+				"'SYSTEM TABLE'", "'SYSTEM VIEW'", "'TABLE'", "'VIEW'");
 		assertThat(this.console.type("!schemas")).hasSize(1);
 		assertThat(this.console.type("!typeinfo")).anyMatch((line) -> line.startsWith("'BIGINT','-5','19',"))
 			.anyMatch((line) -> line.startsWith("'TEXT','12','1000000000','''','''',"))

@@ -20,10 +20,20 @@ public record CatalogAdditions(List<View> views, List<String> systemObjects) {
 	public static final CatalogAdditions NONE = new CatalogAdditions(List.of(), List.of());
 
 	/**
+	 * A database tool has only the driver, but may open a database with versions.
+	 */
+	private static final String WITHOUT_MODULE = "select name, schema, iif((name glob 'vc_*' or name glob 'dolt_*')"
+			+ " and type in ('TABLE', 'VIEW') and exists (select 1 from sqlite_schema s where s.name = 'dolt_log'),"
+			+ " 'SYSTEM ' || type, type) as type from objects";
+
+	/**
 	 * Return a query for name, schema and type of all objects, which reads those of the
 	 * schema from {@code objects}.
 	 */
 	public String objects() {
+		if (equals(NONE)) {
+			return WITHOUT_MODULE;
+		}
 		String system = this.systemObjects.stream()
 			.map((pattern) -> " or name glob " + Quoting.literal(pattern))
 			.collect(Collectors.joining());
