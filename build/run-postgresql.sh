@@ -2,7 +2,7 @@
 # Runs PostgreSQL for the benchmarks and the oracle. Prints "ready" and runs until it is stopped. PostgreSQL refuses to run
 # as root: then everything is done as the user postgres.
 # Arguments: the port of the primary, and optionally the port at which two standbys reach it. One of them must then have
-# written a commit before it is acknowledged.
+# written a commit before it is acknowledged. With "tls" as the third, the servers offer TLS, which the standbys then use.
 set -eu
 port=$1
 port_for_standbys=${2:-}
@@ -53,6 +53,11 @@ directory=$(as_postgres mktemp -d)
 trap stop EXIT
 trap 'exit 0' TERM INT
 as_postgres "$bin/initdb" -D "$directory/primary" -N -A trust -U benchmark >/dev/null
+if [ "${3:-}" = tls ]; then
+	as_postgres openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=benchmark \
+		-keyout "$directory/primary/server.key" -out "$directory/primary/server.crt"
+	echo "ssl = on" >>"$directory/primary/postgresql.conf"
+fi
 start primary "$port"
 for name in $standbys; do
 	as_postgres "$bin/pg_basebackup" -D "$directory/$name" -h 127.0.0.1 -p "$port_for_standbys" -U benchmark -R -c fast -N

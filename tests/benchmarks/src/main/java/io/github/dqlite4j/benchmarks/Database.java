@@ -1,7 +1,6 @@
 package io.github.dqlite4j.benchmarks;
 
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -53,7 +52,7 @@ final class Database implements AutoCloseable {
 	 * @throws SQLException if a statement failed
 	 */
 	static Database create(String url, int rows) throws SQLException {
-		Database database = new Database(DriverManager.getConnection(url), rows);
+		Database database = new Database(Servers.connect(url), rows);
 		try (Statement statement = database.connection.createStatement()) {
 			statement.execute("""
 					CREATE TABLE item (id INTEGER PRIMARY KEY, stock INTEGER NOT NULL, price REAL NOT NULL,

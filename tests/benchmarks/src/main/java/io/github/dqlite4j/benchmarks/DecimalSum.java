@@ -2,7 +2,6 @@ package io.github.dqlite4j.benchmarks;
 
 import java.math.BigDecimal;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -45,7 +44,7 @@ final class DecimalSum implements Load {
 
 	DecimalSum(Peer peer, String url, int rows) throws SQLException {
 		this.expected = BigDecimal.valueOf(LongStream.rangeClosed(1, rows).map((i) -> i * STRIDE % CENTS).sum(), 2);
-		this.connection = DriverManager.getConnection(url);
+		this.connection = Servers.connect(url);
 		try (Statement statement = this.connection.createStatement()) {
 			statement.execute("CREATE TABLE payment (id INTEGER PRIMARY KEY, amount NUMERIC(12,2) NOT NULL)");
 			for (int done = 0; done < rows; done += ROWS_PER_INSERT) {

@@ -1,6 +1,5 @@
 package io.github.dqlite4j.benchmarks;
 
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -48,7 +47,7 @@ final class DriverLoad {
 		List<java.sql.Connection> connections = new ArrayList<>();
 		try {
 			while (connections.size() < clients) {
-				connections.add(DriverManager.getConnection(this.url));
+				connections.add(Servers.connect(this.url));
 			}
 			long start = System.nanoTime();
 			List<Long> counts = Writers.inThreads(clients, (client) -> () -> {

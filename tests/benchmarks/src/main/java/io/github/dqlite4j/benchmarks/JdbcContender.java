@@ -1,7 +1,6 @@
 package io.github.dqlite4j.benchmarks;
 
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -32,12 +31,12 @@ final class JdbcContender implements Contender {
 	JdbcContender(Peer peer, String url, int rows) throws SQLException {
 		this.peer = peer;
 		this.rows = rows;
-		this.connection = DriverManager.getConnection(url);
+		this.connection = Servers.connect(url);
 		this.select = this.connection.prepareStatement(Database.SELECT);
 		this.range = this.connection.prepareStatement(Database.RANGE);
 		this.insert = this.connection.prepareStatement(Database.INSERT);
 		for (int i = 0; i < Workload.THREADS; i++) {
-			this.writers.add(DriverManager.getConnection(url));
+			this.writers.add(Servers.connect(url));
 		}
 	}
 

@@ -3,6 +3,9 @@ package io.github.dqlite4j.benchmarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -14,6 +17,7 @@ import java.util.Objects;
 
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.TemporaryDirectory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Three dqlite nodes, or PostgreSQL with two standbys, and the relays that lead to them.
@@ -21,6 +25,11 @@ import io.github.dqlite4j.testing.TemporaryDirectory;
 final class Servers implements AutoCloseable {
 
 	private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+
+	/**
+	 * The nodes inherit the variable. If it is set, PostgreSQL uses TLS too.
+	 */
+	private static final @Nullable String SECRET = System.getenv("DQLITE_SECRET");
 
 	private final Peer peer;
 
@@ -46,8 +55,8 @@ final class Servers implements AutoCloseable {
 			List<String> direct = (peer == Peer.POSTGRESQL) ? List.of(FreePort.address()) : NodeProcess.addresses();
 			List<String> forServers = betweenNodes.isZero() ? direct : relay(betweenNodes, direct);
 			if (peer == Peer.POSTGRESQL) {
-				ChildProcess postgresql = new ChildProcess(
-						List.of("sh", script, RelayProcess.port(direct.get(0)), RelayProcess.port(forServers.get(0))));
+				ChildProcess postgresql = new ChildProcess(List.of("sh", script, RelayProcess.port(direct.get(0)),
+						RelayProcess.port(forServers.get(0)), (SECRET != null) ? "tls" : ""));
 				this.stops.push(postgresql::close);
 				postgresql.await("ready", START_TIMEOUT);
 			}
@@ -82,7 +91,8 @@ final class Servers implements AutoCloseable {
 	String url(Route route, int process) {
 		String hosts = String.join(",", Objects.requireNonNull(this.addresses.get(route)));
 		if (this.peer == Peer.POSTGRESQL) {
-			return "jdbc:postgresql://" + hosts + "/" + Database.NAME + "?user=benchmark&reWriteBatchedInserts=true";
+			return "jdbc:postgresql://" + hosts + "/" + Database.NAME + "?user=benchmark&reWriteBatchedInserts=true"
+					+ ((SECRET != null) ? "&sslmode=require" : "");
 		}
 		// without allowedNodes, the driver would leave the route for the address that the
 		// leader advertises
@@ -118,6 +128,10 @@ final class Servers implements AutoCloseable {
 	public void close() throws IOException {
 		this.stops.forEach(Runnable::run);
 		TemporaryDirectory.remove(this.directory);
+	}
+
+	static Connection connect(String url) throws SQLException {
+		return DriverManager.getConnection(url, null, url.startsWith("jdbc:dqlite:") ? SECRET : null);
 	}
 
 }

@@ -1,7 +1,6 @@
 package io.github.dqlite4j.benchmarks;
 
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,10 +24,10 @@ final class TransactionLoad implements Load {
 
 	TransactionLoad(TransactionWorkload workload, Servers servers, int processes) throws SQLException {
 		this.transaction = workload.transaction();
-		this.checker = DriverManager.getConnection(servers.url(Route.DIRECT, 0));
+		this.checker = Servers.connect(servers.url(Route.DIRECT, 0));
 		this.transaction.createTables(this.checker);
 		for (int client = 0; client < workload.clients(); client++) {
-			Connection connection = DriverManager.getConnection(servers.url(workload.route(), client % processes));
+			Connection connection = Servers.connect(servers.url(workload.route(), client % processes));
 			connection.setAutoCommit(false);
 			this.connections.add(connection);
 		}

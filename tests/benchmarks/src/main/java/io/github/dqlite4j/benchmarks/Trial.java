@@ -1,7 +1,6 @@
 package io.github.dqlite4j.benchmarks;
 
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -91,8 +90,8 @@ record Trial(Round round, List<AutoCloseable> resources) {
 	}
 
 	private static Trial branches(Servers servers) throws SQLException {
-		Connection connection = DriverManager
-			.getConnection(servers.url(Route.DIRECT, 0).replace(Database.NAME, "versioned") + "&versions=true");
+		Connection connection = Servers
+			.connect(servers.url(Route.DIRECT, 0).replace(Database.NAME, "versioned") + "&versions=true");
 		connection.setAutoCommit(false);
 		for (int i = 0; i < VERSIONED_TABLES; i++) {
 			Sql.execute(connection, "CREATE TABLE t" + i + " (id INTEGER PRIMARY KEY, name TEXT, price INT)");
@@ -116,7 +115,7 @@ record Trial(Round round, List<AutoCloseable> resources) {
 	 * A round is one statement, however long it takes.
 	 */
 	private static Trial largeUpdates(Servers servers) throws SQLException {
-		Connection connection = DriverManager.getConnection(servers.url(Route.DIRECT, 0));
+		Connection connection = Servers.connect(servers.url(Route.DIRECT, 0));
 		Sql.execute(connection, "CREATE TABLE t (id INTEGER PRIMARY KEY, v TEXT)");
 		for (int i = 0; i < LARGE_MEGABYTES; i++) {
 			Sql.execute(connection, LargeTransactionCheck.MEGABYTE_OF_ROWS);
