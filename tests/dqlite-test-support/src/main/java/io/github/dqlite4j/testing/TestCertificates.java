@@ -98,7 +98,7 @@ public final class TestCertificates {
 	}
 
 	private static CertificateBuilder builder(String... options) {
-		CertificateBuilder builder = new CertificateBuilder().ecp256();
+		CertificateBuilder builder = new CertificateBuilder().ecp256().notAfter(day(365));
 		for (String option : options) {
 			String value = option.substring(option.indexOf(':') + 1);
 			switch (option.split(":")[0]) {
@@ -106,6 +106,7 @@ public final class TestCertificates {
 				case "ip" -> builder.addSanIpAddress(value);
 				case "serverAuth" -> builder.addExtendedKeyUsageServerAuth();
 				case "clientAuth" -> builder.addExtendedKeyUsageClientAuth();
+				case "expiring" -> builder.notAfter(day(29));
 				case "expired" -> builder.notBefore(day(-10)).notAfter(day(-5));
 				case "early" -> builder.notBefore(day(10)).notAfter(day(90));
 				default -> throw new IllegalArgumentException(option);

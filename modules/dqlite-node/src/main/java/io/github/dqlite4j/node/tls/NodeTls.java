@@ -12,6 +12,9 @@ import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.client.tls.TlsOptions;
+import io.github.dqlite4j.client.tls.internal.CertificateExpiry;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The TLS of a node, with the same certificate in both directions: connects to other
@@ -19,9 +22,13 @@ import io.github.dqlite4j.client.tls.TlsOptions;
  */
 public final class NodeTls implements Closeable {
 
+	private static final Logger logger = LoggerFactory.getLogger(NodeTls.class);
+
 	private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
 
 	private static final int MAX_HANDSHAKES = 128;
+
+	private final TlsOptions options;
 
 	private final ClientTls client;
 
@@ -49,6 +56,7 @@ public final class NodeTls implements Closeable {
 	 * @param maxHandshakes the maximum number of concurrent handshakes
 	 */
 	public NodeTls(TlsOptions options, Duration handshakeTimeout, int maxHandshakes) {
+		this.options = options;
 		TlsOptions outgoing = (options.sslContext() instanceof ClusterSecret.OfNode node) ? node.outgoing() : null;
 		this.client = new ClientTls((outgoing != null) ? outgoing : options);
 		this.server = new ServerTls(options);
@@ -86,6 +94,7 @@ public final class NodeTls implements Closeable {
 	public void listen(InetSocketAddress address, String engine) throws IOException {
 		// the links close the listener
 		new TlsListener(address, engine, this.handshakes, this.links);
+		this.links.daily(() -> CertificateExpiry.warning(this.options).ifPresent(logger::warn));
 	}
 
 	/**

@@ -113,6 +113,14 @@ final class TlsLinks implements Closeable {
 		}
 	}
 
+	/**
+	 * Run a task now, and once a day until this object is closed.
+	 */
+	void daily(Runnable task) {
+		task.run();
+		this.timer.scheduleWithFixedDelay(task, 1, 1, TimeUnit.DAYS);
+	}
+
 	private static void closeQuietly(Closeable connection) {
 		try {
 			connection.close();

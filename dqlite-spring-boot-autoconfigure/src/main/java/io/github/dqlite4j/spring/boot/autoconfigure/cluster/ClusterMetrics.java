@@ -29,6 +29,10 @@ final class ClusterMetrics implements MeterBinder {
 		FunctionCounter.builder("dqlite.cluster.leader.changes", this.monitor, ClusterMonitor::leaderChanges)
 			.description("Number of leader changes")
 			.register(registry);
+		Gauge.builder("dqlite.certificate.expiry", this.monitor, ClusterMonitor::certificateSeconds)
+			.description("Time until the first certificate expires that this instance presents or trusts")
+			.baseUnit("seconds")
+			.register(registry);
 		for (NodeRole role : NodeRole.values()) {
 			Gauge.builder("dqlite.cluster.members", this.monitor, (cluster) -> members(cluster, role))
 				.description("Number of cluster members by role")

@@ -16,9 +16,11 @@ import java.util.function.Consumer;
 import io.github.dqlite4j.client.internal.ClusterCondition;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.internal.CertificateExpiry;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
@@ -246,6 +248,19 @@ public final class ClusterMonitor implements SmartLifecycle {
 	@Override
 	public boolean isRunning() {
 		return this.executor != null;
+	}
+
+	/**
+	 * Return the seconds until the first certificate expires, or NaN if there is none.
+	 */
+	double certificateSeconds() {
+		if (!isRunning()) {
+			// asking for the observer would start the node
+			return Double.NaN;
+		}
+		return CertificateExpiry.first(this.observer.getObject().options().tls())
+			.map((first) -> (double) first.left().toSeconds())
+			.orElse(Double.NaN);
 	}
 
 }

@@ -7,12 +7,14 @@ import java.util.Map;
 
 import io.github.dqlite4j.client.internal.ClusterCondition;
 import io.github.dqlite4j.client.internal.NodeReport.Raft;
+import io.github.dqlite4j.client.tls.internal.CertificateExpiry;
 import io.github.dqlite4j.node.NodeMemory;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.NodeStatus;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterMonitor;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterState;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
@@ -56,6 +58,8 @@ final class DqliteHealthIndicator extends AbstractHealthIndicator {
 			builder.withDetail("memory", problem);
 		}
 		builder.up();
+		CertificateExpiry.warning(cluster.options().tls())
+			.ifPresent((warning) -> builder.status(WARNING).withDetail("certificate", warning));
 		if (this.node.stream().anyMatch(NodeStatus::stillAcceptsPlainText)) {
 			builder.status(WARNING)
 				.withDetail("access", "The node still accepts plain text. Remove the word plain from its secret"
