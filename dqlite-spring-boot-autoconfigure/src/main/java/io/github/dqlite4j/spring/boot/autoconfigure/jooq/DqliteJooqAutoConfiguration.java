@@ -2,6 +2,8 @@ package io.github.dqlite4j.spring.boot.autoconfigure.jooq;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jooq.SQLDialect;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -23,16 +25,20 @@ import org.springframework.core.annotation.Order;
 @ConditionalOnBean(DqliteConnectionDetails.class)
 public final class DqliteJooqAutoConfiguration {
 
+	private static final Log logger = LogFactory.getLog(DqliteJooqAutoConfiguration.class);
+
 	@Bean
 	@Order(Ordered.HIGHEST_PRECEDENCE)
 	DefaultConfigurationCustomizer dqliteJooqConfigurationCustomizer(
 			ObjectProvider<DqliteConnectionDetails> databases) {
 		return (configuration) -> {
 			if (configuration.dialect() == SQLDialect.DEFAULT) {
-				// for SQLite, jOOQ takes the last inserted row for the result of any
-				// INSERT
 				boolean strict = databases.stream().allMatch((database) -> database.getConnectionOptions().strict());
 				configuration.set(strict ? SQLDialect.POSTGRES : SQLDialect.SQLITE);
+				if (!strict) {
+					logger.warn(
+							"jOOQ uses its dialect for SQLite, in which an upsert with 'returning' can return another row. Set spring.datasource.dqlite.strict=true for that of PostgreSQL, or spring.jooq.sql-dialect=sqlite to accept this");
+				}
 			}
 		};
 	}
