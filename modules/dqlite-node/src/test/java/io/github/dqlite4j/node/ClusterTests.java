@@ -145,19 +145,15 @@ class ClusterTests {
 	}
 
 	@Test
-	void refusesTheAddressOfAnotherMember() throws Exception {
+	void replacesTheMemberThatHadItsAddress() throws Exception {
 		DqliteNode founder = start();
 		String address = FreePort.address();
 		administration().add(4711, NodeAddress.parse(address));
-		Path data = this.directory.resolve("late");
-		assertThatExceptionOfType(NodeStartException.class)
-			.isThrownBy(() -> DqliteNode.builder(data).address(address).join(List.of(founder.address())).start())
-			.satisfies((ex) -> {
-				assertThat(ex.reason()).isEqualTo(Reason.JOIN_FAILED);
-				assertThat(ex.problem()).contains("4711", address);
-				assertThat(ex.remedy()).contains("remove the member 4711");
-			});
-		assertThat(data).doesNotExist();
+		DqliteNode node = keep(DqliteNode.builder(this.directory.resolve("late"))
+			.address(address)
+			.join(List.of(founder.address()))
+			.start());
+		assertThat(administration().members()).containsExactlyInAnyOrder(voter(founder), voter(node));
 	}
 
 	@Test
