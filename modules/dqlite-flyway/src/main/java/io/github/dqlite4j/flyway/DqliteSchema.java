@@ -11,6 +11,7 @@ import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
+import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.internal.database.base.Schema;
 import org.flywaydb.core.internal.exception.FlywaySqlException;
 import org.flywaydb.core.internal.jdbc.JdbcTemplate;
@@ -70,6 +71,10 @@ public class DqliteSchema extends Schema<DqliteDatabase, DqliteTable> {
 		if (path.schemas().objects().stream().map(path.schemas()::of).allMatch(cleaned::contains)) {
 			dropAll();
 			return;
+		}
+		if (own.contains(Schemas.PUBLIC) && path.announced().stream().anyMatch(path::meansPublic)) {
+			throw new FlywayException("The schema " + this
+					+ " can't be cleaned alone, because the tables of public also have the name of another schema. Name all schemas in flyway.schemas, or use DROP TABLE.");
 		}
 		for (String history : members("('table')")) {
 			if (history.endsWith(this.database.getConfiguration().getTable())) {

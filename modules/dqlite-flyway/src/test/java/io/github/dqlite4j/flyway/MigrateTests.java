@@ -201,6 +201,8 @@ class MigrateTests {
 		assertThat(database.objects()).doesNotContain("table t", "table of_sales");
 		assertThat(stock.migrate().migrationsExecuted).isZero();
 		assertThat(sales.migrate().migrationsExecuted).isOne();
+		database.execute("drop schema stock cascade");
+		assertThat(stock.migrate().migrationsExecuted).isOne();
 	}
 
 	@Test
@@ -230,6 +232,8 @@ class MigrateTests {
 		String elsewhere = database.url().replace("127.0.0.1", "localhost") + "?strict=true";
 		database.configure().dataSource(elsewhere, null, null).defaultSchema("shop").load().migrate();
 		assertThat(database.query("select x from a")).containsExactly("1");
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> database.execute("drop schema public cascade"))
+			.withMessageContaining("DROP TABLE");
 		assertThatExceptionOfType(FlywayException.class).isThrownBy(() -> database.flyway().migrate())
 			.withMessageContaining("spring.flyway.default-schema");
 	}

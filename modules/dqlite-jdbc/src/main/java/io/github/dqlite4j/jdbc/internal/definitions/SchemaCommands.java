@@ -127,6 +127,12 @@ public record SchemaCommands(SchemaSession session, SearchPath path) {
 				throw Refusals.unsupported("Dropping the schema " + name + ", which is another name for public,",
 						"use DROP TABLE for each table that is meant");
 			}
+			if (name.equals(Schemas.PUBLIC) && schemas().hasPublicObjects()
+					&& this.path.announced().stream().anyMatch(this.path::meansPublic)) {
+				throw Refusals.unsupported(
+						"Dropping the schema public while its tables also have the name of another one",
+						"use DROP TABLE for each table that is meant");
+			}
 			List<Member> members = schemas().in(name);
 			if (!members.isEmpty() && !drop.cascades()) {
 				throw SqlExceptions.state(
@@ -135,7 +141,9 @@ public record SchemaCommands(SchemaSession session, SearchPath path) {
 						"2BP01");
 			}
 			// a first script may clear its schema, and Flyway then needs its history
-			members.stream().filter((member) -> !member.name().endsWith("flyway_schema_history")).forEach(objects::add);
+			if (!members.stream().allMatch((member) -> member.name().endsWith("flyway_schema_history"))) {
+				objects.addAll(members);
+			}
 			forget(name);
 		}
 		List<String> statements = new ArrayList<>();

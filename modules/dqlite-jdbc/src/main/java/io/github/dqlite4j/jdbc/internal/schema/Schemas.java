@@ -3,8 +3,8 @@ package io.github.dqlite4j.jdbc.internal.schema;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -60,7 +60,7 @@ public final class Schemas {
 
 	private final Set<Member> objects = new LinkedHashSet<>();
 
-	private final Map<Member, String> recorded = new HashMap<>();
+	private final Map<Member, String> recorded = new LinkedHashMap<>();
 
 	private @Nullable String alias;
 

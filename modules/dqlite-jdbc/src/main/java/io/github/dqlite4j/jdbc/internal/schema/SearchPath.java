@@ -59,8 +59,10 @@ public record SearchPath(Schemas schemas, List<String> names, Set<String> announ
 	 */
 	public void require(String schema) throws SQLException {
 		if (!exists(schema)) {
-			throw SqlExceptions.syntax("The schema " + schema + " does not exist: run CREATE SCHEMA " + schema
-					+ " first, or name it in spring.flyway.schemas", "42000");
+			throw SqlExceptions.syntax(
+					"The schema " + schema + " does not exist: run CREATE SCHEMA " + schema
+							+ " first, or name it in spring.flyway.schemas" + earlierRelease(schema, Schemas.PUBLIC),
+					"42000");
 		}
 	}
 
