@@ -22,7 +22,8 @@ import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
- * Writes into a statement what MySQL assumes: texts without a collation ignore the case.
+ * Writes into a statement what MySQL assumes: texts without a collation ignore the case,
+ * and a quotient has a fraction.
  */
 final class MySqlDefaults {
 
@@ -46,6 +47,12 @@ final class MySqlDefaults {
 						+ " can stand for bytes or a number: write x'00ff' or a decimal number");
 			}
 		}
+		if (tokens.isAt("UPDATE")) {
+			requireIndependentAssignments(sql);
+		}
+		if (tokens.isAny(Set.of("INSERT", "REPLACE", "UPDATE", "DELETE"))) {
+			return withFractions(sql);
+		}
 		if (!tokens.isAny(Set.of("CREATE", "ALTER"))) {
 			return sql;
 		}
@@ -64,6 +71,39 @@ final class MySqlDefaults {
 		catch (SQLException ex) {
 			// the driver reports it when the statement runs
 			return sql;
+		}
+	}
+
+	private static String withFractions(String sql) {
+		StringBuilder text = new StringBuilder(sql);
+		for (SqlToken token : sql.contains("/") ? SqlTokens.all(sql) : List.<SqlToken>of()) {
+			if (token.is('/')) {
+				text.insert(token.start() + text.length() - sql.length(), " * 1.0 ");
+			}
+		}
+		return text.toString();
+	}
+
+	private static void requireIndependentAssignments(String sql) throws IOException {
+		List<Statement.Assignment> assignments;
+		try {
+			assignments = (StatementParser.read(sql).tree() instanceof Statement.Change change && !change.joins())
+					? change.assignments() : List.of();
+		}
+		catch (SQLException ex) {
+			// the driver reports it when the statement runs
+			return;
+		}
+		List<String> assigned = new ArrayList<>();
+		for (Statement.Assignment assignment : assignments) {
+			for (String column : assigned) {
+				if (assignment.value().uses(column)) {
+					throw new IOException(
+							"In MySQL, " + Place.shown(assignment.value().place().text()) + " reads the new value of "
+									+ column + ", and here the old one: write two UPDATE statements");
+				}
+			}
+			assigned.addAll(assignment.columns());
 		}
 	}
 

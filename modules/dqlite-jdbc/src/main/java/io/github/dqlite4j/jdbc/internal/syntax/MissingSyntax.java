@@ -61,7 +61,7 @@ final class MissingSyntax {
 					=> A literal behind the name of this type => write 'value'::type
 					\\) (§ WITH(OUT)?|WITH(OUT)? §) TIME ZONE '' => A literal behind the name of this type => write 'value'::type
 					(ANY|SOME|ALL) \\( '' § \\) => An empty array => write TRUE for ALL, and FALSE for ANY
-					'' § ''|'' '' § => A literal in several parts => join the parts with ||
+					'' § ''|'' '' § => A literal in several parts => write it as one, or join the parts with concat
 					USING \\( .*\\) § AS => An alias behind USING => remove it
 					(AS|\\)|(FROM|JOIN|\\() \\w+) \\w+ § \\( => A list of columns behind this alias => name the columns in a subquery: (SELECT a AS x FROM t) AS alias
 					§ B'' => A string of bits => use an integer, or bytes such as '\\x0f'::bytea
