@@ -7,6 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,6 +55,16 @@ public final class SqlRecord implements AutoCloseable {
 	 */
 	private static final Pattern GENERATION = Pattern.compile("(?<=counter_|, ')[0-9a-f]{32}\\b");
 
+	/**
+	 * A time, which may be that of the transaction.
+	 */
+	private static final Pattern TIME = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d) (\\d\\d:\\d\\d:\\d\\d\\.\\d{9})(Z?)");
+
+	/**
+	 * A UUID of version 4, which one part of a WITH may have generated for the next.
+	 */
+	private static final Pattern RANDOM_UUID = Pattern.compile("\\w{8}-\\w{4}-4\\w{3}-\\w{4}-\\w{12}");
+
 	private static final Pattern DATA = Pattern.compile("(?i)(select|insert|update|delete|with|values)\\b");
 
 	private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Z}&&[^ \\n\\t]]");
@@ -60,6 +74,8 @@ public final class SqlRecord implements AutoCloseable {
 	private final Queue<String> sent = new ConcurrentLinkedQueue<>();
 
 	private final Relay<StatementTap> relay;
+
+	private final Instant started = Instant.now();
 
 	private final StringBuilder text = new StringBuilder();
 
@@ -103,11 +119,20 @@ public final class SqlRecord implements AutoCloseable {
 
 	/**
 	 * The driver binds the offset that the JVM's zone has now in place of
-	 * {@code 'localtime'}.
+	 * {@code 'localtime'}, and the time of the transaction.
 	 */
-	private static String withoutClock(String sql, String values) {
+	private String withoutClock(String sql, String values) {
 		String offset = "'" + ZonedDateTime.now().getOffset().getTotalSeconds() + " seconds'";
-		return sql.contains("'now', ?") ? values.replace(offset, "<the current offset>") : values;
+		String fixed = (sql.contains("dqlite_now()") || sql.contains("dqlite_kept"))
+				? TIME.matcher(values).replaceAll((found) -> {
+					Instant time = LocalDateTime.parse(found.group(1) + "T" + found.group(2))
+						.atZone(found.group(3).isEmpty() ? ZoneId.systemDefault() : ZoneOffset.UTC)
+						.toInstant();
+					return (time.isAfter(this.started) && time.isBefore(Instant.now().plusSeconds(1))) ? "<now>"
+							: found.group();
+				}) : values;
+		fixed = sql.contains("dqlite_kept") ? RANDOM_UUID.matcher(fixed).replaceAll("<random>") : fixed;
+		return sql.contains("'now', ?") ? fixed.replace(offset, "<the current offset>") : fixed;
 	}
 
 	/**
