@@ -107,6 +107,7 @@ public final class TestCertificates {
 				case "serverAuth" -> builder.addExtendedKeyUsageServerAuth();
 				case "clientAuth" -> builder.addExtendedKeyUsageClientAuth();
 				case "expiring" -> builder.notAfter(day(29));
+				case "last-day" -> builder.notAfter(day(1));
 				case "expired" -> builder.notBefore(day(-10)).notAfter(day(-5));
 				case "early" -> builder.notBefore(day(10)).notAfter(day(90));
 				default -> throw new IllegalArgumentException(option);

@@ -117,15 +117,14 @@ class NodeAlarmTests {
 	@Test
 	void certificateExpires(CapturedOutput log) throws Exception {
 		Alarm expiring = Alarm.named("expiring certificate");
-		// valid for one more day
 		PemCertificates certificates = new PemCertificates(this.directory).authority("root")
-			.issue("node", "root", "ip:127.0.0.1")
+			.issue("node", "root", "ip:127.0.0.1", "last-day")
 			.issue("late", "root", "ip:127.0.0.1", "expired");
 		embedded("node.ssl.bundle=dqlite")
 			.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, SslMetricsAutoConfiguration.class))
 			.withPropertyValues(certificates.bundle("dqlite", "node", "root").toArray(String[]::new))
 			.run((application) -> {
-				assertThat(expiring.value(application)).isPositive();
+				assertThat(expiring.value(application)).isBetween(1.0, 2 * 86_400.0);
 				assertThat(expiring.fires(application)).isTrue();
 				String warning = expiring.names("No TLS connection with");
 				assertThat(log).doesNotContain(warning);
