@@ -12,12 +12,16 @@ import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.node.tls.NodeCertificates;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -80,7 +84,7 @@ class SecretChangeTests {
 			ConnectionOptions oldClient) throws Exception {
 		ClusterSecret next = ClusterSecret.generate();
 		ConnectionOptions newClient = client().withSecret(next);
-		restartEach(before);
+		restartEach(before, oldClient);
 		try (Connection connection = new DqliteDataSource(oldClient).getConnection();
 				Statement statement = connection.createStatement()) {
 			statement.execute("create table t (n integer)");
@@ -110,7 +114,7 @@ class SecretChangeTests {
 		});
 		new Thread(writer).start();
 		try {
-			restartEach(tls);
+			restartEach(tls, client);
 		}
 		finally {
 			done.set(true);
@@ -118,7 +122,7 @@ class SecretChangeTests {
 		return writer.get();
 	}
 
-	private void restartEach(@Nullable TlsOptions tls) throws Exception {
+	private void restartEach(@Nullable TlsOptions tls, ConnectionOptions client) throws Exception {
 		for (int i = 0; i < this.addresses.size(); i++) {
 			if (this.nodes.containsKey(i)) {
 				this.nodes.remove(i).close();
@@ -130,7 +134,19 @@ class SecretChangeTests {
 				.start();
 			node.holdBackWritersOf("app");
 			this.nodes.put(i, node);
+			awaitCaughtUp(node, client);
 		}
+	}
+
+	/**
+	 * Until the leader has reached a restarted voter, stopping the next one costs the
+	 * quorum.
+	 */
+	private static void awaitCaughtUp(DqliteNode node, ConnectionOptions client) throws Exception {
+		ClusterAdministration administration = new ClusterAdministration(new Cluster(client), Awaiting.DEADLINE);
+		long committed = administration.leaderReport().orElseThrow().status().committed();
+		Awaiting.until("the node has caught up",
+				() -> administration.status(NodeAddress.parse(node.address())).orElseThrow().applied() >= committed);
 	}
 
 	private ConnectionOptions client() {
