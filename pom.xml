@@ -486,7 +486,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- mvn deploy -Prelease -DskipTests: docs/releasing.md -->
+			<!-- mvn deploy -Prelease -DskipTests: docs/project/releasing.md -->
 			<id>release</id>
 			<build>
 				<plugins>
@@ -550,7 +550,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- mvn verify -pl :chaos -am -DskipTests -Pstatements: docs/engine-build.md -->
+			<!-- mvn verify -pl :chaos -am -DskipTests -Pstatements: docs/project/engine-build.md -->
 			<id>statements</id>
 			<properties>
 				<sanitized.directory>${maven.multiModuleProjectDirectory}/modules/dqlite-native/target/sanitized</sanitized.directory>

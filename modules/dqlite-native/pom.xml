@@ -143,7 +143,7 @@
 
 	<profiles>
 		<profile>
-			<!-- mvn verify -pl :dqlite-native -Pengine-suite: dqlite's own tests on the edited source; docs/engine-build.md -->
+			<!-- mvn verify -pl :dqlite-native -Pengine-suite: dqlite's own tests on the edited source; docs/project/engine-build.md -->
 			<id>engine-suite</id>
 			<properties>
 				<!-- a regular expression for the names of the tests to run -->

@@ -132,7 +132,7 @@
 
 	<profiles>
 		<profile>
-			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pcomparison: the table of docs/benchmarks.md -->
+			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pcomparison: the table of docs/project/benchmarks.md -->
 			<id>comparison</id>
 			<build>
 				<plugins>
@@ -172,7 +172,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- mvn verify -pl :benchmarks -am -DskipTests -Ppostgresql: the comparison with PostgreSQL in docs/benchmarks.md -->
+			<!-- mvn verify -pl :benchmarks -am -DskipTests -Ppostgresql: the comparison with PostgreSQL in docs/project/benchmarks.md -->
 			<id>postgresql</id>
 			<dependencies>
 				<dependency>
@@ -206,7 +206,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pmigration: the migrations in docs/benchmarks.md -->
+			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pmigration: the migrations in docs/project/benchmarks.md -->
 			<id>migration</id>
 			<dependencies>
 				<dependency>

@@ -80,7 +80,7 @@
 
 	<profiles>
 		<profile>
-			<!-- mvn verify -pl :chaos -am -DskipTests -Pchaos -Dchaos.minutes=60: docs/reliability.md -->
+			<!-- mvn verify -pl :chaos -am -DskipTests -Pchaos -Dchaos.minutes=60: docs/project/reliability.md -->
 			<id>chaos</id>
 			<build>
 				<plugins>

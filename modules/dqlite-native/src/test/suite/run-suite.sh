@@ -1,5 +1,5 @@
 #!/bin/sh
-# Runs dqlite's own tests, which come with its source, against the source with our edits. See docs/engine-build.md.
+# Runs dqlite's own tests, which come with its source, against the source with our edits. See docs/project/engine-build.md.
 #
 # usage: run-suite.sh [DIRECTORY [CACHE_DIRECTORY [PATTERN]]]
 #

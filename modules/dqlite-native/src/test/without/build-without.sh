@@ -1,5 +1,5 @@
 #!/bin/sh
-# Builds the engine as DIRECTORY/all.so, and without each of the given edits as DIRECTORY/without-EDIT.so. See docs/benchmarks.md.
+# Builds the engine as DIRECTORY/all.so, and without each of the given edits as DIRECTORY/without-EDIT.so. See docs/project/benchmarks.md.
 #
 # usage: build-without.sh DIRECTORY CACHE_DIRECTORY [EDIT…]
 #
