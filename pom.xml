@@ -456,7 +456,7 @@
 			</properties>
 		</profile>
 		<profile>
-			<!-- mvn verify -pl :chaos -am -Psanitize: the tests of the engine with AddressSanitizer and UBSan; docs/engines.md -->
+			<!-- mvn verify -pl :chaos -am -Psanitize: the tests of the engine with AddressSanitizer and UBSan; docs/project/engine-build.md -->
 			<id>sanitize</id>
 			<properties>
 				<!-- the modules with such tests set this to false -->

@@ -3,7 +3,7 @@
 #
 # usage: build-without.sh DIRECTORY CACHE_DIRECTORY [EDIT…]
 #
-# By default these are the edits for speed or memory in docs/engines.md. An edit is taken out of the series, unless others need
+# By default these are the edits for speed or memory in docs/project/engine.md. An edit is taken out of the series, unless others need
 # its hooks. Then a file of its name beside this script switches it off.
 switches=$(cd "$(dirname "$0")" && pwd)
 here=$(cd "$switches/../../build" && pwd)
@@ -13,7 +13,7 @@ shift 2
 . "$switches/../own-work.sh"
 
 # shellcheck disable=SC2046
-[ $# -gt 0 ] || set -- $(sed -n '/^### Speed or memory/,/^#/s/^| `\([a-z-]*\)` |.*/\1/p' "$here/../../../../docs/engines.md")
+[ $# -gt 0 ] || set -- $(sed -n '/^### Speed or memory/,/^#/s/^| `\([a-z-]*\)` |.*/\1/p' "$here/../../../../docs/project/engine.md")
 take_from_cache
 mkdir -p "$directory/objects"
 rm -f "$directory"/*.so

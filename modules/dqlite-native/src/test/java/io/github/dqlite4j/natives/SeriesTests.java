@@ -35,14 +35,14 @@ class SeriesTests {
 
 	@Test
 	void manualDescribesEachEditOnce() throws IOException {
-		String page = Files.readString(PROJECT.resolve("docs/engines.md"));
+		String page = Files.readString(PROJECT.resolve("docs/project/engine.md"));
 		int start = page.indexOf("\n## Our edits");
 		List<String> described = Pattern.compile("(?m)^\\| `([a-z-]+)` \\|")
 			.matcher(page.substring(start, page.indexOf("\n## ", start + 1)))
 			.results()
 			.map((row) -> row.group(1))
 			.toList();
-		assertThat(described).as("the edits in docs/engines.md")
+		assertThat(described).as("the edits in docs/project/engine.md")
 			.containsExactlyInAnyOrderElementsOf(series().stream().map((line) -> line.get(0)).toList());
 	}
 
