@@ -71,6 +71,8 @@ public final class Cluster {
 
 	private final LeaderWatch leaderWatch;
 
+	private final LockWatch lockWatch;
+
 	private final WriteQueue writeQueue = new WriteQueue();
 
 	private final GroupingRules groupingRules;
@@ -103,6 +105,7 @@ public final class Cluster {
 		this.known = known;
 		this.connector = createConnector(options);
 		this.probe = new LeaderProbe(options.connectTimeout(), this.connector, known);
+		this.lockWatch = new LockWatch(this, options.slowQueryThreshold());
 		this.leaderWatch = new LeaderWatch(this, this.probe);
 		this.groupingRules = new GroupingRules(options.groupCommit());
 	}
@@ -191,6 +194,19 @@ public final class Cluster {
 
 	LeaderWatch leaderWatch() {
 		return this.leaderWatch;
+	}
+
+	LockWatch lockWatch() {
+		return this.lockWatch;
+	}
+
+	/**
+	 * Return the nanoseconds that a session was seen waiting for the write lock on its
+	 * node since the last call. Only slow requests are watched, and only with a
+	 * {@code slowQueryThreshold}.
+	 */
+	public long takeLockWait(Session session) {
+		return this.lockWatch.take(session.connection());
 	}
 
 	NodeConnector connector() {

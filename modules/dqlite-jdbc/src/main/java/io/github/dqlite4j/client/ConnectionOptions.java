@@ -50,13 +50,15 @@ import org.jspecify.annotations.Nullable;
  * {@code null}
  * @param strict whether to refuse what PostgreSQL refuses
  * @param verbatim whether all statements run by the rules of SQLite
+ * @param slowQueryThreshold how long a statement may take before it is logged, or zero to
+ * log none
  */
 public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
 		Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
 		int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
 		boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
 		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName, boolean strict,
-		boolean verbatim) {
+		boolean verbatim, Duration slowQueryThreshold) {
 
 	private static final Duration MAX_DURATION = Duration.ofDays(1);
 
@@ -82,6 +84,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		check("leaderTimeout", leaderTimeout, Duration.ofMillis(1));
 		check("readTimeout", readTimeout, Duration.ZERO);
 		check("busyTimeout", busyTimeout, Duration.ZERO);
+		check("slowQueryThreshold", slowQueryThreshold, Duration.ZERO);
 		if (strict && verbatim) {
 			throw new IllegalArgumentException(
 					"strict and verbatim are both true, but verbatim statements are not checked: remove one of them");
@@ -100,7 +103,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 	}
 
 	/**
-	 * Create options that are not verbatim.
+	 * Create options that are not verbatim, and log no slow statements.
 	 */
 	public ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
 			Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
@@ -110,7 +113,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 			boolean strict) {
 		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode,
 				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
-				groupCommit, allowList, dataVersion, tls, applicationName, strict, false);
+				groupCommit, allowList, dataVersion, tls, applicationName, strict, false, Duration.ZERO);
 	}
 
 	/**
@@ -379,6 +382,15 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		}
 
 		/**
+		 * Set how long a statement may take before it is logged with its plan.
+		 * @param slowQueryThreshold the time; default zero, which logs none
+		 * @return this
+		 */
+		public Builder slowQueryThreshold(Duration slowQueryThreshold) {
+			return put(OptionKey.SLOW_QUERY_THRESHOLD, slowQueryThreshold);
+		}
+
+		/**
 		 * Set whether to insert batches with multi-row statements.
 		 * @param rewriteBatchedInserts whether to use them; default {@code true}
 		 * @return this
@@ -493,7 +505,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 					get(OptionKey.GROUP_COMMIT), get(OptionKey.ALLOWED_NODES),
 					versions ? new DataVersion(get(OptionKey.BRANCH), get(OptionKey.AT)) : null,
 					(this.tls != null) ? this.tls.build() : null, get(OptionKey.APPLICATION_NAME),
-					get(OptionKey.STRICT), get(OptionKey.VERBATIM));
+					get(OptionKey.STRICT), get(OptionKey.VERBATIM), get(OptionKey.SLOW_QUERY_THRESHOLD));
 		}
 
 	}

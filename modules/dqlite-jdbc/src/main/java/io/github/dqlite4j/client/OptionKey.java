@@ -80,6 +80,10 @@ public enum OptionKey {
 	VERBATIM("verbatim", "Whether all statements run by the rules of SQLite, without translation: true or false",
 			SettingText::flag, false, ConnectionOptions::verbatim),
 
+	SLOW_QUERY_THRESHOLD("slowQueryThreshold",
+			"How long a statement may take before it is logged with its plan, such as 500ms; 0 logs none",
+			OptionKey::duration, Duration.ZERO, ConnectionOptions::slowQueryThreshold),
+
 	VERSIONS("versions", "Whether the data has versions, which needs dqlite-versions on the class path: true or false",
 			SettingText::flag, false, (options) -> options.dataVersion() != null),
 

@@ -49,6 +49,8 @@ public final class RowStream implements Closeable {
 
 	private boolean complete;
 
+	private long receivingNanos;
+
 	private volatile boolean arriving;
 
 	private @Nullable List<String> renamed;
@@ -262,6 +264,7 @@ public final class RowStream implements Closeable {
 
 	private RowBatch receive() throws IOException, EngineException {
 		Session source = Objects.requireNonNull(this.session);
+		long start = System.nanoTime();
 		try {
 			this.received = source.receiveFollowing(this.received, this.deadlines.get());
 			this.arriving = !isReceived();
@@ -277,7 +280,17 @@ public final class RowStream implements Closeable {
 			closeSession();
 			throw ex;
 		}
+		finally {
+			this.receivingNanos += System.nanoTime() - start;
+		}
 		return this.received;
+	}
+
+	/**
+	 * Return for how many nanoseconds the batches after the first one were awaited.
+	 */
+	public long receivingNanos() {
+		return this.receivingNanos;
 	}
 
 	private void throwFailure() throws IOException, EngineException {

@@ -93,6 +93,7 @@ final class ForwardCursor extends ResultCursor {
 	void release() throws SQLException {
 		connection().reading(() -> {
 			this.rows.close();
+			connection().runner().resultClosed();
 			return true;
 		});
 	}

@@ -223,6 +223,9 @@ final class ConnectionOptionsFactory {
 		map.from(this.properties::getBusyTimeout)
 			.as(ConnectionOptionsFactory::millis)
 			.to((value) -> settings.setProperty("busyTimeout", value));
+		map.from(this.properties::getSlowQueryThreshold)
+			.as(ConnectionOptionsFactory::millis)
+			.to((value) -> settings.setProperty("slowQueryThreshold", value));
 		map.from(this.properties::getTransactionMode)
 			.as(TransactionMode::name)
 			.to((value) -> settings.setProperty("transactionMode", value));

@@ -71,6 +71,11 @@ public class DqliteProperties {
 	private @Nullable Duration busyTimeout;
 
 	/**
+	 * Time above which a statement is logged with its plan. Zero logs none.
+	 */
+	private @Nullable Duration slowQueryThreshold;
+
+	/**
 	 * When transactions take the write lock. "immediate", "exclusive" and "deferred" make
 	 * every transaction serializable, whatever isolation level is requested.
 	 */
@@ -214,6 +219,14 @@ public class DqliteProperties {
 
 	public void setBusyTimeout(@Nullable Duration busyTimeout) {
 		this.busyTimeout = busyTimeout;
+	}
+
+	public @Nullable Duration getSlowQueryThreshold() {
+		return this.slowQueryThreshold;
+	}
+
+	public void setSlowQueryThreshold(@Nullable Duration slowQueryThreshold) {
+		this.slowQueryThreshold = slowQueryThreshold;
 	}
 
 	/**

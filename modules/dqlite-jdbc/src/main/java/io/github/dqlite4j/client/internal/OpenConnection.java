@@ -54,4 +54,11 @@ public record OpenConnection(String node, long id, String client, String address
 		return this.lock.equals("write");
 	}
 
+	/**
+	 * Return whether this connection waits for the write lock.
+	 */
+	public boolean waitsForLock() {
+		return this.state.equals("waiting for lock");
+	}
+
 }

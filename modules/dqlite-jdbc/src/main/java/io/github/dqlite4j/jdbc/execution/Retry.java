@@ -180,7 +180,10 @@ final class Retry {
 				if (session != null) {
 					this.transaction.updateFrom(session);
 				}
-				return kind == FailureKind.BUSY && backoff.awaitLock(busy.earlier(deadline));
+				long start = System.nanoTime();
+				boolean again = kind == FailureKind.BUSY && backoff.awaitLock(busy.earlier(deadline));
+				this.sessions.lockWaitEnded(start);
+				return again;
 			}
 			this.sessions.discard();
 			boolean repeatable = !inside && kind != FailureKind.MALFORMED_RESPONSE && !kind.isDeliberate()

@@ -123,6 +123,11 @@ final class RowCounters {
 		set(values.rowid(), values.changes());
 	}
 
+	void keepChanges(Values values) {
+		this.changes = values.changes();
+		this.changesWrongInSession = true;
+	}
+
 	private void set(long rowid, long changes) {
 		this.rowid = rowid;
 		this.changes = changes;

@@ -4,16 +4,20 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.UnsentException;
+import io.github.dqlite4j.jdbc.internal.nesting.Exchanges;
+import io.github.dqlite4j.jdbc.internal.nesting.NotRepeatableException;
 import io.github.dqlite4j.jdbc.internal.session.SessionCheck;
 import io.github.dqlite4j.jdbc.internal.session.Writers;
 import io.github.dqlite4j.jdbc.sql.Pragma;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import io.github.dqlite4j.protocol.Parameters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +31,11 @@ public final class SessionHolder {
 	 * How long to wait for outstanding responses before a connection is closed.
 	 */
 	private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(500);
+
+	/**
+	 * How long a plan may wait for a session, or that of a write for the lock.
+	 */
+	private static final Duration PLAN_TIMEOUT = Duration.ofMillis(500);
 
 	private volatile Cluster cluster;
 
@@ -46,6 +55,10 @@ public final class SessionHolder {
 	private Duration initialBusyTimeout;
 
 	private Duration waited = Duration.ZERO;
+
+	private long lockWaitNanos;
+
+	private final RowCounters counters = new RowCounters();
 
 	private final SessionState state = new SessionState();
 
@@ -176,6 +189,47 @@ public final class SessionHolder {
 	 */
 	void waitedForWriters(Duration time) {
 		this.waited = time;
+	}
+
+	/**
+	 * Count the time since a moment as a wait for the write lock.
+	 */
+	void lockWaitEnded(long start) {
+		this.lockWaitNanos += System.nanoTime() - start;
+	}
+
+	/**
+	 * Return the nanoseconds that the connection is known to have waited for the write
+	 * lock since the last call.
+	 */
+	public long takeLockWait() {
+		Session last = this.session;
+		long nanos = this.lockWaitNanos + ((last != null) ? this.cluster.takeLockWait(last) : 0);
+		this.lockWaitNanos = 0;
+		return nanos;
+	}
+
+	RowCounters counters() {
+		return this.counters;
+	}
+
+	/**
+	 * Run an EXPLAIN that the application must not notice. It begins no transaction, and
+	 * does not replace a lost session.
+	 */
+	public List<List<String>> explain(String sql, Parameters parameters)
+			throws IOException, EngineException, NotRepeatableException {
+		Session own = current();
+		try (Session other = (own != null) ? null : this.cluster.openSession(Deadline.after(PLAN_TIMEOUT))) {
+			Exchanges exchanges = new Exchanges((own != null) ? own : Objects.requireNonNull(other),
+					() -> exchangeDeadline(Deadline.NEVER));
+			exchanges.session().limitLockWait(Deadline.after(PLAN_TIMEOUT), exchanges.deadlines().get());
+			// explaining a write resets changes()
+			RowCounters.Values before = this.counters.read(exchanges);
+			List<List<String>> rows = exchanges.rows(sql, parameters);
+			this.counters.keepChanges(before);
+			return rows;
+		}
 	}
 
 	/**
@@ -441,6 +495,7 @@ public final class SessionHolder {
 		Session current = this.session;
 		if (current != null) {
 			this.statements = current.statements();
+			this.lockWaitNanos += this.cluster.takeLockWait(current);
 			current.end(Deadline.within(CLOSE_TIMEOUT));
 			this.session = null;
 		}

@@ -55,7 +55,7 @@ public final class StatementExecutor {
 
 	private final AutoCommitWrites autoCommitWrites;
 
-	private final RowCounters counters = new RowCounters();
+	private final RowCounters counters;
 
 	private boolean autoCommit = true;
 
@@ -65,6 +65,7 @@ public final class StatementExecutor {
 
 	public StatementExecutor(SessionHolder sessions, Lock connectionLock) {
 		this.sessions = sessions;
+		this.counters = sessions.counters();
 		this.transaction = new Transaction(sessions, this.counters, connectionLock);
 		this.recording = this.transaction.recording();
 		this.retry = new Retry(sessions, this.transaction);

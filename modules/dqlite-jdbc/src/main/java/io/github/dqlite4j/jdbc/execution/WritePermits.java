@@ -45,6 +45,7 @@ final class WritePermits {
 	 */
 	WriteQueue.@Nullable Permit acquire(@Nullable GroupedWrite write, Deadline deadline) throws SQLException {
 		requireNotCancelled();
+		long start = System.nanoTime();
 		try {
 			WriteQueue.Permit permit = this.sessions.hasToken() ? this.sessions.cluster().writeQueue().acquireReserved()
 					: await(write, deadline);
@@ -66,6 +67,9 @@ final class WritePermits {
 					? SqlExceptions.timedOut("The statement timed out or was cancelled in the write queue", ex)
 					: SqlExceptions.connectionLost("The connection was closed while it waited in the write queue",
 							new UnsentException("nothing was sent"));
+		}
+		finally {
+			this.sessions.lockWaitEnded(start);
 		}
 	}
 

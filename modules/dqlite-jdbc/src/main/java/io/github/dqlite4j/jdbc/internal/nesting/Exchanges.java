@@ -60,7 +60,7 @@ public record Exchanges(Session session, Supplier<Deadline> deadlines) {
 	 * Return all rows as text, with an empty one for NULL. The query is never prepared:
 	 * the engine would not compile an EXPLAIN again after a change of the schema.
 	 */
-	List<List<String>> rows(String query, Parameters parameters)
+	public List<List<String>> rows(String query, Parameters parameters)
 			throws IOException, EngineException, NotRepeatableException {
 		List<List<String>> rows = new ArrayList<>();
 		long characters = 0;

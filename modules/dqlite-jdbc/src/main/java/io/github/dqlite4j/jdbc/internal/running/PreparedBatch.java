@@ -94,6 +94,7 @@ final class PreparedBatch {
 		this.sequences.inserted(generation, null);
 		this.keys.useByDefault(generation.keys());
 		this.statement = translated.statement();
+		this.runner.slow().sending(this.statement, values.get(0));
 		return run(values, deadline);
 	}
 

@@ -43,6 +43,8 @@ public final class Runner {
 
 	private final SequenceStatements sequences;
 
+	private final SlowStatements slow;
+
 	private volatile SharedState shared;
 
 	private boolean textRolledBack;
@@ -60,6 +62,7 @@ public final class Runner {
 		this.schemas = new SchemaScope(this, () -> this.shared);
 		this.translations = new Translations(this.executor, this.sessions, this.schemas, () -> this.shared);
 		this.sequences = new SequenceStatements(this);
+		this.slow = new SlowStatements(this.sessions);
 	}
 
 	/**
@@ -78,6 +81,17 @@ public final class Runner {
 
 	Translations translations() {
 		return this.translations;
+	}
+
+	SlowStatements slow() {
+		return this.slow;
+	}
+
+	/**
+	 * Note that the application has closed a result, which ends the time of its query.
+	 */
+	public void resultClosed() {
+		this.slow.logEnded();
 	}
 
 	ConnectionOptions options() {
@@ -125,7 +139,7 @@ public final class Runner {
 				return;
 			}
 			for (SqlStatement statement : text) {
-				results.add(dispatch(statement, call));
+				results.add(this.slow.time(statement, 1, () -> dispatch(statement, call)));
 			}
 		}
 		catch (SQLSyntaxErrorException ex) {
@@ -212,6 +226,9 @@ public final class Runner {
 			this.translations.checkSchemas(statement, call.deadline());
 			return hook.run(this, statement, call);
 		}
+		if (QueryPlan.isAskedBy(statement)) {
+			return QueryPlan.run(this, statement, call);
+		}
 		if (this.schemas.concerns(statement) && this.schemas.run(statement, call)) {
 			return Result.NO_CHANGES;
 		}
@@ -285,8 +302,10 @@ public final class Runner {
 		Generation generation = call.isStep() ? Generation.NONE : translated.translation().generation();
 		this.sequences.values().inserted(generation, null);
 		keys.useByDefault(generation.keys());
+		this.slow.sending(statement, parameters);
 		if (statement.kind().returnsRows() && !(keys.areReturned() && statement.kind().writes())) {
 			RowStream rows = this.executor.query(statement, parameters, call.deadline());
+			this.slow.receiving(rows);
 			if (call.origin() == Call.Origin.END_OF_WITH) {
 				this.executor.reading(() -> {
 					rows.bufferWrite();
@@ -312,8 +331,8 @@ public final class Runner {
 	 * @return the update counts
 	 */
 	public long[] runBatch(SqlStatement statement, List<@Nullable Object[]> executions, Call call) throws SQLException {
-		return runBatch(executions.size(), call.deadline(),
-				() -> new PreparedBatch(this, this.sequences.values(), statement, call).run(executions));
+		return this.slow.time(statement, executions.size(), () -> runBatch(executions.size(), call.deadline(),
+				() -> new PreparedBatch(this, this.sequences.values(), statement, call).run(executions)));
 	}
 
 	/**

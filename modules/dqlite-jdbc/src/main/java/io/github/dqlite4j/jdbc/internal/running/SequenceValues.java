@@ -109,12 +109,7 @@ final class SequenceValues {
 		if (steps.isEmpty()) {
 			return translated.bind(given, time(translated, deadline));
 		}
-		int results = steps.get(0).argument();
-		@Nullable Object[] arguments = Arrays.copyOf(given, results + steps.size() * Generation.Step.RESULTS);
-		for (Generation.Step step : steps) {
-			// what the rows are counted with
-			put(arguments, step, new Block(1, 1), Long.MAX_VALUE);
-		}
+		@Nullable Object[] arguments = withStandIns(translated, given);
 		Set<String> forEachRow = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 		for (int i = 0; i < steps.size(); i++) {
 			Generation.Step step = steps.get(i);
@@ -140,6 +135,22 @@ final class SequenceValues {
 			}
 		}
 		return translated.bind(arguments, time(translated, deadline));
+	}
+
+	/**
+	 * Return the arguments with stand-ins for the values of sequences, with which rows
+	 * are counted and plans are made.
+	 */
+	static @Nullable Object[] withStandIns(Translations.Translated translated, @Nullable Object[] given) {
+		List<Generation.Step> steps = translated.translation().generation().steps();
+		if (steps.isEmpty()) {
+			return given;
+		}
+		@Nullable Object[] arguments = Arrays.copyOf(given, steps.get(0).argument() + steps.size() * Generation.Step.RESULTS);
+		for (Generation.Step step : steps) {
+			put(arguments, step, new Block(1, 1), Long.MAX_VALUE);
+		}
+		return arguments;
 	}
 
 	private static void put(@Nullable Object[] arguments, Generation.Step step, Block values, long count) {
