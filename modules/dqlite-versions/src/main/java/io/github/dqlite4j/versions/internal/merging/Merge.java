@@ -9,8 +9,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.ConflictResolver;
 import io.github.dqlite4j.versions.MergeConflictException;
@@ -23,6 +21,7 @@ import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the changes of another branch to the tables of a repository, in the open
@@ -85,7 +84,7 @@ public final class Merge {
 			boolean record) throws SQLException {
 		Merge merge = new Merge(ours, resolver);
 		try {
-			Set<String> redefined = merge.apply(difference);
+			Set<String> redefined = merge.apply(AppliedMigrations.arrange(ours, difference));
 			if (record) {
 				ours.schema().record(merge.last + 1, merge.changed, redefined);
 			}

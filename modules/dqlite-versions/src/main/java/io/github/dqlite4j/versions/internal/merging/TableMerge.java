@@ -9,8 +9,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.ConflictResolver;
 import io.github.dqlite4j.versions.RowChange;
@@ -20,6 +18,7 @@ import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the changes of another branch into the rows of a table, which already has its
@@ -76,9 +75,6 @@ final class TableMerge {
 			return rows.applyByValue(theirs, violations);
 		}
 		theirs = theirs.by(List.copyOf(this.shape.key().keySet()));
-		if (this.shape.key().containsKey(AppliedMigrations.RANK)) {
-			new AppliedMigrations(this.database, this.table).arrange(theirs);
-		}
 		int updated = (this.unknown.isEmpty() && !(resolver instanceof Decisions))
 				? rows.updateUnchanged(theirs.rows().values()) : 0;
 		if (updated == theirs.rows().size()) {
