@@ -243,6 +243,9 @@
 					<configuration>
 						<trimStackTrace>false</trimStackTrace>
 						<groups>${test.tags}</groups>
+						<systemPropertyVariables>
+							<liquibase.analytics.enabled>false</liquibase.analytics.enabled>
+						</systemPropertyVariables>
 					</configuration>
 				</plugin>
 				<plugin>
