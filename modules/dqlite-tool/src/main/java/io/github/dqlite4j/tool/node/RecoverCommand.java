@@ -51,7 +51,7 @@ public final class RecoverCommand implements Callable<Integer> {
 	private boolean dryRun;
 
 	@Option(names = "--library", paramLabel = "FILE",
-			description = "Path of libdqlite. Default: the library of the system, or else the bundled one.")
+			description = "Path of libdqlite. Default: the bundled library, or else that of the system.")
 	private @Nullable Path library;
 
 	@Override
