@@ -124,7 +124,7 @@
 			</properties>
 		</profile>
 		<profile>
-			<!-- mvn test -pl :dqlite-jdbc -am -Pfuzz: CONTRIBUTING.md -->
+			<!-- mvn test -pl :dqlite-jdbc -am -Pfuzz: docs/project/tests.md -->
 			<id>fuzz</id>
 			<properties>
 				<fuzz.duration>2m</fuzz.duration>

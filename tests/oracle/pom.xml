@@ -89,7 +89,7 @@
 
 	<profiles>
 		<profile>
-			<!-- see "PostgreSQL as the oracle" in CONTRIBUTING.md -->
+			<!-- see "PostgreSQL as the oracle" in docs/project/tests.md -->
 			<id>oracle</id>
 			<properties>
 				<oracle.cases>100000</oracle.cases>

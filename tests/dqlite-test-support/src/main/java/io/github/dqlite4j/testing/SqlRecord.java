@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes down what the driver sends, refuses and stores for statements, and compares that
  * with a file. It sees only JDBC and the bytes for the node. See "The record of SQL" in
- * {@code CONTRIBUTING.md}.
+ * {@code docs/project/tests.md}.
  */
 public final class SqlRecord implements AutoCloseable {
 
