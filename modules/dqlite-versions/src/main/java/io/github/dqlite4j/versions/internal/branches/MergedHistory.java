@@ -47,11 +47,25 @@ record MergedHistory(Repository ours, States states) {
 	 * @param difference the changes that were merged
 	 */
 	void afterMerge(String merged, Set<String> missing, Difference difference) throws SQLException {
-		keep(missing);
+		Map<String, Map<String, MergedTable>> kept = keep(missing);
 		State source = this.states.find(merged);
 		if (source != null) {
-			attribute(this.ours.log().lastPoint(), source, difference, List.of());
+			attribute(this.ours.log().lastPoint(), source, difference, lineFrom(merged, kept), List.of());
 		}
+	}
+
+	/**
+	 * Return the changes of a commit and its first parents, newest first, as far as they
+	 * are at hand.
+	 */
+	private Map<String, Map<String, MergedTable>> lineFrom(String head, Map<String, Map<String, MergedTable>> kept)
+			throws SQLException {
+		Map<String, String> parents = this.ours.log().firstParents(kept.keySet());
+		Map<String, Map<String, MergedTable>> line = new LinkedHashMap<>();
+		for (String hash = head; hash != null && kept.containsKey(hash); hash = parents.get(hash)) {
+			line.put(hash, kept.get(hash));
+		}
+		return line;
 	}
 
 	/**
@@ -97,7 +111,7 @@ record MergedHistory(Repository ours, States states) {
 		Commit original = (source != null) ? source.repository().log().find(picked) : null;
 		if (source != null && original != null
 				&& (original.parents().size() > 1 || !original.author().equals(this.ours.log().head().author()))) {
-			attribute(this.ours.log().lastPoint(), source, difference, List.of());
+			attribute(this.ours.log().lastPoint(), source, difference, Map.of(), List.of());
 		}
 	}
 
@@ -119,12 +133,12 @@ record MergedHistory(Repository ours, States states) {
 				skipped.remove(hash);
 			}
 		}
-		List<Map<String, MergedTable>> kept = keep(skipped);
+		Collection<Map<String, MergedTable>> kept = keep(skipped).values();
 		for (Map.Entry<String, Long> step : points.entrySet()) {
 			State source = this.states.find(step.getKey());
 			boolean jump = skipped.contains(step.getKey());
 			if (source != null && (jump || mayHaveOrigins(source, step.getKey()))) {
-				attribute(step.getValue(), source, Objects.requireNonNull(steps.get(step.getKey())),
+				attribute(step.getValue(), source, Objects.requireNonNull(steps.get(step.getKey())), Map.of(),
 						jump ? kept : List.of());
 			}
 		}
@@ -139,8 +153,8 @@ record MergedHistory(Repository ours, States states) {
 	 * Store commits of the log, as far as a branch has their states.
 	 * @return the changes of each
 	 */
-	List<Map<String, MergedTable>> keep(Set<String> commits) throws SQLException {
-		List<Map<String, MergedTable>> kept = new ArrayList<>();
+	Map<String, Map<String, MergedTable>> keep(Set<String> commits) throws SQLException {
+		Map<String, Map<String, MergedTable>> kept = new LinkedHashMap<>();
 		if (commits.isEmpty()) {
 			return kept;
 		}
@@ -149,7 +163,7 @@ record MergedHistory(Repository ours, States states) {
 		for (Map.Entry<String, String> commit : this.ours.log().firstParents(commits).entrySet()) {
 			String hash = commit.getKey();
 			if (merged.contains(hash)) {
-				kept.add(merged.changes(hash));
+				kept.put(hash, merged.changes(hash));
 				continue;
 			}
 			State state = this.states.find(hash);
@@ -160,7 +174,7 @@ record MergedHistory(Repository ours, States states) {
 				for (MergedTable table : changes.values()) {
 					addCommits(state, table.origins().values());
 				}
-				kept.add(changes);
+				kept.put(hash, changes);
 			}
 		}
 		merged.show(commits);
@@ -190,7 +204,8 @@ record MergedHistory(Repository ours, States states) {
 		for (String name : names) {
 			MergedTable table = source.history().change(name, from, to, difference.rows().get(name));
 			if (origins) {
-				table.origins().putAll(new State(source, to, List.of()).origins(name, remaining(table.changes())));
+				table.origins()
+					.putAll(new State(source, to, List.of()).origins(name, remaining(table.changes()), Map.of()));
 				table.origins().values().removeIf(hash::equals);
 			}
 			changes.put(name, table);
@@ -211,11 +226,12 @@ record MergedHistory(Repository ours, States states) {
 	/**
 	 * Store the origins of the rows that a point has taken over. A row with a value that
 	 * the other branch does not have is the work of whoever has resolved its conflict.
+	 * @param line the last commits of the source, which save asking it
 	 * @param passed further commits whose rows get their origins, even if they have
 	 * changed them back
 	 */
-	private void attribute(long point, State source, Difference difference, List<Map<String, MergedTable>> passed)
-			throws SQLException {
+	private void attribute(long point, State source, Difference difference, Map<String, Map<String, MergedTable>> line,
+			Collection<Map<String, MergedTable>> passed) throws SQLException {
 		Map<String, RowChanges> applied = this.ours.history().changes(point - 1, point);
 		for (SchemaObject table : this.ours.history().tables(point).values()) {
 			List<Map<String, @Nullable Object>> rows = new ArrayList<>();
@@ -243,7 +259,7 @@ record MergedHistory(Repository ours, States states) {
 				}
 			}
 			if (!rows.isEmpty() && table.history() > 0) {
-				Map<List<@Nullable Object>, String> origins = source.origins(table.name(), theirs);
+				Map<List<@Nullable Object>, String> origins = source.origins(table.name(), theirs, line);
 				String hash = source.path().isEmpty() ? source.repository().log().hashAt(source.point())
 						: source.path().get(source.path().size() - 1);
 				List<String> hashes = keys.stream().map((key) -> origins.getOrDefault(key, hash)).toList();
