@@ -21,8 +21,8 @@ public class DqliteNodeProperties {
 
 	/**
 	 * Address as "host:port" at which other nodes and clients reach the node. Stored with
-	 * the data, so it can't be changed later. When not set, a free port on the loopback
-	 * interface is used.
+	 * the data, so only the single member of a cluster can change it. When not set, a
+	 * free port on the loopback interface is used.
 	 */
 	private @Nullable String address;
 

@@ -118,7 +118,7 @@ public class DqliteProperties {
 
 	/**
 	 * Whether to commit waiting auto-commit writes of several connections together if the
-	 * result is the same.
+	 * result is the same. No effect if the node shares commits, as it does by default.
 	 */
 	private @Nullable Boolean groupCommit;
 
