@@ -22,12 +22,9 @@ record ConfigurationMetadata(Map<String, String> descriptions, Map<String, Objec
 		Map<String, String> descriptions = new LinkedHashMap<>();
 		Map<String, Object> defaults = new LinkedHashMap<>();
 		for (Map<?, ?> property : properties()) {
-			String name = (String) property.get("name");
-			if (name.startsWith(DqliteProperties.PREFIX + ".")) {
-				String key = name.substring(DqliteProperties.PREFIX.length() + 1);
-				descriptions.put(key, String.valueOf(property.get("description")));
-				defaults.put(key, property.get("defaultValue"));
-			}
+			String key = ((String) property.get("name")).replace(DqliteProperties.PREFIX + ".", "");
+			descriptions.put(key, String.valueOf(property.get("description")));
+			defaults.put(key, property.get("defaultValue"));
 		}
 		return new ConfigurationMetadata(descriptions, defaults);
 	}

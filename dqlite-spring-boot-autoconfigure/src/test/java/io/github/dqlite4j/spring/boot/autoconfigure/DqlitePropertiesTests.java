@@ -8,7 +8,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.net.NodeAddress;
@@ -146,15 +149,23 @@ class DqlitePropertiesTests {
 	}
 
 	@Test
-	void everyPropertyIsDocumented() throws IOException {
+	void pageListsExactlyThePropertiesWithTheirDefaults() throws IOException {
+		Map<String, String> defaults = new TreeMap<>();
+		ConfigurationMetadata.load()
+			.defaults()
+			.forEach((name, value) -> defaults.put(name, Objects.toString(value, "–")));
+		Map<String, String> documented = Files.readString(Path.of("..", "docs", "properties.md"))
+			.lines()
+			.filter((line) -> line.startsWith("| `"))
+			.map((line) -> line.replace("`", "").split(" ?\\| "))
+			.collect(Collectors.toMap((cells) -> cells[1], (cells) -> cells[2]));
+		assertThat(documented).containsExactlyInAnyOrderEntriesOf(defaults);
+	}
+
+	@Test
+	void everyPropertyHasADescription() {
 		ConfigurationMetadata metadata = ConfigurationMetadata.load();
 		assertThat(metadata.descriptions().keySet()).contains("nodes", "node.data-dir", "versions.enabled");
-		assertThat(Files.readString(Path.of("..", "docs", "spring-boot.md")).lines())
-			.filteredOn(
-					(line) -> line.startsWith("| `" + DqliteProperties.PREFIX + ".") && line.split(" \\| ").length == 3)
-			.map((line) -> line.split("`")[1].substring(DqliteProperties.PREFIX.length() + 1))
-			.filteredOn((name) -> !name.endsWith("*"))
-			.containsExactlyInAnyOrderElementsOf(metadata.descriptions().keySet());
 		assertThat(metadata.descriptions().values()).allSatisfy(
 				(description) -> assertThat(description).endsWith(".").doesNotStartWith("The ").doesNotStartWith("A "));
 	}
