@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
 import java.util.List;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for the examples in {@code docs/migrating.md}.
+ * Tests for the examples in {@code docs/migrating.md} and {@code docs/definitions.md}.
  */
 @ExtendWith(TestDatabaseExtension.class)
 class MigratingGuideTests {
@@ -29,9 +30,9 @@ class MigratingGuideTests {
 
 	private static final Pattern ROW = Pattern.compile("^\\| `(.+?)` \\| (.+) \\|$", Pattern.MULTILINE);
 
-	private static String guide() {
+	private static String page(String name) {
 		try {
-			return Files.readString(Path.of("..", "..", "docs", "migrating.md"));
+			return Files.readString(Path.of("..", "..", "docs", name));
 		}
 		catch (IOException ex) {
 			throw new IllegalStateException(ex);
@@ -39,12 +40,15 @@ class MigratingGuideTests {
 	}
 
 	static List<String> scripts() {
-		return SCRIPT.matcher(guide()).results().map((match) -> match.group(1)).toList();
+		return SCRIPT.matcher(page("migrating.md")).results().map((match) -> match.group(1)).toList();
 	}
 
 	private static Stream<MatchResult> rows() {
-		String guide = guide();
-		return ROW.matcher(guide.substring(guide.indexOf("## What to write instead"))).results();
+		return ROW.matcher(definitions("Examples of replacements")).results();
+	}
+
+	private static String definitions(String heading) {
+		return page("definitions.md").split("# " + heading + "\n")[1].split("\n#")[0];
 	}
 
 	static List<String> unsupportedSql() {
@@ -94,6 +98,29 @@ class MigratingGuideTests {
 			assertThatExceptionOfType(SQLIntegrityConstraintViolationException.class)
 				.isThrownBy(() -> database.execute(refused));
 		}
+	}
+
+	@Test
+	void actionsOfAlterTableRunInTheOrderOfTheirTable(TestDatabase database) throws SQLException {
+		database.execute("CREATE TABLE t (id BIGINT NOT NULL); INSERT INTO t VALUES (7); "
+				+ "CREATE TABLE u (a INTEGER PRIMARY KEY); INSERT INTO u VALUES (0)");
+		Matcher action = Pattern.compile("`([^`]+)`")
+			.matcher(definitions("ALTER TABLE").split("---\\|\n")[1].split("\n\n")[0]);
+		while (action.find()) {
+			database.execute("ALTER TABLE t " + action.group(1));
+		}
+		assertThat(database.query("SELECT * FROM renamed")).containsExactly("7");
+	}
+
+	@Test
+	void scriptsOfTheReferenceRun(TestDatabase database) throws SQLException {
+		List<String> scripts = SCRIPT.matcher(page("definitions.md")).results().map((match) -> match.group(1)).toList();
+		database
+			.script("V1__reference.sql",
+					"CREATE TABLE orders (id BIGINT); INSERT INTO orders VALUES (5000);\n" + String.join("", scripts))
+			.flyway()
+			.migrate();
+		assertThat(database.query("SELECT nextval('order_seq')")).containsExactly("5001");
 	}
 
 	@Test
