@@ -23,8 +23,8 @@ import org.springframework.test.context.TestPropertySource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Compiles and runs the examples in {@code docs/persistence.md}: every snippet is part of
- * a test.
+ * Compiles and runs the examples in the pages on persistence and transactions: every
+ * snippet is part of a test.
  */
 @SpringBootTest
 @TestPropertySource(
@@ -63,7 +63,10 @@ class PersistenceGuideTests {
 	}
 
 	static List<String> snippets() throws IOException {
-		return SNIPPET.matcher(Files.readString(ROOT.resolve("docs/persistence.md")))
+		String pool = Files.readString(ROOT.resolve("docs/jdbc.md")).split("## A pool without the starter")[1];
+		return SNIPPET
+			.matcher(Files.readString(ROOT.resolve("docs/persistence.md"))
+					+ Files.readString(ROOT.resolve("docs/transactions.md")) + pool)
 			.results()
 			.map((match) -> match.group(1))
 			.toList();
