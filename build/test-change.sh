@@ -18,7 +18,7 @@ subject_of() {
 		*/src/test/java/*/Abstract*) echo "module ${1%%/src/*}" ;;
 		*/src/test/java/*Tests.java) [ ! -e "$1" ] || echo "class $1" ;;
 		*/src/test/record/*) echo sql ;;
-		*.md | docs/*) echo "page ${1##*/}" ;;
+		*.md | docs/*) printf '%s\n' manual "page ${1##*/}" ;;
 		deploy/*) echo "page deploy" ;;
 		$driver/jdbc/execution/* | $driver/jdbc/internal/nesting/*) echo transactions ;;
 		$driver/jdbc/*/*) echo sql ;;
@@ -63,6 +63,10 @@ tests_of() {
 		development-node)
 			echo 'dqlite-integration-tests quick **/development/*Tests'
 			echo 'dqlite-integration-tests@development-node all'
+			;;
+		manual)
+			echo 'compatibility-tests quick ManualTests'
+			echo 'dqlite-tool quick ToolPageTests'
 			;;
 		page) { git grep -lE "[\"/]$2[\"/]" -- '*/src/test/*.java' || :; } | while read -r reader; do
 			if [[ $reader = *Tests.java ]]; then
