@@ -5,8 +5,6 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.Objects;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.DataVersion;
 import io.github.dqlite4j.client.OptionKey;
@@ -22,6 +20,7 @@ import io.github.dqlite4j.versions.history.BranchVersions;
 import io.github.dqlite4j.versions.internal.branches.Branches;
 import io.github.dqlite4j.versions.internal.branches.IdRanges;
 import io.github.dqlite4j.versions.internal.storage.Database;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The hook of a connection to a branch or an earlier state.
@@ -146,6 +145,11 @@ final class VersionedConnection implements StatementHook {
 	@Override
 	public boolean concerns(SqlStatement statement) {
 		return this.version.at() != null || this.interpreter.concerns(statement);
+	}
+
+	@Override
+	public boolean onlySurrounds(SqlStatement statement) {
+		return this.version.at() == null && Inserts.concern(statement) && !Rewriter.concerns(statement.sql());
 	}
 
 	@Override

@@ -20,6 +20,14 @@ public interface StatementHook {
 	boolean concerns(SqlStatement statement);
 
 	/**
+	 * Return whether {@link #execute} runs a statement as it is, between steps of its
+	 * own. Only then can it be a part of a WITH that writes.
+	 */
+	default boolean onlySurrounds(SqlStatement statement) {
+		return false;
+	}
+
+	/**
 	 * Return whether a statement of a kind that the driver does not know has rows.
 	 */
 	boolean returnsRows(SqlStatement statement);

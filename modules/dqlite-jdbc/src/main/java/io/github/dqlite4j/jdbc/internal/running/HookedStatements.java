@@ -75,9 +75,17 @@ public final class HookedStatements {
 	 * Let the hook run a statement.
 	 */
 	Result run(Runner runner, SqlStatement statement, Call call) throws SQLException {
+		return run(runner, statement, call, () -> runner.dispatch(statement, call));
+	}
+
+	/**
+	 * Let the hook run a statement.
+	 * @param unchanged runs it as it is
+	 */
+	Result run(Runner runner, SqlStatement statement, Call call, Action<Result> unchanged) throws SQLException {
 		this.running = true;
 		try {
-			Run run = new Run(runner, statement, call);
+			Run run = new Run(runner, statement, call, unchanged);
 			this.hook.execute(run);
 			return Objects.requireNonNull(run.result, "The hook has given no result");
 		}
@@ -97,12 +105,15 @@ public final class HookedStatements {
 
 		private final Call call;
 
+		private final Action<Result> unchanged;
+
 		private @Nullable Result result;
 
-		Run(Runner runner, SqlStatement statement, Call call) {
+		Run(Runner runner, SqlStatement statement, Call call, Action<Result> unchanged) {
 			this.runner = runner;
 			this.statement = statement;
 			this.call = call;
+			this.unchanged = unchanged;
 		}
 
 		@Override
@@ -145,7 +156,7 @@ public final class HookedStatements {
 
 		@Override
 		public void proceed() throws SQLException {
-			this.result = this.runner.dispatch(this.statement, this.call);
+			this.result = this.unchanged.run();
 		}
 
 		@Override

@@ -85,8 +85,9 @@ final class WritingWith {
 
 	private Step plan(WithPart part, List<WithPart> later) throws SQLException {
 		SqlStatement statement = SqlParser.parse(part.sql()).get(0);
-		if (this.call.hookFor(statement) != null) {
-			throw Unsupported.of("A write inside WITH on a branch, or beside the SQL of versions,", SEPARATELY);
+		HookedStatements hook = this.call.hookFor(statement);
+		if (hook != null && !hook.hook().onlySurrounds(statement)) {
+			throw Unsupported.of("A write inside WITH beside the SQL of versions", SEPARATELY);
 		}
 		Parsed<Statement> parsed = StatementParser.read(statement.sql());
 		if (parsed.tree() instanceof Statement.Unknown unknown) {
@@ -137,7 +138,7 @@ final class WritingWith {
 			Step step = next(waiting);
 			waiting.remove(step);
 			if (step.target != null) {
-				write(step, step.target, waiting, session);
+				writeWithHook(step, step.target, waiting, session);
 			}
 			else if (step.isLast() || isRead(step.part.name(), waiting)) {
 				send(step, step.statement, false);
@@ -161,6 +162,19 @@ final class WritingWith {
 
 	private static boolean isRead(String name, List<Step> steps) {
 		return steps.stream().anyMatch((step) -> step.reads.contains(name));
+	}
+
+	private void writeWithHook(Step step, Query.Source target, List<Step> later, SchemaSession session)
+			throws SQLException {
+		HookedStatements hook = this.call.hookFor(step.statement);
+		if (hook == null) {
+			write(step, target, later, session);
+			return;
+		}
+		hook.run(this.runner, step.statement, this.call, () -> {
+			write(step, target, later, session);
+			return this.result;
+		});
 	}
 
 	private void write(Step step, Query.Source target, List<Step> later, SchemaSession session) throws SQLException {
