@@ -13,8 +13,6 @@ import java.time.ZoneId;
 import java.util.Calendar;
 import java.util.UUID;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -24,6 +22,7 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.jdbc.type.TemporalText;
 import io.github.dqlite4j.protocol.RowBatch;
 import io.github.dqlite4j.protocol.ValueType;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads values whose type only the translation of their query knows: calculated decimals,
@@ -147,6 +146,10 @@ final class TypedValues {
 	 * @param origin the column of a table that the engine names
 	 */
 	static @Nullable CatalogColumn declaration(@Nullable SqlType type, @Nullable CatalogColumn origin, String name) {
+		if (type != null && origin != null && origin.table().equals("vc_type")) {
+			// this table only lends an affinity to the rows of another version
+			return declaration(type, null, name);
+		}
 		if (type != null && type.kind() == SqlType.Kind.UUID) {
 			return new CatalogColumn((origin != null) ? origin.table() : "", (origin != null) ? origin.name() : name,
 					CatalogType.UUID, "UUID", UUID_LENGTH, 0, origin != null && origin.nullable(), false,
@@ -162,7 +165,7 @@ final class TypedValues {
 		}
 		CatalogType declared = switch (type.kind()) {
 			case BOOLEAN -> CatalogType.BOOLEAN;
-			case INTEGER -> CatalogType.INTEGER;
+			case INTEGER -> (type.size() == Long.SIZE) ? CatalogType.BIGINT : CatalogType.INTEGER;
 			case DATE -> CatalogType.DATE;
 			case TIME -> CatalogType.TIME;
 			case TIMESTAMP, MOMENT -> CatalogType.TIMESTAMP;

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.schema.StoredType;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.MergePreview;
@@ -23,7 +23,11 @@ import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.history.BranchVersions;
 import io.github.dqlite4j.versions.internal.branches.Review.Comparison;
 import io.github.dqlite4j.versions.internal.branches.Review.Side;
+import io.github.dqlite4j.versions.internal.merging.Difference;
+import io.github.dqlite4j.versions.internal.storage.ColumnTypes;
+import io.github.dqlite4j.versions.internal.storage.History;
 import io.github.dqlite4j.versions.internal.storage.Literals;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The functions for a review, whose rows become part of the query.
@@ -83,7 +87,15 @@ record TableFunctions(BranchVersions versions) {
 				rows.add(rest, change.to(), change.from());
 			}
 		}
-		return rows.query(rows.isEmpty() ? columns(table) : List.of());
+		ColumnTypes types = new ColumnTypes(this.versions.present().database(), table);
+		Difference difference = comparison.difference();
+		Map<String, StoredType> before = types.of(History.tables(difference.before()).get(table), difference.renamed());
+		Map<String, StoredType> after = types.of(History.tables(difference.after()).get(table), difference.renamed());
+		return rows.query(types, rows.isEmpty() ? columns(table) : List.of(), (prefix, column) -> {
+			StoredType to = after.getOrDefault(column, before.getOrDefault(column, types.present(column)));
+			StoredType from = before.getOrDefault(column, to);
+			return prefix.equals("to_") ? to.widenedBy(from) : from.widenedBy(to);
+		});
 	}
 
 	/**
@@ -160,15 +172,19 @@ record TableFunctions(BranchVersions versions) {
 					+ String.join(", ", preview.conflictingDefinitions()) + " are in conflict", "23000");
 		}
 		Rows rows = new Rows(List.of("base_", "our_", "their_"), List.of("their_diff_type", "our_diff_type"));
-		for (Conflict conflict : preview.conflicts()) {
-			if (conflict.table().equalsIgnoreCase(table)) {
-				List<@Nullable Object> types = new ArrayList<>();
-				types.add(new RowChange(table, conflict.base(), conflict.theirs()).type());
-				types.add(new RowChange(table, conflict.base(), conflict.ours()).type());
-				rows.add(types, conflict.base(), conflict.ours(), conflict.theirs());
-			}
+		List<Conflict> conflicts = preview.conflicts()
+			.stream()
+			.filter((conflict) -> conflict.table().equalsIgnoreCase(table))
+			.toList();
+		for (Conflict conflict : conflicts) {
+			List<@Nullable Object> types = new ArrayList<>();
+			types.add(new RowChange(table, conflict.base(), conflict.theirs()).type());
+			types.add(new RowChange(table, conflict.base(), conflict.ours()).type());
+			rows.add(types, conflict.base(), conflict.ours(), conflict.theirs());
 		}
-		return rows.query(rows.isEmpty() ? columns(table) : List.of());
+		ColumnTypes types = new ColumnTypes(this.versions.present().database(), table);
+		return rows.query(types, rows.isEmpty() ? columns(table) : List.of(),
+				(prefix, column) -> types.inConflicts(column, conflicts));
 	}
 
 	private static String conflictSummary(MergePreview preview) {
@@ -221,18 +237,20 @@ record TableFunctions(BranchVersions versions) {
 			this.rows.add(row);
 		}
 
-		String query(Collection<String> more) {
+		String query(ColumnTypes types, Collection<String> more, BiFunction<String, String, StoredType> type)
+				throws SQLException {
 			this.columns.addAll(more);
-			Set<String> names = new LinkedHashSet<>();
-			this.prefixes.forEach((prefix) -> this.columns.forEach((column) -> names.add(prefix + column)));
-			names.addAll(this.further);
+			Map<String, StoredType> names = new LinkedHashMap<>();
+			this.prefixes.forEach((prefix) -> this.columns
+				.forEach((column) -> names.put(prefix + column, type.apply(prefix, column))));
+			this.further.forEach((name) -> names.putIfAbsent(name, StoredType.ofCommit(name)));
 			List<List<@Nullable Object>> values = new ArrayList<>();
 			for (Map<String, @Nullable Object> row : this.rows) {
 				List<@Nullable Object> cells = new ArrayList<>();
-				names.forEach((name) -> cells.add(row.get(name)));
+				names.keySet().forEach((name) -> cells.add(row.get(name)));
 				values.add(cells);
 			}
-			return Literals.query(names, values);
+			return types.query(names, values);
 		}
 
 	}

@@ -11,8 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
@@ -22,6 +20,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A table with the types of its columns and its indexes, or a view.
@@ -243,6 +242,13 @@ public final class Table {
 	 */
 	public List<Column> columns() {
 		return this.columns;
+	}
+
+	/**
+	 * Return the types of the columns by name.
+	 */
+	public Map<String, StoredType> storedTypes() {
+		return StoredType.of(this.definition);
 	}
 
 	/**

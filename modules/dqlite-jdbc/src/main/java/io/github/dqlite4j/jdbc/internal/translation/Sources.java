@@ -53,6 +53,11 @@ final class Sources {
 	}
 
 	private void define(Query.CommonTable table, Scope scope, Scope outer) throws SQLException {
+		Relation declared = StoredRows.declaredBy(table.query());
+		if (declared != null) {
+			scope.define(table.name(), declared);
+			return;
+		}
 		boolean recursive = table.query()
 			.parts()
 			.stream()
@@ -235,6 +240,11 @@ final class Sources {
 		if (scope.isInView(source.name())) {
 			// the engine reports the circle
 			return Relation.UNKNOWN;
+		}
+		Relation history = this.context.isStored() ? null
+				: StoredRows.ofHistory(this.context, this.text, source, view.query());
+		if (history != null) {
+			return history;
 		}
 		this.context.descend(LEVELS_OF_A_VIEW);
 		Rows rows = Rows.of(this.context, view.query(), scope.ofView(source.name()));

@@ -5,8 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -18,6 +16,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Translates a query or a write.
@@ -118,7 +117,8 @@ final class Statements {
 			boolean time = value.is(Kind.INSTANT) || value.kind().isTemporal() && value.column() != null;
 			boolean calculated = (exact || this.context.isForeign() && value.known() == null)
 					&& (value.kind().isTemporal() || value.is(Kind.BOOLEAN));
-			boolean typed = isDecimal(value) || time || calculated || exact && (value.is(Kind.UUID) || value.isInt());
+			boolean typed = isDecimal(value) || time || calculated || exact && (value.is(Kind.UUID) || value.isInt())
+					|| (value.is(Kind.BOOLEAN) || value.isBigint()) && StoredRows.has(value);
 			SqlType type = value.is(Kind.ARRAY) ? ArrayValues.type(value).sqlType() : typed ? value.type() : null;
 			types.add(new Translation.Result(type, value.kind().isTemporal(),
 					strict ? relation.columns().get(types.size()).label() : null));

@@ -2,16 +2,17 @@ package io.github.dqlite4j.versions.internal.branches;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.schema.StoredType;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.versions.internal.storage.ColumnTypes;
 import io.github.dqlite4j.versions.internal.storage.CommitLog;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.History;
@@ -19,7 +20,6 @@ import io.github.dqlite4j.versions.internal.storage.MergedTable;
 import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
-import io.github.dqlite4j.versions.internal.storage.StoredFormat;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +72,10 @@ public record EarlierTables(Branches branches, Repository present) {
 		boolean local = state.repository() == this.present;
 		List<String> later = new ArrayList<>(current ? history.columns(table.name(), Long.MAX_VALUE) : List.of());
 		later.remove(TableShape.ROWID);
+		ColumnTypes types = new ColumnTypes(this.present.database(), table.name());
+		Map<String, StoredType> then = types.of(table,
+				current ? new RenamedColumns(this.present.database()).all() : List.of());
+		Map<String, StoredType> typed = new LinkedHashMap<>();
 		if (local && commits.stream().noneMatch((commit) -> commit.containsKey(table.name()))) {
 			Map<String, @Nullable String> columns = history.definedColumns(table.name(), state.point());
 			SchemaObject latest = history.tables(Long.MAX_VALUE).get(table.name());
@@ -80,8 +84,13 @@ public record EarlierTables(Branches branches, Repository present) {
 			}
 			columns.remove(TableShape.ROWID);
 			Set<String> untyped = history.untypedColumns(table);
-			return typed(History.rows(table, columns, state.point()), table, columns.keySet(),
-					(column) -> untyped.contains(columns.get(column)));
+			columns.keySet().forEach((column) -> typed.put(column, then.getOrDefault(column, types.present(column))));
+			return types.query(History.rows(table, columns, state.point()), typed, (column) -> {
+				String stored = columns.get(column);
+				String type = Objects.requireNonNull(typed.get(column)).declared();
+				return stored == null || untyped.contains(stored)
+						|| !types.present(stored).declared().equalsIgnoreCase(type);
+			});
 		}
 		MergedRows.Query rows = MergedRows.of(state, table.name(), commits, local);
 		Map<String, String> names = new RenamedColumns(this.present.database()).in(table.name(), rows.columns());
@@ -93,35 +102,9 @@ public record EarlierTables(Branches branches, Repository present) {
 				cells.append(", ").append(value).append(" AS ").append(Database.quote(column));
 			}
 		}
-		return "SELECT " + cells + " FROM (" + typed(rows.sql(), table, rows.columns(), (column) -> true) + ")";
-	}
-
-	/**
-	 * Give columns of a query the types that they had in a table, so that they are
-	 * compared and read as they were then. A {@code CAST} could change their values. A
-	 * subquery has the first value of a union, and the type of its last part.
-	 */
-	private String typed(String query, SchemaObject table, Collection<String> columns, Predicate<String> lacksType)
-			throws SQLException {
-		if (columns.stream().noneMatch(lacksType) || StoredFormat.of(this.present.database()) < StoredFormat.CURRENT) {
-			return query;
-		}
-		Map<String, String> types = new HashMap<>();
-		TableDefinition.parse(table.sql())
-			.columns()
-			.forEach((column) -> types.put(column.name(), column.declaredType()));
-		Map<String, String> now = TableShape.of(this.present.database(), table.name()).types();
-		List<String> cells = new ArrayList<>();
-		for (String column : columns) {
-			String name = Database.quote(column);
-			String type = types.getOrDefault(column, "");
-			String model = type.equalsIgnoreCase(now.get(column))
-					? "m." + name + " FROM main." + Database.quote(table.name()) + " m"
-					: "m." + Database.quote(TableShape.affinity(type)) + " FROM main.vc_type m";
-			cells.add((lacksType.test(column) && !type.isEmpty())
-					? "(SELECT vc_row." + name + " UNION ALL SELECT " + model + ") AS " + name : name);
-		}
-		return "SELECT " + String.join(", ", cells) + " FROM (" + query + ") vc_row";
+		Stream.concat(rows.columns().stream(), later.stream())
+			.forEach((column) -> typed.put(column, then.getOrDefault(column, types.present(column))));
+		return types.query("SELECT " + cells + " FROM (" + rows.sql() + ")", typed, (column) -> true);
 	}
 
 	/**

@@ -8,16 +8,18 @@ import java.util.Map;
 import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
+import io.github.dqlite4j.jdbc.internal.schema.StoredType;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.internal.merging.Difference;
+import io.github.dqlite4j.versions.internal.storage.ColumnTypes;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Draft;
-import io.github.dqlite4j.versions.internal.storage.Literals;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 import io.github.dqlite4j.versions.internal.storage.Staging;
+import io.github.dqlite4j.versions.internal.storage.TableShape;
 
 /**
  * Compares the states that have no commit yet. To know what a commit would contain, it
@@ -85,7 +87,16 @@ record WorkingStates(Repository present, String branch, Branches branches) {
 					row.put("to_commit_date", null);
 				}
 			}
-			return Literals.query(columns, rows.stream().map(Row::values).toList());
+			ColumnTypes types = new ColumnTypes(database, table);
+			Map<String, StoredType> typed = new LinkedHashMap<>();
+			columns.forEach((column) -> typed.put(column, StoredType.ofCommit(column)));
+			for (String column : TableShape.of(database, table).columns()) {
+				for (String name : List.of(column, "to_" + column, "from_" + column)) {
+					typed.computeIfPresent(name,
+							(key, other) -> types.fitting(column, rows.stream().map((row) -> row.get(name)).toList()));
+				}
+			}
+			return types.query(typed, rows.stream().map(Row::values).toList());
 		}));
 	}
 

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.ConstraintViolation;
 import io.github.dqlite4j.versions.MergeOptions;
+import io.github.dqlite4j.versions.internal.storage.ColumnTypes;
 import io.github.dqlite4j.versions.internal.storage.Database;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a branch knows about a merge that is not complete. Its tables exist only as long
@@ -165,7 +165,14 @@ public record MergeState(Database database) {
 				rows.add(row);
 			}
 			String name = Database.quote(VIOLATIONS + table.getKey());
-			this.database.run("CREATE TABLE " + name + " (" + Database.quote(columns) + ")");
+			ColumnTypes types = new ColumnTypes(this.database, table.getKey());
+			List<String> definitions = new ArrayList<>();
+			for (String column : columns) {
+				int index = definitions.size();
+				definitions
+					.add(types.fitting(column, rows.stream().map((row) -> row.get(index)).toList()).definition(column));
+			}
+			this.database.run("CREATE TABLE " + name + " (" + String.join(", ", definitions) + ")");
 			this.database.insert(name, columns, rows);
 		}
 	}

@@ -12,16 +12,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.internal.merging.Decisions.Contested;
 import io.github.dqlite4j.versions.internal.merging.Decisions.Decision;
+import io.github.dqlite4j.versions.internal.storage.ColumnTypes;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The conflicts of a failed merge, in tables where they can be resolved: the columns
@@ -62,7 +62,14 @@ public record StoredConflicts(Database database) {
 		if (typed) {
 			columns.addAll(List.of("our_diff_type", "their_diff_type"));
 		}
-		SIDES.forEach((side) -> names.forEach((name) -> columns.add(side + name)));
+		List<String> definitions = new ArrayList<>(List.of(Database.quote(columns)));
+		ColumnTypes types = new ColumnTypes(this.database, table);
+		for (String side : SIDES) {
+			for (String name : names) {
+				columns.add(side + name);
+				definitions.add(types.inConflicts(name, conflicts).definition(side + name));
+			}
+		}
 		List<List<@Nullable Object>> rows = new ArrayList<>();
 		Set<String> key = key(table);
 		for (Conflict conflict : conflicts) {
@@ -80,7 +87,7 @@ public record StoredConflicts(Database database) {
 			sides.forEach((row) -> names.forEach((name) -> values.add(row.get(name))));
 			rows.add(values);
 		}
-		this.database.run("CREATE TABLE " + name(table) + " (" + Database.quote(columns) + ")");
+		this.database.run("CREATE TABLE " + name(table) + " (" + String.join(", ", definitions) + ")");
 		this.database.insert(name(table), columns, rows);
 		this.database.insert("vc_conflict", List.of("id", "branch"),
 				rows.stream().map((row) -> row.subList(0, 2)).toList());

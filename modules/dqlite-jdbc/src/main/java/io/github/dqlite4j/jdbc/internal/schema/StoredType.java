@@ -1,0 +1,74 @@
+package io.github.dqlite4j.jdbc.internal.schema;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parts of a stored column that say how its values are read and compared, for copies
+ * of these values in other places.
+ *
+ * @param declared the type as it is written
+ * @param labels those of its enum; none for other types
+ * @param collation its clause COLLATE after a space, or an empty text
+ */
+public record StoredType(String declared, List<String> labels, String collation) {
+
+	/**
+	 * Return a type without labels and collation.
+	 */
+	public static StoredType of(String declared) {
+		return new StoredType(declared, List.of(), "");
+	}
+
+	/**
+	 * Return the types of the columns of a table, by their names in any case.
+	 */
+	public static Map<String, StoredType> of(TableDefinition table) {
+		Map<String, StoredType> types = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+		TableDefinition.Column rowid = table.rowidAlias();
+		for (TableDefinition.Column column : table.columns()) {
+			String collation = column.constraints()
+				.stream()
+				.filter((clause) -> clause.kind() == Constraint.Kind.COLLATE)
+				.map((clause) -> " " + clause.main().text())
+				.collect(Collectors.joining());
+			types.put(column.name(), new StoredType((column == rowid) ? "BIGINT" : column.declaredType(),
+					EnumColumn.labels(column), collation));
+		}
+		return types;
+	}
+
+	/**
+	 * Return the type of a column that versions show beside those of a table.
+	 */
+	public static StoredType ofCommit(String column) {
+		return of(column.endsWith("commit_date") ? "TIMESTAMP(9)" : "TEXT");
+	}
+
+	/**
+	 * Return this type with the labels of another one, if that has only added some.
+	 */
+	public StoredType widenedBy(@Nullable StoredType other) {
+		boolean wider = other != null && other.declared.equals(this.declared)
+				&& other.labels.stream().filter(this.labels::contains).toList().equals(this.labels);
+		return (other != null && wider) ? new StoredType(this.declared, other.labels, this.collation) : this;
+	}
+
+	/**
+	 * Return the definition of a column of this type.
+	 */
+	public String definition(String column) {
+		return Quoting.name(column) + " " + this.declared + this.collation
+				+ (this.labels.isEmpty() ? "" : " " + EnumColumn
+					.check(Objects.requireNonNullElse(EnumColumn.name(this.declared), column), column, this.labels));
+	}
+
+}

@@ -1,0 +1,132 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredType;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queries with which versions read rows as a table has stored them. They are not
+ * translated, and their columns have the types of that table.
+ */
+public final class StoredRows {
+
+	private static final String NAME = "dqlite_version";
+
+	private static final Pattern VIEW = Pattern.compile("dolt_(history|diff)_(.+)", Pattern.CASE_INSENSITIVE);
+
+	private static final Pattern HISTORY = Pattern.compile(" vc_m_(\\d+) ");
+
+	private StoredRows() {
+	}
+
+	/**
+	 * Return a query for a table of WITH that tells the types of its columns. They are in
+	 * a part that nothing reads, so the query also runs verbatim.
+	 * @param columns their definitions, as in {@code CREATE TABLE}
+	 * @param select the query, which must begin with SELECT
+	 */
+	public static String declare(List<String> columns, String select) {
+		return "WITH " + NAME + " AS (VALUES (" + Quoting.literal(String.join(", ", columns)) + ")) " + select;
+	}
+
+	/**
+	 * Return the columns that a query declares, or {@code null} if it does not.
+	 */
+	static @Nullable Relation declaredBy(Query query) throws SQLException {
+		if (query.with().size() == 1 && query.with().get(0).name().equals(NAME)
+				&& query.with().get(0).query().parts().get(0) instanceof Query.Values values
+				&& values.rows().get(0).items().get(0) instanceof Expression.Literal columns) {
+			return relation(columns.value());
+		}
+		return null;
+	}
+
+	private static Relation relation(String columns) throws SQLException {
+		return Relation.of(new Table("CREATE TABLE " + NAME + " (" + columns + ")", List.of()));
+	}
+
+	/**
+	 * Return whether a value is a column of such a query.
+	 */
+	static boolean has(Value value) {
+		return value.column() != null && value.column().table().equals(NAME);
+	}
+
+	/**
+	 * Return the columns of {@code dolt_history_…} or {@code dolt_diff_…}, or
+	 * {@code null} for another view. A column that had another type earlier has what both
+	 * have in common.
+	 */
+	static @Nullable Relation ofHistory(Context context, Splice text, Query.Source source, Query view)
+			throws SQLException {
+		Matcher name = VIEW.matcher(source.name());
+		Matcher number = HISTORY.matcher(view.place().text());
+		if (!name.matches() || !number.find() || !(view.parts().get(0) instanceof Query.Select select)) {
+			return null;
+		}
+		Table table = context.table("main", name.group(2));
+		Table images = context.table("main", "vc_d_" + number.group(1));
+		if (table == null || images == null) {
+			return null;
+		}
+		Map<String, StoredType> types = table.storedTypes();
+		Set<String> seen = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+		List<String> definitions = new ArrayList<>();
+		List<String> cells = new ArrayList<>();
+		for (Query.Item item : select.items()) {
+			String label = (item.name() != null) ? item.name()
+					: (item.expression() instanceof Expression.Name column) ? column.name() : null;
+			if (label == null || !seen.add(label)) {
+				return null;
+			}
+			boolean prefixed = name.group(1).equalsIgnoreCase("diff") && item.name() == null;
+			String column = prefixed ? label.substring(label.indexOf('_') + 1) : label;
+			StoredType type = commonType(types.get(column), images, column);
+			definitions.add(type.definition(label));
+			// the engine has no type for these, and takes it from the last part of a
+			// union
+			String value = (prefixed && types.containsKey(column) && !type.declared().isEmpty())
+					? "(SELECT v.%s UNION ALL SELECT m.%s FROM main.%s m)".formatted(Quoting.name(label),
+							Quoting.name(column), Quoting.name(table.name()))
+					: Quoting.name(label);
+			cells.add(value + type.collation() + " AS " + Quoting.name(label));
+		}
+		text.put(source.place(), "(SELECT " + String.join(", ", cells) + " FROM main." + Quoting.name(source.name())
+				+ " v)" + ((source.alias() == null) ? " AS " + Quoting.name(source.name()) : ""));
+		return relation(String.join(", ", definitions));
+	}
+
+	private static StoredType commonType(@Nullable StoredType present, Table images, String column) {
+		Table.Column first = images.column(column);
+		if (present == null || first == null) {
+			return StoredType.ofCommit(column);
+		}
+		SqlType now = SqlType.declared(present.declared());
+		SqlType then = first.type();
+		// the history has only the affinity of a key, and no type for bytes
+		if (first.required() || now.kind() == Kind.BINARY || now.kind().isTemporal() && then.kind().isTemporal()
+				|| now.kind() == then.kind() && now.scale() >= then.scale()
+						&& Objects.equals(now.array(), then.array())) {
+			return present;
+		}
+		boolean numbers = Set.of(Kind.INTEGER, Kind.DECIMAL).containsAll(List.of(now.kind(), then.kind()));
+		return StoredType.of(!numbers ? "" : now.keepsText() ? "DECIMAL_TEXT" : "NUMERIC");
+	}
+
+}
