@@ -75,9 +75,14 @@ public final class ReplicatedComparison {
 		this.out.print(Report.loadHeader());
 		try (Each<Servers> servers = start(betweenNodes)) {
 			Duration warmUp = this.options.duration().multipliedBy(2);
+			boolean hibernateIsWarm = false;
 			for (TransactionWorkload workload : this.options.transactions()) {
+				if (workload.usesHibernate() && !hibernateIsWarm) {
+					warmUp = this.options.warmUp();
+					hibernateIsWarm = true;
+				}
 				try (Each<Load> loads = new Each<>(this.options.peers(),
-						(peer) -> new TransactionLoad(workload, servers.of(peer), this.options.processes()))) {
+						(peer) -> workload.open(servers.of(peer), this.options.processes()))) {
 					measure(workload, loads, warmUp);
 				}
 				// from now on, most of the code is compiled

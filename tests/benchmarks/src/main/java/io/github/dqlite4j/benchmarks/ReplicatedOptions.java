@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param rounds the number of rounds
  * @param scale the fraction of the default number of single statements
  * @param duration how long transactions or requests run in a round
- * @param warmUp how long the applications get requests before the first round
+ * @param warmUp how long the workloads with JPA run before the first round
  * @param betweenNodes the round trips between the servers, for transactions
  * @param processes the number of processes that the clients of transactions stand for
  * @param nodeSettings the settings of the dqlite nodes
@@ -31,7 +31,8 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 	static final String USAGE = """
 			usage: ReplicatedComparison SCRIPT [options]
 			  --workloads A,B        workloads to run, or groups of them (default: all)
-			                         transactions: save_1, save_16, tpcb_16, save_far, tpcb_far, save_relay
+			                         transactions: save_1, save_16, identity_16, tpcb_16, save_far, tpcb_far, save_relay,
+			                           flush_16, flush_far
 			                         stack: http_mixed, http_save
 			                         statements: point_select, read_only_transaction, range_select, autocommit_insert,
 			                           row_insert, batch_insert, scan, concurrent_writers, concurrent_readers
@@ -39,7 +40,7 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 			  --databases A,B        dqlite, postgresql (default: both)
 			  --rounds NUMBER        number of rounds (default: 3)
 			  --seconds NUMBER       duration of a round of transactions or requests (default: 2)
-			  --warm-up SECONDS      warm-up of the applications of the stack (default: 25)
+			  --warm-up SECONDS      warm-up of the workloads with JPA (default: 25)
 			  --scale FRACTION       fraction of the default number of statements and decimals, at most 1 (default: 1)
 			  --between-nodes MS,MS  round trips between the servers, for transactions (default: 0,2)
 			  --processes NUMBER     number of processes that the clients of transactions stand for (default: 3)

@@ -131,7 +131,11 @@ final class Servers implements AutoCloseable {
 	}
 
 	static Connection connect(String url) throws SQLException {
-		return DriverManager.getConnection(url, null, url.startsWith("jdbc:dqlite:") ? SECRET : null);
+		return DriverManager.getConnection(url, null, password(url));
+	}
+
+	static @Nullable String password(String url) {
+		return url.startsWith("jdbc:dqlite:") ? SECRET : null;
 	}
 
 }

@@ -22,8 +22,9 @@ final class TransactionLoad implements Load {
 
 	private final LongAdder amount = new LongAdder();
 
-	TransactionLoad(TransactionWorkload workload, Servers servers, int processes) throws SQLException {
-		this.transaction = workload.transaction();
+	TransactionLoad(Transaction transaction, TransactionWorkload workload, Servers servers, int processes)
+			throws SQLException {
+		this.transaction = transaction;
 		this.checker = Servers.connect(servers.url(Route.DIRECT, 0));
 		this.transaction.createTables(this.checker);
 		for (int client = 0; client < workload.clients(); client++) {

@@ -1,5 +1,7 @@
 package io.github.dqlite4j.benchmarks;
 
+import java.sql.SQLException;
+
 /**
  * The workloads of write transactions.
  */
@@ -9,25 +11,36 @@ enum TransactionWorkload implements Load.Shape {
 
 	SAVE_16("save", Transaction.SAVE, 16, Route.DIRECT),
 
+	IDENTITY_16("save with an identity column", Transaction.SAVE_WITH_IDENTITY, 16, Route.DIRECT),
+
 	TPCB_16("TPC-B-like", Transaction.TPC_B, 16, Route.DIRECT),
 
 	SAVE_FAR("save, far", Transaction.SAVE, 16, Route.FAR),
 
 	TPCB_FAR("TPC-B-like, far", Transaction.TPC_B, 16, Route.FAR),
 
-	SAVE_RELAY("save through a plain TCP relay", Transaction.SAVE, 1, Route.PORT_FORWARD);
+	SAVE_RELAY("save through a plain TCP relay", Transaction.SAVE, 1, Route.PORT_FORWARD),
+
+	FLUSH_16("JPA, five entities", FlushLoad::new, 16, Route.DIRECT),
+
+	FLUSH_FAR("JPA, five entities, far", FlushLoad::new, 16, Route.FAR);
 
 	private final String title;
 
-	private final Transaction transaction;
+	private final Opener opener;
 
 	private final int clients;
 
 	private final Route route;
 
 	TransactionWorkload(String title, Transaction transaction, int clients, Route route) {
+		this(title, (workload, servers, processes) -> new TransactionLoad(transaction, workload, servers, processes),
+				clients, route);
+	}
+
+	TransactionWorkload(String title, Opener opener, int clients, Route route) {
 		this.title = title;
-		this.transaction = transaction;
+		this.opener = opener;
 		this.clients = clients;
 		this.route = route;
 	}
@@ -42,12 +55,27 @@ enum TransactionWorkload implements Load.Shape {
 		return this.clients;
 	}
 
-	Transaction transaction() {
-		return this.transaction;
+	boolean usesHibernate() {
+		return this == FLUSH_16 || this == FLUSH_FAR;
+	}
+
+	/**
+	 * Create the tables and connect the clients.
+	 * @param processes the number of processes that the clients stand for
+	 */
+	Load open(Servers servers, int processes) throws SQLException {
+		return this.opener.open(this, servers, processes);
 	}
 
 	Route route() {
 		return this.route;
+	}
+
+	@FunctionalInterface
+	private interface Opener {
+
+		Load open(TransactionWorkload workload, Servers servers, int processes) throws SQLException;
+
 	}
 
 }

@@ -23,11 +23,12 @@ record Trial(Round round, List<AutoCloseable> resources) {
 	private static final String LARGE_UPDATE = "large_update";
 
 	/**
-	 * The names of all workloads.
+	 * The names of all workloads that need only the driver.
 	 */
 	static final List<String> NAMES = Stream
 		.concat(Stream.<Enum<?>[]>of(Workload.values(), TransactionWorkload.values())
 			.flatMap(Stream::of)
+			.filter((workload) -> !(workload instanceof TransactionWorkload load && load.usesHibernate()))
 			.map((workload) -> workload.name().toLowerCase(Locale.ROOT)), Stream.of(BRANCH, LARGE_UPDATE))
 		.toList();
 
@@ -61,7 +62,7 @@ record Trial(Round round, List<AutoCloseable> resources) {
 	}
 
 	private static Trial transactions(TransactionWorkload workload, Servers servers) throws SQLException {
-		Load load = new TransactionLoad(workload, servers, PROCESSES);
+		Load load = workload.open(servers, PROCESSES);
 		return new Trial((duration) -> load.run(workload.clients(), duration), List.of(load));
 	}
 

@@ -72,8 +72,9 @@ class ReplicatedComparisonTests {
 	@Test
 	@Tag("slow")
 	void runsTransactionsOnEachRoute() throws Exception {
-		assertThat(run("--workloads save_16,tpcb_far,save_relay --between-nodes 2")).contains("| save | 16 | ",
-				"| TPC-B-like, far | 16 | ", "| save through a plain TCP relay | 1 | ");
+		assertThat(run("--workloads save_16,tpcb_far,save_relay,identity_16,flush_far --warm-up 0.1 --between-nodes 2"))
+			.contains("| save with an identity column | 16 | ", "| JPA, five entities, far | 16 | ", "| save | 16 | ",
+					"| TPC-B-like, far | 16 | ", "| save through a plain TCP relay | 1 | ");
 	}
 
 	@Test
