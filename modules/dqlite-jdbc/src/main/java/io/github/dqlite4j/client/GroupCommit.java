@@ -61,7 +61,7 @@ public final class GroupCommit {
 	 * @throws IOException if the exchange was interrupted; nothing was written
 	 */
 	public boolean begin(GroupingRules rules) throws IOException, EngineException {
-		long version = this.session.beginWithSchemaVersion(this.deadlines);
+		long version = beginWithSchemaVersion();
 		if (rules.isChecked(version)) {
 			return true;
 		}
@@ -77,6 +77,18 @@ public final class GroupCommit {
 		}
 		rules.checked(version);
 		return true;
+	}
+
+	/**
+	 * Begin a transaction with the write lock and read the schema version, in one round
+	 * trip.
+	 */
+	private long beginWithSchemaVersion() throws IOException, EngineException {
+		RowStream rows = this.session.read(List.of(Request.execute("BEGIN IMMEDIATE", Parameters.NONE),
+				Request.query("PRAGMA schema_version", Parameters.NONE)), 0, this.deadlines);
+		long version = rows.next() ? rows.row().getLong(0) : 0;
+		rows.close();
+		return version;
 	}
 
 	/**

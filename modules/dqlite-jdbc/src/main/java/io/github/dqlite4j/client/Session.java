@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.github.dqlite4j.client.internal.Tenure;
+import io.github.dqlite4j.client.internal.Write;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
@@ -325,7 +326,7 @@ public final class Session implements Closeable {
 	 * @param requests an optional BEGIN, other requests, the query, and its followers
 	 * @param followers the number of requests after the query, for which no caller waits
 	 */
-	private RowStream read(List<Request> requests, int followers, Supplier<Deadline> deadlines)
+	RowStream read(List<Request> requests, int followers, Supplier<Deadline> deadlines)
 			throws IOException, EngineException {
 		Deadline deadline = deadlines.get();
 		this.unread.bufferOpenResult();
@@ -382,18 +383,6 @@ public final class Session implements Closeable {
 	}
 
 	/**
-	 * Begin a transaction with the write lock and read the schema version, in one round
-	 * trip.
-	 */
-	long beginWithSchemaVersion(Supplier<Deadline> deadlines) throws IOException, EngineException {
-		RowStream rows = read(List.of(Request.execute("BEGIN IMMEDIATE", Parameters.NONE),
-				Request.query("PRAGMA schema_version", Parameters.NONE)), 0, deadlines);
-		long version = rows.next() ? rows.row().getLong(0) : 0;
-		rows.close();
-		return version;
-	}
-
-	/**
 	 * Commit the open transaction.
 	 * @throws EngineException if the engine rejects it
 	 * @throws UnsentException if nothing was sent
@@ -401,6 +390,7 @@ public final class Session implements Closeable {
 	 * committed
 	 */
 	public void commit(Deadline deadline) throws IOException, EngineException {
+		this.unread.postpone(null);
 		this.unread.settle(deadline);
 		try (NodeConnection.Committing committing = committing()) {
 			expect(Response.Result.class, exchange(COMMIT, deadline));
@@ -425,6 +415,7 @@ public final class Session implements Closeable {
 	 */
 	public void rollback(Deadline deadline) throws IOException, EngineException {
 		this.inTransaction = false;
+		this.unread.postpone(null);
 		expect(Response.Result.class, exchange(ROLLBACK, deadline));
 	}
 
@@ -456,6 +447,17 @@ public final class Session implements Closeable {
 		List<Response> outcomes = new BatchExchange(this.connection).run(id, batch, deadline);
 		this.lastAnswerAt = System.nanoTime();
 		return outcomes;
+	}
+
+	/**
+	 * Run writes of a transaction in one round trip, as {@link JoinedWrites} does.
+	 */
+	public List<Response.Result> executeTogether(List<Write> writes, Supplier<Deadline> deadlines)
+			throws IOException, EngineException {
+		JoinedWrites joined = new JoinedWrites(this, this.introduction, this.unread, deadlines);
+		List<Response.Result> results = joined.run(takeBegin() ? this.begin : null, writes);
+		this.inTransaction |= !results.isEmpty();
+		return results;
 	}
 
 	/**
@@ -511,7 +513,7 @@ public final class Session implements Closeable {
 		return responses;
 	}
 
-	private Response receive(Deadline deadline) throws IOException {
+	Response receive(Deadline deadline) throws IOException {
 		Response response = this.connection.receive(deadline);
 		this.lastAnswerAt = System.nanoTime();
 		return response;
@@ -539,7 +541,7 @@ public final class Session implements Closeable {
 		throw this.connection.unexpected(response, type);
 	}
 
-	private EngineException failed(Response.Failure failure) {
+	EngineException failed(Response.Failure failure) {
 		EngineException exception = new EngineException(this.cluster.writeQueue().nameHolder(failure));
 		if (exception.kind() == FailureKind.NOT_LEADER) {
 			this.cluster.suspect(node());

@@ -8,6 +8,7 @@ import io.github.dqlite4j.client.leader.LeaderSearch;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeConnection;
 import io.github.dqlite4j.client.net.UnsentException;
+import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -32,6 +33,8 @@ final class UnreadResponses {
 
 	private int unclaimed;
 
+	private @Nullable Request postponed;
+
 	UnreadResponses(NodeConnection connection) {
 		this.connection = connection;
 	}
@@ -55,11 +58,30 @@ final class UnreadResponses {
 	}
 
 	/**
+	 * Set a request to run before the next one, or {@code null} because the end of the
+	 * transaction makes it needless.
+	 */
+	void postpone(@Nullable Request request) {
+		this.postponed = request;
+	}
+
+	/**
 	 * Make the connection ready for the next request.
 	 */
 	void settle(Deadline deadline) throws UnsentException {
 		bufferOpenResult();
 		receiveUnclaimed(deadline);
+		Request request = this.postponed;
+		if (request != null) {
+			this.postponed = null;
+			try {
+				// after a failure, the next statement gets the same one
+				this.connection.exchange(request, deadline);
+			}
+			catch (IOException ex) {
+				throw UnsentException.behind(this.connection.address(), ex);
+			}
+		}
 	}
 
 	void bufferOpenResult() {

@@ -47,6 +47,7 @@ import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
 import io.github.dqlite4j.jdbc.internal.running.Action;
 import io.github.dqlite4j.jdbc.internal.running.GeneratedKeys;
 import io.github.dqlite4j.jdbc.internal.running.HookedStatements;
+import io.github.dqlite4j.jdbc.internal.running.PendingWrites;
 import io.github.dqlite4j.jdbc.internal.running.Preview;
 import io.github.dqlite4j.jdbc.internal.running.Runner;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
@@ -268,6 +269,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	 * Run an action while holding the lock of the connection.
 	 */
 	<T> T locked(Action<T> action) throws SQLException {
+		PendingWrites.settle();
 		enter();
 		try {
 			return action.run();
@@ -300,6 +302,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	 * @return the actions of this connection
 	 */
 	public TransactionActions actions() {
+		PendingWrites.settle();
 		return this.executor.transaction().betweenStatements();
 	}
 
@@ -464,6 +467,9 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	public void setAutoCommit(boolean autoCommit) throws SQLException {
 		locked(() -> {
 			if (autoCommit && !this.executor.isAutoCommit()) {
+				if (this.executor.transaction().isBegun()) {
+					PendingWrites.require();
+				}
 				this.loan.endTransaction(() -> this.executor.commit(Deadline.NEVER));
 			}
 			this.executor.setAutoCommit(autoCommit);
@@ -479,6 +485,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 
 	@Override
 	public void commit() throws SQLException {
+		PendingWrites.require();
 		locked(() -> {
 			requireManualCommit("commit");
 			this.executor.commit(Deadline.NEVER);

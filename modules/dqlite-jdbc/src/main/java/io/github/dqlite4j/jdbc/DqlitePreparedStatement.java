@@ -27,11 +27,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Calendar;
 import java.util.List;
+import java.util.function.Predicate;
 
+import io.github.dqlite4j.jdbc.execution.RewrittenBatch;
 import io.github.dqlite4j.jdbc.internal.hook.NoNamedParameters;
 import io.github.dqlite4j.jdbc.internal.hook.NoOutParameters;
+import io.github.dqlite4j.jdbc.internal.running.Action;
 import io.github.dqlite4j.jdbc.internal.running.Call;
 import io.github.dqlite4j.jdbc.internal.running.GeneratedKeys;
+import io.github.dqlite4j.jdbc.internal.running.JoinedBatches;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.type.ParameterConverter;
@@ -53,6 +57,11 @@ public class DqlitePreparedStatement extends DqliteStatement implements Prepared
 	private final @Nullable Object[] values;
 
 	private final List<@Nullable Object[]> batch = new ArrayList<>();
+
+	/**
+	 * The outcome of the batch, if it has {@linkplain #runAhead run ahead}.
+	 */
+	private @Nullable Action<long[]> outcome;
 
 	DqlitePreparedStatement(DqliteConnection connection, SqlStatement statement, boolean scrollable,
 			GeneratedKeys keys) {
@@ -131,6 +140,7 @@ public class DqlitePreparedStatement extends DqliteStatement implements Prepared
 	public void clearBatch() throws SQLException {
 		requireOpen();
 		this.batch.clear();
+		this.outcome = null;
 	}
 
 	@Override
@@ -138,13 +148,62 @@ public class DqlitePreparedStatement extends DqliteStatement implements Prepared
 		requireOpen();
 		GeneratedKeys batchKeys = forUpdate(this.statement, this.keys.renewed());
 		List<@Nullable Object[]> executions = List.copyOf(this.batch);
-		this.batch.clear();
+		Action<long[]> known = this.outcome;
+		clearBatch();
 		useKeys(batchKeys);
+		if (known != null) {
+			return known.run();
+		}
 		if (executions.isEmpty()) {
 			return new long[0];
 		}
 		return runBatch(() -> connection().runner()
 			.runBatch(this.statement.get(0), executions, call(Call.Origin.BATCH, Call.NO_ARGUMENTS)));
+	}
+
+	/**
+	 * Return the size of the batch if it can {@linkplain #runAhead run ahead}, or else
+	 * -1. A large batch is faster alone. This is no API.
+	 */
+	public int sizeToRunAhead() {
+		boolean plain = this.batch.size() < RewrittenBatch.MIN_BATCH && !this.keys.areRequested()
+				&& JoinedBatches.accepts(this.statement.get(0), connection().hooked());
+		return plain ? this.batch.size() : -1;
+	}
+
+	/**
+	 * Run the batches of statements in one round trip, or none of them. The caller must
+	 * then call {@link #executeBatch()} on each in order, which reports the outcome or
+	 * runs the batch as usual. This is no API.
+	 * @param statements statements with a {@link #sizeToRunAhead()}
+	 * @param oneRowEach selects those whose executions must each change exactly one row
+	 */
+	public static void runAhead(List<DqlitePreparedStatement> statements,
+			Predicate<DqlitePreparedStatement> oneRowEach) {
+		if (statements.isEmpty()) {
+			return;
+		}
+		DqlitePreparedStatement first = statements.get(0);
+		List<JoinedBatches.Part> parts = new ArrayList<>();
+		for (DqlitePreparedStatement each : statements) {
+			if (each.connection() != first.connection()) {
+				return;
+			}
+			parts.add(new JoinedBatches.Part(each.statement.get(0), each.batch, oneRowEach.test(each)));
+		}
+		try {
+			List<long[]> counts = first
+				.runBatch(() -> new JoinedBatches(first.connection().runner(), parts).run(first.deadline()));
+			for (int i = 0; i < counts.size(); i++) {
+				long[] ofStatement = counts.get(i);
+				statements.get(i).outcome = () -> ofStatement;
+			}
+		}
+		catch (SQLException ex) {
+			first.outcome = () -> {
+				throw ex;
+			};
+		}
 	}
 
 	@Override

@@ -19,6 +19,7 @@ import io.github.dqlite4j.jdbc.internal.running.Action;
 import io.github.dqlite4j.jdbc.internal.running.Call;
 import io.github.dqlite4j.jdbc.internal.running.Cursors;
 import io.github.dqlite4j.jdbc.internal.running.GeneratedKeys;
+import io.github.dqlite4j.jdbc.internal.running.PendingWrites;
 import io.github.dqlite4j.jdbc.internal.running.Result;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -127,7 +128,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	/**
 	 * Run a batch, which has one query timeout and can be cancelled as a whole.
 	 */
-	final long[] runBatch(Action<long[]> action) throws SQLException {
+	final <T> T runBatch(Action<T> action) throws SQLException {
 		Deadline deadline = deadline();
 		boolean outermost = enter();
 		Deadline outer = this.wholeDeadline;
@@ -146,6 +147,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	 * @return {@code false} if it is a part of a batch
 	 */
 	private boolean enter() throws SQLException {
+		PendingWrites.require();
 		this.connection.enter();
 		boolean outermost = this.runner == null;
 		this.runner = Thread.currentThread();
@@ -485,7 +487,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	/**
 	 * Return the deadline of an execution that starts now.
 	 */
-	private Deadline deadline() {
+	final Deadline deadline() {
 		return (this.wholeDeadline != null) ? this.wholeDeadline : Deadline.after(this.queryTimeout);
 	}
 

@@ -1,18 +1,15 @@
 package io.github.dqlite4j.jdbc.execution;
 
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 import java.util.function.Supplier;
-
-import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.TransactionMode;
@@ -27,6 +24,7 @@ import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.ProtocolException;
 import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.protocol.RowBatch;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the statements of one connection, either in auto-commit mode or in a transaction.
@@ -35,11 +33,6 @@ import io.github.dqlite4j.protocol.RowBatch;
 public final class StatementExecutor {
 
 	private static final Set<String> LOCKING_MODES = Set.of("IMMEDIATE", "EXCLUSIVE");
-
-	/**
-	 * More than the bytes of a request besides its SQL text.
-	 */
-	private static final int MESSAGE_OVERHEAD = 64;
 
 	private final SessionHolder sessions;
 
@@ -54,6 +47,8 @@ public final class StatementExecutor {
 	private final WritePermits permits;
 
 	private final AutoCommitWrites autoCommitWrites;
+
+	private final JoinedStatements joined;
 
 	private final RowCounters counters;
 
@@ -70,6 +65,7 @@ public final class StatementExecutor {
 		this.recording = this.transaction.recording();
 		this.retry = new Retry(sessions, this.transaction);
 		this.beginning = new Beginning(sessions, this.transaction, this.retry);
+		this.joined = new JoinedStatements(this, sessions, this.retry, this.beginning);
 		this.permits = new WritePermits(sessions);
 		this.autoCommitWrites = new AutoCommitWrites(sessions, this.permits, this.retry, this.counters);
 	}
@@ -313,33 +309,20 @@ public final class StatementExecutor {
 	 * @throws SQLException if one of them fails
 	 */
 	public boolean defineTogether(List<SqlStatement> statements, Deadline deadline) throws SQLException {
-		if (statements.size() < 2 || !this.transaction.isBegun() || !statements.stream()
-			.allMatch((statement) -> statement.kind() == StatementKind.DEFINITION && !statement.changesSession())) {
-			return false;
-		}
-		List<String> texts = new ArrayList<>();
-		for (SqlStatement statement : statements) {
-			prepareContext(statement, deadline);
-			texts.add(text(statement));
-		}
-		String script = String.join(";\n", texts);
-		if (script.getBytes(StandardCharsets.UTF_8).length
-				+ MESSAGE_OVERHEAD > this.sessions.cluster().options().maxMessageSize()) {
-			return false;
-		}
-		boolean defined = false;
-		try {
-			this.retry.run(script, Parameters.NONE, false, deadline, (session) -> {
-				session.define(script, this.sessions.exchangeDeadline(deadline));
-				return true;
-			});
-			defined = true;
-		}
-		finally {
-			this.sessions.state().defined(true);
-			this.recording.addDefinitions(statements, texts, defined);
-		}
-		return true;
+		return this.joined.define(statements, deadline);
+	}
+
+	/**
+	 * Run several writes of a transaction in one round trip, all or none.
+	 * @param statements the statement of each write; none may end the transaction
+	 * @param oneRow the indexes of those that must change exactly one row
+	 * @return their results; none if one had not the expected outcome, and nothing has
+	 * changed
+	 * @throws SQLException if the transaction has failed, or has not got the write lock
+	 */
+	public List<Response.Result> writeTogether(List<SqlStatement> statements, List<Parameters> values, BitSet oneRow,
+			Deadline deadline) throws SQLException {
+		return this.joined.write(statements, values, oneRow, deadline);
 	}
 
 	private void changed(SqlStatement statement) {
@@ -388,7 +371,7 @@ public final class StatementExecutor {
 	/**
 	 * Return the SQL text to send.
 	 */
-	private String text(SqlStatement statement) {
+	String text(SqlStatement statement) {
 		if (statement.kind() == StatementKind.DEFINITION) {
 			return statement.sql();
 		}

@@ -42,6 +42,13 @@ final class KnownTables {
 	private static final SqlStatement TABLES_WITH_TEXT = SqlStatement
 		.ofCatalog("SELECT name FROM main.sqlite_schema WHERE type = 'table' AND instr(lower(sql), lower(?))", 1);
 
+	/**
+	 * Whether a constraint or trigger may roll back, and the version of the schema.
+	 */
+	static final SqlStatement ROLLBACK_CLAUSES = SqlStatement.ofCatalog("""
+			SELECT EXISTS (SELECT 1 FROM (SELECT sql FROM sqlite_schema UNION ALL SELECT sql FROM sqlite_temp_schema)
+				WHERE sql LIKE '%ROLLBACK%'), schema_version FROM pragma_schema_version""", 0);
+
 	private static final long TRUSTED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private static final int MAX_TABLES = 5_000;
@@ -62,6 +69,8 @@ final class KnownTables {
 	private final Map<String, List<String>> labels = new HashMap<>();
 
 	private long version = NONE;
+
+	private @Nullable Boolean rollsBack;
 
 	private long generation;
 
@@ -91,6 +100,7 @@ final class KnownTables {
 	private void forget() {
 		this.tables.clear();
 		this.labels.clear();
+		this.rollsBack = null;
 		this.version = NONE;
 		this.generation++;
 	}
@@ -127,6 +137,17 @@ final class KnownTables {
 	void readVersion(Deadline deadline) throws SQLException {
 		check(deadline);
 		read("", deadline);
+	}
+
+	/**
+	 * Return whether this version of the schema may have a clause that rolls back.
+	 */
+	boolean mayRollBack(Deadline deadline) throws SQLException {
+		if (this.rollsBack == null) {
+			this.rollsBack = this.executor.first(ROLLBACK_CLAUSES, Parameters.NONE, deadline,
+					(row) -> row.getLong(0) != 0 || (row.getLong(1) & Integer.MAX_VALUE) != this.version);
+		}
+		return !Boolean.FALSE.equals(this.rollsBack);
 	}
 
 	@Nullable Table find(@Nullable String schema, String name, Deadline deadline) throws SQLException {

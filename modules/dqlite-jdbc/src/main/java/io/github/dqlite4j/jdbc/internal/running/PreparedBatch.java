@@ -15,7 +15,6 @@ import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.translation.Generation;
 import io.github.dqlite4j.jdbc.sql.MultiRowInsert;
-import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.protocol.Parameters;
@@ -31,10 +30,6 @@ import org.jspecify.annotations.Nullable;
 final class PreparedBatch {
 
 	private static final int SMALL = 2;
-
-	private static final List<SqlStatement> ROLLBACK_CLAUSES = SqlParser.parse(
-			"SELECT EXISTS (SELECT 1 FROM (SELECT sql FROM sqlite_schema UNION ALL SELECT sql FROM sqlite_temp_schema) "
-					+ "WHERE sql LIKE '%ROLLBACK%')");
 
 	private final Runner runner;
 
@@ -241,8 +236,8 @@ final class PreparedBatch {
 				|| this.statement.has(SqlStatement.Trait.ASKS_CONNECTION)) {
 			return true;
 		}
-		return Boolean.TRUE.equals(
-				this.executor.first(ROLLBACK_CLAUSES.get(0), Parameters.NONE, deadline, (row) -> row.getLong(0) != 0));
+		return Boolean.TRUE.equals(this.executor.first(KnownTables.ROLLBACK_CLAUSES, Parameters.NONE, deadline,
+				(row) -> row.getLong(0) != 0));
 	}
 
 }

@@ -83,6 +83,10 @@ public final class Runner {
 		return this.translations;
 	}
 
+	SequenceValues sequenceValues() {
+		return this.sequences.values();
+	}
+
 	SlowStatements slow() {
 		return this.slow;
 	}

@@ -136,6 +136,15 @@ final class Translations {
 		this.tables.readVersion(deadline);
 	}
 
+	/**
+	 * Return whether the node runs a statement only under a schema in which nothing ends
+	 * a transaction.
+	 */
+	boolean neverRollsBack(Translated translated, Deadline deadline) throws SQLException {
+		return translated.schemaVersion >= 0 && translated.schemaVersion == this.tables.version()
+				&& !this.tables.mayRollBack(deadline);
+	}
+
 	@Nullable Table table(Query.Source source, Deadline deadline) throws SQLException {
 		return this.tables.find(source.schema(), source.name(), deadline);
 	}
