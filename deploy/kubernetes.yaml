@@ -1,6 +1,7 @@
 # Three nodes. Each pod is a member under its stable host name, because its IP address changes.
+#   dqlite secret | kubectl create secret generic dqlite --from-file=secret=/dev/stdin
 #   kubectl apply -f deploy/kubernetes.yaml
-# dqlite has no users and passwords, and the nodes warn that they run without TLS. The NetworkPolicy restricts who can
+# A cluster that already runs without a secret needs the three rounds of docs/security.md. The NetworkPolicy restricts who can
 # connect, if the network plugin of your cluster enforces it.
 apiVersion: v1
 kind: Service
@@ -57,6 +58,11 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            - name: DQLITE_SECRET
+              valueFrom:
+                secretKeyRef:
+                  name: dqlite
+                  key: secret
             # all pods: the first founds a cluster only if all the others answer and have none
             - name: DQLITE_NODES
               value: dqlite-0.dqlite:9001,dqlite-1.dqlite:9001,dqlite-2.dqlite:9001

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.JavaProcess;
@@ -37,6 +38,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("slow")
 class StatefulSetTests {
+
+	private static final String SECRET = ClusterSecret.generate().text();
 
 	@TempDir
 	private Path directory;
@@ -229,7 +232,9 @@ class StatefulSetTests {
 			for (JsonNode variable : StatefulSetTests.this.container.get("env")) {
 				boolean isName = variable.at("/valueFrom/fieldRef/fieldPath").asString("").equals("metadata.name");
 				builder.environment()
-					.put(variable.get("name").asString(), isName ? this.name : local(variable.get("value").asString()));
+					.put(variable.get("name").asString(),
+							isName ? this.name : variable.at("/valueFrom/secretKeyRef").isObject() ? SECRET
+									: local(variable.get("value").asString()));
 			}
 			return builder;
 		}
