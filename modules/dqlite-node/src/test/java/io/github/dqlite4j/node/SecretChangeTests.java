@@ -12,16 +12,12 @@ import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.github.dqlite4j.client.Cluster;
-import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.ConnectionOptions;
-import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.node.tls.NodeCertificates;
-import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -84,7 +80,7 @@ class SecretChangeTests {
 			ConnectionOptions oldClient) throws Exception {
 		ClusterSecret next = ClusterSecret.generate();
 		ConnectionOptions newClient = client().withSecret(next);
-		restartEach(before, oldClient);
+		restartEach(before);
 		try (Connection connection = new DqliteDataSource(oldClient).getConnection();
 				Statement statement = connection.createStatement()) {
 			statement.execute("create table t (n integer)");
@@ -114,7 +110,7 @@ class SecretChangeTests {
 		});
 		new Thread(writer).start();
 		try {
-			restartEach(tls, client);
+			restartEach(tls);
 		}
 		finally {
 			done.set(true);
@@ -122,7 +118,11 @@ class SecretChangeTests {
 		return writer.get();
 	}
 
-	private void restartEach(@Nullable TlsOptions tls, ConnectionOptions client) throws Exception {
+	/**
+	 * A node has started before its instance is ready, so this waits for less than an
+	 * operator does.
+	 */
+	private void restartEach(@Nullable TlsOptions tls) throws Exception {
 		for (int i = 0; i < this.addresses.size(); i++) {
 			if (this.nodes.containsKey(i)) {
 				this.nodes.remove(i).close();
@@ -134,19 +134,7 @@ class SecretChangeTests {
 				.start();
 			node.holdBackWritersOf("app");
 			this.nodes.put(i, node);
-			awaitCaughtUp(node, client);
 		}
-	}
-
-	/**
-	 * Until the leader has reached a restarted voter, stopping the next one costs the
-	 * quorum.
-	 */
-	private static void awaitCaughtUp(DqliteNode node, ConnectionOptions client) throws Exception {
-		ClusterAdministration administration = new ClusterAdministration(new Cluster(client), Awaiting.DEADLINE);
-		long committed = administration.leaderReport().orElseThrow().status().committed();
-		Awaiting.until("the node has caught up",
-				() -> administration.status(NodeAddress.parse(node.address())).orElseThrow().applied() >= committed);
 	}
 
 	private ConnectionOptions client() {

@@ -57,6 +57,11 @@ public final class Handover {
 	 */
 	private static final Duration ANSWER_AFTER_TRANSFER = Duration.ofMillis(500);
 
+	/**
+	 * The leader dials a restarted node once a second.
+	 */
+	private static final Duration VOTERS_TIMEOUT = Duration.ofSeconds(3);
+
 	private static final Duration PAUSE = Duration.ofMillis(5);
 
 	private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
@@ -185,6 +190,7 @@ public final class Handover {
 		if (!votes || !forGood && others.stream().noneMatch(MemberState::isAvailable)) {
 			return;
 		}
+		awaitVoters(others);
 		Response.Leader leader = this.self.leader();
 		if (!leader.isKnown()) {
 			throw new IOException("the cluster has no leader");
@@ -215,6 +221,31 @@ public final class Handover {
 			giveUpVote(leader, deadline);
 			logger.info("The dqlite node at {} gave up its vote{}", this.identity.address(),
 					replacement.map((node) -> "; " + node.address() + " has one instead").orElse(""));
+		}
+	}
+
+	/**
+	 * Wait until the leader has reached the other voters. One that has just restarted
+	 * answers earlier, but is of no use for the quorum.
+	 */
+	private void awaitVoters(List<MemberState> others) {
+		Deadline deadline = Deadline.within(VOTERS_TIMEOUT);
+		for (MemberState member : others) {
+			while (member.is(NodeRole.VOTER) && member.isAvailable() && !deadline.isOver()
+					&& awaitsLeader(member.info())) {
+				LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+			}
+		}
+	}
+
+	private boolean awaitsLeader(NodeInfo voter) {
+		try {
+			NodeEndpoint other = this.transport.endpointOf(NodeAddress.parse(voter.address()));
+			return this.self.leader().isKnown() && !new NodeClient(other, ANSWER_TIMEOUT).leader().isKnown();
+		}
+		catch (IOException ex) {
+			logger.debug("The voter at {} does not report the leader", voter.address(), ex);
+			return false;
 		}
 	}
 
