@@ -2,6 +2,7 @@ package io.github.dqlite4j.hibernate;
 
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 
@@ -100,6 +101,14 @@ public class DqliteDialect extends TextTemporalDialect {
 		catch (SQLException ex) {
 			throw new HibernateException("The URL of the connection can't be read", ex);
 		}
+	}
+
+	/**
+	 * Let entities be validated against views such as {@code dolt_log}.
+	 */
+	@Override
+	public void augmentRecognizedTableTypes(List<String> types) {
+		types.add("SYSTEM VIEW");
 	}
 
 	@Override

@@ -143,8 +143,10 @@ class HookTests {
 		assertThat(names(connection.getMetaData().getTables(null, null, "%", new String[] { "TABLE" }), "TABLE_NAME"))
 			.containsExactly("t");
 		assertThat(names(connection.getMetaData().getTables(null, null, "%", new String[] { "VIEW" }), "TABLE_NAME"))
-			.contains("v", "dolt_log", "dolt_branches")
-			.noneMatch((name) -> name.startsWith("vc_"));
+			.containsExactly("v");
+		assertThat(names(connection.getMetaData().getTables(null, null, "%", new String[] { "SYSTEM VIEW" }),
+				"TABLE_NAME"))
+			.contains("dolt_log", "dolt_branches");
 		assertThat(names(connection.getMetaData().getColumns(null, null, "dolt\\_branches", "%_date"), "DATA_TYPE"))
 			.containsExactly(String.valueOf(Types.TIMESTAMP));
 		assertThat(names(connection.getMetaData().getColumns(null, null, "dolt_branches", null), "COLUMN_NAME"))

@@ -26,18 +26,11 @@ import io.github.dqlite4j.versions.internal.storage.Database;
  */
 record Catalog(VersionedConnection connection) {
 
-	/**
-	 * The views {@code dolt_…} are not among them, so that entities can be validated
-	 * against them.
-	 */
-	private static final List<String> SYSTEM_OBJECTS = List.of("vc_*", "dolt_ignore", "dolt_settings", "dolt_conflicts",
-			"dolt_conflicts_*", "dolt_constraint_violations_*");
-
 	CatalogAdditions additions(@Nullable String tablePattern) throws SQLException {
 		if (tablePattern != null && tablePattern.toLowerCase(Locale.ROOT).startsWith("dolt")) {
 			this.connection.apart(this.connection.versions()::present);
 		}
-		return new CatalogAdditions(SystemTables.VIEWS, SYSTEM_OBJECTS);
+		return new CatalogAdditions(SystemTables.VIEWS);
 	}
 
 	/**

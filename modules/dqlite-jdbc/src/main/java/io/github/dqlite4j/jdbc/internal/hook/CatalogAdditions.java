@@ -10,19 +10,19 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
  * What the metadata shows for a module that takes part in statements.
  *
  * @param views the views that the module answers itself, and that the schema lacks
- * @param systemObjects patterns for GLOB: the tables and views in which it keeps its data
  */
-public record CatalogAdditions(List<View> views, List<String> systemObjects) {
+public record CatalogAdditions(List<View> views) {
 
 	/**
 	 * The additions of a connection without such a module.
 	 */
-	public static final CatalogAdditions NONE = new CatalogAdditions(List.of(), List.of());
+	public static final CatalogAdditions NONE = new CatalogAdditions(List.of());
 
 	/**
-	 * A database tool has only the driver, but may open a database with versions.
+	 * The driver knows the objects of versions itself, because a database tool lacks the
+	 * module.
 	 */
-	private static final String WITHOUT_MODULE = "select name, schema, iif((name glob 'vc_*' or name glob 'dolt_*')"
+	private static final String OBJECTS = "select name, schema, iif((name glob 'vc_*' or name glob 'dolt_*')"
 			+ " and type in ('TABLE', 'VIEW') and exists (select 1 from sqlite_schema s where s.name = 'dolt_log'),"
 			+ " 'SYSTEM ' || type, type) as type from objects";
 
@@ -31,16 +31,9 @@ public record CatalogAdditions(List<View> views, List<String> systemObjects) {
 	 * schema from {@code objects}.
 	 */
 	public String objects() {
-		if (equals(NONE)) {
-			return WITHOUT_MODULE;
-		}
-		String system = this.systemObjects.stream()
-			.map((pattern) -> " or name glob " + Quoting.literal(pattern))
+		return OBJECTS + this.views.stream()
+			.map((view) -> " union all select " + Quoting.literal(view.name()) + ", 'main', 'SYSTEM VIEW'")
 			.collect(Collectors.joining());
-		return "select name, schema, iif(0" + system + ", 'SYSTEM TABLE', type) as type from objects"
-				+ this.views.stream()
-					.map((view) -> " union all select " + Quoting.literal(view.name()) + ", 'main', 'VIEW'")
-					.collect(Collectors.joining());
 	}
 
 	/**
