@@ -1,5 +1,5 @@
 #!/bin/sh
-# Builds the engine, or takes it from the cache, where its name changes with every file beside this one. See docs/engines.md.
+# Builds the engine, or takes it from the cache, where its name changes with every file beside this one. See docs/project/engine-build.md.
 #
 # usage: build-engine.sh KIND TARGET_DIRECTORY CACHE_DIRECTORY
 #

@@ -51,6 +51,7 @@ void client_opened(struct gateway *g)
 	g->client.temporary_megabytes = 0;
 	g->client.has_locks = false;
 	g->client.backlog.is_known = false;
+	reader_opened(g);
 }
 
 void client_responds(struct gateway *g, int failure)
@@ -104,7 +105,7 @@ void client_statement_ended(struct leader *leader)
 	if (sqlite3_get_autocommit(leader->conn)) {
 		replace_lost_transaction(client, leader->conn);
 	}
-	if (!is_gone(leader)) {
+	if (!is_gone(leader) && !is_reader(g)) {
 		temporary_tables_limit(g);
 	}
 	client->in_transaction = !sqlite3_get_autocommit(leader->conn);
@@ -210,7 +211,7 @@ static bool had_other_schema(const struct gateway *g, int status)
 bool client_knows_failure(const struct gateway *g, int status)
 {
 	return was_ended(g, status) || was_aborted(g, status) || took_too_much_memory(g, status) || had_other_schema(g, status) ||
-	       status == RAFT_BUSY;
+	       reader_was_refused(g, status) || status == RAFT_BUSY;
 }
 
 static void report_memory(struct gateway *g, struct handle *req)
@@ -241,6 +242,8 @@ bool client_reports_failure(struct gateway *g, struct handle *req, int status)
 		report_memory(g, req);
 	} else if (had_other_schema(g, status)) {
 		failure(req, SQLITE_SCHEMA, "the schema has changed");
+	} else if (reader_was_refused(g, status)) {
+		reader_report(g, req);
 	} else if (status == RAFT_BUSY) {
 		char text[CLIENT_TEXT_SIZE];
 		write_lock_describe(g->leader->db, text, sizeof text);

@@ -8,6 +8,7 @@
 #include <stdint.h>
 
 #include "client_machine.h"
+#include "reader.h"
 #include "schema_mark.h"
 #include "statement_run.h"
 
@@ -25,6 +26,7 @@ enum { CLIENT_ADDRESS_SIZE = 64, CLIENT_NAME_SIZE = 128, CLIENT_STATEMENT_SIZE =
 struct client {
 	uint64_t id;
 	char name[CLIENT_NAME_SIZE];
+	char reader[CLIENT_NAME_SIZE]; /* empty unless it has a reader's token */
 	char address[CLIENT_ADDRESS_SIZE];
 	struct client_machine machine;
 	bool is_introduced;

@@ -167,6 +167,7 @@ int handle_introduce(struct gateway *g, struct handle *req)
 		return rv;
 	}
 	text_as_line(g->client.name, sizeof g->client.name, request.client);
+	reader_introduced(g, request.client);
 	g->client.may_idle = request.may_idle != 0;
 	g->client.is_introduced = true;
 	if (uint64__decode(&req->cursor, &g->client.lock_wait) != 0) {

@@ -42,7 +42,7 @@ class ArchitectureTests {
 	 * The packages and those that each may use.
 	 */
 	private static final Map<String, String> ARROWS = Map.ofEntries(Map.entry("protocol", ""),
-			Map.entry("client.tls", ""), Map.entry("client.tls.internal", "client.tls"),
+			Map.entry("client.tls", "client.internal"), Map.entry("client.tls.internal", "client.tls"),
 			Map.entry("client.net", "protocol client.tls"),
 			Map.entry("client.leader.internal", "protocol client.net client.internal"),
 			Map.entry("client.leader", "client.leader.internal protocol client.tls client.net client.internal"),

@@ -272,6 +272,15 @@ public final class Cluster {
 	}
 
 	/**
+	 * Return whether the connections have a reader's token. Without writes, a snapshot is
+	 * serializable, so they need no lock for that.
+	 * @return whether the node refuses them the write lock
+	 */
+	public boolean isReader() {
+		return ClientTls.hasToken(this.options.tls());
+	}
+
+	/**
 	 * Return whether a thread of this process is connecting to the leader, which may
 	 * include waiting for an election.
 	 * @return whether a search is in progress

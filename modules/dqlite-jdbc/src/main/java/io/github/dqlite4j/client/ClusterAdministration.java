@@ -13,6 +13,8 @@ import io.github.dqlite4j.client.internal.ClusterIdentity;
 import io.github.dqlite4j.client.internal.LeaderReport;
 import io.github.dqlite4j.client.internal.NodeReport;
 import io.github.dqlite4j.client.internal.OpenConnection;
+import io.github.dqlite4j.client.internal.ReaderId;
+import io.github.dqlite4j.client.internal.ReaderTable;
 import io.github.dqlite4j.client.leader.LeaderProbe;
 import io.github.dqlite4j.client.leader.LeaderSearch;
 import io.github.dqlite4j.client.leader.NoLeaderException;
@@ -318,7 +320,17 @@ public final class ClusterAdministration {
 			if (status.isEmpty()) {
 				return Optional.empty();
 			}
-			return Optional.of(new LeaderReport(leader.identity().id(), status.get(), connections(leader, deadline)));
+			List<OpenConnection> connections = List.of();
+			try {
+				connections = connections(leader, deadline);
+			}
+			catch (EngineException ex) {
+				// a reader does not see them
+				if (ex.code() != FailureKind.NOT_AUTHORIZED_CODE) {
+					throw ex;
+				}
+			}
+			return Optional.of(new LeaderReport(leader.identity().id(), status.get(), connections));
 		}
 	}
 
@@ -394,6 +406,33 @@ public final class ClusterAdministration {
 				return false;
 			}
 			throw explained(ex, node);
+		}
+	}
+
+	/**
+	 * Return the readers whose tokens are valid.
+	 * @param change requests of {@link ReaderTable} to run first, if any
+	 * @return the readers, sorted by name
+	 * @throws IOException if the leader can't be asked; the change may have been made
+	 * @throws EngineException if it rejects a request
+	 */
+	public List<ReaderId> readersAfter(List<Request> change) throws IOException, EngineException {
+		Deadline deadline = Deadline.after(this.timeout);
+		while (true) {
+			try (NodeConnection leader = connect(deadline)) {
+				leader.exchange(Request.openClusterDatabase(), Response.Empty.class, deadline);
+				for (Request request : change) {
+					leader.exchange(request, Response.Result.class, deadline);
+				}
+				return ReaderTable.read((query) -> leader.exchange(query, RowBatch.class, deadline));
+			}
+			catch (EngineException ex) {
+				boolean passes = ex.kind() == FailureKind.BUSY || ex.kind().isLossOfLeader();
+				if (!passes || deadline.remainingMillis() <= BUSY_PAUSE_MILLIS) {
+					throw ex;
+				}
+			}
+			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(BUSY_PAUSE_MILLIS));
 		}
 	}
 

@@ -146,6 +146,18 @@ public final class FrameWriter {
 		return new Frame(type, 0, this.buffer, HEADER, this.position - HEADER);
 	}
 
+	/**
+	 * Append the answer of a node that refuses a client before the engine hears of it.
+	 * @param failure the answer
+	 */
+	public void appendFailure(Response.Failure failure) {
+		// requests and responses have the same header
+		append(new Request(0, 0, (writer) -> {
+			writer.putLong(failure.code());
+			writer.putText(failure.message());
+		}));
+	}
+
 	void putByte(int value) {
 		ensure(1);
 		this.buffer[this.position++] = (byte) value;

@@ -172,6 +172,14 @@ public record Request(int type, int schema, Consumer<FrameWriter> body) {
 	}
 
 	/**
+	 * Make the connection a reader's, which can only query from then on. Only the bundled
+	 * engine knows this request.
+	 */
+	public static Request reader(String name) {
+		return new Request(107, (writer) -> writer.putText(name));
+	}
+
+	/**
 	 * Copy a database to another one, which is replaced. Only accepted by the leader, and
 	 * only by the bundled engine. Answered by {@link Response.Empty}.
 	 */

@@ -2,6 +2,8 @@ package io.github.dqlite4j.node;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -13,8 +15,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.backup.BackupListener;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
+import io.github.dqlite4j.client.internal.ReaderId;
+import io.github.dqlite4j.client.internal.ReaderTable;
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.ClientTls;
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.node.directory.IdentityFile;
@@ -25,6 +33,7 @@ import io.github.dqlite4j.node.internal.archive.JoinNotice;
 import io.github.dqlite4j.node.internal.log.Seed;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -78,6 +87,23 @@ class RestoreAtStartTests {
 		assertStartsWith(3, "third", "ledger=" + this.backup);
 		assertRefused(builder("new", "ledger=" + this.backup), "has already started from");
 		assertStartsWith(3, "fourth", this.afterThree.plusNanos(1000).toString());
+	}
+
+	@Test
+	void closedClusterIsArchivedAndRestoredWithoutItsReaders() throws Exception {
+		ClusterSecret secret = ClusterSecret.generate();
+		for (int run = 1; run <= 2; run++) {
+			try (DqliteNode node = builder("closed" + run, "latest").tls(secret.forNode(null)).start();
+					Connection connection = DriverManager.getConnection("jdbc:dqlite://" + node.address() + "/app", "",
+							secret.text())) {
+				ReaderId reader = ReaderId.random("reader" + run);
+				assertThat(new ClusterAdministration(NodeAddress.parseList(node.address()), Awaiting.DEADLINE,
+						new ClientTls(secret.forClient(null)))
+					.readersAfter(ReaderTable.add(reader))).containsExactly(reader);
+				Sql.execute(connection, "create table if not exists t (n integer)", "insert into t values (1)");
+				assertThat(Sql.number(connection, "select count(*) from t")).isEqualTo(run);
+			}
+		}
 	}
 
 	@Test

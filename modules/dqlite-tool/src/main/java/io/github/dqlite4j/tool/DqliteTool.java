@@ -19,6 +19,7 @@ import io.github.dqlite4j.tool.cluster.TransferCommand;
 import io.github.dqlite4j.tool.cluster.WeightCommand;
 import io.github.dqlite4j.tool.cluster.internal.ConnectionsCommand;
 import io.github.dqlite4j.tool.cluster.internal.DisconnectCommand;
+import io.github.dqlite4j.tool.cluster.internal.ReaderCommand;
 import io.github.dqlite4j.tool.cluster.internal.ReadyCommand;
 import io.github.dqlite4j.tool.cluster.internal.SecretCommand;
 import io.github.dqlite4j.tool.migration.CheckCommand;
@@ -68,7 +69,7 @@ public final class DqliteTool implements Runnable {
 				new ConnectionsCommand(), new DisconnectCommand(), new TransferCommand(), new AssignCommand(),
 				new AddCommand(), new RemoveCommand(), new DescribeCommand(), new WeightCommand(), new BackupCommand(),
 				new RestoreCommand(), new ArchiveCommand(), new CheckCommand(), new StatusCommand(),
-				new RecoverCommand(), new SecretCommand())
+				new RecoverCommand(), new SecretCommand(), new ReaderCommand())
 			.forEach(commandLine::addSubcommand);
 		commandLine.setExecutionExceptionHandler(new FailureReporter());
 		commandLine.setExecutionStrategy(new StandardStreams());

@@ -3,8 +3,16 @@ package io.github.dqlite4j.reactive;
 import java.io.IOException;
 import java.nio.file.Path;
 
+import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.ReaderId;
+import io.github.dqlite4j.client.internal.ReaderTable;
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.ClientTls;
+import io.github.dqlite4j.client.tls.ClusterSecret;
+import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.r2dbc.DqliteR2dbcAutoConfiguration;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.SharedNode;
 import io.github.dqlite4j.testing.Sql;
@@ -119,6 +127,25 @@ class ConfigurationTests {
 					PREFIX + "node.address=" + FreePort.address(), PREFIX + "node.disk-reserve=0",
 					PREFIX + "node.data-dir=" + directory.resolve("data"))
 			.run((context) -> assertThat(value(context, "select count(*) from product")).isEqualTo(0L));
+	}
+
+	@Test
+	void secretOrTokenInTheUrlServesMigrationsAndQueries(@TempDir Path directory) throws Exception {
+		ClusterSecret secret = ClusterSecret.generate();
+		try (DqliteNode node = DqliteNode.builder(directory).diskReserve(0).tls(secret.forNode(null)).start()) {
+			String property = "spring.r2dbc.url=r2dbc:dqlite://any:%s@" + node.address() + "/app";
+			this.flyway.withPropertyValues(property.formatted(secret.text()))
+				.run((context) -> assertThat(value(context, "select count(*) from product")).isEqualTo(0L));
+			ClientTls tls = new ClientTls(secret.forClient(null));
+			ReaderId reader = ReaderId.random("ann");
+			new ClusterAdministration(NodeAddress.parseList(node.address()), Awaiting.DEADLINE, tls)
+				.readersAfter(ReaderTable.add(reader));
+			this.plain.withPropertyValues(property.formatted(tls.tokenOf(reader))).run((context) -> {
+				assertThat(value(context, "select count(*) from product")).isEqualTo(0L);
+				assertThatThrownBy(() -> value(context, "delete from product"))
+					.hasStackTraceContaining("the reader ann can only query");
+			});
+		}
 	}
 
 	@Test

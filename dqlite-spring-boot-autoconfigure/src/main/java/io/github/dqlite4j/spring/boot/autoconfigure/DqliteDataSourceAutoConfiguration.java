@@ -178,7 +178,7 @@ public final class DqliteDataSourceAutoConfiguration {
 			BundleTls tls = BundleTls.of(Use.NODE, properties.getNode().getSsl(), sslBundles);
 			EmbeddedNodeSettings settings = EmbeddedNodeSettings.of(properties.getNode(), tls)
 				.with(StoreAccess.of(properties.getNode(), beans), options.database())
-				.withSecret(SecretSetting.read(properties, environment, (tls != null) ? tls.options() : null));
+				.withSecret(SecretSetting.readForNode(properties, environment, (tls != null) ? tls.options() : null));
 			Path directory = settings.node().dataDirectory();
 			if (!DataDirectory.holdsNode(directory)) {
 				strays.beforeNewNode(directory, options.database());

@@ -4,6 +4,7 @@ import java.util.List;
 
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.TlsOptions;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.R2dbcUrl;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,10 @@ final class SecretSetting {
 		if (entries != null) {
 			return parse(PROPERTY, String.join(",", entries), certificates);
 		}
+		String inUrl = R2dbcUrl.selectsCluster(environment) ? R2dbcUrl.password(environment) : "";
+		if (ClusterSecret.isIn(inUrl)) {
+			return parse(R2dbcUrl.PROPERTY, inUrl, certificates);
+		}
 		for (String property : List.of("spring.datasource.password", "spring.r2dbc.password")) {
 			String password = Binder.get(environment).bind(property, String.class).orElseGet(() -> "");
 			if (ClusterSecret.isIn(password)) {
@@ -41,6 +46,17 @@ final class SecretSetting {
 			}
 		}
 		return null;
+	}
+
+	static @Nullable ClusterSecret readForNode(DqliteProperties properties, Environment environment,
+			@Nullable TlsOptions certificates) {
+		ClusterSecret secret = read(properties, environment, certificates);
+		if (secret != null && secret.isToken()) {
+			throw new DqliteConfigurationException("An application with a reader's token can't run a dqlite node.",
+					"Set " + DqliteProperties.PREFIX
+							+ ".nodes to the nodes of the cluster and remove the settings of the node, or use the secret.");
+		}
+		return secret;
 	}
 
 	private static ClusterSecret parse(String property, String text, @Nullable TlsOptions certificates) {

@@ -12,6 +12,7 @@ import io.github.dqlite4j.client.internal.KnownMembers;
 import io.github.dqlite4j.client.leader.internal.KnownCluster;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.net.NodeConnection;
 import io.github.dqlite4j.client.net.NodeConnector;
@@ -249,6 +250,9 @@ public final class LeaderProbe {
 			return connection.exchange(request, type, deadline);
 		}
 		catch (EngineException ex) {
+			if (ex.code() == FailureKind.NOT_AUTHORIZED_CODE) {
+				throw new TlsException(String.valueOf(ex.getMessage()), ex);
+			}
 			throw new IOException("refuses to name the leader or the members: " + ex.getMessage(), ex);
 		}
 	}

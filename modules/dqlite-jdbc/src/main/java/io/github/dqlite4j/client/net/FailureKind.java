@@ -80,6 +80,11 @@ public enum FailureKind {
 	 */
 	public static final int SCHEMA_CHANGED_CODE = 17;
 
+	/**
+	 * The code for what a client is not allowed to do.
+	 */
+	public static final int NOT_AUTHORIZED_CODE = 23;
+
 	static final int CANCELLED_CODE = 26633;
 
 	private static final int IDLE_TRANSACTION = 25865;

@@ -6,6 +6,7 @@ import java.net.Socket;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
+import io.github.dqlite4j.client.internal.ReaderId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +18,7 @@ public final class ClientTls {
 
 	private final boolean verifyHostName;
 
-	private final @Nullable SecretContext secret;
+	private final @Nullable KeyContext secret;
 
 	/**
 	 * Create an instance. No file is read yet.
@@ -26,9 +27,8 @@ public final class ClientTls {
 	public ClientTls(TlsOptions options) {
 		this.context = new TlsContext(options);
 		this.verifyHostName = options.verifyHostName();
-		Object source = (options.sslContext() instanceof ClusterSecret.OfNode node) ? node.first()
-				: options.sslContext();
-		this.secret = (source instanceof SecretContext own) ? own : null;
+		Object source = (options.sslContext() instanceof TlsContext.OfNode node) ? node.first() : options.sslContext();
+		this.secret = (source instanceof KeyContext own) ? own : null;
 	}
 
 	/**
@@ -39,6 +39,37 @@ public final class ClientTls {
 	 */
 	public void prepare() throws TlsException {
 		this.context.get();
+	}
+
+	/**
+	 * Return the token of a reader.
+	 * @param reader the reader
+	 * @return the token
+	 * @throws IllegalStateException unless this client {@linkplain #hasSecret() has the
+	 * secret}
+	 */
+	public String tokenOf(ReaderId reader) {
+		if (this.secret instanceof SecretContext own) {
+			return own.tokenOf(reader);
+		}
+		throw new IllegalStateException("Only the secret makes tokens");
+	}
+
+	/**
+	 * Return whether this client connects with a secret.
+	 * @return {@code false} for certificates or a token
+	 */
+	public boolean hasSecret() {
+		return this.secret instanceof SecretContext;
+	}
+
+	/**
+	 * Return whether options have a reader's token.
+	 * @param options the options, or {@code null} for plain text
+	 * @return whether their connections can only query
+	 */
+	public static boolean hasToken(@Nullable TlsOptions options) {
+		return options != null && options.sslContext() instanceof ReaderToken;
 	}
 
 	/**

@@ -1,19 +1,17 @@
 package io.github.dqlite4j.client.tls;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Supplier;
-
-import javax.net.ssl.SSLContext;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
 /**
  * The secret that closes a cluster with mutual TLS. While a cluster changes, it is a list
  * of secrets and one of the words {@code plain} and {@code certificates}: the first entry
- * is used to connect, and a node accepts all. Immutable.
+ * is used to connect, and a node accepts all. A client can have a reader's token in its
+ * place. Immutable.
  */
 public final class ClusterSecret {
 
@@ -21,16 +19,23 @@ public final class ClusterSecret {
 
 	private static final String CERTIFICATES = "certificates";
 
+	private static final Pattern WRITTEN = Pattern
+		.compile("(?i)" + SecretText.PREFIX + "\\w*|" + ReaderToken.PREFIX + "[\\w.-]*");
+
 	private final List<String> entries;
 
-	private final List<SecretContext> secrets;
+	private final List<KeyContext> secrets;
 
 	private ClusterSecret(List<String> entries) {
 		this.entries = entries;
 		this.secrets = entries.stream()
 			.filter((entry) -> !entry.equals(PLAIN) && !entry.equals(CERTIFICATES))
-			.map(SecretContext::new)
+			.map((entry) -> entry.toLowerCase(Locale.ROOT).contains(ReaderToken.PREFIX) ? new ReaderToken(entry)
+					: new SecretContext(entry))
 			.toList();
+		if (entries.size() > 1 && isToken()) {
+			throw new IllegalArgumentException("a reader's token can't be part of a list: give it alone");
+		}
 		if (this.secrets.isEmpty() || entries.size() > this.secrets.size() + 1) {
 			throw new IllegalArgumentException("the list of secrets needs a secret from 'dqlite secret', and can have"
 					+ " only one of the words plain and certificates");
@@ -46,7 +51,7 @@ public final class ClusterSecret {
 	}
 
 	/**
-	 * Read a secret, or a list with commas.
+	 * Read a secret, a list with commas, or a reader's token.
 	 * @param text the text
 	 * @return the secret
 	 * @throws IllegalArgumentException with the reason, and without the text
@@ -71,12 +76,13 @@ public final class ClusterSecret {
 	}
 
 	/**
-	 * Return whether a text, such as a password, contains a secret, even a mistyped one.
+	 * Return whether a text, such as a password, contains a secret or token, even a
+	 * mistyped one.
 	 * @param text the text
-	 * @return whether it has the prefix of secrets
+	 * @return whether it has one of their prefixes
 	 */
 	public static boolean isIn(String text) {
-		return text.toLowerCase(Locale.ROOT).contains(SecretText.PREFIX);
+		return WRITTEN.matcher(text).find();
 	}
 
 	/**
@@ -85,7 +91,7 @@ public final class ClusterSecret {
 	 * @return a text for messages
 	 */
 	public static String redact(String text) {
-		return text.replaceAll("(?i)" + SecretText.PREFIX + "\\w+", "***");
+		return WRITTEN.matcher(text).replaceAll("***");
 	}
 
 	/**
@@ -112,7 +118,7 @@ public final class ClusterSecret {
 	 */
 	public @Nullable TlsOptions forClient(@Nullable TlsOptions certificates) {
 		boolean configured = certificates != null && (certificates.hasFiles()
-				|| certificates.sslContext() != null && !(certificates.sslContext() instanceof SecretContext));
+				|| certificates.sslContext() != null && !(certificates.sslContext() instanceof KeyContext));
 		if (configured != this.entries.contains(CERTIFICATES)) {
 			throw new IllegalArgumentException(configured
 					? "a secret and certificates are both set: remove one of them, or add the word certificates to"
@@ -126,10 +132,28 @@ public final class ClusterSecret {
 	 * Return the options of a node.
 	 * @param certificates the TLS that is configured besides the secret, if any
 	 * @return options that accept all entries
-	 * @throws IllegalArgumentException if the certificates contradict the list
+	 * @throws IllegalArgumentException if the certificates contradict the list, or this
+	 * is a token
 	 */
 	public TlsOptions forNode(@Nullable TlsOptions certificates) {
-		return TlsOptions.of(new OfNode(this, certificates, forClient(certificates)));
+		if (isToken()) {
+			throw new IllegalArgumentException(
+					"a node needs the secret of its cluster, and has a reader's token: give it the"
+							+ " secret, or connect to the nodes of the cluster without starting one");
+		}
+		return TlsOptions.of(new TlsContext.OfNode(this, certificates, forClient(certificates)));
+	}
+
+	/**
+	 * Return whether this is a reader's token.
+	 * @return whether its holder can only query
+	 */
+	public boolean isToken() {
+		return this.secrets.stream().anyMatch(ReaderToken.class::isInstance);
+	}
+
+	List<SecretContext> secretsOfNode() {
+		return this.secrets.stream().map(SecretContext.class::cast).toList();
 	}
 
 	@Override
@@ -145,42 +169,6 @@ public final class ClusterSecret {
 	@Override
 	public String toString() {
 		return redact(text());
-	}
-
-	/**
-	 * What a node finds in its options. Not for applications.
-	 *
-	 * @param secret what the node accepts
-	 * @param certificates the certificates that it also accepts, if any
-	 * @param outgoing how it connects, or {@code null} for plain text
-	 */
-	public record OfNode(ClusterSecret secret, @Nullable TlsOptions certificates,
-			@Nullable TlsOptions outgoing) implements Supplier<SSLContext> {
-
-		@Override
-		public SSLContext get() {
-			return first().get();
-		}
-
-		SecretContext first() {
-			return this.secret.secrets.get(0);
-		}
-
-		/**
-		 * Find the secret that a client names. This grants nothing: the client has yet to
-		 * prove that it has the key.
-		 * @param hello the first record of the client
-		 * @return the context, or {@code null} if it names none of the secrets
-		 */
-		public @Nullable SSLContext namedIn(byte[] hello) {
-			String text = new String(hello, StandardCharsets.ISO_8859_1);
-			return this.secret.secrets.stream()
-				.filter((each) -> text.contains(each.name()))
-				.findFirst()
-				.map(SecretContext::get)
-				.orElse(null);
-		}
-
 	}
 
 }

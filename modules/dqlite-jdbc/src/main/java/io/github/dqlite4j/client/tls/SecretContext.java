@@ -2,37 +2,35 @@ package io.github.dqlite4j.client.tls;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.util.HexFormat;
-import java.util.List;
-import java.util.function.Supplier;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
 
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SNIHostName;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManager;
 
+import io.github.dqlite4j.client.internal.ReaderId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The TLS of one secret: both sides prove that they have the key that is derived from it.
- * Equal for equal secrets, so that their connections share a cluster.
+ * The TLS of one secret, from which the key of the members and a key for each reader are
+ * derived.
  */
-final class SecretContext implements Supplier<SSLContext> {
+final class SecretContext extends KeyContext {
+
+	private static final String MEMBER = "dqlite4j member";
+
+	private static final String READER = "dqlite4j reader ";
 
 	private final byte[] secret;
 
-	private final String name;
+	private final byte[] name;
 
-	private volatile @Nullable SSLContext context;
+	private volatile byte @Nullable [] memberKey;
 
 	SecretContext(String text) {
+		super(text);
 		this.secret = SecretText.decode(text);
-		this.name = HexFormat.of().formatHex(derive("dqlite4j name"), 0, 8) + ".dqlite.invalid";
+		this.name = Arrays.copyOf(derive("dqlite4j name"), NAME_BYTES);
 	}
 
 	/**
@@ -50,55 +48,59 @@ final class SecretContext implements Supplier<SSLContext> {
 		}
 	}
 
-	/**
-	 * Return the public name by which a client tells a node which secret it has.
-	 */
-	String name() {
+	private byte[] fingerprint(String purpose) {
+		try {
+			return SecretTrust.fingerprint(SeededKey.pair(derive(purpose)).getPublic());
+		}
+		catch (GeneralSecurityException ex) {
+			throw unsupported(ex);
+		}
+	}
+
+	private byte[] memberKey() {
+		byte[] key = this.memberKey;
+		if (key == null) {
+			key = fingerprint(MEMBER);
+			this.memberKey = key;
+		}
+		return key;
+	}
+
+	@Override
+	byte[] nameBytes() {
 		return this.name;
 	}
 
+	@Override
 	KeyMaterial material() throws GeneralSecurityException {
-		return SeededKey.of(derive("dqlite4j member"));
-	}
-
-	void configureClient(SSLSocket socket) {
-		SSLParameters parameters = socket.getSSLParameters();
-		parameters.setProtocols(new String[] { "TLSv1.3" });
-		parameters.setServerNames(List.of(new SNIHostName(this.name)));
-		socket.setSSLParameters(parameters);
+		return SeededKey.of(derive(MEMBER), "dqlite secret");
 	}
 
 	@Override
-	public SSLContext get() {
-		SSLContext current = this.context;
-		if (current == null) {
-			try {
-				KeyMaterial material = material();
-				current = SSLContext.getInstance("TLSv1.3");
-				current.init(new KeyManager[] { new OwnKey(material) },
-						new TrustManager[] { new SecretTrust(material.chain().get(0).getPublicKey()) }, null);
-			}
-			catch (GeneralSecurityException ex) {
-				throw unsupported(ex);
-			}
-			this.context = current;
+	SecretTrust trust() {
+		return new SecretTrust(this::isMember, (client) -> isMember(client) || readerOf(client) != null,
+				"does not have this secret: give both sides the same one");
+	}
+
+	boolean isMember(X509Certificate certificate) {
+		return SecretTrust.hasKey(certificate, memberKey());
+	}
+
+	/**
+	 * Return the reader that a certificate names, if it has that reader's key.
+	 */
+	@Nullable ReaderId readerOf(X509Certificate certificate) {
+		try {
+			ReaderId reader = ReaderId.parse(certificate.getSubjectX500Principal().getName().replaceFirst("^CN=", ""));
+			return SecretTrust.hasKey(certificate, fingerprint(READER + reader.text())) ? reader : null;
 		}
-		return current;
+		catch (IllegalArgumentException ex) {
+			return null;
+		}
 	}
 
-	private static IllegalStateException unsupported(GeneralSecurityException cause) {
-		return new IllegalStateException("A secret needs HMAC-SHA256, Ed25519 and TLS 1.3 of the JDK: use a runtime"
-				+ " with the module jdk.crypto.ec, or use certificates", cause);
-	}
-
-	@Override
-	public boolean equals(@Nullable Object other) {
-		return other instanceof SecretContext that && MessageDigest.isEqual(that.secret, this.secret);
-	}
-
-	@Override
-	public int hashCode() {
-		return this.name.hashCode();
+	String tokenOf(ReaderId reader) {
+		return ReaderToken.encode(reader, this.name, memberKey(), derive(READER + reader.text()));
 	}
 
 }

@@ -26,9 +26,13 @@ final class SecretText {
 	}
 
 	private static String encode(byte[] bytes) {
+		return PREFIX + HexFormat.of().formatHex(bytes) + checksum(bytes);
+	}
+
+	static String checksum(byte[] bytes) {
 		CRC32 checksum = new CRC32();
 		checksum.update(bytes);
-		return PREFIX + HexFormat.of().formatHex(bytes) + HexFormat.of().toHexDigits((int) checksum.getValue());
+		return HexFormat.of().toHexDigits((int) checksum.getValue());
 	}
 
 	static byte[] decode(String text) {

@@ -40,7 +40,12 @@ final class SeededKey {
 	private SeededKey() {
 	}
 
-	static KeyMaterial of(byte[] seed) throws GeneralSecurityException {
+	static KeyMaterial of(byte[] seed, String subject) throws GeneralSecurityException {
+		KeyPair pair = pair(seed);
+		return new KeyMaterial(pair.getPrivate(), List.of(certificate(pair, subject)), List.of());
+	}
+
+	static KeyPair pair(byte[] seed) throws GeneralSecurityException {
 		// the JDK computes a public key only while it generates a pair
 		KeyPairGenerator generator = KeyPairGenerator.getInstance("Ed25519", "SunEC");
 		generator.initialize(NamedParameterSpec.ED25519, new SecureRandom() {
@@ -57,11 +62,11 @@ final class SeededKey {
 		if (!key.equals(pair.getPrivate())) {
 			throw new GeneralSecurityException("The generator of Ed25519 did not use the given bytes as the key");
 		}
-		return new KeyMaterial(key, List.of(certificate(pair)), List.of());
+		return pair;
 	}
 
-	private static X509Certificate certificate(KeyPair pair) throws GeneralSecurityException {
-		byte[] name = new X500Principal("CN=dqlite secret").getEncoded();
+	private static X509Certificate certificate(KeyPair pair, String subject) throws GeneralSecurityException {
+		byte[] name = new X500Principal("CN=" + subject).getEncoded();
 		byte[] always = der(SEQUENCE, der(UTC_TIME, "700101000000Z".getBytes(StandardCharsets.US_ASCII)),
 				der(GENERALIZED_TIME, "99991231235959Z".getBytes(StandardCharsets.US_ASCII)));
 		byte[] content = der(SEQUENCE, der(INTEGER, new byte[] { 1 }), ED25519, name, always, name,
@@ -75,13 +80,17 @@ final class SeededKey {
 	}
 
 	/**
-	 * Encode a value of fewer than 256 bytes.
+	 * Encode a value of less than 64 KiB.
 	 */
 	private static byte[] der(int tag, byte[]... parts) {
 		int length = Arrays.stream(parts).mapToInt((part) -> part.length).sum();
 		ByteArrayOutputStream out = new ByteArrayOutputStream();
 		out.write(tag);
-		if (length > 127) {
+		if (length > 255) {
+			out.write(0x82);
+			out.write(length >> 8);
+		}
+		else if (length > 127) {
 			out.write(0x81);
 		}
 		out.write(length);

@@ -1,9 +1,15 @@
 package io.github.dqlite4j.client.tls;
 
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.function.Supplier;
 
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 
+import io.github.dqlite4j.client.internal.ReaderId;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +64,61 @@ public final class TlsContext {
 			logger.warn("New connections to dqlite nodes use the previous certificates, because {}", ex.getMessage());
 			return before.context();
 		}
+	}
+
+	/**
+	 * The source of contexts in the options of a node with a secret.
+	 *
+	 * @param secret what the node accepts
+	 * @param certificates the certificates that it also accepts, if any
+	 * @param outgoing how it connects, or {@code null} for plain text
+	 */
+	public record OfNode(ClusterSecret secret, @Nullable TlsOptions certificates,
+			@Nullable TlsOptions outgoing) implements Supplier<SSLContext> {
+
+		@Override
+		public SSLContext get() {
+			return first().get();
+		}
+
+		SecretContext first() {
+			return this.secret.secretsOfNode().get(0);
+		}
+
+		/**
+		 * Find the secret that a client names. This grants nothing: the client has yet to
+		 * prove that it has the key.
+		 * @param hello the first record of the client
+		 * @return the context, or {@code null} if it names none of the secrets
+		 */
+		public @Nullable SSLContext namedIn(byte[] hello) {
+			String text = new String(hello, StandardCharsets.ISO_8859_1);
+			return this.secret.secretsOfNode()
+				.stream()
+				.filter((each) -> text.contains(each.name()))
+				.findFirst()
+				.map(SecretContext::get)
+				.orElse(null);
+		}
+
+		/**
+		 * Tell who a client is, also if it has resumed a session, which no trust manager
+		 * sees.
+		 * @param session its session after the handshake
+		 * @return the reader, or {@code null} if it has a secret
+		 * @throws SSLPeerUnverifiedException if it is neither
+		 */
+		public @Nullable ReaderId readerOf(SSLSession session) throws SSLPeerUnverifiedException {
+			X509Certificate client = (X509Certificate) session.getPeerCertificates()[0];
+			for (SecretContext each : this.secret.secretsOfNode()) {
+				ReaderId reader = each.readerOf(client);
+				if (reader != null || each.isMember(client)) {
+					return reader;
+				}
+			}
+			throw new SSLPeerUnverifiedException("has neither the secret nor a token");
+		}
+
 	}
 
 	/**

@@ -40,8 +40,8 @@ public class TlsException extends IOException {
 	public static IOException explain(IOException failure) {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
 			if (cause instanceof CertificateException) {
-				if (SecretTrust.REFUSAL.equals(cause.getMessage())) {
-					return new TlsException(SecretTrust.REFUSAL, failure);
+				if (cause instanceof SecretTrust.WrongKeyException) {
+					return new TlsException(reason(cause), failure);
 				}
 				return new TlsException("its certificate was rejected: " + reason(cause) + REQUIREMENTS, failure);
 			}

@@ -415,6 +415,7 @@ public final class StatementExecutor {
 			case DEFERRED -> Connection.TRANSACTION_REPEATABLE_READ;
 			case IMMEDIATE, EXCLUSIVE -> Connection.TRANSACTION_SERIALIZABLE;
 		};
+		snapshot |= level == Connection.TRANSACTION_SERIALIZABLE && !locks && this.sessions.cluster().isReader();
 		this.transaction.open(snapshot || level == Connection.TRANSACTION_REPEATABLE_READ);
 		if (!this.readOnly) {
 			this.recording.start(snapshot || locks || level >= Connection.TRANSACTION_REPEATABLE_READ);

@@ -46,6 +46,16 @@ public final class SqlExceptions {
 	public static final String NOT_SUPPORTED = "0A500";
 
 	/**
+	 * The SQLState of what a connection is not allowed to do.
+	 */
+	public static final String DENIED = "42501";
+
+	/**
+	 * The SQLState of a database that does not exist, and that a reader can't create.
+	 */
+	public static final String NO_DATABASE = "3D000";
+
+	/**
 	 * The vendor code of an error that a trigger or a block raises.
 	 */
 	public static final int RAISED = 1811;
@@ -59,6 +69,8 @@ public final class SqlExceptions {
 	private static final String CONNECTION_LOST = "08006";
 
 	private static final String CANNOT_CONNECT = "08001";
+
+	private static final int CANNOT_OPEN = 14;
 
 	private static final String RESTART = "40001";
 
@@ -108,7 +120,7 @@ public final class SqlExceptions {
 			}
 			case 3091 -> new SQLDataException(message, "22018", code);
 			case 1001, 1005 -> new SQLNonTransientException(message, "08P01", code);
-			case 1002 -> new SQLNonTransientException(message, "3D000", code);
+			case 1002 -> new SQLNonTransientException(message, NO_DATABASE, code);
 			case 25865 -> new SQLNonTransientException(message, "25P03", code);
 			case 26121 -> new SQLTransactionRollbackException(message, RESTART, code);
 			case 26377 -> new SQLNonTransientException(message, "57P01", code);
@@ -127,7 +139,9 @@ public final class SqlExceptions {
 			case 18 -> new SQLDataException(message, "22001", code);
 			case 19 -> violation(message, "23000", code);
 			case 20 -> new SQLDataException(message, "22018", code);
-			case 23 -> new SQLSyntaxErrorException(message, "42501", code);
+			// callers take an error of syntax for a missing table
+			case 23 -> message.startsWith("permission denied") ? new SQLNonTransientException(message, DENIED, code)
+					: new SQLSyntaxErrorException(message, DENIED, code);
 			case 25 -> new SQLNonTransientException(message, "07001", code);
 			default -> new SQLNonTransientException(message, "XX000", code);
 		};
@@ -254,6 +268,9 @@ public final class SqlExceptions {
 	 * setting or certificate must be changed.
 	 */
 	public static SQLException cannotConnect(IOException cause) {
+		if (cause.getCause() instanceof EngineException refusal && refusal.code() == CANNOT_OPEN) {
+			return new SQLNonTransientConnectionException(cause.getMessage(), NO_DATABASE, cause);
+		}
 		if (cause instanceof TlsException || cause instanceof NoLeaderException ex && ex.isPermanent()) {
 			return new SQLNonTransientConnectionException(cause.getMessage(), CANNOT_CONNECT, cause);
 		}

@@ -68,6 +68,9 @@ public final class SupervisedNodeBuilder extends NodeBuilder<SupervisedNodeBuild
 	 * @return this builder
 	 */
 	public SupervisedNodeBuilder secret(@Nullable ClusterSecret secret) {
+		if (secret != null && secret.isToken()) {
+			throw new IllegalArgumentException("a node needs the secret of its cluster, not a reader's token");
+		}
 		this.secret = secret;
 		return this;
 	}

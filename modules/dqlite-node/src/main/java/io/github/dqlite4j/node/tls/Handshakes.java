@@ -58,7 +58,7 @@ final class Handshakes {
 	 * Read what a rejected client still sends. Closing a socket with unread data could
 	 * discard the alert before the client receives it.
 	 */
-	private void drain(Socket socket) {
+	static void drain(Socket socket) {
 		try {
 			socket.shutdownOutput();
 			socket.setSoTimeout(DRAIN_MILLIS);

@@ -69,7 +69,7 @@ public final class NativeSocket implements Closeable {
 	 */
 	private final AtomicInteger users = new AtomicInteger(1);
 
-	private NativeSocket(int descriptor) {
+	NativeSocket(int descriptor) {
 		this.descriptor = descriptor;
 	}
 

@@ -7,9 +7,10 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 
+import io.github.dqlite4j.client.internal.ReaderId;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.ClientTls;
-import io.github.dqlite4j.client.tls.ClusterSecret;
+import io.github.dqlite4j.client.tls.TlsContext;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.client.tls.internal.CertificateExpiry;
@@ -57,7 +58,7 @@ public final class NodeTls implements Closeable {
 	 */
 	public NodeTls(TlsOptions options, Duration handshakeTimeout, int maxHandshakes) {
 		this.options = options;
-		TlsOptions outgoing = (options.sslContext() instanceof ClusterSecret.OfNode node) ? node.outgoing() : null;
+		TlsOptions outgoing = (options.sslContext() instanceof TlsContext.OfNode node) ? node.outgoing() : null;
 		this.client = new ClientTls((outgoing != null) ? outgoing : options);
 		this.server = new ServerTls(options);
 		this.dialer = new TlsDialer(this.client, this.links);
@@ -89,12 +90,15 @@ public final class NodeTls implements Closeable {
 	 * Accept connections for the engine until this object is closed.
 	 * @param address the address to listen on
 	 * @param engine the abstract local socket on which the engine listens
+	 * @param readers tells whose tokens are valid
 	 * @throws IOException if it is not possible to listen on the address
 	 */
-	public void listen(InetSocketAddress address, String engine) throws IOException {
+	public void listen(InetSocketAddress address, String engine, Readers readers) throws IOException {
+		ReaderGate gate = new ReaderGate(readers);
+		this.links.every(ReaderGate.CHECK_INTERVAL, gate::check);
 		// the links close the listener
-		new TlsListener(address, engine, this.handshakes, this.links);
-		this.links.daily(() -> CertificateExpiry.warning(this.options).ifPresent(logger::warn));
+		new TlsListener(address, engine, this.handshakes, gate, this.links);
+		this.links.every(Duration.ofDays(1), () -> CertificateExpiry.warning(this.options).ifPresent(logger::warn));
 	}
 
 	/**
@@ -136,6 +140,16 @@ public final class NodeTls implements Closeable {
 	@Override
 	public void close() {
 		this.links.close();
+	}
+
+	/**
+	 * Asks the leader for the readers of the cluster, within a few seconds.
+	 */
+	@FunctionalInterface
+	public interface Readers {
+
+		List<ReaderId> list() throws IOException;
+
 	}
 
 }

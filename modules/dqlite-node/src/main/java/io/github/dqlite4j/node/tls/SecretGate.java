@@ -10,7 +10,7 @@ import java.util.Arrays;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-import io.github.dqlite4j.client.tls.ClusterSecret;
+import io.github.dqlite4j.client.tls.TlsContext;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import org.jspecify.annotations.Nullable;
@@ -29,11 +29,11 @@ final class SecretGate {
 
 	private static final int MAX_RECORD = 16 * 1024;
 
-	private final ClusterSecret.OfNode node;
+	private final TlsContext.OfNode node;
 
 	private final @Nullable ServerTls certificates;
 
-	SecretGate(ClusterSecret.OfNode node) {
+	SecretGate(TlsContext.OfNode node) {
 		this.node = node;
 		TlsOptions options = node.certificates();
 		this.certificates = (options != null) ? new ServerTls(options) : null;
@@ -50,7 +50,7 @@ final class SecretGate {
 		if (hello[0] == PLAIN_PREAMBLE && this.node.secret().acceptsPlainText()) {
 			PushbackInputStream input = new PushbackInputStream(socket.getInputStream(), hello.length);
 			input.unread(hello);
-			return new TlsChannel(socket, socket, input);
+			return new TlsChannel(socket, socket, input, null);
 		}
 		SSLContext named = this.node.namedIn(hello);
 		if (named != null) {
@@ -84,8 +84,7 @@ final class SecretGate {
 		return hello;
 	}
 
-	private static TlsChannel shakeHands(SSLContext context, Socket socket, byte[] hello, boolean secret)
-			throws IOException {
+	private TlsChannel shakeHands(SSLContext context, Socket socket, byte[] hello, boolean secret) throws IOException {
 		SSLSocket secured = (SSLSocket) context.getSocketFactory()
 			.createSocket(socket, new ByteArrayInputStream(hello), false);
 		secured.setNeedClientAuth(true);
@@ -93,7 +92,8 @@ final class SecretGate {
 			secured.setEnabledProtocols(new String[] { "TLSv1.3" });
 		}
 		secured.startHandshake();
-		return new TlsChannel(socket, secured);
+		return new TlsChannel(socket, secured, secured.getInputStream(),
+				secret ? this.node.readerOf(secured.getSession()) : null);
 	}
 
 }

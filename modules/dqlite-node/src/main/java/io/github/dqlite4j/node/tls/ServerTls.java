@@ -6,7 +6,6 @@ import java.net.Socket;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.client.tls.TlsContext;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.client.tls.TlsOptions;
@@ -36,7 +35,7 @@ final class ServerTls {
 					+ "certificates of its clients: set sslCert, sslKey and sslRootCert, or sslKeyStore and sslTrustStore");
 		}
 		this.context = new TlsContext(options);
-		this.gate = (options.sslContext() instanceof ClusterSecret.OfNode node) ? new SecretGate(node) : null;
+		this.gate = (options.sslContext() instanceof TlsContext.OfNode node) ? new SecretGate(node) : null;
 	}
 
 	/**

@@ -36,7 +36,8 @@ final class TlsLinks implements Closeable {
 	private volatile boolean closed;
 
 	TlsLinks() {
-		this.timer = new ScheduledThreadPoolExecutor(1, (task) -> daemon(task, "dqlite-tls-timer"));
+		// one thread may wait for the list of readers
+		this.timer = new ScheduledThreadPoolExecutor(2, (task) -> daemon(task, "dqlite-tls-timer"));
 		this.timer.setRemoveOnCancelPolicy(true);
 	}
 
@@ -114,11 +115,11 @@ final class TlsLinks implements Closeable {
 	}
 
 	/**
-	 * Run a task now, and once a day until this object is closed.
+	 * Run a task now, and at an interval until this object is closed.
 	 */
-	void daily(Runnable task) {
+	void every(Duration interval, Runnable task) {
 		task.run();
-		this.timer.scheduleWithFixedDelay(task, 1, 1, TimeUnit.DAYS);
+		this.timer.scheduleWithFixedDelay(task, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
 	private static void closeQuietly(Closeable connection) {

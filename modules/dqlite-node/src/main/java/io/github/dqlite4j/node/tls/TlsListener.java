@@ -30,6 +30,8 @@ final class TlsListener implements Closeable {
 
 	private final Handshakes handshakes;
 
+	private final ReaderGate readers;
+
 	private final TlsLinks links;
 
 	/**
@@ -37,12 +39,15 @@ final class TlsListener implements Closeable {
 	 * @param address the address
 	 * @param engine the local socket on which the engine listens
 	 * @param handshakes performs the handshakes
+	 * @param readers admits the clients that have a token
 	 * @param links the connections of the node
 	 * @throws IOException if it is not possible to listen on the address
 	 */
-	TlsListener(InetSocketAddress address, String engine, Handshakes handshakes, TlsLinks links) throws IOException {
+	TlsListener(InetSocketAddress address, String engine, Handshakes handshakes, ReaderGate readers, TlsLinks links)
+			throws IOException {
 		this.engine = engine;
 		this.handshakes = handshakes;
+		this.readers = readers;
 		this.links = links;
 		this.server = new ServerSocket();
 		boolean listening = false;
@@ -98,12 +103,17 @@ final class TlsListener implements Closeable {
 		boolean linked = false;
 		try {
 			TlsChannel channel = this.handshakes.run(socket);
-			TlsLink link = new TlsLink(peer, channel, NativeSocket.connect(this.engine, nameOf(socket)), this.links);
+			TlsLink link = new TlsLink(peer, channel, connectEngine(channel), this.links);
 			this.links.remember(link);
 			this.links.start(link::encrypt, "dqlite-tls-to-" + socket.getPort());
 			linked = true;
 			this.links.forget(socket);
-			link.decrypt();
+			if (channel.reader() != null) {
+				this.readers.serve(channel.reader(), link);
+			}
+			else {
+				link.decrypt();
+			}
 		}
 		catch (TlsException ex) {
 			this.links.failures().report(peer, ex);
@@ -115,6 +125,20 @@ final class TlsListener implements Closeable {
 			if (!linked) {
 				close(socket);
 			}
+		}
+	}
+
+	private NativeSocket connectEngine(TlsChannel client) throws IOException {
+		NativeSocket local = NativeSocket.connect(this.engine, nameOf(client.socket()));
+		try {
+			if (client.reader() != null) {
+				this.readers.admit(client.reader(), client, local);
+			}
+			return local;
+		}
+		catch (IOException | RuntimeException ex) {
+			local.close();
+			throw ex;
 		}
 	}
 

@@ -6,13 +6,19 @@ import java.time.Duration;
 import java.util.List;
 
 import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.ReaderId;
+import io.github.dqlite4j.client.internal.ReaderTable;
+import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.client.tls.ClusterSecret;
+import io.github.dqlite4j.client.tls.TlsContext;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.tls.NodeTls;
 import io.github.dqlite4j.node.tls.TlsChannel;
+import io.github.dqlite4j.protocol.Request;
+import io.github.dqlite4j.protocol.Response;
+import io.github.dqlite4j.protocol.RowBatch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +32,8 @@ public final class TlsTransport implements Transport {
 	private static final Logger logger = LoggerFactory.getLogger(TlsTransport.class);
 
 	private static final Duration DIAL_TIMEOUT = Duration.ofSeconds(2);
+
+	private static final Duration READERS_TIMEOUT = Duration.ofSeconds(4);
 
 	private final NodeTls tls;
 
@@ -41,7 +49,7 @@ public final class TlsTransport implements Transport {
 	 * @throws NodeStartException if either is missing
 	 */
 	public TlsTransport(TlsOptions options) throws NodeStartException {
-		ClusterSecret.OfNode node = (options.sslContext() instanceof ClusterSecret.OfNode own) ? own : null;
+		TlsContext.OfNode node = (options.sslContext() instanceof TlsContext.OfNode own) ? own : null;
 		this.acceptsPlainText = node != null && node.secret().acceptsPlainText();
 		this.dialsPlainText = node != null && node.outgoing() == null;
 		try {
@@ -92,13 +100,39 @@ public final class TlsTransport implements Transport {
 					+ " connect with the secret", bind);
 		}
 		try {
-			this.tls.listen(bind.socketAddress(), this.engine.name());
+			this.tls.listen(bind.socketAddress(), this.engine.name(), this::readers);
 		}
 		catch (IOException ex) {
 			throw new NodeStartException(
 					(ex instanceof BindException) ? Reason.ADDRESS_IN_USE : Reason.ADDRESS_NOT_USABLE,
 					"The dqlite node cannot listen on " + bind + ": " + ex.getMessage() + ".",
 					"Give the node another address, or stop the process that uses it (find it with 'ss -ltnp').", ex);
+		}
+	}
+
+	/**
+	 * Ask the own engine first: readers only stay connected to the leader.
+	 */
+	private List<ReaderId> readers() throws IOException {
+		try (NodeSession own = new NodeSession(this.engine, READERS_TIMEOUT)) {
+			try {
+				own.ask(Request.openClusterDatabase(), Response.Empty.class);
+				return ReaderTable.read((query) -> own.ask(query, RowBatch.class));
+			}
+			catch (NodeSession.RefusedException ex) {
+				List<NodeAddress> members = own.ask(Request.members(), Response.Members.class)
+					.nodes()
+					.stream()
+					.map((member) -> NodeAddress.parse(member.address()))
+					.toList();
+				if (members.isEmpty()) {
+					throw new IOException("the node knows no leader", ex);
+				}
+				return administration(members, READERS_TIMEOUT).readersAfter(List.of());
+			}
+		}
+		catch (EngineException ex) {
+			throw new IOException(ex.getMessage(), ex);
 		}
 	}
 

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 import io.github.dqlite4j.testing.FreePort;
 import org.junit.jupiter.api.BeforeAll;
@@ -37,7 +38,7 @@ class HandshakesTests {
 	void dropsASilentClientAfterATimeout() throws Exception {
 		InetSocketAddress address = freeAddress();
 		try (NodeTls tls = new NodeTls(certificates.options("node", "root"), Duration.ofMillis(100), 10)) {
-			tls.listen(address, "nobody");
+			tls.listen(address, "nobody", List::of);
 			try (Socket silent = connect(address); Socket slow = connect(address)) {
 				assertThat(silent.getInputStream().read()).isEqualTo(-1);
 				slow.getOutputStream().write(new byte[] { 22, 3, 1 });
@@ -50,7 +51,7 @@ class HandshakesTests {
 	void dropsTheOldestOfTooManyHandshakes() throws Exception {
 		InetSocketAddress address = freeAddress();
 		try (NodeTls tls = new NodeTls(certificates.options("node", "root"), Duration.ofMillis(AMPLE_MILLIS), 2)) {
-			tls.listen(address, "nobody");
+			tls.listen(address, "nobody", List::of);
 			try (Socket first = connect(address); Socket second = connect(address)) {
 				second.setSoTimeout(MOMENT_MILLIS);
 				assertThatExceptionOfType(IOException.class).isThrownBy(() -> second.getInputStream().read())
@@ -69,7 +70,7 @@ class HandshakesTests {
 	void closingTheNodeEndsHandshakes() throws Exception {
 		InetSocketAddress address = freeAddress();
 		NodeTls tls = new NodeTls(certificates.options("node", "root"), Duration.ofMillis(AMPLE_MILLIS), 2);
-		tls.listen(address, "nobody");
+		tls.listen(address, "nobody", List::of);
 		try (Socket silent = connect(address)) {
 			silent.setSoTimeout(MOMENT_MILLIS);
 			assertThatExceptionOfType(IOException.class).isThrownBy(() -> silent.getInputStream().read())

@@ -1,9 +1,7 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.endpoint;
 
 import java.io.IOException;
-import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
@@ -16,6 +14,7 @@ import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.client.tls.TlsOptions;
+import io.github.dqlite4j.client.tls.internal.CertificateExpiry;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.backup.BackupStatus;
@@ -24,6 +23,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterMonitor;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterState;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -153,15 +153,9 @@ public class DqliteEndpoint {
 	public record CertificateDescriptor(@Nullable String subject, @Nullable String expires, @Nullable String problem) {
 
 		static @Nullable CertificateDescriptor firstToExpire(@Nullable TlsOptions tls) {
-			if (tls == null) {
-				return null;
-			}
 			try {
-				return tls.certificates()
-					.stream()
-					.min(Comparator.comparing(X509Certificate::getNotAfter))
-					.map((first) -> new CertificateDescriptor(first.getSubjectX500Principal().getName(),
-							first.getNotAfter().toInstant().toString(), null))
+				return CertificateExpiry.read(tls)
+					.map((first) -> new CertificateDescriptor(first.subject(), first.end().toString(), null))
 					.orElse(null);
 			}
 			catch (TlsException ex) {

@@ -3,6 +3,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.internal;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.client.ConnectionOptions;
@@ -81,7 +82,15 @@ public final class R2dbcUrl {
 	}
 
 	/**
-	 * Return the JDBC URL with the same meaning, including passwords.
+	 * Return the password in the URL, or an empty text.
+	 */
+	public static String password(Environment environment) {
+		return Objects.toString(options(environment).getValue(ConnectionFactoryOptions.PASSWORD), "");
+	}
+
+	/**
+	 * Return the JDBC URL with the same meaning, including the passwords of keys, but
+	 * without a secret.
 	 */
 	public static String asJdbcUrl(Environment environment) {
 		// behind a pool or a proxy, the protocol is the name of the driver

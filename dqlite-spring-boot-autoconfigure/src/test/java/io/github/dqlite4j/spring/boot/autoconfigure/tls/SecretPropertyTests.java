@@ -4,8 +4,14 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.util.List;
 
+import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.ReaderId;
+import io.github.dqlite4j.client.internal.ReaderTable;
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
+import io.github.dqlite4j.testing.Awaiting;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,6 +63,30 @@ class SecretPropertyTests {
 		assertThat(ProcessHandle.current().children().map((child) -> child.info().toString())).isNotEmpty()
 			.noneMatch(ClusterSecret::isIn);
 		assertThat(output).doesNotContain(this.secret);
+	}
+
+	@Test
+	void applicationWithATokenReadsAndIsHealthyButRunsNoNode(CapturedOutput output) throws Exception {
+		ApplicationContext member = this.applications.start(List.of(),
+				"node.data-dir=" + this.directory.resolve("member"), "secret=" + this.secret);
+		member.getBean(JdbcTemplate.class).execute("create table t (n integer)");
+		String address = member.getBean(LocalNode.class).address().toString();
+		ClientTls tls = new ClientTls(ClusterSecret.parse(this.secret).forClient(null));
+		ReaderId ann = ReaderId.random("ann");
+		new ClusterAdministration(NodeAddress.parseList(address), Awaiting.DEADLINE, tls)
+			.readersAfter(ReaderTable.add(ann));
+		String token = tls.tokenOf(ann);
+		ApplicationContext reader = this.applications.start(List.of("spring.datasource.password=" + token),
+				"nodes=" + address, "database=app");
+		JdbcTemplate jdbc = reader.getBean(JdbcTemplate.class);
+		assertThat(jdbc.queryForList("select * from t")).isEmpty();
+		assertThatThrownBy(() -> jdbc.update("delete from t")).hasStackTraceContaining("permission denied");
+		HealthIndicator health = reader.getBean("dqliteHealthContributor", HealthIndicator.class);
+		Awaiting.until("it is healthy", () -> health.health().getStatus().getCode().equals("UP"));
+		assertThatThrownBy(() -> this.applications.start(List.of(), "node.data-dir=" + this.directory.resolve("reader"),
+				"secret=" + token))
+			.hasStackTraceContaining("can't run a dqlite node");
+		assertThat(output).doesNotContain(token);
 	}
 
 	@Test

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 
-import io.github.dqlite4j.client.tls.ClusterSecret;
+import io.github.dqlite4j.client.tls.TlsContext;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.client.tls.TlsOptions;
 import org.jspecify.annotations.Nullable;
@@ -26,22 +26,29 @@ public record CertificateExpiry(String subject, Instant end) {
 	 * connection reports
 	 */
 	public static Optional<CertificateExpiry> first(@Nullable TlsOptions tls) {
-		if (tls == null) {
-			return Optional.empty();
-		}
-		if (tls.sslContext() instanceof ClusterSecret.OfNode node) {
-			return first(node.certificates());
-		}
 		try {
-			return tls.certificates()
-				.stream()
-				.map((each) -> new CertificateExpiry(each.getSubjectX500Principal().getName(),
-						each.getNotAfter().toInstant()))
-				.min(Comparator.comparing(CertificateExpiry::end));
+			return read(tls);
 		}
 		catch (TlsException ex) {
 			return Optional.empty();
 		}
+	}
+
+	/**
+	 * Find the {@link #first}, or tell why the files can't be read.
+	 */
+	public static Optional<CertificateExpiry> read(@Nullable TlsOptions tls) throws TlsException {
+		if (tls == null) {
+			return Optional.empty();
+		}
+		if (tls.sslContext() instanceof TlsContext.OfNode node) {
+			return read(node.certificates());
+		}
+		return tls.certificates()
+			.stream()
+			.map((each) -> new CertificateExpiry(each.getSubjectX500Principal().getName(),
+					each.getNotAfter().toInstant()))
+			.min(Comparator.comparing(CertificateExpiry::end));
 	}
 
 	/**

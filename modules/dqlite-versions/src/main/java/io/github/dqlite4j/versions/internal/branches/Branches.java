@@ -11,12 +11,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.github.dqlite4j.jdbc.ConnectionExtension.Databases;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Tag;
 import io.github.dqlite4j.versions.Versions;
@@ -29,6 +26,9 @@ import io.github.dqlite4j.versions.internal.storage.Database.SqlFunction;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Unversioning;
 import io.github.dqlite4j.versions.internal.storage.VirtualTables;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The branches and tags of a database. Each branch except the main one has a separate
@@ -78,7 +78,8 @@ public final class Branches {
 	 * Run several operations that share one connection to the registry.
 	 */
 	public <T extends @Nullable Object> T withSharedRegistry(SqlFunction<Branches, T> steps) throws SQLException {
-		return withRegistry((opened) -> steps.apply(new Branches(this.databases, this.main, opened)));
+		return withRegistry((opened) -> steps.apply(new Branches(this.databases, this.main, opened)),
+				(missing) -> steps.apply(this));
 	}
 
 	/**
@@ -86,7 +87,8 @@ public final class Branches {
 	 */
 	public List<String> names() throws SQLException {
 		List<String> names = new ArrayList<>(List.of(Versions.MAIN));
-		names.addAll(withRegistry((registry) -> registry.strings("SELECT name FROM branch WHERE ready ORDER BY name")));
+		names.addAll(withRegistry((registry) -> registry.strings("SELECT name FROM branch WHERE ready ORDER BY name"),
+				(missing) -> List.<String>of()));
 		return names;
 	}
 
@@ -133,6 +135,8 @@ public final class Branches {
 				connection.close();
 				throw ex;
 			}
+		}, (missing) -> {
+			throw noBranch(branch);
 		});
 	}
 
@@ -457,7 +461,7 @@ public final class Branches {
 				(row) -> new Tag(row.getString("name"), row.getString("hash"),
 						new Author(row.getString("tagger"), row.getString("email")),
 						row.getObject("date", Instant.class), row.getString("message")),
-				"SELECT * FROM tag ORDER BY name"));
+				"SELECT * FROM tag ORDER BY name"), (missing) -> List.of());
 	}
 
 	/**
@@ -485,15 +489,36 @@ public final class Branches {
 	}
 
 	private <T extends @Nullable Object> T withRegistry(SqlFunction<Database, T> use) throws SQLException {
+		return withRegistry(use, (missing) -> {
+			throw missing;
+		});
+	}
+
+	/**
+	 * Use the registry. Its first use creates it, which the holder of a reader's token
+	 * can't.
+	 */
+	private <T extends @Nullable Object> T withRegistry(SqlFunction<Database, T> use,
+			SqlFunction<SQLException, T> ifMissing) throws SQLException {
 		if (this.registry != null) {
 			return use.apply(this.registry);
 		}
+		boolean exists = false;
 		try (Connection connection = this.databases.open(storage().registry())) {
 			Database opened = new Database(connection);
-			if (!opened.exists("SELECT 1 FROM sqlite_schema WHERE name = 'occupied'")) {
+			List<String> tables = opened.strings("SELECT name FROM sqlite_schema");
+			exists = !tables.isEmpty();
+			if (!tables.contains("occupied")) {
 				opened.define(TABLES);
 			}
 			return use.apply(opened);
+		}
+		catch (SQLException ex) {
+			if (!exists && (SqlExceptions.NO_DATABASE.equals(ex.getSQLState())
+					|| SqlExceptions.DENIED.equals(ex.getSQLState()))) {
+				return ifMissing.apply(ex);
+			}
+			throw ex;
 		}
 	}
 
