@@ -20,6 +20,7 @@
 		<jmh.version>1.37</jmh.version>
 		<go.directory>${project.build.directory}/go</go.directory>
 		<comparison.args/>
+		<comparison.jvm/>
 		<failover.args/>
 		<jmh.args/>
 		<streaming.rows>5000000</streaming.rows>
@@ -197,7 +198,7 @@
 									<executable>java</executable>
 									<!-- the only scope with both Spring and the drivers -->
 									<classpathScope>test</classpathScope>
-									<commandlineArgs>-Dfile.encoding=UTF-8 -cp %classpath io.github.dqlite4j.benchmarks.ReplicatedComparison ${maven.multiModuleProjectDirectory}/build/run-postgresql.sh ${comparison.args}</commandlineArgs>
+									<commandlineArgs>-Dfile.encoding=UTF-8 ${comparison.jvm} -cp %classpath io.github.dqlite4j.benchmarks.ReplicatedComparison ${maven.multiModuleProjectDirectory}/build/run-postgresql.sh ${comparison.args}</commandlineArgs>
 								</configuration>
 							</execution>
 						</executions>

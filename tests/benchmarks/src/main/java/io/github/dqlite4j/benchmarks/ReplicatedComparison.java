@@ -78,7 +78,8 @@ public final class ReplicatedComparison {
 			boolean hibernateIsWarm = false;
 			for (TransactionWorkload workload : this.options.transactions()) {
 				if (workload.usesHibernate() && !hibernateIsWarm) {
-					warmUp = this.options.warmUp();
+					// one JVM, where the stack has three
+					warmUp = this.options.warmUp().dividedBy(3);
 					hibernateIsWarm = true;
 				}
 				try (Each<Load> loads = new Each<>(this.options.peers(),

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param rounds the number of rounds
  * @param scale the fraction of the default number of single statements
  * @param duration how long transactions or requests run in a round
- * @param warmUp how long the workloads with JPA run before the first round
+ * @param warmUp how long the applications get requests before the first round
  * @param betweenNodes the round trips between the servers, for transactions
  * @param processes the number of processes that the clients of transactions stand for
  * @param nodeSettings the settings of the dqlite nodes
@@ -40,7 +40,7 @@ record ReplicatedOptions(List<Workload> statements, List<TransactionWorkload> tr
 			  --databases A,B        dqlite, postgresql (default: both)
 			  --rounds NUMBER        number of rounds (default: 3)
 			  --seconds NUMBER       duration of a round of transactions or requests (default: 2)
-			  --warm-up SECONDS      warm-up of the workloads with JPA (default: 25)
+			  --warm-up SECONDS      warm-up of the stack; flushes get a third (default: 25)
 			  --scale FRACTION       fraction of the default number of statements and decimals, at most 1 (default: 1)
 			  --between-nodes MS,MS  round trips between the servers, for transactions (default: 0,2)
 			  --processes NUMBER     number of processes that the clients of transactions stand for (default: 3)
