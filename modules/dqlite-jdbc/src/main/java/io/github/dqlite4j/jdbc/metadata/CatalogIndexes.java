@@ -10,9 +10,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Queries the indexes of tables, including those of constraints, which have the name of
@@ -41,7 +43,7 @@ public final class CatalogIndexes {
 		Map<String, List<Term>> indexes = new CatalogQuery(INDEXES).inSchema("o.name", catalog, schema)
 			.named("o.name", table)
 			.append(uniqueOnly ? " and i.\"unique\"" : "")
-			.append(" order by x.seqno")
+			.append(" and i.name not glob '" + SortKeys.PREFIX + "*' order by x.seqno")
 			.list(connection, Term::read)
 			.stream()
 			.collect(Collectors.groupingBy((term) -> term.table() + '\n' + term.index()));

@@ -14,6 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -24,7 +26,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of each {@link CatalogView} for the objects of the application. The schema has
@@ -192,7 +193,7 @@ final class CatalogContent {
 	private void addObjects() throws SQLException {
 		List<SchemaObject> objects = new Catalog(this.session).objects("tbl_name NOT GLOB 'dqlite_*'")
 			.stream()
-			.filter((each) -> !each.isOfVersions()
+			.filter((each) -> !each.isOfVersions() && !each.isSortIndex()
 					&& (each.isTemporary() || this.path.schemas().of(Schemas.Member.table(each.table())) != null))
 			.toList();
 		objects.stream()

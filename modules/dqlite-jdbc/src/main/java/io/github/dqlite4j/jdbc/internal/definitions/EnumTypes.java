@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
@@ -13,7 +15,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs CREATE, ALTER and DROP TYPE for enums. Each column of an enum has its own list of
@@ -166,7 +167,8 @@ final class EnumTypes {
 				.flatMap((item) -> item.constraints().stream())
 				.anyMatch((each) -> !EnumColumn.isCheck(each) && each.kind() != Constraint.Kind.DEFAULT
 						&& each.place().text().contains(literal));
-			if (names && (object.type().equals("view") || object.table().equalsIgnoreCase(use.tableName()))) {
+			if (names && !object.isSortIndex()
+					&& (object.type().equals("view") || object.table().equalsIgnoreCase(use.tableName()))) {
 				throw Refusals.unsupported(
 						"Renaming the label " + literal + ", which the " + object.type() + " " + object.name()
 								+ " names,",

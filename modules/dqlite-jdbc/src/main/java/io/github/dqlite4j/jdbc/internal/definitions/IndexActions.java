@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Drops and renames indexes. In other databases, a key is also an index of its name.
@@ -35,6 +36,9 @@ final class IndexActions {
 		if (table == null && index != null && index.is("index") && !cascade && !catalog.session().isStrict()) {
 			// also if a foreign key needs it, because the script may create it again
 			catalog.session().executeStored(List.of(index.drop()));
+			if (!index.isSortIndex()) {
+				SortIndexes.align(catalog, new Name(index.schema(), index.table()));
+			}
 			return;
 		}
 		StoredTable owner = (table != null) ? catalog.find(table) : owner(catalog, name, false);

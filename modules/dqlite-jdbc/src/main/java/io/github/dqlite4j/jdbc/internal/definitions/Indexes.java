@@ -7,15 +7,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs CREATE INDEX. Names of indexes belong to the database here, and to a table in
@@ -63,10 +64,7 @@ final class Indexes {
 				|| this.terms.stream().anyMatch((term) -> term.isForeign(index.unique()));
 	}
 
-	/**
-	 * Return the steps, or {@code null} if the engine can have the statement as it is.
-	 */
-	static @Nullable SchemaChange plan(Statement.Index tree, String sql) {
+	static SchemaChange plan(Statement.Index tree, String sql) {
 		Indexes index = new Indexes(tree, sql);
 		if (tree.unique() && tree.terms()
 			.stream()
@@ -74,7 +72,7 @@ final class Indexes {
 					&& Set.of("LOWER", "UPPER").contains(call.name()))) {
 			return index::createIgnoringCase;
 		}
-		return (index.conditional && !index.foreign) ? null : index::create;
+		return index::create;
 	}
 
 	/**
@@ -105,6 +103,14 @@ final class Indexes {
 	}
 
 	private void create(SchemaSession session) throws SQLException {
+		// a script that repeats a stored schema has these too
+		if (!this.name.startsWith(SortKeys.PREFIX)) {
+			createAsWritten(session);
+		}
+		SortIndexes.align(new Catalog(session), new Name("", this.table));
+	}
+
+	private void createAsWritten(SchemaSession session) throws SQLException {
 		String stored = this.name.isEmpty() ? new Catalog(session).freeName(generatedName()) : storedName(session);
 		if (!this.foreign && stored.equals(this.name)) {
 			session.executeWithoutRules(this.sql);

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
@@ -48,6 +49,10 @@ record SchemaObject(String schema, String type, String name, String table, Strin
 	 */
 	boolean isOfVersions() {
 		return OF_VERSIONS.matcher(this.name).matches();
+	}
+
+	boolean isSortIndex() {
+		return is("index") && this.name.startsWith(SortKeys.PREFIX);
 	}
 
 	boolean isTemporary() {

@@ -3,13 +3,14 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 import java.sql.SQLException;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the steps for the tree of a statement about the schema.
@@ -50,6 +51,9 @@ public final class SchemaRules {
 		}
 		if (tree instanceof Statement.Derived derived) {
 			return Views.planCreate(derived, sql);
+		}
+		if (tree instanceof Statement.Command && statement.words().indexOf("REINDEX") == 0) {
+			return (session) -> SortIndexes.reindex(sql, session);
 		}
 		if (tree instanceof SequenceCommand sequence) {
 			return OwnedSequences.plan(sequence, sql);

@@ -3,10 +3,11 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs CREATE TABLE, together with the sequences, indexes and triggers that it declares.
@@ -24,7 +25,8 @@ final class Tables {
 		Surroundings.Unknown unknown = new Surroundings.Unknown();
 		ForeignTable table = ForeignTable.of(definition, unknown);
 		boolean plain = !unknown.wasAsked() && table.sql().equals(definition.place().text()) && table.after().isEmpty()
-				&& !table.calculates() && definition.constraints(Constraint.Kind.FOREIGN_KEY).isEmpty();
+				&& !table.calculates() && definition.constraints(Constraint.Kind.FOREIGN_KEY).isEmpty()
+				&& !SortIndexes.areNeededByKeys(definition);
 		return plain ? null : (session) -> create(definition, session);
 	}
 
@@ -42,6 +44,9 @@ final class Tables {
 
 		for (String statement : table.after()) {
 			session.execute(statement);
+		}
+		if (SortIndexes.areNeededByKeys(TableDefinition.parse(table.sql()))) {
+			SortIndexes.align(catalog, name);
 		}
 		if (table.calculates() || !definition.constraints(Constraint.Kind.FOREIGN_KEY).isEmpty()) {
 			check(new Draft(catalog.get(name).object()), catalog);

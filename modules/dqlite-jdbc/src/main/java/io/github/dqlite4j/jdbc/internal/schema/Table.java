@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -17,6 +18,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -36,6 +38,11 @@ public final class Table {
 	private final List<Statement.Index> indexes = new ArrayList<>();
 
 	private final Set<String> indexedExpressions = new HashSet<>();
+
+	/**
+	 * The terms of the indexes on {@link SortKeys}, which are not among the others.
+	 */
+	private final List<Expression> sortTerms = new ArrayList<>();
 
 	private final Statement.@Nullable Derived view;
 
@@ -84,6 +91,10 @@ public final class Table {
 				this.timeTriggers.add(trigger);
 			}
 			else if (!sql.startsWith("CREATE TRIGGER") && StatementParser.parse(sql) instanceof Statement.Index index) {
+				if (index.name().startsWith(SortKeys.PREFIX)) {
+					this.sortTerms.addAll(index.terms());
+					continue;
+				}
 				this.indexes.add(index);
 				List<String> terms = index.terms().stream().map(this::noteTerm).toList();
 				keys.add(terms);
@@ -215,9 +226,15 @@ public final class Table {
 	 * other.
 	 */
 	public static String signature(Expression expression) {
-		Expression bare = expression.bare();
+		return signature(expression.place().text());
+	}
+
+	/**
+	 * Return the signature of the text of an expression.
+	 */
+	public static String signature(String expression) {
 		List<String> words = new ArrayList<>();
-		for (SqlToken token : SqlTokens.all(bare.place().text())) {
+		for (SqlToken token : SqlTokens.all(expression)) {
 			if (token.is('.') && !words.isEmpty()) {
 				words.remove(words.size() - 1);
 			}
@@ -266,6 +283,32 @@ public final class Table {
 	 */
 	public List<Statement.Index> indexes() {
 		return this.indexes;
+	}
+
+	/**
+	 * Return whether an index has the {@linkplain SortKeys sort key} of a column.
+	 */
+	public boolean hasSortKey(Column column) {
+		return this.sortTerms.stream().anyMatch((term) -> term instanceof Expression.Case && term.uses(column.name()));
+	}
+
+	/**
+	 * Return whether an index has all rows in the binary order of a term.
+	 * @param term a column, or a function of it
+	 */
+	public boolean isSortedBy(String term, Column column) {
+		String wanted = signature(term);
+		boolean collated = this.definition.columns()
+			.stream()
+			.anyMatch((each) -> each.name().equals(column.name()) && each.has(Constraint.Kind.COLLATE));
+		Stream<String> ofKeys = this.definition.keys()
+			.stream()
+			.filter((key) -> !key.columns().isEmpty() && !signature(key.place().text()).contains(" COLLATE "))
+			.map((key) -> signature(Quoting.identifier(key.columns().get(0))));
+		Stream<String> ofIndexes = this.indexes.stream()
+			.filter((index) -> index.where() == null)
+			.map((index) -> signature(index.terms().get(0)));
+		return !collated && Stream.concat(ofKeys, ofIndexes).anyMatch(wanted::equals);
 	}
 
 	/**

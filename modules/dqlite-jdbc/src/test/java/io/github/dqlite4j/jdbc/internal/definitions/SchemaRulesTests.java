@@ -86,8 +86,8 @@ class SchemaRulesTests {
 			"create table t (a int, b int generated always as (a + 1) stored, check (a > 0) unique(a, b)) strict",
 			"create table t (id bigserial primary key, at timestamp default current_timestamp)",
 			"create virtual table t using fts5(a, b)", "create table t as select 1",
-			"create index if not exists i on t (a collate nocase desc)", "create temp table v as select (1)",
-			"create trigger x after insert on t begin select 1; end", "drop trigger x" })
+			"create temp table v as select (1)", "create trigger x after insert on t begin select 1; end",
+			"drop trigger x" })
 	void definitionsOfSqliteNeedNoSteps(String sql) throws SQLException {
 		Parsed<Statement> parsed = StatementParser.read(sql);
 		assertThat(parsed.doubt()).isNull();
