@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TimeZone;
 
-import io.github.dqlite4j.testing.RestoresTimeZone;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
+import jakarta.persistence.Index;
+import jakarta.persistence.Table;
 import org.hibernate.SessionFactory;
 import org.hibernate.query.SelectionQuery;
 import org.hibernate.resource.jdbc.spi.StatementInspector;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import io.github.dqlite4j.testing.RestoresTimeZone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -93,11 +96,40 @@ class ReleasedTableTests {
 		assertThat(plan(factory)).contains("SEARCH", "by_arrival");
 	}
 
+	/**
+	 * Spring Data derives the first two conditions from {@code findByNameStartingWith}
+	 * and its twin that ignores case.
+	 */
+	@Tag("slow")
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void usesTheIndexesOfAGeneratedTable(boolean strict, TestDatabase database) {
+		Map<String, Object> settings = Map.of("hibernate.connection.url", database.url(strict),
+				"hibernate.session_factory.statement_inspector", (StatementInspector) this::note);
+		SessionFactory factory = database.build("update", settings, Offer.class);
+		database.execute("create index by_upper on Offer (upper(name))");
+		database.execute("insert into Offer (id, name, price) values (1, 'a_i', 100), (2, 'abi', 9.1)");
+		Map<String, Object> conditions = Map.of("name like ?1 escape '\\'", "a\\_%",
+				"upper(name) like upper(?1) escape '\\'", "A\\_i%", "name like concat(?1, '%i')", "ab", "price = ?1",
+				new BigDecimal("9.1"), "price < ?1", BigDecimal.TEN);
+		conditions.forEach((condition, value) -> {
+			assertThat(select(factory, "select id from Offer where " + condition, value)).as(condition).hasSize(1);
+			assertThat(plan(factory, value)).as(condition).contains("SEARCH o1_0").doesNotContain("SCAN o1_0");
+		});
+		for (String query : List.of("select max(price) from Offer",
+				"select price from Offer order by price desc limit 1")) {
+			assertThat(select(factory, query)).containsExactly(new BigDecimal("100.00"));
+			assertThat(plan(factory)).as(query).contains("dqlite_sort_").doesNotContain("B-TREE");
+		}
+	}
+
+	private String note(String sql) {
+		this.statements.add(sql);
+		return sql;
+	}
+
 	private SessionFactory build(TestDatabase database, Class<?> entity) {
-		StatementInspector inspector = (sql) -> {
-			this.statements.add(sql);
-			return sql;
-		};
+		StatementInspector inspector = this::note;
 		return database.build("update", Map.of("hibernate.session_factory.statement_inspector", inspector), entity);
 	}
 
@@ -127,6 +159,19 @@ class ReleasedTableTests {
 				return plan.toString();
 			}
 		}));
+	}
+
+	@Entity(name = "Offer")
+	@Table(indexes = { @Index(columnList = "name"), @Index(columnList = "price") })
+	static class Offer {
+
+		@Id
+		long id;
+
+		String name;
+
+		BigDecimal price;
+
 	}
 
 	@Entity(name = "Stay")

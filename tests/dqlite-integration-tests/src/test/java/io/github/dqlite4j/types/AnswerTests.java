@@ -23,17 +23,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import io.github.dqlite4j.jdbc.sql.SqlParser;
-import io.github.dqlite4j.testing.CaseFile;
-import io.github.dqlite4j.testing.Nodes;
-import io.github.dqlite4j.testing.RestoresTimeZone;
-import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.testing.CaseFile;
+import io.github.dqlite4j.testing.Nodes;
+import io.github.dqlite4j.testing.RestoresTimeZone;
+import io.github.dqlite4j.testing.Sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -202,7 +203,7 @@ class AnswerTests {
 		return statement;
 	}
 
-	private static String run(Connection connection, String step) throws SQLException {
+	static String run(Connection connection, String step) throws SQLException {
 		try (PreparedStatement statement = prepare(connection, step)) {
 			if (!statement.execute()) {
 				return Integer.toString(statement.getUpdateCount());

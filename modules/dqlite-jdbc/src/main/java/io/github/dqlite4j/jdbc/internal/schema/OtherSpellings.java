@@ -5,8 +5,10 @@ import java.util.Locale;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
 
 /**
  * The texts that a column may hold for a boolean, a UUID or a time. Earlier releases
@@ -69,17 +71,18 @@ public final class OtherSpellings {
 	 * usual ones, and get the plain SQL.
 	 *
 	 * @param parameter its number, from 1
-	 * @param kind that of its column
-	 * @param other what {@link #isOther} has said
+	 * @param kind that of its column, or {@code null} if it begins a pattern
+	 * @param other what {@link #isOther} has said, or {@link LikePatterns#lacksPrefix}
 	 */
-	public record Assumption(int parameter, Kind kind, boolean other) {
+	public record Assumption(int parameter, @Nullable Kind kind, boolean other) {
 
 		/**
 		 * Return whether it holds for the values of an execution.
 		 */
 		public boolean holds(@Nullable Object[] arguments) {
 			Object value = (this.parameter <= arguments.length) ? arguments[this.parameter - 1] : null;
-			return value == null || isOther(value, this.kind) == this.other;
+			return value == null || ((this.kind != null) ? isOther(value, this.kind)
+					: LikePatterns.lacksPrefix(value)) == this.other;
 		}
 
 	}

@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
  * An expression. Operators and the names of functions are in upper case.
@@ -40,7 +41,10 @@ public sealed interface Expression permits Expression.Literal, Expression.Parame
 		return all;
 	}
 
-	private static List<Expression> operands(Expression expression) {
+	/**
+	 * Return the expressions directly below one.
+	 */
+	static List<Expression> operands(Expression expression) {
 		if (expression instanceof Unary unary) {
 			return List.of(unary.operand);
 		}

@@ -44,13 +44,14 @@ final class ArrayCalls {
 	/**
 	 * Translate a call, or return {@code null} if it has nothing to do with arrays.
 	 */
-	@Nullable Value translate(Expression.Call call, List<Value> arguments, Splice text) throws SQLException {
+	@Nullable Value translate(Expression.Call call, List<Value> arguments, Splice text, @Nullable Searches searches)
+			throws SQLException {
 		String name = call.name();
 		if (name.equals("PG_ARRAY")) {
 			return ArrayValues.of(this.context, arguments);
 		}
 		if (name.equals("PG_ANY") && arguments.size() == 2) {
-			return Value.of(any(arguments.get(0), arguments.get(1)), Kind.BOOLEAN);
+			return Value.of(any(arguments.get(0), arguments.get(1), searches), Kind.BOOLEAN);
 		}
 		Value result = new ArrayOperations(this.context).call(name, arguments);
 		if (result != null || !ArrayValues.occurIn(arguments) || OF_JSON.matcher(name).matches()) {
@@ -127,7 +128,7 @@ final class ArrayCalls {
 	 * Return the SQL of {@code value = ANY (array)}. IN treats NULL in the same way, and
 	 * uses an index of the value.
 	 */
-	private String any(Value value, Value array) throws SQLException {
+	private String any(Value value, Value array, @Nullable Searches searches) throws SQLException {
 		ArrayValues.refuse(value, "Searching with ANY or ALL for");
 		if (array.known() == null && !array.is(Kind.ARRAY)) {
 			throw Unsupported.of("ANY or ALL of a value that is no array", "Declare its column like text[]");
@@ -140,10 +141,15 @@ final class ArrayCalls {
 		Value item = ArrayValues.element(type, "dqlite_item.value");
 		List<String> forms = Comparisons.forms(this.context, List.of(sought(value, item), item), false);
 		// json_each would take a column such as "path" for its own
-		boolean narrows = adapts && value.isIndexedColumn() && value.kind().isTemporal();
-		return "(" + (narrows ? range(value, array, type) : "") + "(" + forms.get(0) + ") IN (SELECT " + forms.get(1)
-				+ " FROM (SELECT coalesce(" + RepeatedOperands.inSubquery(json)
-				+ ", '[null]') AS dqlite_array), json_each(dqlite_array) AS dqlite_item))";
+		String query = "SELECT " + forms.get(1) + " FROM (SELECT coalesce(" + RepeatedOperands.inSubquery(json)
+				+ ", '[null]') AS dqlite_array), json_each(dqlite_array) AS dqlite_item";
+		String test = "((" + forms.get(0) + ") IN (" + query + "))";
+		if (searches == null) {
+			return test;
+		}
+		String condition = new KeySets(this.context, value).ofQuery(item, query);
+		boolean narrows = condition == null && adapts && value.isIndexedColumn() && value.kind().isTemporal();
+		return searches.and(value, narrows ? range(value, array, type) : condition, test);
 	}
 
 	/**
@@ -155,7 +161,7 @@ final class ArrayCalls {
 		String last = this.context.derive(array, (given) -> edge(given, type, false));
 		String low = column.is(Kind.TIME) ? first : "date(" + first + ", '-1 days')";
 		String high = column.is(Kind.TIME) ? last + " || '~'" : "date(" + last + ", '2 days')";
-		return column.sql() + " >= ifnull(" + low + ", '') AND " + column.sql() + " < ifnull(" + high + ", '~') AND ";
+		return column.sql() + " >= ifnull(" + low + ", '') AND " + column.sql() + " < ifnull(" + high + ", '~')";
 	}
 
 	/**

@@ -94,8 +94,7 @@ final class Calls {
 			if (name.equals("COUNT")) {
 				sql.add(this.call.distinct() ? Comparisons.group(this.context, argument) : argument.sql());
 			}
-			else if (argument.is(Kind.BOOLEAN) && name.startsWith("CONCAT") && this.context.isStrict()
-					&& !this.context.isIndexed(this.call)) {
+			else if (argument.is(Kind.BOOLEAN) && name.startsWith("CONCAT") && this.context.isStrict()) {
 				sql.add("substr(" + Texts.text(this.context, argument) + ", 1, 1)");
 			}
 			else if (argument.is(Kind.BYTEA) && (positions || name.equals("LENGTH"))) {
@@ -105,7 +104,7 @@ final class Calls {
 				sql.add(cutsStoredText(name) ? Texts.stored(this.context, argument)
 						: Texts.text(this.context, argument));
 			}
-			else if (argument.kind().isTemporal() && writesValues(name) && !this.context.isIndexed(this.call)) {
+			else if (argument.kind().isTemporal() && writesValues(name)) {
 				sql.add(Texts.text(this.context, argument));
 			}
 			else {
@@ -118,7 +117,7 @@ final class Calls {
 			// SQLite counts a negative start from the end, and only it has negative
 			// lengths
 			boolean backwards = sql.size() == 3 && sql.get(2).startsWith("-");
-			String part = (fromEnd && !backwards && this.context.isStrict() && !this.context.isIndexed(this.call))
+			String part = (fromEnd && !backwards && this.context.isStrict())
 					? TextSql.substring(sql.get(0), sql.get(1), (sql.size() == 3) ? sql.get(2) : null) : write(sql);
 			return Value.of(part, first().is(Kind.BYTEA) ? Kind.BYTEA : Kind.TEXT);
 		}
@@ -138,7 +137,7 @@ final class Calls {
 	 */
 	private boolean cutsStoredText(String name) {
 		boolean restOfColumn = this.arguments.size() == 2 && first().column() != null;
-		return name.endsWith("TRIM") || name.startsWith("SUBSTR") && !restOfColumn || this.context.isIndexed(this.call);
+		return name.endsWith("TRIM") || name.startsWith("SUBSTR") && !restOfColumn;
 	}
 
 	private static boolean writesValues(String name) {
@@ -304,7 +303,7 @@ final class Calls {
 				sql.set(index + 1, "'0 seconds'");
 			}
 		}
-		else if (name.equals("DATE") && sql.size() == 1 && !this.context.isIndexed(this.call)) {
+		else if (name.equals("DATE") && sql.size() == 1) {
 			sql.set(0, TimeSql.local(this.context, first().at(sql.get(0))));
 		}
 		return switch (name) {

@@ -2,7 +2,6 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
@@ -46,12 +45,12 @@ final class CaseFolding {
 		return Value.of(sql, SqlType.of(Kind.TEXT), lower ? Form.LOWER : Form.UPPER).around(argument.at(text));
 	}
 
-	private static boolean isFolded(Value value) {
+	static boolean isFolded(Value value) {
 		return value.is(Form.LOWER) || value.is(Form.UPPER);
 	}
 
 	static boolean isIndexed(Value value) {
-		return isFolded(value) && value.indexed() != null;
+		return isFolded(value) && value.indexed() != null && value.indexed().sorts();
 	}
 
 	private static String function(Value folded) {
@@ -69,15 +68,13 @@ final class CaseFolding {
 	/**
 	 * Return the condition that finds in an index each text that is folded to another.
 	 */
-	static String spellings(Value folded, String text) {
-		return spellings(function(folded), Objects.requireNonNull(folded.inner()).sql(), text);
-	}
-
-	static String spellings(String function, String column, String text) {
-		String indexed = function + "(" + column + ")";
+	static String spellings(String function, String indexed, String text) {
 		String arguments = "(" + text + ", '" + function + "')";
-		return "(" + indexed + " IN (SELECT value FROM json_each(dqlite_spellings" + arguments + ")) OR " + indexed
-				+ " BETWEEN dqlite_first_spelling" + arguments + " AND dqlite_last_spelling" + arguments + ")";
+		// json_each would take a column such as "value" for its own
+		return "(" + indexed + " IN (SELECT value FROM (SELECT dqlite_spellings" + arguments
+				+ " AS dqlite_list), json_each(dqlite_list)) OR "
+				+ Searches.between(indexed, "dqlite_first_spelling" + arguments, "dqlite_last_spelling" + arguments)
+				+ ")";
 	}
 
 	/**

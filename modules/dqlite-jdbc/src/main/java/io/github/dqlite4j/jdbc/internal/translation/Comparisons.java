@@ -3,11 +3,8 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,28 +12,17 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.translation.IndexKey.Fit;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 
 /**
- * Brings operands into forms that the engine compares by value, and keeps indexes in use.
+ * Brings operands into forms that the engine compares by value.
  */
 final class Comparisons {
 
-	/**
-	 * The longest list of IN for which each item gets a range in an index.
-	 */
-	private static final int MOST_RANGES = 100;
-
-	private static final Map<String, String> MIRRORED = Map.of("=", "=", "<", ">", "<=", ">=", ">", "<", ">=", "<=");
-
-	/**
-	 * Operations after which a double may be far from the decimal.
-	 */
-	private static final Pattern JUMPS = Pattern.compile(
-			"[/%]|\\b(ROUND|FLOOR|CEIL|CEILING|TRUNC|MOD|CASE|IIF|NULLIF)\\b|\\bAS\\s+\\w*(INT|\\s*\\()",
-			Pattern.CASE_INSENSITIVE);
+	private static final Set<String> OPERATORS = Set.of("=", "<>", "<", "<=", ">", ">=");
 
 	private static final Pattern POSITION = Pattern.compile("[-+(\\s]*+\\d++[)\\s]*+");
 
@@ -44,7 +30,7 @@ final class Comparisons {
 	}
 
 	static boolean isOperator(String operator) {
-		return MIRRORED.containsKey(operator) || operator.equals("<>") || operator.startsWith("IS");
+		return OPERATORS.contains(operator) || operator.startsWith("IS");
 	}
 
 	/**
@@ -107,9 +93,7 @@ final class Comparisons {
 	private static List<String> decimals(Context context, List<Value> operands, boolean orders) throws SQLException {
 		boolean inHand = operands.stream().allMatch((value) -> value.known() != null);
 		boolean onlyDigits = operands.stream().allMatch((value) -> value.is(Form.DIGITS) || value.known() != null);
-		// whole numbers have one spelling, which the index of a key finds
-		boolean asStored = !orders && onlyDigits && !inHand && operands.stream()
-			.allMatch((value) -> value.known() != null || value.column() != null && value.type().scale() == 0);
+		boolean asStored = !orders && !inHand && areWholeDigits(operands);
 		boolean withText = operands.stream().anyMatch((value) -> value.is(Kind.TEXT) && value.column() != null);
 		boolean withKnown = operands.stream().anyMatch((value) -> value.known() != null);
 		boolean asDigits = (onlyDigits || comparesDigitsWithDigits(operands)) && context.hasFunctions();
@@ -132,6 +116,15 @@ final class Comparisons {
 			}
 		}
 		return forms;
+	}
+
+	/**
+	 * Whole numbers have one spelling, which the index of a key finds.
+	 */
+	static boolean areWholeDigits(List<Value> operands) {
+		return operands.stream()
+			.allMatch((value) -> value.known() != null
+					|| value.is(Form.DIGITS) && value.column() != null && value.type().scale() == 0);
 	}
 
 	/**
@@ -164,81 +157,6 @@ final class Comparisons {
 	}
 
 	/**
-	 * Put a condition for an index before a comparison, if that can't use the index
-	 * itself.
-	 */
-	static String indexed(Context context, Value left, String operator, Value right, String comparison)
-			throws SQLException {
-		String mirrored = MIRRORED.get(operator);
-		return (mirrored == null) ? comparison
-				: and(narrow(context, left, operator, right), narrow(context, right, mirrored, left), comparison);
-	}
-
-	static String indexedBetween(Context context, Value value, Value low, Value high, String comparison)
-			throws SQLException {
-		return and(narrow(context, value, ">=", low), narrow(context, value, "<=", high), comparison);
-	}
-
-	static String indexedIn(Context context, Value value, List<Value> items, String comparison) throws SQLException {
-		if (items.isEmpty() || items.size() > MOST_RANGES) {
-			return comparison;
-		}
-		List<String> ranges = new ArrayList<>();
-		for (Value item : items) {
-			String range = narrow(context, value, "=", item);
-			if (range == null) {
-				return comparison;
-			}
-			ranges.add(range);
-		}
-		return and("(" + String.join(" OR ", ranges) + ")", null, comparison);
-	}
-
-	private static String and(@Nullable String first, @Nullable String second, String comparison) {
-		return (first == null && second == null) ? comparison
-				: Stream.of(first, second, comparison)
-					.filter(Objects::nonNull)
-					.collect(Collectors.joining(" AND ", "(", ")"));
-	}
-
-	private static @Nullable String narrow(Context context, Value rows, String operator, Value value)
-			throws SQLException {
-		if (operator.equals("=") && EqualSpellings.apply(context, rows, value)) {
-			return EqualSpellings.test(context, rows, value);
-		}
-		String indexed = rows.indexed();
-		if (indexed == null) {
-			TimeComparisons times = (rows.isIndexedColumn() && !context.isStored())
-					? TimeComparisons.of(context, List.of(rows, value)) : null;
-			return (times != null) ? times.range(rows, operator, value) : null;
-		}
-		if (indexed.equals(rows.sql()) && !rows.is(Form.JSON_PART)) {
-			return null;
-		}
-		if (rows.is(Kind.DECIMAL)) {
-			return JUMPS.matcher(indexed).find() ? null : near(indexed, operator, DecimalSql.number(context, value));
-		}
-		if (!operator.equals("=")) {
-			return null;
-		}
-		if (rows.is(Form.JSON_PART) && value.is(Kind.TEXT) && value.known() != null) {
-			String text = value.sql();
-			return indexed + " IN (" + text + ", CAST(" + text + " AS NUMERIC), " + text + " = 'true')";
-		}
-		return CaseFolding.isIndexed(rows) ? CaseFolding.spellings(rows, value.sql()) : null;
-	}
-
-	/**
-	 * The index has the result of a calculation with doubles.
-	 */
-	private static String near(String indexed, String operator, String number) {
-		String margin = " (abs(" + number + ") * 1e-9 + 1e-3)";
-		String low = "(" + indexed + ") >= (" + number + ") -" + margin;
-		String high = "(" + indexed + ") <= (" + number + ") +" + margin;
-		return operator.equals("=") ? low + " AND " + high : operator.startsWith(">") ? low : high;
-	}
-
-	/**
 	 * Return a value in a form that the engine groups by value.
 	 */
 	static String group(Context context, Value value) throws SQLException {
@@ -256,17 +174,18 @@ final class Comparisons {
 	/**
 	 * Return a value in a form that the engine sorts by value, or by which an index is
 	 * sorted.
+	 * @param last whether no further term decides between equal values, which doubles may
+	 * tell apart
 	 */
-	static String order(Context context, Value value) throws SQLException {
+	static String order(Context context, Value value, boolean last) throws SQLException {
 		ArrayValues.refuse(value, "Sorting by");
 		EnumOrder labels = EnumOrder.forSorting(value);
 		if (labels != null) {
 			return labels.position(value.sql());
 		}
-		String indexed = value.indexed();
-		if (indexed != null && !(value.is(Form.JSON_PART) && context.isStrict())
-				&& !(value.is(Kind.DECIMAL) && JUMPS.matcher(indexed).find())) {
-			return indexed;
+		IndexKey key = IndexKey.of(context, value);
+		if (key != null && key.sorts() && (last || key.fit() != Fit.NEAR)) {
+			return key.sql();
 		}
 		return (value.isIndexedColumn() && !value.is(Form.DIGITS)) ? value.sql() : group(context, value);
 	}

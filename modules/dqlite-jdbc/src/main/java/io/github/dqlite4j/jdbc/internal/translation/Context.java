@@ -24,6 +24,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
+import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
 
 /**
@@ -87,6 +88,8 @@ final class Context {
 	private int randomValues;
 
 	private int depth;
+
+	private int addedColumns;
 
 	/**
 	 * Create the context of a definition.
@@ -269,10 +272,24 @@ final class Context {
 		return this.translator.catalog().labels(type);
 	}
 
+	boolean mayBeIndexed(Expression expression) {
+		return !this.indexedExpressions.isEmpty()
+				&& expression.place().end() - expression.place().start() < LONGEST_INDEXED;
+	}
+
 	boolean isIndexed(Expression expression) {
-		return !this.indexedExpressions.isEmpty() && !(expression instanceof Expression.Name)
-				&& expression.place().end() - expression.place().start() < LONGEST_INDEXED
-				&& this.indexedExpressions.contains(Table.signature(expression));
+		return mayBeIndexed(expression) && isIndexed(expression.place().text());
+	}
+
+	boolean isIndexed(String sql) {
+		return this.indexedExpressions.contains(Table.signature(sql));
+	}
+
+	/**
+	 * Return a name for an added column that no other has in this statement.
+	 */
+	String newColumnName() {
+		return "dqlite_key" + ++this.addedColumns;
 	}
 
 	boolean isDefinition() {
@@ -293,6 +310,16 @@ final class Context {
 		boolean other = OtherSpellings.isOther(this.arguments[known.parameter() - 1], kind);
 		this.assumptions.add(new OtherSpellings.Assumption(known.parameter(), kind, other));
 		return other;
+	}
+
+	/**
+	 * Return whether a parameter that begins a pattern gives it a prefix.
+	 */
+	boolean hasPrefix(int parameter) {
+		boolean lacks = this.arguments != null && parameter <= this.arguments.length
+				&& LikePatterns.lacksPrefix(this.arguments[parameter - 1]);
+		this.assumptions.add(new OtherSpellings.Assumption(parameter, null, lacks));
+		return !lacks;
 	}
 
 	List<OtherSpellings.Assumption> assumptions() {

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
@@ -58,9 +59,17 @@ record EnumOrder(List<String> labels) {
 	 * Return the SQL for the position of a label.
 	 */
 	String position(String label) {
+		return SortKeys.ofLabel(label, this.labels);
+	}
+
+	/**
+	 * Return the list of the labels that satisfy a comparison with one of them.
+	 */
+	String labelsThatAre(String operator, String label) {
 		return IntStream.range(0, this.labels.size())
-			.mapToObj((i) -> " WHEN " + Quoting.literal(this.labels.get(i)) + " THEN " + i)
-			.collect(Collectors.joining("", "CASE " + label, " END"));
+			.mapToObj((i) -> "(" + i + ", " + Quoting.literal(this.labels.get(i)) + ")")
+			.collect(Collectors.joining(", ", "(SELECT column2 FROM (VALUES ",
+					") WHERE column1 " + operator + " " + position(label) + ")"));
 	}
 
 	List<String> positions(List<Value> values) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -37,10 +38,15 @@ final class Expressions {
 
 	private final RepeatedOperands operands;
 
+	private final IndexedExpressions indexed;
+
+	private Map<Expression, Searches> searches = Map.of();
+
 	Expressions(Context context, Scope scope) {
 		this.context = context;
 		this.scope = scope;
 		this.operands = new RepeatedOperands(context, scope);
+		this.indexed = new IndexedExpressions(context, scope);
 	}
 
 	/**
@@ -108,7 +114,7 @@ final class Expressions {
 				&& value.sql().contains(DecimalSql.COLLATION);
 		Value own = inherits ? value.at("(" + value.sql() + " COLLATE BINARY)") : value;
 		this.operands.add(own);
-		return this.context.isIndexed(expression) ? own.indexedAs(expression.place().text()) : own;
+		return this.indexed.withKey(expression, own);
 	}
 
 	Context context() {
@@ -132,11 +138,34 @@ final class Expressions {
 		}
 	}
 
+	/**
+	 * Translate the condition of WHERE, ON or HAVING.
+	 */
+	String filter(Expression condition) throws SQLException {
+		this.searches = this.context.isDefinition() ? Map.of() : Searches.in(this.context, condition);
+		return DecimalSql.number(this.context, of(condition));
+	}
+
+	void putFilter(Splice text, @Nullable Expression condition) throws SQLException {
+		if (condition != null) {
+			text.put(condition, filter(condition));
+		}
+	}
+
+	/**
+	 * Return what lets a test use an index, or {@code null} if it does not decide on a
+	 * row.
+	 */
+	@Nullable Searches searches(Expression test) {
+		return this.searches.get(test);
+	}
+
 	void putOrder(Splice text, List<Expression> order) throws SQLException {
 		for (Expression term : order) {
 			Value value = of(term);
 			this.context.falseFriends().ordered(term, value);
-			text.put(term, Comparisons.noPosition(term, value, Comparisons.order(this.context, value)));
+			text.put(term, Comparisons.noPosition(term, value,
+					Comparisons.order(this.context, value, term == order.get(order.size() - 1))));
 			NullOrder.put(this.context, text, term, value);
 		}
 	}
@@ -150,7 +179,7 @@ final class Expressions {
 			this.context.falseFriends().ordered(term, value);
 			text.put(term,
 					window.hasRangeOffset() ? DecimalSql.number(this.context, value)
-							: (EnumOrder.forSorting(value) != null) ? Comparisons.order(this.context, value)
+							: (EnumOrder.forSorting(value) != null) ? Comparisons.order(this.context, value, false)
 									: Comparisons.group(this.context, value));
 			NullOrder.put(this.context, text, term, value);
 		}
@@ -361,14 +390,26 @@ final class Expressions {
 			put(text, call.window());
 		}
 		List<Value> arguments = orArrays(call.arguments());
-		Value ofArrays = new ArrayCalls(this.context).translate(call, arguments, text);
+		Searches search = searches(call);
+		Value ofArrays = new ArrayCalls(this.context).translate(call, arguments, text, search);
 		if (ofArrays != null) {
 			return this.context.foreign(ofArrays);
 		}
 		this.context.falseFriends().inCall(call, arguments);
 		Value foreign = new ForeignCalls(this.context, call, arguments, text).translate();
+		if (foreign != null && search != null && call.name().equals("STARTS_WITH")) {
+			foreign = foreign.at(search.and(arguments.get(0),
+					Prefixes.ofStart(this.context, arguments.get(0), call.arguments().get(1), arguments.get(1)),
+					foreign.sql()));
+		}
 		if (foreign != null) {
 			return this.context.foreign(foreign);
+		}
+		IndexKey key = this.scope.isOnlyExtreme(call) ? IndexKey.of(this.context, arguments.get(0)) : null;
+		if (key != null && key.sorts() && arguments.get(0).isNumber()) {
+			// the engine takes other columns from the row of the extreme
+			return arguments.get(0)
+				.like("iif(" + call.name() + "(" + key.sql() + ") IS NULL, NULL, " + arguments.get(0).sql() + ")");
 		}
 		if (!arguments.isEmpty() && CALCULATIONS.contains(call.name())) {
 			arguments.set(0, UntypedOperands.checked(this.context, call.arguments().get(0), arguments.get(0), false));

@@ -60,6 +60,8 @@ final class JoinedTables {
 
 	private boolean withMembers;
 
+	private boolean withKeys;
+
 	/**
 	 * Add a table.
 	 */
@@ -241,6 +243,9 @@ final class JoinedTables {
 	 * {@code a.*} it takes a shared column from either table.
 	 */
 	boolean mustList(@Nullable String table, boolean strict) {
+		if (this.withKeys) {
+			return true;
+		}
 		return (table != null)
 				? this.joins.containsKey(table) || this.members.contains(table) || strict && !this.merged.isEmpty()
 				: this.reordered || this.withMembers;
@@ -266,6 +271,13 @@ final class JoinedTables {
 	 */
 	void expectMembers() {
 		this.withMembers = true;
+	}
+
+	/**
+	 * Note that a table has added columns, which a star must not show.
+	 */
+	void expectKeys() {
+		this.withKeys = true;
 	}
 
 	void addMembers(String name, Relation relation) {

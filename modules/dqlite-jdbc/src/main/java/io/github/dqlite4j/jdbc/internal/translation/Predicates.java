@@ -3,6 +3,10 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -30,8 +34,9 @@ final class Predicates {
 		if (predicate instanceof Expression.Between between) {
 			Splice text = new Splice(between.place());
 			List<Value> values = operands(text, List.of(between.value(), between.low(), between.high()), true, false);
-			return (between.negated() || values.isEmpty()) ? text.text() : Comparisons.indexedBetween(this.context,
-					values.get(0), values.get(1), values.get(2), text.text());
+			Searches searches = this.expressions.searches(between);
+			return (between.negated() || values.isEmpty() || searches == null) ? text.text()
+					: searches.range(values.get(0), values.get(1), values.get(2), text.text());
 		}
 		if (predicate instanceof Expression.In in) {
 			return (in.query() != null) ? inQuery(in, in.query()) : inList(in);
@@ -61,8 +66,9 @@ final class Predicates {
 		if (whole == null && single && operator.equals("=")) {
 			whole = CaseFolding.byPattern(this.context, values.get(0), values.get(1));
 		}
-		return (whole != null) ? whole
-				: Comparisons.indexed(this.context, values.get(0), operator, values.get(1), text.text());
+		Searches searches = this.expressions.searches(binary);
+		return (whole != null) ? whole : (searches == null) ? text.text()
+				: searches.comparison(values.get(0), operator, values.get(1), text.text());
 	}
 
 	private static List<Expression> items(Expression expression) {
@@ -123,25 +129,41 @@ final class Predicates {
 		// a list with all spellings of each value uses the index as it is
 		boolean complete = values.size() > 1 && items(in.value()).size() == 1
 				&& EqualSpellings.apply(this.context, values.get(0), values.get(1));
-		return (in.negated() || values.isEmpty() || complete) ? text.text()
-				: Comparisons.indexedIn(this.context, values.get(0), values.subList(1, values.size()), text.text());
+		Searches searches = this.expressions.searches(in);
+		return (in.negated() || values.isEmpty() || complete || searches == null) ? text.text()
+				: searches.list(values.get(0), values.subList(1, values.size()), text.text());
 	}
 
 	private String inQuery(Expression.In in, Query query) throws SQLException {
 		Splice text = new Splice(in.place());
 		List<Expression> items = items(in.value());
+		List<Value> given = this.expressions.of(items);
 		// both sides must choose the same form, so neither has more than its type
-		List<Value> values = this.expressions.of(items).stream().map(Predicates::typeOnly).toList();
+		List<Value> values = given.stream().map(Predicates::typeOnly).toList();
 		Rows rows = Rows.of(this.context, query, this.scope);
 		for (int i = 0; i < items.size(); i++) {
 			text.put(items.get(i), pair(values.get(i), rows.relation().at(i)).get(0));
 		}
-		return text
-			.put(query.place(),
-					rows.write((index, value) -> (index < 0 || index >= values.size())
-							? DecimalSql.number(this.context, value)
-							: pair(values.get(index), rows.relation().at(index).at(value.sql())).get(1)))
-			.text();
+		String sql = rows
+			.write((index, value) -> (index < 0 || index >= values.size()) ? DecimalSql.number(this.context, value)
+					: pair(values.get(index), rows.relation().at(index).at(value.sql())).get(1));
+		String test = text.put(query.place(), sql).text();
+		Searches searches = this.expressions.searches(in);
+		if (in.negated() || searches == null || rows.relation().columns().size() != items.size()) {
+			return test;
+		}
+		for (int i = 0; i < items.size(); i++) {
+			test = searches.query(given.get(i), rows.relation().at(i), column(sql, i, items.size()), test);
+		}
+		return test;
+	}
+
+	private static String column(String query, int index, int width) {
+		return (width == 1) ? query
+				: IntStream.range(0, width)
+					.mapToObj((i) -> "c" + i)
+					.collect(Collectors.joining(", ", "WITH dqlite_rows(",
+							") AS (" + query + ") SELECT c" + index + " FROM dqlite_rows"));
 	}
 
 	private static Value typeOnly(Value value) {
@@ -158,6 +180,13 @@ final class Predicates {
 		this.context.falseFriends().inLike(like, value);
 		Value pattern = this.expressions.of(like.pattern());
 		Value escape = (like.escape() != null) ? this.expressions.of(like.escape()) : null;
+		String test = like(like, value, pattern, escape);
+		Searches searches = this.expressions.searches(like);
+		return (searches != null)
+				? searches.and(value, Prefixes.ofPattern(this.context, like, value, pattern, escape), test) : test;
+	}
+
+	private String like(Expression.Like like, Value value, Value pattern, @Nullable Value escape) throws SQLException {
 		String sql = Texts.like(this.context, like, value, pattern, escape);
 		if (sql != null) {
 			return sql;

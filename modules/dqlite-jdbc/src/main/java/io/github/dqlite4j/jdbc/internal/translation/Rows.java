@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -128,20 +129,23 @@ final class Rows {
 	private void select(Query.Select select, Scope outer) throws SQLException {
 		Scope scope = outer.inner();
 		Expressions expressions = new Expressions(this.context, scope);
-		new Sources(this.context, this.text).from(select.from(), scope, outer);
+		new Sources(this.context, this.text).from(select, scope, outer);
+		if (this.query.order().isEmpty()) {
+			scope.findOnlyExtreme(select);
+		}
 		Members.inColumns(this.context, this.text, select, scope);
 		this.context.sequences().number(numbering(select, outer, expressions));
 		Results results = new Results(expressions, scope, select.items(), true);
 		this.context.sequences().number(null);
 		results.declareAliases(scope);
-		expressions.put(this.text, select.where());
+		expressions.putFilter(this.text, select.where());
 		for (Expression term : select.groups()) {
 			Value item = item(term, results, scope, false);
 			Value value = (item != null) ? item : expressions.orArray(term);
 			boolean named = item != null && !(term instanceof Expression.Name name && scope.tables().hides(name));
 			this.text.put(term, key(term, value, named, Comparisons.group(this.context, value)));
 		}
-		expressions.put(this.text, select.having());
+		expressions.putFilter(this.text, select.having());
 		for (Expression.Window window : select.windows()) {
 			expressions.put(this.text, window);
 		}
@@ -150,9 +154,14 @@ final class Rows {
 			Value item = item(term, results, scope, true);
 			Value value = (item != null) ? item : expressions.of(term);
 			this.context.falseFriends().ordered(select.meant(term), value);
-			this.text.put(term, key(term, value, item != null, Comparisons.order(this.context, value)));
+			boolean last = term == this.query.order().get(this.query.order().size() - 1);
+			this.text.put(term, key(term, value, item != null, Comparisons.order(this.context, value, last)));
+			if (term == this.query.order().get(0) && select.distinct() && results.isComplete()
+					&& results.values().stream().allMatch((each) -> each.column() != null)) {
+				FirstTimes.put(this.context, this.text, this.query, scope, value);
+			}
 			NullOrder.put(this.context, this.text, term, value);
-			this.sortsRest |= indexed && !NullOrder.words(this.context, term, value).isEmpty();
+			this.sortsRest |= indexed;
 			indexed |= value.isIndexedColumn() || value.indexed() != null;
 		}
 		if (select.distinct()) {
@@ -194,7 +203,7 @@ final class Rows {
 		List<String> terms = new ArrayList<>();
 		for (Expression term : this.query.order()) {
 			Value value = expressions.of(select.meant(term));
-			terms.add(Comparisons.order(this.context, value) + Query.direction(term)
+			terms.add(Comparisons.order(this.context, value, false) + Query.direction(term)
 					+ NullOrder.words(this.context, term, value));
 		}
 		return terms.isEmpty() ? "" : "ORDER BY " + String.join(", ", terms);
@@ -353,6 +362,36 @@ final class Rows {
 				}
 			}
 		}
+	}
+
+	/**
+	 * Add the keys of indexed result columns behind them, so that an outer query can
+	 * search by them.
+	 * @return the names of the added columns
+	 */
+	List<String> exposeKeys() {
+		List<Relation.Output> columns = new ArrayList<>(this.relation.columns());
+		if (!hasOnePart() || !(this.query.parts().get(0) instanceof Query.Select select) || select.distinct()
+				|| !select.groups().isEmpty() || !this.relation.complete()
+				|| columns.stream().map((column) -> column.name().toLowerCase(Locale.ROOT)).distinct().count() < columns
+					.size()) {
+			return List.of();
+		}
+		List<String> names = new ArrayList<>();
+		int end = select.items().get(select.items().size() - 1).place().end();
+		for (int i = 0; i < columns.size(); i++) {
+			IndexKey key = firstValues().get(i).indexed();
+			if (key != null) {
+				String name = this.context.newColumnName();
+				names.add(name);
+				this.text.put(this.query.place().part(end, end), ", " + key.sql() + " AS " + name);
+				Relation.Output column = columns.get(i);
+				columns.set(i, new Relation.Output(column.name(), column.value().indexedAs(key.named(name)),
+						column.copies(), column.label()));
+			}
+		}
+		this.relation = new Relation(columns, true);
+		return names;
 	}
 
 	Relation relation() {

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 
 /**
@@ -46,6 +48,8 @@ final class Scope {
 	 * value.
 	 */
 	private Map<String, Value> selected = Map.of();
+
+	private Expression.@Nullable Call onlyExtreme;
 
 	Scope() {
 		this(null, null, "");
@@ -187,6 +191,31 @@ final class Scope {
 	 */
 	boolean mustList(@Nullable String table, boolean strict) {
 		return isReturned(table) || this.tables.mustList(table, strict);
+	}
+
+	/**
+	 * Note the call of {@code min} or {@code max} if a query without groups selects
+	 * nothing else of its rows.
+	 */
+	void findOnlyExtreme(Query.Select select) {
+		Expression item = select.items().get(0).expression();
+		if (item == null || select.items().size() > 1 || !select.groups().isEmpty() || select.having() != null) {
+			return;
+		}
+		List<Expression> parts = item.walk();
+		List<Expression> extremes = parts.stream()
+			.filter((part) -> part instanceof Expression.Subquery
+					|| part instanceof Expression.Call call && (call.name().equals("MIN") || call.name().equals("MAX")))
+			.toList();
+		if (extremes.size() == 1 && extremes.get(0) instanceof Expression.Call call && call.arguments().size() == 1
+				&& call.window() == null && call.filter() == null && parts.stream()
+					.allMatch((part) -> !(part instanceof Expression.Name name) || this.tables.find(name) != null)) {
+			this.onlyExtreme = call;
+		}
+	}
+
+	boolean isOnlyExtreme(Expression.Call call) {
+		return call == this.onlyExtreme;
 	}
 
 	void select(Expression.Call call, Value member) {

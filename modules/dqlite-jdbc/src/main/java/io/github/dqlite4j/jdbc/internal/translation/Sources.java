@@ -7,6 +7,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -34,6 +37,11 @@ final class Sources {
 	private final Context context;
 
 	private final Splice text;
+
+	/**
+	 * The query whose FROM this is, unless it is that of a write.
+	 */
+	private Query.@Nullable Select select;
 
 	Sources(Context context, Splice text) {
 		this.context = context;
@@ -126,8 +134,9 @@ final class Sources {
 	 * Add the tables of FROM, and translate the conditions of their joins.
 	 * @param outer the scope of their queries, which do not see each other
 	 */
-	void from(Query.From from, Scope scope, Scope outer) throws SQLException {
-		from(from, scope, outer, this.context.isStrict());
+	void from(Query.Select query, Scope scope, Scope outer) throws SQLException {
+		this.select = query;
+		from(query.from(), scope, outer, this.context.isStrict());
 	}
 
 	/**
@@ -135,7 +144,7 @@ final class Sources {
 	 */
 	void besides(Query.From from, Scope target, Scope outer) throws SQLException {
 		Scope tables = target.inner();
-		from(from, tables, outer);
+		from(from, tables, outer, this.context.isStrict());
 		target.tables().join(tables.tables(), Query.Join.NONE, false);
 	}
 
@@ -152,7 +161,7 @@ final class Sources {
 			}
 		}
 		for (Expression condition : from.conditions()) {
-			new Expressions(this.context, scope).put(this.text, condition);
+			new Expressions(this.context, scope).putFilter(this.text, condition);
 		}
 	}
 
@@ -178,6 +187,7 @@ final class Sources {
 	private Relation relation(Query.Source source, Scope scope, Scope outer) throws SQLException {
 		if (source.query() != null) {
 			Rows rows = Rows.of(this.context, source.query(), outer.beside(scope));
+			exposeKeys(rows, source, scope);
 			this.text.put(source.query().place(), rows.writeAsTable((index, value) -> value.sql()));
 			return rows.relation();
 		}
@@ -188,6 +198,33 @@ final class Sources {
 			new Expressions(this.context, scope).put(this.text, argument);
 		}
 		return Relation.UNKNOWN;
+	}
+
+	/**
+	 * Let a view or query pass on the keys of its indexed columns. A star must then be
+	 * listed, so all its columns must be known.
+	 */
+	private List<String> exposeKeys(Rows rows, Query.Source source, Scope scope) throws SQLException {
+		if (this.select == null || rows.firstValues().stream().allMatch((value) -> value.indexed() == null)) {
+			return List.of();
+		}
+		boolean star = this.select.items().stream().anyMatch((item) -> item.expression() == null);
+		for (Query.Source other : this.select.from().sources()) {
+			if (other.nested() != null || !other.join().using().isEmpty() || other.join().words().contains("NATURAL")
+					|| star && other != source && (name(source).isEmpty() || !isTable(other, scope))) {
+				return List.of();
+			}
+		}
+		List<String> names = rows.exposeKeys();
+		if (!names.isEmpty()) {
+			scope.tables().expectKeys();
+		}
+		return names;
+	}
+
+	private boolean isTable(Query.Source source, Scope scope) throws SQLException {
+		return source.query() == null && source.arguments() == null && !scope.hides(source.name())
+				&& Relation.of(this.context.table(source.schema(), source.name())).complete();
 	}
 
 	/**
@@ -248,6 +285,7 @@ final class Sources {
 		}
 		this.context.descend(LEVELS_OF_A_VIEW);
 		Rows rows = Rows.of(this.context, view.query(), scope.ofView(source.name()));
+		List<String> keys = exposeKeys(rows, source, scope);
 		boolean asNumbers = !rows.relation().complete() && !view.columns().isEmpty();
 		String sql = rows
 			.writeAsTable((index, value) -> asNumbers ? DecimalSql.number(this.context, value) : value.sql());
@@ -257,9 +295,9 @@ final class Sources {
 		}
 		if (!sql.equals(view.query().place().text())) {
 			if (!view.columns().isEmpty()) {
-				sql = "WITH dqlite_view("
-						+ view.columns().stream().map(Quoting::identifier).collect(Collectors.joining(", ")) + ") AS ("
-						+ sql + ") SELECT * FROM dqlite_view";
+				sql = "WITH dqlite_view(" + Stream.concat(view.columns().stream(), keys.stream())
+					.map(Quoting::identifier)
+					.collect(Collectors.joining(", ")) + ") AS (" + sql + ") SELECT * FROM dqlite_view";
 			}
 			this.text.put(source.place(),
 					"(" + sql + ")" + ((source.alias() == null) ? " AS " + Quoting.identifier(source.name()) : ""));

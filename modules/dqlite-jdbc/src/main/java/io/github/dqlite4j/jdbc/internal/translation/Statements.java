@@ -150,7 +150,7 @@ final class Statements {
 		}
 		String name = Sources.name(insert.target());
 		Scope scope = scope(name, table, outer);
-		scope.add("excluded", Relation.of(table));
+		scope.add("excluded", Relation.of(table).optional());
 		for (Statement.Upsert upsert : insert.upserts()) {
 			int mark = changes.mark();
 			new Assignments(this.context, table).put(this.text, upsert.assignments(), name, scope);
@@ -180,7 +180,7 @@ final class Statements {
 			joinNumbers(change, expressions);
 		}
 		else {
-			expressions.put(this.text, change.where());
+			expressions.putFilter(this.text, change.where());
 		}
 		expressions.putOrder(this.text, change.order());
 		this.context.falseFriends().inReturning(change);
@@ -198,7 +198,7 @@ final class Statements {
 		String name = Quoting.identifier(Sources.name(change.target()));
 		String rows = "SELECT _rowid_ AS dqlite_row, row_number() OVER (ORDER BY _rowid_) AS dqlite_number FROM "
 				+ change.target().place().text() + " AS " + name
-				+ ((where != null) ? " WHERE " + expressions.of(where).sql() : "");
+				+ ((where != null) ? " WHERE " + expressions.filter(where) : "");
 		Place last = change.assignments().get(change.assignments().size() - 1).value().place();
 		this.text.put(new Place(last.sql(), last.end(), (where != null) ? where.place().end() : last.end()),
 				" FROM (" + rows + ") AS dqlite_numbers WHERE dqlite_numbers.dqlite_row = " + name + "._rowid_");

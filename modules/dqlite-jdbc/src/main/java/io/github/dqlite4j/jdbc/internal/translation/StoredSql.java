@@ -8,6 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredDefault;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -25,7 +27,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the expressions that a schema keeps. The result has only the functions that
@@ -237,7 +238,9 @@ final class StoredSql {
 	 */
 	static boolean needsTables(Parsed<Statement> parsed) {
 		Statement tree = parsed.tree();
-		return tree instanceof Definition.Trigger || tree instanceof Statement.Index index && index.unique()
+		return tree instanceof Definition.Trigger
+				|| tree instanceof Statement.Index index
+						&& (index.unique() || index.terms().stream().anyMatch(StoredSql::castsToDate))
 				|| (tree instanceof Statement.Derived || tree instanceof Statement.Index)
 						&& (!parsed.spellings().isEmpty() || ForeignCalls.occurIn(parsed.sql()));
 	}
@@ -289,9 +292,37 @@ final class StoredSql {
 		}
 		for (Expression part : Stream.concat(calculated.stream(), Stream.ofNullable(index.where())).toList()) {
 			this.doubt = (this.doubt != null) ? this.doubt : new StoredMeaning(table).booleanAsText(part);
-			text.put(part, ofIndex(part.place(), table, index.unique()));
+			String day = castsToDate(part) ? asInIndex(part, scope(table.name(), Relation.of(table))) : null;
+			text.put(part, (day != null && !index.unique()) ? day : ofIndex(part.place(), table, index.unique()));
 		}
 		this.doubt = index.unique() ? this.doubt : null;
+	}
+
+	/**
+	 * Return what an index stores for an expression with a foreign spelling, or
+	 * {@code null} if no index can have it.
+	 */
+	static @Nullable String asInIndex(Expression expression, Scope scope) {
+		if (SqlTokens.all(expression.place().text())
+			.stream()
+			.anyMatch((token) -> token.is("SELECT") || token.text().startsWith("?"))) {
+			return null;
+		}
+		try {
+			Context context = Context.stored(NO_TABLES, NOW_IN_CHECK);
+			String sql = new Expressions(context, scope).of(expression).sql();
+			return context.slots().isEmpty() ? sql : null;
+		}
+		catch (SQLException ex) {
+			return null;
+		}
+	}
+
+	/**
+	 * SQLite would index the year.
+	 */
+	private static boolean castsToDate(Expression term) {
+		return term.bare() instanceof Expression.Cast cast && cast.type().text().equalsIgnoreCase("date");
 	}
 
 	private String ofIndex(Place part, Table table, boolean unique) throws SQLException {

@@ -6,6 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
@@ -13,11 +16,11 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.IndexKey.Fit;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.type.TemporalText;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Compares times by their value, although they are stored in several spellings. Both
@@ -89,8 +92,7 @@ final class TimeComparisons {
 			return context.isStrict() || TimeValue.parse(new TimeValue(text).value()) != null
 					|| TimeLiterals.standard(value) != value;
 		}
-		return value.indexed() == null
-				&& (value.kind().isTemporal() || value.is(Kind.NULL) || value.is(Kind.TEXT) && value.column() == null);
+		return value.kind().isTemporal() || value.is(Kind.NULL) || value.is(Kind.TEXT) && value.column() == null;
 	}
 
 	List<String> forms(List<Value> operands, boolean byOrder) throws SQLException {
@@ -279,14 +281,11 @@ final class TimeComparisons {
 	 */
 	@Nullable String range(Value rows, String operator, Value value) throws SQLException {
 		boolean dates = this.form.equals("date");
-		boolean shifted = this.form.equals("utc") && !rows.is(Kind.INSTANT) && !this.context.isInUtc();
-		if (shifted && rows.isIndexedColumn() && value.is(Kind.INSTANT) && value.column() == null
-				&& this.context.isForeign()) {
-			return nearDays(rows.sql(), operator, main(value, UnaryOperator.identity()));
+		if (isShifted(rows)) {
+			return nearby(new IndexKey(rows.sql(), Fit.SAME, false), operator, value);
 		}
-		if (!rows.isIndexedColumn() || shifted
-				|| (dates ? !mayHaveTime(rows) && !hasTimeOfDay(value) || value.column() != null
-						: !isInHand(value) && !value.is(Kind.TEXT) && !this.context.hasFunctions())) {
+		if (dates ? !mayHaveTime(rows) && !hasTimeOfDay(value) || value.column() != null
+				: !isInHand(value) && !value.is(Kind.TEXT) && !this.context.hasFunctions()) {
 			return null;
 		}
 		List<String> firsts = edges(value, true);
@@ -294,25 +293,64 @@ final class TimeComparisons {
 		if (operator.equals("=")) {
 			List<String> ranges = new ArrayList<>();
 			for (int i = 0; i < firsts.size(); i++) {
-				ranges.add(rows.sql() + " BETWEEN " + firsts.get(i) + " AND "
-						+ ((value.known() != null) ? lasts.get(i) : lastBeside(value, lasts.get(i))));
+				ranges.add(Searches.between(rows.sql(), firsts.get(i),
+						(value.known() != null) ? lasts.get(i) : lastBeside(value, lasts.get(i))));
 				if (mayHaveT() && value.known() != null) {
-					ranges.add(rows.sql() + " BETWEEN " + withT(firsts.get(i)) + " AND " + withT(lasts.get(i)));
+					ranges.add(Searches.between(rows.sql(), withT(firsts.get(i)), withT(lasts.get(i))));
 				}
 			}
-			return "(" + String.join(" OR ", ranges) + ")";
+			return String.join(" OR ", ranges);
 		}
 		return operator.startsWith(">") ? rows.sql() + " >= " + extreme("min", firsts)
 				: rows.sql() + " <= " + lastOfDay(Objects.requireNonNull(rows.column()), extreme("max", lasts), value);
 	}
 
 	/**
-	 * No zone is a whole day away from UTC.
+	 * Return whether local times are compared as instants.
 	 */
-	private static String nearDays(String local, String operator, String utc) {
-		String low = local + " >= ifnull(date(" + utc + ", '-1 days'), '')";
-		String high = local + " < ifnull(date(" + utc + ", '2 days'), '~')";
-		return operator.equals("=") ? low + " AND " + high : operator.startsWith(">") ? low : high;
+	boolean isShifted(Value rows) {
+		return this.form.equals("utc") && !rows.is(Kind.INSTANT) && !this.context.isInUtc();
+	}
+
+	/**
+	 * Like {@link #range}, for entries in any spelling and zone. No zone is a whole day
+	 * away from UTC.
+	 */
+	@Nullable String nearby(IndexKey key, String operator, Value value) throws SQLException {
+		if (key.isFolded() || key.fit() == Fit.SAME && this.form.equals("date")) {
+			return null;
+		}
+		String time = main(value, UnaryOperator.identity());
+		if (this.form.equals("time")) {
+			return KeyConditions.range(key.sql(), operator, "substr(" + time + ", 1, 5)",
+					"substr(" + time + ", 1, 5) || '~'");
+		}
+		String day = "date(substr(" + time + ", 1, " + TimeValue.DATE_LENGTH + ") || ' 12:00', '";
+		String year = (key.fit() == Fit.YEAR) ? " + 0" : "";
+		return KeyConditions.range(key.sql(), operator, "ifnull(" + day + "-1 days')" + year + ", -9e999)",
+				"ifnull((" + day + "1 days') || '~')" + year + ", x'')");
+	}
+
+	/**
+	 * Return the texts with which the rows are compared for an operand.
+	 */
+	List<String> spelled(Value value) throws SQLException {
+		return Stream
+			.concat(Stream.of(main(value, UnaryOperator.identity())),
+					Stream.ofNullable(other(value, UnaryOperator.identity())))
+			.toList();
+	}
+
+	/**
+	 * Return the condition that finds the spellings of such a text in an index.
+	 */
+	String spellings(String term, String time) {
+		String first = edgeOnNode(time, true);
+		String last = edgeOnNode(time, false);
+		String minute = "substr(" + time + ", 1, 16) || 'Z'";
+		return Searches.between(term, first, last) + (mayHaveT() ? " OR "
+				+ Searches.between(term, "max(" + withT(first) + ", substr(" + time + ", 1, 10) || 'T')", withT(last))
+				+ " OR " + term + " IN (" + minute + ", " + withT(minute) + ")" : "");
 	}
 
 	private boolean mayHaveT() {
@@ -387,7 +425,9 @@ final class TimeComparisons {
 			return first ? time : "(" + time + " || '~')";
 		}
 		if (this.context.hasFunctions()) {
-			return "dqlite_convert(" + time + ", '" + (first ? "first" : "last") + "', -1, NULL)";
+			return (first ? "dqlite_convert(%s, 'first', -1, NULL)"
+					: "iif(typeof(%1$s) = 'text', rtrim(rtrim(%1$s, '0'), '.') || 'Z', %1$s)")
+				.formatted(time);
 		}
 		return first ? "max(rtrim(" + time + ", '0:. '), substr(" + time + ", 1, 5))" : "(" + time + " || 'Z')";
 	}

@@ -131,8 +131,9 @@ final class TimeSql {
 		}
 		String form = value.kind().name().toLowerCase(Locale.ROOT);
 		String converted = "dqlite_convert(" + sql + ", '" + form + "', -1, NULL)";
-		return value.at((value.is(Kind.INSTANT) && value.column() != null)
-				? "iif(" + isLocalInstant(sql) + ", " + sql + ", " + converted + ")" : converted);
+		return value.optional()
+			.at((value.is(Kind.INSTANT) && value.column() != null)
+					? "iif(" + isLocalInstant(sql) + ", " + sql + ", " + converted + ")" : converted);
 	}
 
 	/**

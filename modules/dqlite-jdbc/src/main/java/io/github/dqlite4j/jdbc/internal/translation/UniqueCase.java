@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
@@ -17,7 +19,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.values.Cases;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Extends a unique index on {@code lower} or {@code upper} of a column beyond ASCII. A
@@ -149,7 +150,7 @@ final class UniqueCase {
 			if (term instanceof Expression.Call call) {
 				String function = call.name().toLowerCase(Locale.ROOT);
 				String text = "dqlite_" + function + "(dqlite_new." + name + ")";
-				equal.add(CaseFolding.spellings(function, "dqlite_old." + name, text));
+				equal.add(CaseFolding.spellings(function, function + "(dqlite_old." + name + ")", text));
 				equal.add("dqlite_" + function + "(dqlite_old." + name + ") = " + text);
 				missed.add(function + "(dqlite_old." + name + ") <> " + function + "(dqlite_new." + name + ")");
 			}

@@ -18,12 +18,12 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
  * @param known the parameter or literal, if it is just that
  * @param inner the argument of {@code lower} and {@code upper}, or a part of JSON in its
  * other form
- * @param indexed the expression as it was written, if an index has it
+ * @param indexed what an index on this expression holds
  * @param interval its parts, if it is an interval
  * @param labels its order, if it is of a named enum
  */
 record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable Column column, @Nullable Known known,
-		@Nullable Value inner, @Nullable String indexed, @Nullable Interval interval, @Nullable EnumOrder labels) {
+		@Nullable Value inner, @Nullable IndexKey indexed, @Nullable Interval interval, @Nullable EnumOrder labels) {
 
 	static Value of(String sql, Kind kind) {
 		return of(sql, SqlType.of(kind), Form.STORED);
@@ -120,7 +120,7 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 	 * Return this value as an outer query sees it.
 	 */
 	Value fromOutside() {
-		return (this.column != null) ? this : picked("");
+		return (this.column != null) ? indexedAs(null) : picked("");
 	}
 
 	/**
@@ -151,8 +151,8 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 		return new Value(this.sql, this.type, this.form, this.soft, null, null, argument, null, null, null);
 	}
 
-	Value indexedAs(String text) {
-		return new Value(this.sql, this.type, this.form, this.soft, this.column, this.known, this.inner, text,
+	Value indexedAs(@Nullable IndexKey key) {
+		return new Value(this.sql, this.type, this.form, this.soft, this.column, this.known, this.inner, key,
 				this.interval, this.labels);
 	}
 

@@ -2,6 +2,8 @@ package io.github.dqlite4j.jdbc.internal.values;
 
 import java.sql.SQLException;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Turns patterns of LIKE into those of GLOB, which respects case.
  */
@@ -14,6 +16,13 @@ public final class LikePatterns {
 			"is a LIKE pattern that ends with its escape character: double that character or remove it");
 
 	private LikePatterns() {
+	}
+
+	/**
+	 * Return whether a pattern of LIKE or GLOB is empty, or may begin with a wildcard.
+	 */
+	public static boolean lacksPrefix(@Nullable Object pattern) {
+		return pattern instanceof String text && (text.isEmpty() || "%_*?[".indexOf(text.charAt(0)) >= 0);
 	}
 
 	/**

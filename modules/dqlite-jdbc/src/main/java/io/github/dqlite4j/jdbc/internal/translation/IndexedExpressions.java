@@ -1,0 +1,195 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.translation.IndexKey.Fit;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+
+/**
+ * Finds the {@link IndexKey} of the expressions of one scope. An index whose entries may
+ * be far from the values, such as one on {@code price / 4}, gives no key.
+ */
+final class IndexedExpressions {
+
+	private static final Set<String> CONTINUOUS = Set.of("+", "-", "*", "ABS", "COALESCE", "IFNULL", "MIN", "MAX");
+
+	private static final Set<String> ROUNDINGS = Set.of("CAST", "ROUND", "FLOOR", "CEIL", "CEILING", "TRUNC");
+
+	private final Context context;
+
+	private final Scope scope;
+
+	private final Map<Expression, Value> values = new IdentityHashMap<>();
+
+	IndexedExpressions(Context context, Scope scope) {
+		this.context = context;
+		this.scope = scope;
+	}
+
+	/**
+	 * Return a value with its key. The operands of its expression must have come before.
+	 */
+	Value withKey(Expression expression, Value value) {
+		if (!this.context.mayBeIndexed(expression)) {
+			return (value.indexed() != null) ? value.indexedAs(null) : value;
+		}
+		this.values.put(expression, value);
+		return (expression instanceof Expression.Name || expression instanceof Expression.Group
+				|| value.known() != null) ? value : value.indexedAs(key(expression, value));
+	}
+
+	private @Nullable IndexKey key(Expression expression, Value value) {
+		Value inner = value.inner();
+		String written = expression.place().text();
+		if (inner != null && CaseFolding.isFolded(value)) {
+			Fit fit = value.is(Form.LOWER) ? Fit.LOWER : Fit.UPPER;
+			if (this.context.isIndexed(CaseFolding.builtIn(value))) {
+				return new IndexKey(CaseFolding.builtIn(value), fit, this.context.isIndexed(written),
+						inner.is(Kind.TEXT) ? inner.column() : null, false);
+			}
+			return (inner.is(Form.JSON_PART) && this.context.isIndexed(written))
+					? new IndexKey(written, fit, false, null, true) : null;
+		}
+		if (value.is(Form.JSON_PART)) {
+			String part = Texts.jsonValue(this.context, value);
+			return this.context.isIndexed(part)
+					? new IndexKey("(" + part + ")", Fit.SAME, !this.context.isStrict(), null, true) : null;
+		}
+		if (!value.is(Form.DIGITS) && this.context.isIndexed(value.sql())) {
+			return new IndexKey("(" + value.sql() + ")", Fit.SAME, !value.is(Kind.JSON));
+		}
+		if (value.is(Kind.DATE) && Set.of("CAST", "DATE").contains(operation(expression))) {
+			return day(expression);
+		}
+		String stored = stored(expression);
+		if (stored == null) {
+			return null;
+		}
+		if (isSame(expression) || isNear(expression, true)) {
+			return new IndexKey("(" + stored + ")", value.is(Kind.DECIMAL) ? Fit.NEAR : Fit.SAME,
+					isNear(expression, false) || !value.is(Kind.DECIMAL));
+		}
+		return isRounded(expression) ? new IndexKey("(" + stored + ")", Fit.ROUNDED, false) : null;
+	}
+
+	private @Nullable IndexKey day(Expression cast) {
+		List<Expression> operands = operands(cast);
+		if (operands.size() != 1 || !value(operands.get(0)).kind().isTemporal()) {
+			return null;
+		}
+		Value time = value(operands.get(0));
+		if (this.context.isIndexed("date(" + time.sql() + ")")) {
+			return new IndexKey("date(" + time.sql() + ")", Fit.DAY, false);
+		}
+		String year = "CAST(" + time.sql() + " AS date)";
+		return this.context.isIndexed(year) ? new IndexKey(year, Fit.YEAR, false) : null;
+	}
+
+	/**
+	 * Return an expression as an index has it, or {@code null} if none does.
+	 */
+	private @Nullable String stored(Expression expression) {
+		if (this.context.isIndexed(expression)) {
+			return expression.place().text();
+		}
+		if (!value(expression).isNumber()
+				|| expression.walk().stream().noneMatch((part) -> operation(part).equals("CAST"))
+				|| !isSame(expression) && !isNear(expression, true) && !isRounded(expression)) {
+			return null;
+		}
+		String sql = StoredSql.asInIndex(expression, this.scope);
+		return (sql != null && this.context.isIndexed(sql)) ? sql : null;
+	}
+
+	/**
+	 * Return whether the rules only add checks to the calculation of a number.
+	 */
+	private boolean isSame(Expression expression) {
+		Value value = value(expression);
+		if (!value.is(Kind.INTEGER) && !value.is(Kind.DOUBLE)) {
+			return false;
+		}
+		String operation = operation(expression);
+		List<Expression> operands = operands(expression);
+		if (operation.equals("CAST")) {
+			Expression operand = operands.get(0);
+			return isText(operand) || isSame(operand) && (value.is(Kind.DOUBLE) || value(operand).is(Kind.INTEGER));
+		}
+		boolean alike = operands.stream().allMatch((operand) -> value(operand).is(value.kind()));
+		boolean plain = Set.of("+", "-", "*", "/").contains(operation) || alike && (CONTINUOUS.contains(operation)
+				|| operation.equals("NULLIF") || operation.equals("%") && value.is(Kind.INTEGER));
+		return isUnchanged(expression) || plain && operands.stream().allMatch(this::isSame);
+	}
+
+	/**
+	 * Return whether doubles give almost the same decimal.
+	 * @param anySize whether operands may have more digits than a double. A difference
+	 * would lose them
+	 */
+	private boolean isNear(Expression expression, boolean anySize) {
+		Value value = value(expression);
+		String operation = operation(expression);
+		List<Expression> operands = operands(expression);
+		if (!value.is(Kind.DECIMAL)) {
+			return isSame(expression);
+		}
+		if (expression.bare() instanceof Expression.Name || expression.bare() instanceof Expression.Literal) {
+			return anySize || !value.is(Form.DIGITS);
+		}
+		if (operation.equals("CAST")) {
+			Expression operand = operands.get(0);
+			boolean rounds = value.type().scale() >= 0 && value.type().scale() != DecimalSql.scale(value(operand));
+			return !rounds && (anySize && isText(operand) || isNear(operand, anySize));
+		}
+		boolean keepsSize = operation.equals("*") || operands.size() == 1;
+		return CONTINUOUS.contains(operation)
+				&& operands.stream().allMatch((operand) -> isNear(operand, anySize && keepsSize));
+	}
+
+	private boolean isRounded(Expression expression) {
+		List<Expression> operands = operands(expression);
+		Value value = value(expression);
+		return ROUNDINGS.contains(operation(expression)) && (value.is(Kind.DECIMAL) || value.is(Kind.INTEGER))
+				&& (isText(operands.get(0)) || isNear(operands.get(0), true))
+				&& operands.stream().skip(1).allMatch((digits) -> digits.place().text().matches("\\d"));
+	}
+
+	private boolean isText(Expression expression) {
+		Value value = value(expression);
+		return value.is(Form.JSON_PART) || value.is(Kind.TEXT)
+				&& (isUnchanged(expression) || value.sql().equals(StoredSql.asInIndex(expression, this.scope)));
+	}
+
+	private boolean isUnchanged(Expression expression) {
+		return value(expression).sql().equals(expression.place().text());
+	}
+
+	private Value value(Expression expression) {
+		return this.values.getOrDefault(expression, Value.untyped(""));
+	}
+
+	private static String operation(Expression expression) {
+		Expression bare = expression.bare();
+		if (bare instanceof Expression.Call call) {
+			return call.arguments().isEmpty() ? "" : call.name().replace("PG_CAST", "CAST");
+		}
+		if (bare instanceof Expression.Binary binary) {
+			return binary.operator();
+		}
+		return (bare instanceof Expression.Unary unary && unary.operator().equals("-")) ? "-"
+				: (bare instanceof Expression.Cast) ? "CAST" : "";
+	}
+
+	private static List<Expression> operands(Expression expression) {
+		List<Expression> operands = Expression.operands(expression.bare());
+		return operation(expression).equals("CAST") ? operands.subList(0, 1) : operands;
+	}
+
+}

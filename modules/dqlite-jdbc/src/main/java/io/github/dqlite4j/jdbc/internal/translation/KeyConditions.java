@@ -1,0 +1,145 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.translation.IndexKey.Fit;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+
+/**
+ * The conditions by which an index finds the rows for the comparisons of one conjunction.
+ */
+final class KeyConditions {
+
+	private final Context context;
+
+	/**
+	 * The last bound of each key and direction, for keys that also have entries outside
+	 * any range.
+	 */
+	private final Map<List<String>, String> bounds = new HashMap<>();
+
+	KeyConditions(Context context) {
+		this.context = context;
+	}
+
+	/**
+	 * Return the condition, or {@code null} if there is none or the comparison uses the
+	 * index itself. Its bounds are inclusive, because the operands may be the first of
+	 * two rows.
+	 */
+	@Nullable String of(Value rows, String operator, Value value) throws SQLException {
+		if (!rows.isIndexedColumn() && rows.indexed() == null || RepeatedOperands.isBoundToRows(value.sql())) {
+			return null;
+		}
+		IndexKey key = IndexKey.of(this.context, rows);
+		if (operator.equals("IS")) {
+			// IS TRUE is no comparison
+			String equal = value.is(Kind.BOOLEAN) ? null : of(rows, "=", value);
+			return (equal == null) ? null : equal + " OR " + ((key != null) ? key.sql() : rows.sql()) + " IS iif(("
+					+ value.sql() + ") IS NULL, NULL, x'')";
+		}
+		String inclusive = operator.equals("=") ? operator : operator.charAt(0) + "=";
+		return (key != null) ? ofKey(rows, key, inclusive, value) : ofColumn(rows, inclusive, value);
+	}
+
+	private @Nullable String ofColumn(Value rows, String operator, Value value) throws SQLException {
+		boolean equal = operator.equals("=");
+		if (equal && EqualSpellings.apply(this.context, rows, value)) {
+			return EqualSpellings.test(this.context, rows, value);
+		}
+		if (equal && rows.is(Form.DIGITS)) {
+			return new KeySets(this.context, rows).ofList(List.of(value));
+		}
+		Table.Column column = rows.column();
+		if (!equal && rows.labels() != null && column != null && value.known() != null) {
+			Table table = this.context.table(null, column.table());
+			return (table == null || table.hasSortKey(column)) ? null
+					: rows.sql() + " IN " + rows.labels().labelsThatAre(operator, value.sql());
+		}
+		TimeComparisons times = TimeComparisons.of(this.context, List.of(rows, value));
+		return (times != null) ? times.range(rows, operator, value) : null;
+	}
+
+	private @Nullable String ofKey(Value rows, IndexKey key, String operator, Value value) throws SQLException {
+		TimeComparisons times = TimeComparisons.of(this.context, List.of(rows, value));
+		if (times != null) {
+			String range = times.nearby(key, operator, value);
+			return (range == null || key.fit() != Fit.DAY) ? range
+					: rangeOr(key, operator, range, key.sql() + " IS NULL");
+		}
+		return switch (key.fit()) {
+			case DIGITS -> digits(rows, key, operator, value);
+			case NEAR, ROUNDED -> near(rows, key, operator, value);
+			case LOWER, UPPER -> (operator.equals("=") && this.context.hasFunctions())
+					? folded(key, Texts.text(this.context, value)) : null;
+			case SAME -> key.ofJson() ? jsonPart(key, operator, value) : same(rows, key, operator, value);
+			case DAY, YEAR -> null;
+		};
+	}
+
+	/**
+	 * The engine does not join two bounds that each stand in an OR.
+	 */
+	private String rangeOr(IndexKey key, String operator, String range, String others) {
+		this.bounds.put(List.of(key.sql(), operator), range);
+		String opposite = operator.equals("=") ? null
+				: this.bounds.get(List.of(key.sql(), operator.equals(">=") ? "<=" : ">="));
+		return ((opposite != null) ? opposite + " AND " : "") + range + " OR " + others;
+	}
+
+	private @Nullable String digits(Value rows, IndexKey key, String operator, Value value) throws SQLException {
+		String text = KeySets.digits(this.context, value);
+		return (text == null || operator.equals("=") && Comparisons.areWholeDigits(List.of(rows, value))) ? null
+				: key.sql() + " " + operator + " (SELECT " + SortKeys.ofDecimal("dqlite_text") + " FROM (SELECT " + text
+						+ " AS dqlite_text))";
+	}
+
+	private @Nullable String near(Value rows, IndexKey key, String operator, Value given) throws SQLException {
+		Value value = Literals.unquoted(given);
+		if (!value.isNumber() && value.known() == null) {
+			return null;
+		}
+		String number = "(" + DecimalSql.number(this.context, value) + ")";
+		String unit = (key.fit() == Fit.ROUNDED) ? " + 1e-" + rows.type().leastScale() : "";
+		String margin = " (abs(" + number + " * 1e-9) + 1e-3" + unit + ")";
+		return range(key.sql(), operator, number + " -" + margin, number + " +" + margin);
+	}
+
+	/**
+	 * Return the part of a range that an operator needs.
+	 */
+	static String range(String term, String operator, String first, String last) {
+		return operator.equals("=") ? Searches.between(term, first, last)
+				: term + (operator.startsWith(">") ? " >= " + first : " <= " + last);
+	}
+
+	private static String folded(IndexKey key, String text) {
+		String spellings = CaseFolding.spellings(key.function(), key.sql(), text);
+		return key.ofJson() ? spellings + " OR %s = %s(iif(json_valid(lower(%3$s)), lower(%3$s) ->> '$', NULL))"
+			.formatted(key.sql(), key.function(), text) : spellings;
+	}
+
+	private @Nullable String jsonPart(IndexKey key, String operator, Value value) {
+		if (!value.is(Kind.TEXT) || value.is(Form.JSON_PART) || KeySets.mayBeCollated(value)) {
+			return null;
+		}
+		String text = "(" + value.sql() + ")";
+		return operator.equals("=") ? key.sql() + " IN (" + String.join(", ", KeySets.inJson(text)) + ")"
+				: rangeOr(key, operator, key.sql() + " " + operator + " " + text, Searches.numbers(key.sql()));
+	}
+
+	private @Nullable String same(Value rows, IndexKey key, String operator, Value given) throws SQLException {
+		Value value = Literals.unquoted(given);
+		return (!rows.isNumber() || !value.isNumber() || Table.signature(key.sql()).equals(Table.signature(rows.sql())))
+				? null : key.sql() + " " + operator + " (" + DecimalSql.number(this.context, value) + ")";
+	}
+
+}

@@ -1,0 +1,180 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.translation.IndexKey.Fit;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+
+/**
+ * The conditions by which an index finds the rows that are equal to any of many values.
+ */
+final class KeySets {
+
+	/**
+	 * The most decimals whose spellings are looked up. Each takes dozens of looks.
+	 */
+	private static final int MOST_LOOKED_UP = 100;
+
+	private static final int MOST_REPEATED = 3;
+
+	private static final String ITEM = "dqlite_items.item";
+
+	private static final String IN_DECIMALS = "0123456789.+-eE \t\n\013\f\r".chars()
+		.mapToObj("\"\\u%04x\""::formatted)
+		.collect(Collectors.joining(",", "'[", "]'"));
+
+	private final Context context;
+
+	private final Value rows;
+
+	private final @Nullable IndexKey key;
+
+	KeySets(Context context, Value rows) throws SQLException {
+		this.context = context;
+		this.rows = rows;
+		this.key = IndexKey.of(context, rows);
+	}
+
+	/**
+	 * Return a value as the text that a long decimal is compared with, or {@code null} if
+	 * they are compared as doubles.
+	 */
+	static @Nullable String digits(Context context, Value value) throws SQLException {
+		if (value.known() != null) {
+			return value.is(Kind.BINARY) ? null : DecimalSql.digits(context, value).sql();
+		}
+		if (value.is(Form.DIGITS) || value.is(Kind.INTEGER)) {
+			return value.sql();
+		}
+		return value.is(Kind.DECIMAL) ? digitsOfNumber(value.sql()) : null;
+	}
+
+	private static String digitsOfNumber(String number) {
+		return "iif(typeof(%1$s) = 'real', dqlite_decimal(%1$s, 0), %1$s)".formatted(number);
+	}
+
+	/**
+	 * Return what {@code ->>} may give for a part with a text.
+	 */
+	static List<String> inJson(String text) {
+		return List.of(text, "CAST(" + text + " AS NUMERIC)", text + " = 'true'");
+	}
+
+	static boolean mayBeCollated(Value value) {
+		return value.sql().toUpperCase(Locale.ROOT).contains("COLLATE");
+	}
+
+	private boolean hasIndex() {
+		return this.context.hasFunctions() && (this.key != null || this.rows.isIndexedColumn());
+	}
+
+	@Nullable String ofList(List<Value> items) throws SQLException {
+		List<Value> operands = Stream.concat(Stream.of(this.rows), items.stream()).toList();
+		boolean decimals = this.rows.is(Form.DIGITS);
+		if (!hasIndex() || this.key == null && !decimals && !this.rows.kind().isTemporal()
+				|| decimals && Comparisons.areWholeDigits(operands)) {
+			return null;
+		}
+		TimeComparisons times = TimeComparisons.of(this.context, operands);
+		List<String> forms = new ArrayList<>();
+		for (Value item : items) {
+			String form = decimals ? digits(this.context, item) : (times != null || item.is(Kind.NULL) || fits(item))
+					? DecimalSql.number(this.context, item) : null;
+			if (form == null || RepeatedOperands.isBoundToRows(form)) {
+				return null;
+			}
+			forms.addAll((times != null) ? times.spelled(item) : List.of(form));
+		}
+		String query = "VALUES (" + String.join("), (", forms) + ")";
+		return (decimals && this.key == null && items.size() <= MOST_LOOKED_UP) ? storedDecimals(query)
+				: among(query, times);
+	}
+
+	/**
+	 * Return whether a query may run twice. It must give the same rows again, and nested
+	 * queries must not double with each level.
+	 */
+	static boolean isRepeatable(String query) {
+		return !query.toLowerCase(Locale.ROOT).contains("random")
+				&& query.split("WITH dqlite_items|AS dqlite_time", -1).length <= MOST_REPEATED;
+	}
+
+	@Nullable String ofQuery(Value item, String query) throws SQLException {
+		if (!hasIndex() || !isRepeatable(query)) {
+			return null;
+		}
+		List<Value> operands = List.of(this.rows, item);
+		TimeComparisons times = TimeComparisons.of(this.context, operands);
+		boolean asStored = this.rows.column() != null && item.column() != null
+				&& (this.rows.is(Kind.DATE) && item.is(Kind.DATE) || Comparisons.areWholeDigits(operands));
+		return (asStored || times == null && !fits(item)) ? null : among(query, times);
+	}
+
+	private boolean fits(Value item) {
+		return this.rows.isNumber() ? item.is(Kind.DECIMAL) || item.is(Kind.INTEGER) || item.is(this.rows.kind())
+				: item.is(Kind.TEXT) && !mayBeCollated(item);
+	}
+
+	private @Nullable String among(String query, @Nullable TimeComparisons times) throws SQLException {
+		String entries = (times != null) ? times(times) : (this.key != null) ? entries(this.key) : null;
+		return (entries == null) ? null : ((this.key != null) ? this.key.sql() : this.rows.sql())
+				+ " IN (WITH dqlite_items(item) AS (SELECT DISTINCT * FROM (" + query + ")) " + entries + ")";
+	}
+
+	private @Nullable String times(TimeComparisons times) throws SQLException {
+		if (this.key != null) {
+			return null;
+		}
+		Lookup lookup = Lookup.of(this.context, this.rows);
+		return (lookup == null || times.isShifted(this.rows)) ? null
+				: lookup.beside("dqlite_items", times.spellings(lookup.term(), ITEM));
+	}
+
+	private @Nullable String entries(IndexKey index) throws SQLException {
+		if (index.isFolded()) {
+			Lookup lookup = Lookup.of(this.context, this.rows);
+			return (lookup != null)
+					? lookup.beside("dqlite_items", CaseFolding.spellings(index.function(), lookup.term(), ITEM))
+					: null;
+		}
+		if (index.fit() == Fit.DIGITS) {
+			return "SELECT " + SortKeys.ofDecimal("digits") + " FROM (SELECT DISTINCT " + digitsOfNumber(ITEM)
+					+ " AS digits FROM dqlite_items)";
+		}
+		if (index.ofJson()) {
+			return inJson(ITEM).stream()
+				.map((form) -> "SELECT +(" + form + ") FROM dqlite_items")
+				.collect(Collectors.joining(" UNION ALL "));
+		}
+		boolean checked = this.rows.isNumber()
+				&& !Table.signature(index.sql()).equals(Table.signature(this.rows.sql()));
+		return (index.fit() == Fit.SAME && checked) ? "SELECT item FROM dqlite_items" : null;
+	}
+
+	/**
+	 * Without a sort key, follow each entry of the index for as long as it has the digits
+	 * of a decimal.
+	 */
+	private @Nullable String storedDecimals(String query) throws SQLException {
+		Lookup lookup = Lookup.of(this.context, this.rows);
+		if (lookup == null) {
+			return null;
+		}
+		String starts = lookup.starts("SELECT " + SortKeys.digits("column1") + " FROM (" + query + ")", IN_DECIMALS,
+				"start || value GLOB '*[eE]*' OR instr(goal, trim(replace(start || value, '.', ''), " + SortKeys.PADDING
+						+ ")) = 1");
+		return this.rows.sql() + " IN (" + starts
+				+ "SELECT start FROM dqlite_starts UNION ALL SELECT column1 || '' FROM (" + query + "))";
+	}
+
+}

@@ -1,0 +1,125 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
+
+/**
+ * Lets an index find the texts that begin like a pattern. The engine does that itself
+ * only for a column, and a pattern that is neither calculated nor blind to case.
+ */
+final class Prefixes {
+
+	/**
+	 * The spellings of a prefix that get a range each. Any further ones share the last
+	 * range.
+	 */
+	private static final int RANGES = 3;
+
+	private Prefixes() {
+	}
+
+	/**
+	 * Return the condition for an index, or {@code null}.
+	 */
+	static @Nullable String ofPattern(Context context, Expression.Like like, Value rows, Value pattern,
+			@Nullable Value escape) throws SQLException {
+		boolean glob = like.operator().equals("GLOB");
+		boolean anyCase = !glob && !context.isStrict();
+		boolean byEngine = !anyCase && rows.column() != null && pattern.known() != null
+				&& (escape == null || escape.text() != null);
+		if (like.negated() || byEngine || !glob && !(like.operator().equals("LIKE") && context.hasFunctions())
+				|| escape != null && escape.known() == null || !applies(context, rows, like.pattern())) {
+			return null;
+		}
+		String character = (escape != null) ? escape.sql() : anyCase ? "''" : "'\\'";
+		String whole = glob ? pattern.sql() : "dqlite_glob((" + pattern.sql() + ") || '%', " + character + ")";
+		return ranges(context, rows,
+				"(SELECT substr(pattern, 1, instr(replace(replace(pattern, '?', '*'), '[', '*') || '*', '*') - 1) "
+						+ "FROM (SELECT CAST(" + whole + " AS TEXT) AS pattern))",
+				anyCase);
+	}
+
+	/**
+	 * Like {@link #ofPattern}, for {@code starts_with}.
+	 */
+	static @Nullable String ofStart(Context context, Value rows, Expression written, Value start) throws SQLException {
+		return (start.is(Kind.TEXT) && applies(context, rows, written))
+				? ranges(context, rows, "(" + start.sql() + ")", false) : null;
+	}
+
+	/**
+	 * A range without a prefix has all rows, and would still be preferred to a better
+	 * index.
+	 */
+	private static boolean applies(Context context, Value rows, Expression pattern) {
+		IndexKey key = rows.indexed();
+		boolean indexed = (key == null) ? rows.isIndexedColumn() && rows.is(Kind.TEXT) && rows.type().keepsText()
+				: key.isFolded() ? context.hasFunctions() && !key.ofJson() : rows.is(Kind.TEXT) || key.ofJson();
+		if (!indexed || RepeatedOperands.isBoundToRows(pattern.place().text())
+				|| pattern.walk()
+					.stream()
+					.anyMatch((part) -> part instanceof Expression.Name || part instanceof Expression.Subquery)) {
+			return false;
+		}
+		Expression first = pattern;
+		while (!Expression.operands(first).isEmpty()) {
+			first = Expression.operands(first).get(0);
+		}
+		return (first instanceof Expression.Parameter parameter) ? context.hasPrefix(parameter.number())
+				: first instanceof Expression.Literal literal && !LikePatterns.lacksPrefix(literal.value());
+	}
+
+	private static String ranges(Context context, Value rows, String prefix, boolean anyCase) throws SQLException {
+		IndexKey key = rows.indexed();
+		String term = (key != null) ? key.sql() : rows.sql();
+		Lookup lookup = Lookup.of(context, rows);
+		if (key != null && key.isFolded()) {
+			String folded = key.function() + "(" + prefix + ")";
+			return (lookup != null) ? spellings(term, lookup, folded, "dqlite_spellings(%s, '" + key.function() + "')")
+					: Searches.between(term, extreme("min", "first", folded, key),
+							extreme("max", "last", folded, key) + Lookup.END);
+		}
+		if (lookup != null) {
+			// a column of texts can hold bytes, which sort behind them
+			return anyCase
+					? spellings(term, lookup, prefix, "json_array(upper(%1$s), lower(%1$s))") + " OR "
+							+ Searches.between(term, "x''", "x'ffff'")
+					: Searches.between(term, prefix,
+							"iif(" + lookup.exists(">= x''") + ", x'ffff', " + prefix + Lookup.END + ")");
+		}
+		String range = anyCase ? Searches.between(term, "upper(" + prefix + ")", "lower(" + prefix + ")" + Lookup.END)
+				: Searches.between(term, prefix, prefix + Lookup.END);
+		return (key != null && key.ofJson()) ? range + " OR " + Searches.numbers(term) : range;
+	}
+
+	private static String extreme(String aggregate, String end, String prefix, IndexKey key) {
+		return "coalesce((SELECT %1$s(value) FROM json_each(dqlite_spellings(%3$s, '%4$s'))), dqlite_%2$s_spelling(%3$s, '%4$s'))"
+			.formatted(aggregate, end, prefix, key.function());
+	}
+
+	/**
+	 * Return the ranges of the spellings of a prefix that the index has.
+	 * @param choices the format for the spellings of one character
+	 */
+	private static String spellings(String term, Lookup lookup, String prefix, String choices) {
+		String found = "("
+				+ lookup.starts("SELECT " + prefix, choices.formatted("substr(goal, length(start) + 1, 1)"),
+						"value <> ''")
+				+ "SELECT start FROM dqlite_starts WHERE length(start) = length(goal) ORDER BY start ";
+		List<String> ranges = new ArrayList<>();
+		for (int i = 0; i < RANGES; i++) {
+			String first = found + "LIMIT 1 OFFSET " + i + ")";
+			ranges
+				.add(Searches.between(term, first, ((i < RANGES - 1) ? first : found + "DESC LIMIT 1)") + Lookup.END));
+		}
+		return String.join(" OR ", ranges);
+	}
+
+}

@@ -1,0 +1,158 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+
+/**
+ * Gives the tests of one conjunction in WHERE, ON or HAVING conditions that an index can
+ * answer. Such a condition holds for all rows that pass its test, and the test stays, so
+ * the rows are the same. It may turn NULL into false, which only a filter does not
+ * notice.
+ */
+final class Searches {
+
+	/**
+	 * The longest list of IN for which each item gets a condition.
+	 */
+	private static final int MOST_RANGES = 100;
+
+	/**
+	 * The longest list that is repeated at all. The engine limits the parameters.
+	 */
+	private static final int MOST_ITEMS = 40_000;
+
+	private static final Map<String, String> MIRRORED = Map.of("=", "=", "IS", "IS", "<", ">", "<=", ">=", ">", "<",
+			">=", "<=");
+
+	private static final Set<String> HINTS = Set.of("LIKELY", "UNLIKELY", "LIKELIHOOD");
+
+	private final Context context;
+
+	private final boolean inOr;
+
+	private final KeyConditions conditions;
+
+	private Searches(Context context, boolean inOr) {
+		this.context = context;
+		this.inOr = inOr;
+		this.conditions = new KeyConditions(context);
+	}
+
+	/**
+	 * Return the searches for the tests that AND and OR connect in a filter.
+	 */
+	static Map<Expression, Searches> in(Context context, Expression filter) {
+		Map<Expression, Searches> tests = new IdentityHashMap<>();
+		Deque<Map.Entry<Expression, Searches>> open = new ArrayDeque<>(
+				List.of(Map.entry(filter, new Searches(context, false))));
+		while (!open.isEmpty()) {
+			Searches searches = open.element().getValue();
+			Expression part = open.remove().getKey().bare();
+			String operator = (part instanceof Expression.Binary binary) ? binary.operator()
+					: (part instanceof Expression.Call call) ? call.name() : "";
+			if (operator.equals("AND") || operator.equals("OR") || HINTS.contains(operator)) {
+				Expression.operands(part)
+					.forEach((operand) -> open
+						.add(Map.entry(operand, operator.equals("OR") ? new Searches(context, true) : searches)));
+			}
+			else {
+				tests.put(part, searches);
+			}
+		}
+		return tests;
+	}
+
+	/**
+	 * Return a range with few rows. The engine would expect so many that it reads the
+	 * table instead of a dozen such ranges. It still expects fewer of an equality, and
+	 * prefers the index for that.
+	 */
+	static String between(String term, String first, String last) {
+		return "likelihood(" + term + " >= " + first + ", 0.008) AND likelihood(" + term + " <= " + last + ", 0.008)";
+	}
+
+	static String numbers(String term) {
+		return between(term, "-9e999", "9e999");
+	}
+
+	String comparison(Value left, String operator, Value right, String test) throws SQLException {
+		String own = uncollated(test, List.of(left, right));
+		return MIRRORED.containsKey(operator) ? both(left, operator, right, own) : own;
+	}
+
+	String range(Value rows, Value low, Value high, String test) throws SQLException {
+		return both(rows, ">=", low, both(rows, "<=", high, uncollated(test, List.of(rows, low, high))));
+	}
+
+	private String both(Value left, String operator, Value right, String test) throws SQLException {
+		String mirrored = Objects.requireNonNull(MIRRORED.get(operator));
+		return and(left, this.conditions.of(left, operator, right),
+				and(right, this.conditions.of(right, mirrored, left), test));
+	}
+
+	/**
+	 * The engine uses no index for an OR with a collation anywhere in it, except in a
+	 * subquery.
+	 */
+	private String uncollated(String test, List<Value> operands) {
+		boolean hides = this.inOr && test.contains(DecimalSql.COLLATION)
+				&& operands.stream().anyMatch((value) -> value.is(Form.DIGITS))
+				&& !RepeatedOperands.isBoundToRows(test);
+		return hides ? "(SELECT " + test + ")" : test;
+	}
+
+	String list(Value rows, List<Value> items, String written) throws SQLException {
+		String test = uncollated(written, List.of(rows));
+		if (items.isEmpty() || items.size() > MOST_ITEMS) {
+			return test;
+		}
+		if (items.size() > MOST_RANGES || rows.is(Form.DIGITS) && rows.column() != null && rows.indexed() == null) {
+			return and(rows, new KeySets(this.context, rows).ofList(items), test);
+		}
+		List<String> ranges = new ArrayList<>();
+		for (Value item : items) {
+			String range = this.conditions.of(rows, "=", item);
+			if (range == null) {
+				return test;
+			}
+			ranges.add(range);
+		}
+		return and(rows, String.join(" OR ", ranges), test);
+	}
+
+	/**
+	 * Add the condition for IN with a query.
+	 * @param query gives each item in the form in which it is compared
+	 */
+	String query(Value rows, Value item, String query, String test) throws SQLException {
+		return and(rows, new KeySets(this.context, rows).ofQuery(item, query), uncollated(test, List.of(rows)));
+	}
+
+	/**
+	 * Join a test with the condition for an index, if there is one.
+	 */
+	String and(Value rows, @Nullable String condition, String test) {
+		if (condition == null) {
+			return test;
+		}
+		// the engine looks at an OR inside another one only beside a plain comparison
+		String term = (rows.indexed() != null) ? rows.indexed().sql() : rows.sql();
+		String all = ((this.inOr && condition.contains(" OR ")) ? term + " IS " + term + " AND (" : "(") + condition
+				+ ")";
+		// where the engine takes another index, the cheaper one should come first
+		return "(" + (rows.kind().isTemporal() ? all + " AND " + test : test + " AND " + all) + ")";
+	}
+
+}
