@@ -4,10 +4,14 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
+import io.github.dqlite4j.client.DataVersion;
 import io.github.dqlite4j.r2dbc.Transactions.Attributes;
+import io.github.dqlite4j.r2dbc.internal.JdbcAccess;
 import io.r2dbc.spi.Batch;
 import io.r2dbc.spi.Connection;
+import io.r2dbc.spi.ConnectionFactory;
 import io.r2dbc.spi.ConnectionMetadata;
 import io.r2dbc.spi.IsolationLevel;
 import io.r2dbc.spi.Lifecycle;
@@ -24,7 +28,7 @@ import reactor.core.scheduler.Schedulers;
  * A connection. Any thread may use it; its work is done in the order of the
  * subscriptions.
  */
-final class DqliteConnection implements Connection, Lifecycle {
+final class DqliteConnection implements Connection, Lifecycle, JdbcAccess {
 
 	private static final int VALIDATION_SECONDS = 5;
 
@@ -34,6 +38,8 @@ final class DqliteConnection implements Connection, Lifecycle {
 	private static final Duration CLOSE_GRACE = Duration.ofSeconds(1);
 
 	private final Link link;
+
+	private final FactoryOptions options;
 
 	private final Transactions transactions;
 
@@ -48,8 +54,9 @@ final class DqliteConnection implements Connection, Lifecycle {
 
 	private volatile boolean closed;
 
-	DqliteConnection(Link link, String version) {
+	DqliteConnection(Link link, FactoryOptions options, String version) {
 		this.link = link;
+		this.options = options;
 		this.transactions = link.transactions();
 		this.metadata = new Product(version);
 	}
@@ -57,6 +64,19 @@ final class DqliteConnection implements Connection, Lifecycle {
 	@Override
 	public Statement createStatement(String sql) {
 		return new DqliteStatement(this.link, SqlText.of(Errors.required(sql, "sql")));
+	}
+
+	@Override
+	public <T> Mono<T> withJdbc(Function<java.sql.Connection, @Nullable T> work) {
+		return this.link.call(() -> {
+			this.transactions.requireUsable();
+			return work.apply(this.link.jdbc());
+		});
+	}
+
+	@Override
+	public ConnectionFactory factoryFor(DataVersion version) {
+		return new DqliteConnectionFactory(this.options.with(version));
 	}
 
 	@Override

@@ -49,7 +49,7 @@ final class DqliteConnectionFactory implements ConnectionFactory {
 	private Connection open(Worker worker) throws SQLException {
 		java.sql.Connection jdbc = this.source.getConnection();
 		try {
-			return new DqliteConnection(new Link(jdbc, worker, this.outer, this.options),
+			return new DqliteConnection(new Link(jdbc, worker, this.outer, this.options), this.options,
 					jdbc.getMetaData().getDatabaseProductVersion());
 		}
 		catch (SQLException | RuntimeException ex) {

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 
 import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.DataVersion;
 import io.github.dqlite4j.client.OptionKey;
 import io.github.dqlite4j.client.internal.SettingText;
 import io.github.dqlite4j.client.tls.TlsOptions;
@@ -74,6 +75,17 @@ record FactoryOptions(ConnectionOptions connection, Duration statementTimeout) {
 			throw invalid(Objects.requireNonNullElse(ex.getCause(), ex).getMessage());
 		}
 		return new FactoryOptions(withSslContext(parsed, options), statementTimeout);
+	}
+
+	FactoryOptions with(DataVersion version) {
+		ConnectionOptions.Builder builder = this.connection.toBuilder();
+		if (version.branch() != null) {
+			builder.set(OptionKey.BRANCH, version.branch());
+		}
+		if (version.at() != null) {
+			builder.set(OptionKey.AT, version.at());
+		}
+		return new FactoryOptions(builder.build(), this.statementTimeout);
 	}
 
 	/**

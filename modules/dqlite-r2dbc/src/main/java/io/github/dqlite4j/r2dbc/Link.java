@@ -99,12 +99,19 @@ final class Link {
 	 * Run an action for each subscriber. Cancelling does not stop it.
 	 */
 	Mono<Void> run(Action action) {
+		return call(() -> {
+			action.run();
+			return null;
+		});
+	}
+
+	/**
+	 * Like {@link #run}, for a task with a value.
+	 */
+	<T> Mono<T> call(Call.Task<T> task) {
 		return Mono.deferContextual((context) -> {
 			Object scope = OuterTransactions.scope(context);
-			return new Call<>(this.worker, () -> this.outer.<Void>run(scope, () -> {
-				action.run();
-				return null;
-			}));
+			return new Call<>(this.worker, () -> this.outer.run(scope, task));
 		});
 	}
 

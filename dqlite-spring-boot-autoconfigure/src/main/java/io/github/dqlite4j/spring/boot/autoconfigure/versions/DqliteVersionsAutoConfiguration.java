@@ -11,6 +11,7 @@ import liquibase.integration.spring.SpringLiquibase;
 import org.flywaydb.core.Flyway;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import org.springframework.aop.Advisor;
 import org.springframework.aop.Pointcut;
 import org.springframework.aop.support.ComposablePointcut;
@@ -50,7 +51,7 @@ import org.springframework.util.function.SingletonSupplier;
 		afterName = "org.springframework.boot.r2dbc.autoconfigure.R2dbcAutoConfiguration")
 @ConditionalOnClass(Versions.class)
 @Conditional(OnVersionsEnabledCondition.class)
-@Import(R2dbcVersionsConfiguration.class)
+@Import({ R2dbcVersionsConfiguration.class, ReactiveVersionsConfiguration.class })
 public final class DqliteVersionsAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(DqliteVersionsAutoConfiguration.class);

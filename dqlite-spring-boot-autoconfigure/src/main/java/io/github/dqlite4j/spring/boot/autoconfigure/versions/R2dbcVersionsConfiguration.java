@@ -17,9 +17,9 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * Versions in an application with R2DBC, for which Boot creates no data source. They work
- * in SQL. What chooses a branch or a transaction for a thread is refused, because
- * reactive repositories would not follow it.
+ * Versions in an application with R2DBC, for which Boot creates no data source. What
+ * chooses a branch or a transaction for a thread is refused, because reactive
+ * repositories would not follow it.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnBean(value = DqliteConnectionDetails.class, type = "io.r2dbc.spi.ConnectionFactory")
@@ -39,7 +39,7 @@ class R2dbcVersionsConfiguration {
 			throw new DqliteConfigurationException(
 					DqliteProperties.PREFIX + ".versions." + key + "=" + value + " chooses the branch of JDBC"
 							+ NO_DATA_SOURCE,
-					"Remove the property. To work on a branch, create a ConnectionFactory with the option 'branch'.");
+					"Remove the property. To work on a branch, use ReactiveVersionsTemplate.on.");
 		}
 	}
 
@@ -49,7 +49,7 @@ class R2dbcVersionsConfiguration {
 	VersionsTemplate dqliteVersions() {
 		throw new DqliteConfigurationException(
 				"VersionsTemplate, @VersionCommit and @ScratchBranch work with JDBC" + NO_DATA_SOURCE,
-				"Use the procedures and views of SQL with DatabaseClient, such as CALL dolt_commit('-Am', :message).");
+				"Use ReactiveVersionsTemplate, or SQL such as CALL dolt_commit('-Am', :message).");
 	}
 
 	@Bean

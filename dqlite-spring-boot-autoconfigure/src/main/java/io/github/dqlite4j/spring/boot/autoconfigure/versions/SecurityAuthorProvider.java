@@ -4,6 +4,7 @@ import io.github.dqlite4j.versions.Author;
 
 import org.springframework.security.authentication.AnonymousAuthenticationToken;
 import org.springframework.security.core.Authentication;
+import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.context.SecurityContextHolder;
 
 /**
@@ -15,7 +16,11 @@ record SecurityAuthorProvider(Author otherwise) implements AuthorProvider {
 
 	@Override
 	public Author getAuthor() {
-		Authentication authentication = SecurityContextHolder.getContext().getAuthentication();
+		return authorOf(SecurityContextHolder.getContext());
+	}
+
+	Author authorOf(SecurityContext context) {
+		Authentication authentication = context.getAuthentication();
 		boolean known = authentication != null && authentication.isAuthenticated()
 				&& !(authentication instanceof AnonymousAuthenticationToken);
 		return known ? new Author(authentication.getName(), "") : this.otherwise;

@@ -36,6 +36,8 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 public class VersionsTemplate {
 
+	private static final SQLExceptionTranslator TRANSLATOR = new SQLExceptionSubclassTranslator();
+
 	private final DataSource dataSource;
 
 	private final TransactionTemplate transactions;
@@ -43,8 +45,6 @@ public class VersionsTemplate {
 	private final AuthorProvider authors;
 
 	private final ApplicationEventPublisher publisher;
-
-	private final SQLExceptionTranslator translator = new SQLExceptionSubclassTranslator();
 
 	/**
 	 * Create a template.
@@ -108,10 +108,15 @@ public class VersionsTemplate {
 	public MergeResult merge(String branch, MergeOptions options) {
 		MergeOptions complete = (options.author() != null) ? options : options.withAuthor(author());
 		MergeResult result = execute((versions) -> versions.merge(branch, complete));
-		if (result.kind() != MergeResult.Kind.UP_TO_DATE && !options.dryRun()) {
-			this.publisher.publishEvent(new BranchMergedEvent(branch, result));
-		}
+		publishMerge(this.publisher, branch, options, result);
 		return result;
+	}
+
+	static void publishMerge(ApplicationEventPublisher publisher, String branch, MergeOptions options,
+			MergeResult result) {
+		if (result.kind() != MergeResult.Kind.UP_TO_DATE && !options.dryRun()) {
+			publisher.publishEvent(new BranchMergedEvent(branch, result));
+		}
 	}
 
 	/**
@@ -151,8 +156,7 @@ public class VersionsTemplate {
 
 	private static <T extends @Nullable Object> T with(DataVersion version, Supplier<T> work) {
 		if (TransactionSynchronizationManager.isSynchronizationActive()) {
-			throw new IllegalStateException("The version of the data can't be changed within a transaction or "
-					+ "a @Transactional method: call on(…) or at(…) before the transaction begins");
+			throw withinTransaction();
 		}
 		// an open entity manager contains rows of the other version
 		Map<Object, Object> resources = Map.copyOf(TransactionSynchronizationManager.getResourceMap());
@@ -189,15 +193,24 @@ public class VersionsTemplate {
 			return callback.doInConnection(connection);
 		}
 		catch (SQLException ex) {
-			if (ex.getSQLState() != null && ex.getSQLState().matches("(42|55).*")) {
-				throw new InvalidDataAccessApiUsageException(ex.getMessage(), ex);
-			}
-			DataAccessException translated = this.translator.translate("versions", null, ex);
-			throw (translated != null) ? translated : new UncategorizedSQLException("versions", null, ex);
+			throw translate(ex);
 		}
 		finally {
 			DataSourceUtils.releaseConnection(connection, this.dataSource);
 		}
+	}
+
+	static DataAccessException translate(SQLException ex) {
+		if (ex.getSQLState() != null && ex.getSQLState().matches("(42|55).*")) {
+			return new InvalidDataAccessApiUsageException(ex.getMessage(), ex);
+		}
+		DataAccessException translated = TRANSLATOR.translate("versions", null, ex);
+		return (translated != null) ? translated : new UncategorizedSQLException("versions", null, ex);
+	}
+
+	static IllegalStateException withinTransaction() {
+		return new IllegalStateException("The version of the data can't be changed within a transaction or "
+				+ "a @Transactional method: call on(…) or at(…) before the transaction begins");
 	}
 
 }
