@@ -96,6 +96,16 @@ class ArchiveCommandsTests {
 	}
 
 	@Test
+	void restoredBranchCanBeWrittenAndMerged() throws Exception {
+		restore("--at", beforeMistake.toString(), "--from", "app", "-u", target.url("merged")).ok();
+		VersionedContent app = new VersionedContent(target.url("merged"));
+		app.run("f", "INSERT INTO t (b) VALUES ('later on f')", "CALL dolt_commit('-am', 'f')");
+		app.run("main", "INSERT INTO t (b) VALUES ('later')", "CALL dolt_merge('f')");
+		assertThat(Sql.rows(target.url("merged"), "SELECT b FROM t")).containsExactlyInAnyOrder("first",
+				"in no version", "on f", "later on f", "later");
+	}
+
+	@Test
 	void guessesNothing() {
 		String file = directory.resolve("never.db").toString();
 		restore("--to-file", file).failed(ExitStatus.FAILED, "[app, jobs]");
