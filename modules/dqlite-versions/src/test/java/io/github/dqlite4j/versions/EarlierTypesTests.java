@@ -114,6 +114,7 @@ class EarlierTypesTests {
 			.containsExactly("300 5.7 11.4", "3.0 5.678 11.356");
 		run(main, "ALTER TYPE mood RENAME VALUE 'sad' TO 'blue'", "CALL dolt_commit('-Am', 'three')");
 		assertThat(query(main, "SELECT m FROM t AS OF 'v1' ORDER BY m")).containsExactly("sad", "ok");
+		assertThat(query(main, "SELECT id FROM dolt_history_t WHERE m::text = 'sad'")).containsExactly("2");
 	}
 
 	private void check(Connection connection, String prefix, String rows) {

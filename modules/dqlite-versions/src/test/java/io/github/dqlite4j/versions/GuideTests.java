@@ -32,7 +32,8 @@ class GuideTests {
 			.results()
 			.map((block) -> block.group(1))
 			.toList();
-		assertThat(blocks).hasSize(7);
+		assertThat(blocks).hasSize(10);
+		// the starter tests the three blocks of the migration, with Flyway
 		Connection main = node.connect();
 		run(main, "CREATE TABLE product (id INTEGER PRIMARY KEY, name TEXT, price INTEGER)",
 				"INSERT INTO product VALUES (7, 'pen', 100), (8, 'ink', 200)",
@@ -42,20 +43,20 @@ class GuideTests {
 		run(node.connect("?branch=spring-prices"), "UPDATE product SET price = price * 2",
 				"CALL dolt_commit('-am', 'Prices')");
 		run(main, "UPDATE product SET name = 'fountain pen' WHERE id = 7", "CALL dolt_commit('-am', 'Name')");
-		runAll(main, blocks.get(2));
+		runAll(main, blocks.get(5));
 		runAll(main, blocks.get(1));
 		assertThat(query(main, "SELECT * FROM product WHERE id = 7")).containsExactly("7 fountain pen 200");
 		run(main, "INSERT INTO product VALUES (10, 'nib', 50)", "CALL dolt_commit('-am', 'Nibs')",
 				"DELETE FROM product WHERE id = 10", "CALL dolt_commit('-am', 'No nibs')", "DROP TABLE product");
 		String head = query(main, "SELECT dolt_hashof('HEAD')").get(0);
-		runAll(main, blocks.get(3));
+		runAll(main, blocks.get(7));
 		assertThat(query(main, "SELECT name FROM product ORDER BY id")).containsExactly("fountain pen", "ink", "paper",
 				"nib");
 		run(main, "CALL dolt_reset('--hard', '" + head + "')");
 		assertThat(query(main, "SELECT name FROM product ORDER BY id")).containsExactly("fountain pen", "ink", "paper");
-		runAll(main, blocks.get(4));
-		runAll(main, blocks.get(5));
-		assertThat(query(main, blocks.get(5).replace(";", ""))).containsExactly("7 pen 100");
+		runAll(main, blocks.get(8));
+		runAll(main, blocks.get(9));
+		assertThat(query(main, blocks.get(9).replace(";", ""))).containsExactly("7 pen 100");
 		run(main, "UPDATE product SET price = 1", "CALL dolt_commit('-am', 'Ours')");
 		run(node.connect("?branch=spring-prices"), "UPDATE product SET price = 2", "CALL dolt_commit('-am', 'Theirs')");
 		String[] conflict = blocks.get(6).split("(?<=;)", 2);
