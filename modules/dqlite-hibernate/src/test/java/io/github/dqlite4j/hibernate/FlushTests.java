@@ -29,6 +29,7 @@ import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Relay;
 import jakarta.persistence.OptimisticLockException;
 import jakarta.persistence.PersistenceException;
+import org.hibernate.JDBCException;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 import org.hibernate.exception.ConstraintViolationException;
@@ -114,16 +115,20 @@ class FlushTests {
 	void appliesNothingAfterALimitHasEndedTheTransaction(boolean hasWritten, @TempDir Path directory) throws Exception {
 		try (DqliteNode node = DqliteNode.builder(directory).setting(NodeKey.TRANSACTION_SIZE, "8MB").start();
 				TestDatabase database = new TestDatabase("jdbc:dqlite://" + node.address() + "/app")) {
-			SessionFactory factory = FlushModel.create(database, Map.of());
+			SessionFactory factory = FlushModel.create(database, Map.of("hibernate.jdbc.batch_size", 2));
 			database.execute(
-					"create table large (v); create trigger grow after insert on Apple begin insert into large values (zeroblob(16000000)); end");
+					"create table large (v); create trigger grow after insert on Berry begin insert into large values (zeroblob(16000000)); end");
 			factory.inSession((session) -> {
 				session.beginTransaction();
 				if (hasWritten) {
-					session.persist(new Note());
+					// the batch of apples is full and runs, so the first that waits is
+					// empty
+					session.persist(FlushModel.fruits(2).get(0));
 				}
 				plant(session, 1);
-				assertThat(catchThrowable(session::flush)).hasMessageContaining("transaction-size");
+				assertThatExceptionOfType(JDBCException.class).isThrownBy(session::flush)
+					.withMessageContaining("transaction-size")
+					.satisfies((ex) -> assertThat(ex.getSQLState()).startsWith("5"));
 				assertThat(catchThrowable(() -> session.doWork(Connection::commit))).isNotNull();
 				session.getTransaction().rollback();
 			});

@@ -85,6 +85,8 @@ final class Flush extends PendingWrites {
 				this.counted.add(statement);
 			}
 		}
+		// Hibernate does not execute an empty batch, so it could not report a failure
+		own.removeIf((statement) -> statement.sizeToRunAhead() == 0);
 		this.statements.addAll(own);
 		this.rows += own.stream().mapToInt(DqlitePreparedStatement::sizeToRunAhead).sum();
 		this.batches.add(batch);
