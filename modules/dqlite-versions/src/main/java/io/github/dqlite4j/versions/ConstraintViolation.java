@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  * branch. Of rows with the same unique key, each is a violation.
  *
  * @param table the table
- * @param type {@code unique index}, {@code foreign key}, {@code not null} or
- * {@code check constraint}
+ * @param type {@code unique index}, {@code foreign key}, {@code not null},
+ * {@code check constraint}, or {@code conversion} for a row that a migration of the other
+ * side can't be applied to
  * @param row the values by column
  * @param description which constraint it is
  */

@@ -3,8 +3,8 @@ package io.github.dqlite4j.versions;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -370,7 +370,7 @@ class MergeTests {
 		assertThat(query(this.main, "SELECT name FROM person")).containsExactly("Xi");
 		assertThat(query(this.main, "SELECT name FROM former")).containsExactly("Ada", "Bob", "Cy");
 		run(this.main, "CALL dolt_reset('--hard', 'HEAD~1')", "UPDATE person SET name = 'Zoe' WHERE id = 1");
-		assertRejected(this::merge, "table 'person' was replaced");
+		assertRejected(this::merge, "no key identifies", "'Zoe'");
 	}
 
 	@Test

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,9 @@ import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.versions.history.TableChange;
+import io.github.dqlite4j.versions.internal.storage.AlterationLog;
+import io.github.dqlite4j.versions.internal.storage.Database;
+import io.github.dqlite4j.versions.internal.storage.Repository;
 
 /**
  * Runs the statements that change or drop a table, or give it a trigger or a unique
@@ -40,9 +44,13 @@ record TableChanges(Connection connection) {
 	void run(SqlText text, Execution execution) throws SQLException {
 		Affected affected = Affected.of(execution.statement());
 		try (TableChange change = new TableChange(this.connection)) {
-			if (text.has(1, "type")) {
-				beforeChangeOfEnum(text);
+			Database database = new Database(this.connection);
+			AlterationLog log = (text.has(0, "alter") && Repository.isInitialized(database))
+					? new AlterationLog(database) : null;
+			if (log != null) {
+				log.discardOutdated();
 			}
+			Collection<String> tables = text.has(1, "type") ? beforeChangeOfEnum(text) : affected.tables();
 			for (String table : affected.tables()) {
 				if (!affected.onlyAppends() && !onlyRenames(text)) {
 					TableChange.saveRows(this.connection, table);
@@ -51,7 +59,12 @@ record TableChanges(Connection connection) {
 					TableChange.recordRename(this.connection, table, column.getKey(), column.getValue());
 				}
 			}
-			execution.proceed();
+			if (log != null) {
+				log.observe(execution, tables);
+			}
+			else {
+				execution.proceed();
+			}
 			change.complete();
 		}
 	}
@@ -59,8 +72,9 @@ record TableChanges(Connection connection) {
 	/**
 	 * Save the rows of the tables with an enum that a statement names, because the driver
 	 * changes them with it.
+	 * @return these tables
 	 */
-	private void beforeChangeOfEnum(SqlText text) throws SQLException {
+	private Set<String> beforeChangeOfEnum(SqlText text) throws SQLException {
 		Set<String> tables = new LinkedHashSet<>();
 		try (Statement statement = this.connection.createStatement(); ResultSet rows = statement.executeQuery(ENUMS)) {
 			while (rows.next()) {
@@ -73,6 +87,7 @@ record TableChanges(Connection connection) {
 		for (String table : tables) {
 			TableChange.saveRows(this.connection, table);
 		}
+		return tables;
 	}
 
 	/**

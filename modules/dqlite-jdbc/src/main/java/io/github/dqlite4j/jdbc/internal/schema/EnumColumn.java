@@ -4,14 +4,16 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition.Column;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
-import org.jspecify.annotations.Nullable;
 
 /**
  * How a column of an enum is stored: with the type {@code ENUM_TEXT "mood"}, or
@@ -84,6 +86,17 @@ public final class EnumColumn {
 			}
 		}
 		return List.of();
+	}
+
+	/**
+	 * Return whether a constraint or generated column of a table has a label as a text.
+	 */
+	public static boolean isNamedIn(TableDefinition table, String label) {
+		return table.items()
+			.stream()
+			.flatMap((item) -> item.constraints().stream())
+			.anyMatch((each) -> !isCheck(each) && each.kind() != Constraint.Kind.DEFAULT
+					&& each.place().text().contains(Quoting.literal(label)));
 	}
 
 }

@@ -2,16 +2,20 @@ package io.github.dqlite4j.versions.internal.branches;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.FailureOutcome;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.ConflictResolver;
@@ -28,13 +32,15 @@ import io.github.dqlite4j.versions.internal.merging.Merge;
 import io.github.dqlite4j.versions.internal.merging.MergeState;
 import io.github.dqlite4j.versions.internal.merging.PendingMerge;
 import io.github.dqlite4j.versions.internal.merging.PendingMerge.Operation;
+import io.github.dqlite4j.versions.internal.merging.Sides;
+import io.github.dqlite4j.versions.internal.merging.TableContent;
+import io.github.dqlite4j.versions.internal.storage.Alteration;
 import io.github.dqlite4j.versions.internal.storage.CommitLog;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Staging;
 import io.github.dqlite4j.versions.internal.storage.VirtualTables;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Merges into a branch, resets it and applies commits to it. Each change runs in its own
@@ -102,9 +108,27 @@ public record BranchChanges(Branches branches, String branch) {
 	public void reset(String hash) throws SQLException {
 		change((repository) -> {
 			new MergeState(repository.database()).clear();
-			MergedHistory.reset(repository, hash);
+			moveTo(repository, hash);
 			requireForeignKeys(repository);
 			return true;
+		});
+	}
+
+	/**
+	 * Give the branch the state of a commit. To reach one of another branch, it goes back
+	 * to a commit that both have, and forward from there.
+	 */
+	private void moveTo(Repository ours, String hash) throws SQLException {
+		if (ours.hasState(hash)) {
+			MergedHistory.reset(ours, hash);
+			return;
+		}
+		this.branches.read(branchWith(hash), (theirs) -> {
+			try (States states = new States(this.branches, theirs, ours)) {
+				MergedHistory.reset(ours, new BranchMerge(ours, theirs, states, hash).base());
+				new VirtualTables(ours.database()).addIndexesOf(new VirtualTables(theirs.database()));
+				return new BranchMerge(ours, theirs, states, hash).run(hash, MergeOptions.DEFAULT, resetDraft());
+			}
 		});
 	}
 
@@ -131,15 +155,13 @@ public record BranchChanges(Branches branches, String branch) {
 				throw new SQLException("Nothing was changed: the " + merge.operation().noun() + " of '" + merge.source()
 						+ "' is pending: " + merge.remedy(), "55000");
 			}
-			State.require(repository, hash);
 			Set<String> staged = new TreeSet<>(repository.tables(Staging.ADDED));
 			Set<String> unstaged = new TreeSet<>(repository.tables(Staging.ALL));
 			repository.unstage();
 			Difference committed = difference(repository, hash, repository.log().head().hash());
-			Difference rows = WorkingStates.byCommitting(this.branches, repository, hash, WorkingStates.WORKING,
-					Staging.KNOWN);
-			MergedHistory.reset(repository, hash);
-			Merge.applyUncommitted(repository, rows, null);
+			Database.Work<Set<String>> rewrite = remember(repository, hash);
+			moveTo(repository, hash);
+			rewrite.run();
 			for (String table : repository.tables(Staging.ALL)) {
 				if (staged.contains(table) || !unstaged.contains(table) || committed.changes(table)) {
 					repository.add(table);
@@ -147,6 +169,32 @@ public record BranchChanges(Branches branches, String branch) {
 			}
 			return true;
 		});
+	}
+
+	/**
+	 * Read how the known tables differ from a commit.
+	 * @return what makes these changes again, uncommitted, once the branch is at that
+	 * commit
+	 */
+	private Database.Work<Set<String>> remember(Repository repository, String from) throws SQLException {
+		return WorkingStates.rolledBack(repository.database(), () -> {
+			repository.commit(Staging.KNOWN, resetDraft());
+			String working = repository.log().head().hash();
+			try (States states = new States(this.branches, repository)) {
+				Difference difference = states.difference(from, working);
+				List<Alteration> alterations = states.alterations(from, working);
+				Map<String, @Nullable TableContent> tables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+				for (String table : difference.altered(difference.after(), alterations)) {
+					tables.put(table, states.tables(working).read(table));
+				}
+				return () -> Merge.applyUncommitted(repository, difference, Sides.following(tables::get, alterations),
+						null);
+			}
+		});
+	}
+
+	private static Draft resetDraft() {
+		return Draft.of(new Author("dqlite", ""), "Reset");
 	}
 
 	/**
@@ -175,10 +223,12 @@ public record BranchChanges(Branches branches, String branch) {
 	 */
 	private boolean apply(Repository repository, Step step, @Nullable ConflictResolver resolver, boolean withOthers)
 			throws SQLException {
-		Difference difference = difference(repository, step.from(), step.to());
-		repository.commitBefore(step.draft(), difference::affects);
-		try {
-			if (!Merge.apply(repository, difference, resolver)) {
+		Difference difference;
+		try (States states = new States(this.branches, repository)) {
+			Incoming incoming = new Incoming(states, step.from(), step.to());
+			difference = incoming.difference();
+			repository.commitBefore(step.draft(), incoming.affected());
+			if (!Merge.apply(repository, difference, incoming.into(repository), resolver)) {
 				return false;
 			}
 		}
@@ -305,7 +355,8 @@ public record BranchChanges(Branches branches, String branch) {
 	MergePreview preview(PendingMerge merge, Draft draft, Database.Work<List<RowChange>> theirChanges)
 			throws SQLException {
 		return change((ours) -> WorkingStates.rolledBack(ours.database(), () -> withSource(ours, merge, (prepared) -> {
-			List<Conflict> conflicts = new ArrayList<>();
+			// a merge may make two attempts
+			Set<Conflict> conflicts = new LinkedHashSet<>();
 			MergeOptions options = merge.options().withResolver((conflict) -> {
 				conflicts.add(conflict);
 				return conflict.ours();
@@ -316,10 +367,11 @@ public record BranchChanges(Branches branches, String branch) {
 				requireForeignKeys(ours);
 				String from = (result.kind() == MergeResult.Kind.MERGED) ? result.head().parents().get(0) : before;
 				return new MergePreview(result.kind(), difference(ours, from, result.head().hash()).changes(),
-						conflicts, List.of(), List.of());
+						List.copyOf(conflicts), List.of(), List.of());
 			}
 			catch (ConstraintViolationException ex) {
-				return new MergePreview(prepared.kind(), theirChanges.run(), conflicts, ex.violations(), List.of());
+				return new MergePreview(prepared.kind(), theirChanges.run(), List.copyOf(conflicts), ex.violations(),
+						List.of());
 			}
 			catch (DefinitionConflictException ex) {
 				return new MergePreview(prepared.kind(), theirChanges.run(), List.of(), List.of(), ex.names());

@@ -14,6 +14,7 @@ import io.github.dqlite4j.versions.MergeResult;
 import io.github.dqlite4j.versions.internal.merging.Difference;
 import io.github.dqlite4j.versions.internal.merging.Merge;
 import io.github.dqlite4j.versions.internal.storage.CommitGraph;
+import io.github.dqlite4j.versions.internal.storage.CommitLog;
 import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Staging;
@@ -71,6 +72,13 @@ final class BranchMerge {
 	}
 
 	/**
+	 * Return a commit that both sides are based on.
+	 */
+	String base() throws SQLException {
+		return this.bases.stream().findFirst().orElseThrow(() -> CommitLog.noState(this.commit));
+	}
+
+	/**
 	 * Return the tables that a merge without a commit has changed.
 	 */
 	Set<String> uncommitted() {
@@ -92,8 +100,9 @@ final class BranchMerge {
 		if (kind() == MergeResult.Kind.UP_TO_DATE) {
 			return new MergeResult(this.ours.log().head(), MergeResult.Kind.UP_TO_DATE);
 		}
-		Difference difference = since(this.states, this.graph, this.bases, this.commit);
-		boolean changed = this.ours.commitBefore(draft, difference::affects);
+		Incoming incoming = Incoming.since(this.states, this.graph, this.bases, this.commit);
+		Difference difference = incoming.difference();
+		boolean changed = this.ours.commitBefore(draft, incoming.affected());
 		boolean fastForward = !changed && options.fastForward() && kind() == MergeResult.Kind.FAST_FORWARD;
 		if (options.fastForwardOnly() && !fastForward) {
 			throw new SQLException(
@@ -107,19 +116,21 @@ final class BranchMerge {
 			this.ours.log().addAll(this.theirs.log(), missing);
 		}
 		if (fastForward) {
-			Map<String, Difference> steps = steps(difference, missing);
-			for (Map.Entry<String, Difference> step : steps.entrySet()) {
-				Merge.apply(this.ours, step.getValue(), null);
+			Map<String, Difference> steps = new LinkedHashMap<>();
+			for (Map.Entry<String, Incoming> step : steps(incoming, missing).entrySet()) {
+				steps.put(step.getKey(), step.getValue().difference());
+				Merge.follow(this.ours, step.getValue().difference(), step.getValue().into(this.ours));
 				this.ours.log().addPoint(step.getKey(), draft.date());
 			}
 			new MergedHistory(this.ours, this.states).afterFastForward(steps, missing);
 			return new MergeResult(this.ours.log().head(), MergeResult.Kind.FAST_FORWARD);
 		}
 		if (!options.commits()) {
-			this.uncommitted = Merge.applyUncommitted(this.ours, difference, options.resolver());
+			this.uncommitted = Merge.applyUncommitted(this.ours, difference, incoming.into(this.ours),
+					options.resolver());
 			return new MergeResult(this.ours.log().head(), MergeResult.Kind.MERGED);
 		}
-		Merge.apply(this.ours, difference, options.resolver());
+		Merge.apply(this.ours, difference, incoming.into(this.ours), options.resolver());
 		Draft merge = options.squash() ? draft : draft.merging(this.commit);
 		Commit made = this.ours.add(merge);
 		if (!options.squash()) {
@@ -129,37 +140,22 @@ final class BranchMerge {
 	}
 
 	/**
-	 * Return the changes since some merge bases. Several bases are merged first, which
-	 * can have several merge bases again.
-	 */
-	static Difference since(States states, CommitGraph graph, Set<String> from, String to) throws SQLException {
-		List<String> bases = List.copyOf(from);
-		Difference difference = states.difference(bases.get(0), to);
-		for (int i = 1; i < bases.size(); i++) {
-			String base = bases.get(i);
-			difference = difference.fromMergeWith(states.difference(base, to),
-					since(states, graph, graph.bases(bases.subList(0, i), base), base));
-		}
-		return difference;
-	}
-
-	/**
 	 * Return the changes of a fast-forward by commit, so that each can be undone. If the
 	 * application has written to a table that only an intermediate state has changed,
 	 * there is only one step.
 	 */
-	private Map<String, Difference> steps(Difference difference, Set<String> missing) throws SQLException {
-		Map<String, Difference> steps = new LinkedHashMap<>();
+	private Map<String, Incoming> steps(Incoming all, Set<String> missing) throws SQLException {
+		Map<String, Incoming> steps = new LinkedHashMap<>();
 		List<String> written = this.ours.tables(Staging.KNOWN);
 		List<String> commits = this.theirGraph.statesAfter(this.ourGraph.head(), missing);
 		if (commits.isEmpty() || !commits.get(commits.size() - 1).equals(this.commit)) {
-			return Map.of(this.commit, difference);
+			return Map.of(this.commit, all);
 		}
 		String last = this.ourGraph.head();
 		for (String commit : commits.subList(Math.max(0, commits.size() - MAX_STEPS), commits.size())) {
-			Difference step = (commits.size() == 1) ? difference : this.states.difference(last, commit);
-			if (written.stream().anyMatch(step::affects)) {
-				return Map.of(this.commit, difference);
+			Incoming step = (commits.size() == 1) ? all : new Incoming(this.states, last, commit);
+			if (written.stream().anyMatch(step.affected())) {
+				return Map.of(this.commit, all);
 			}
 			steps.put(commit, step);
 			last = commit;

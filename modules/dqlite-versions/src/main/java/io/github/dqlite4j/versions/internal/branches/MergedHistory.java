@@ -21,6 +21,8 @@ import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.internal.merging.Difference;
 import io.github.dqlite4j.versions.internal.merging.Merge;
+import io.github.dqlite4j.versions.internal.merging.Sides;
+import io.github.dqlite4j.versions.internal.storage.AlterationLog;
 import io.github.dqlite4j.versions.internal.storage.CommitGraph;
 import io.github.dqlite4j.versions.internal.storage.CommitLog;
 import io.github.dqlite4j.versions.internal.storage.MergedCommits;
@@ -79,7 +81,8 @@ record MergedHistory(Repository ours, States states) {
 		try (States states = new States(branches, ours)) {
 			if (states.find(merged) != null) {
 				new MergedHistory(ours, states).afterMerge(merged, missing,
-						BranchMerge.since(states, graph, graph.bases(merge.parents().get(0), merged), merged));
+						Incoming.since(states, graph, graph.bases(merge.parents().get(0), merged), merged)
+							.difference());
 			}
 		}
 	}
@@ -290,7 +293,10 @@ record MergedHistory(Repository ours, States states) {
 		}
 		List<Difference> steps = state.steps();
 		for (int i = 0; i < steps.size(); i++) {
-			Merge.apply(repository, steps.get(i), null);
+			State next = new State(repository, state.point(), state.path().subList(0, i + 1));
+			AlterationLog log = repository.alterations();
+			Merge.follow(repository, steps.get(i), Sides.following((table) -> MergedRows.read(next, table),
+					log.between(repository.log().head().hash(), log, state.path().get(i))));
 			repository.log().addPoint(state.path().get(i), Instant.now());
 			restoreOrigins(repository, state.path().get(i));
 		}

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.versions.RowChange;
+import io.github.dqlite4j.versions.internal.merging.TableContent;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.History;
 import io.github.dqlite4j.versions.internal.storage.Literals;
@@ -85,6 +86,23 @@ final class MergedRows {
 		return new Query(List.copyOf(rows.columns.keySet()), rows.query());
 	}
 
+	/**
+	 * Read a table of a state, or return {@code null} if it has none or its history is
+	 * lost.
+	 */
+	static @Nullable TableContent read(State state, String name) throws SQLException {
+		List<Map<String, MergedTable>> commits = state.changes();
+		SchemaObject table = History.tables(state.schema(commits)).get(name);
+		if (table == null || table.history() < 0) {
+			return null;
+		}
+		MergedRows rows = new MergedRows(state);
+		rows.begin(name);
+		rows.readBase();
+		commits.stream().map((commit) -> commit.get(name)).filter(Objects::nonNull).forEach(rows::applyByValue);
+		return new TableContent(table.sql(), List.copyOf(rows.columns.keySet()), rows.byValue);
+	}
+
 	private void begin(String name) throws SQLException {
 		History history = this.state.repository().history();
 		SchemaObject table = history.tables(this.state.point()).get(name);
@@ -131,12 +149,12 @@ final class MergedRows {
 		Map<List<@Nullable Object>, Integer> removed = new HashMap<>();
 		for (RowChange row : change.changes().rows().values()) {
 			if (row.from() != null) {
-				removed.merge(comparable(values(row.from(), change.before())), 1, Integer::sum);
+				removed.merge(TableContent.comparable(values(row.from(), change.before())), 1, Integer::sum);
 			}
 		}
 		List<List<@Nullable Object>> kept = new ArrayList<>();
 		for (List<@Nullable Object> row : this.byValue) {
-			if (removed.merge(comparable(row), -1, Integer::sum) < 0) {
+			if (removed.merge(TableContent.comparable(row), -1, Integer::sum) < 0) {
 				kept.add(row);
 			}
 		}
@@ -150,12 +168,6 @@ final class MergedRows {
 				this.byValue.add(values(row.to(), change.after()));
 			}
 		}
-	}
-
-	private static List<@Nullable Object> comparable(List<@Nullable Object> row) {
-		List<@Nullable Object> values = new ArrayList<>(row);
-		values.replaceAll((value) -> (value instanceof byte[] bytes) ? ByteBuffer.wrap(bytes) : value);
-		return values;
 	}
 
 	/**

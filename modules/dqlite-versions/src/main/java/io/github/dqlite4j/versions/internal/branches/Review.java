@@ -81,7 +81,7 @@ public record Review(Repository present, String branch, Branches branches) {
 			return compare(base, parsed.to());
 		}
 		try (States states = new States(this.branches, this.present)) {
-			return new Comparison(side(base), after, BranchMerge.since(states, graph, bases, end));
+			return new Comparison(side(base), after, Incoming.since(states, graph, bases, end).difference());
 		}
 	}
 

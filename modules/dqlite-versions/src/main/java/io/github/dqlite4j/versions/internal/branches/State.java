@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.versions.internal.merging.Difference;
 import io.github.dqlite4j.versions.internal.storage.CommitLog;
 import io.github.dqlite4j.versions.internal.storage.MergedTable;
@@ -20,7 +22,6 @@ import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a commit in the database of a branch: that of a point, and the stored
@@ -82,6 +83,18 @@ record State(Repository repository, long point, List<String> path) {
 			before = after;
 		}
 		return steps;
+	}
+
+	/**
+	 * Return the definitions.
+	 * @param commits the {@link #changes()}
+	 */
+	Set<SchemaObject> schema(List<Map<String, MergedTable>> commits) throws SQLException {
+		Set<SchemaObject> schema = this.repository.history().schema(this.point);
+		for (Map<String, MergedTable> commit : commits) {
+			schema = schemaAfter(schema, commit);
+		}
+		return schema;
 	}
 
 	/**

@@ -9,6 +9,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.versions.internal.merging.Difference;
+import io.github.dqlite4j.versions.internal.merging.Sides;
+import io.github.dqlite4j.versions.internal.storage.Alteration;
+import io.github.dqlite4j.versions.internal.storage.AlterationLog;
 import io.github.dqlite4j.versions.internal.storage.CommitGraph;
 import io.github.dqlite4j.versions.internal.storage.CommitLog;
 import io.github.dqlite4j.versions.internal.storage.Database;
@@ -58,6 +61,33 @@ final class States implements AutoCloseable {
 			}
 		}
 		throw CommitLog.noState(from);
+	}
+
+	/**
+	 * Return the tables of a commit, which are read when they are needed.
+	 */
+	Sides.Tables tables(String hash) {
+		return (table) -> {
+			State state = find(hash);
+			return (state != null) ? MergedRows.read(state, table) : null;
+		};
+	}
+
+	/**
+	 * Return what has happened to columns on the way from one commit to another.
+	 */
+	List<Alteration> alterations(String from, String to) throws SQLException {
+		return logWith(from).between(from, logWith(to), to);
+	}
+
+	private AlterationLog logWith(String hash) throws SQLException {
+		for (Repository repository : this.known) {
+			// a picked commit can be known without its parents
+			if (repository.hasState(hash)) {
+				return repository.alterations();
+			}
+		}
+		return this.known.get(0).alterations();
 	}
 
 	/**

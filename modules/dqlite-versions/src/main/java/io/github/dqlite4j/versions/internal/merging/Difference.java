@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.versions.RowChange;
+import io.github.dqlite4j.versions.internal.storage.Alteration;
 import io.github.dqlite4j.versions.internal.storage.History;
 import io.github.dqlite4j.versions.internal.storage.Literals;
 import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
@@ -60,6 +61,21 @@ public record Difference(Set<SchemaObject> before, Set<SchemaObject> after, bool
 		RowChanges changes = this.rows.get(table);
 		return changes != null && !changes.rows().isEmpty()
 				|| !definitions(this.before, table).equals(definitions(this.after, table));
+	}
+
+	/**
+	 * Return the tables whose definitions or columns have changed between the first state
+	 * and another one.
+	 */
+	public Set<String> altered(Set<SchemaObject> schema, List<Alteration> alterations) {
+		Set<String> tables = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+		Set<SchemaObject> base = withoutHistory(this.before);
+		schema.stream()
+			.filter((object) -> !base.contains(object.withoutHistory()))
+			.forEach((object) -> tables.add(object.table()));
+		alterations.forEach((alteration) -> tables.add(alteration.table()));
+		tables.remove(Alteration.TYPES);
+		return tables;
 	}
 
 	/**

@@ -1,18 +1,24 @@
 package io.github.dqlite4j.versions.internal.merging;
 
 import java.sql.SQLException;
+import java.sql.SQLIntegrityConstraintViolationException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.ConflictResolver;
 import io.github.dqlite4j.versions.MergeConflictException;
 import io.github.dqlite4j.versions.RowChange;
+import io.github.dqlite4j.versions.internal.storage.Alteration;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.History;
 import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
@@ -21,7 +27,6 @@ import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the changes of another branch to the tables of a repository, in the open
@@ -44,16 +49,18 @@ public final class Merge {
 
 	private final Set<String> changed = new TreeSet<>();
 
-	private final List<Conflict> conflicts = new ArrayList<>();
+	private final Difference difference;
 
-	private final Violations violations;
+	private final Sides sides;
 
-	private Merge(Repository ours, @Nullable ConflictResolver resolver) throws SQLException {
+	private Merge(Repository ours, Difference difference, Sides sides, @Nullable ConflictResolver resolver)
+			throws SQLException {
 		this.ours = ours;
 		this.database = ours.database();
 		this.last = ours.log().lastPoint();
 		this.resolver = resolver;
-		this.violations = new Violations(this.database);
+		this.difference = AppliedMigrations.arrange(ours, difference);
+		this.sides = sides;
 	}
 
 	/**
@@ -61,61 +68,57 @@ public final class Merge {
 	 * @param ours the repository to change, whose tables concerned have no uncommitted
 	 * changes
 	 * @param difference the changes
+	 * @param sides the states that they lie between
 	 * @param resolver resolves conflicts, or {@code null} to fail
 	 * @return whether anything has changed
 	 * @throws MergeConflictException if there are unresolved conflicts
 	 * @throws SQLException if definitions conflict or a constraint would be violated
 	 */
-	public static boolean apply(Repository ours, Difference difference, @Nullable ConflictResolver resolver)
-			throws SQLException {
-		return !apply(ours, difference, resolver, true).isEmpty();
+	public static boolean apply(Repository ours, Difference difference, Sides sides,
+			@Nullable ConflictResolver resolver) throws SQLException {
+		return !new Merge(ours, difference, sides, resolver).run(sides.brought(), true).isEmpty();
 	}
 
 	/**
 	 * Apply changes as {@link #apply}, but leave them uncommitted.
 	 * @return the tables that have changed
 	 */
-	public static Set<String> applyUncommitted(Repository ours, Difference difference,
+	public static Set<String> applyUncommitted(Repository ours, Difference difference, Sides sides,
 			@Nullable ConflictResolver resolver) throws SQLException {
-		return apply(ours, difference, resolver, false);
+		return new Merge(ours, difference, sides, resolver).run(sides.brought(), false);
 	}
 
-	private static Set<String> apply(Repository ours, Difference difference, @Nullable ConflictResolver resolver,
-			boolean record) throws SQLException {
-		Merge merge = new Merge(ours, resolver);
+	/**
+	 * Go from the last commit to one that exists, and record its state as the next point.
+	 */
+	public static void follow(Repository ours, Difference difference, Sides sides) throws SQLException {
+		new Merge(ours, difference, sides, null).run(List.of(), true);
+	}
+
+	/**
+	 * Merge.
+	 * @param alterations what to log for the next commit
+	 */
+	private Set<String> run(List<Alteration> alterations, boolean record) throws SQLException {
 		try {
-			Set<String> redefined = merge.apply(AppliedMigrations.arrange(ours, difference));
+			this.ours.alterations().discardOutdated();
+			this.ours.alterations().add(alterations);
+			Set<String> redefined = apply(this.difference);
 			if (record) {
-				ours.schema().record(merge.last + 1, merge.changed, redefined);
+				this.ours.schema().record(this.last + 1, this.changed, redefined);
 			}
-			return merge.changed;
+			return this.changed;
 		}
 		catch (SQLException ex) {
 			if (!INVALID.matcher(String.valueOf(ex.getSQLState())).matches() || ex instanceof MergeConflictException
 					|| String.valueOf(ex.getMessage()).startsWith("Nothing was changed")) {
 				throw ex;
 			}
-			merge.nameDuplicates(difference, ex);
 			throw new SQLException(
 					"Nothing was changed, because the result would be invalid: " + ex.getMessage()
 							+ ". Correct this on one of the branches, commit, and try again",
 					ex.getSQLState(), ex.getErrorCode(), ex);
 		}
-	}
-
-	/**
-	 * Report the rows, if a new unique index of the other side does not fit ours.
-	 */
-	private void nameDuplicates(Difference difference, SQLException failure) throws SQLException {
-		for (SchemaObject index : difference.after()) {
-			if ("23505".equals(failure.getSQLState()) && index.sql().startsWith("CREATE UNIQUE INDEX")
-					&& !difference.before().contains(index)
-					&& !this.database.exists("SELECT 1 FROM sqlite_schema WHERE name = ?", index.name())
-					&& this.database.exists("SELECT 1 FROM sqlite_schema WHERE name = ?", index.table())) {
-				this.violations.findDuplicates(index, failure);
-			}
-		}
-		this.violations.requireNone();
 	}
 
 	/**
@@ -135,39 +138,84 @@ public final class Merge {
 		}
 		requireNoConflict(difference, History.tables(present), History.tables(target));
 		requireAvailableNames(present, target);
-		Set<String> replaced = replaced(difference, History.tables(present));
-		Set<String> redefined = Set.of();
-		if (target.equals(present) && target.stream().noneMatch((object) -> object.type().equals("trigger"))) {
-			mergeRows(target, difference);
-		}
-		else {
-			redefined = this.ours.schema()
-				.install(target, this.ours.schema().committedTables(target), this.last, replaced, () -> {
-					mergeRows(target, difference);
-					return true;
-				});
-			Set<SchemaObject> merged = Difference.withoutHistory(target);
-			if (!merged.equals(Difference.withoutHistory(present))
-					&& !merged.equals(Difference.withoutHistory(difference.after()))) {
-				this.ours.schema().requireValid();
-			}
+		Set<String> redefined = new TreeSet<>(install(present, target));
+		if (!this.sides.follows() && difference.affects(Alteration.TYPES)
+				&& Stream.concat(present.stream(), target.stream())
+					.anyMatch((object) -> object.name().equals(Alteration.TYPES))) {
+			redefined.addAll(new EnumColumns(this.ours, difference, this.sides).align(target));
 		}
 		this.changed.addAll(redefined);
 		return redefined;
 	}
 
-	private void mergeRows(Set<SchemaObject> target, Difference difference) throws SQLException {
+	/**
+	 * Give the tables their merged definitions and rows. If only constraints are new, the
+	 * rows usually satisfy them on the way too, and need not be read. If not, a second
+	 * attempt finds out whether the merged rows do.
+	 */
+	private Set<String> install(Set<SchemaObject> present, Set<SchemaObject> target) throws SQLException {
+		Refills refills = new Refills(this.ours, present, this.difference, this.sides);
+		List<SchemaObject> tables = refills.candidates(target);
+		for (SchemaObject table : tables) {
+			refills.consider(table, false);
+		}
+		if (refills.tables().size() == tables.size()) {
+			return install(present, target, refills);
+		}
+		try {
+			return this.database.undoneOnFailure(() -> install(present, target, refills));
+		}
+		catch (SQLIntegrityConstraintViolationException ex) {
+			this.changed.clear();
+			Refills all = new Refills(this.ours, present, this.difference, this.sides);
+			for (SchemaObject table : tables) {
+				all.consider(table, true);
+			}
+			return install(present, target, all);
+		}
+	}
+
+	private Set<String> install(Set<SchemaObject> present, Set<SchemaObject> target, Refills refills)
+			throws SQLException {
+		Set<String> replaced = refills.tables();
+		if (replaced.isEmpty() && target.equals(present)
+				&& target.stream().noneMatch((object) -> object.type().equals("trigger"))) {
+			mergeRows(target, refills);
+			return Set.of();
+		}
+		Set<SchemaObject> installed = new LinkedHashSet<>();
+		target.forEach((object) -> installed.add(replaced.contains(object.name()) ? object.withoutHistory() : object));
+		replaced.addAll(replaced(this.difference, History.tables(present)));
+		Set<String> redefined = this.ours.schema()
+			.install(installed, this.ours.schema().committedTables(target), this.last, replaced, () -> {
+				mergeRows(target, refills);
+				return true;
+			});
+		Set<SchemaObject> merged = Difference.withoutHistory(target);
+		if (!merged.equals(Difference.withoutHistory(present))
+				&& !merged.equals(Difference.withoutHistory(this.difference.after()))) {
+			this.ours.schema().requireValid();
+		}
+		return redefined;
+	}
+
+	private void mergeRows(Set<SchemaObject> target, Refills refills) throws SQLException {
+		List<Conflict> conflicts = new ArrayList<>();
+		Violations violations = new Violations(this.database);
+		Set<String> refilled = refills.tables();
 		for (String table : History.tables(target).keySet()) {
-			RowChanges theirs = difference.rows().get(table);
-			if (theirs != null && !theirs.rows().isEmpty() && new TableMerge(this.ours, table, this.last).apply(theirs,
-					this.resolver, this.conflicts, this.violations)) {
+			RowChanges theirs = this.difference.rows().get(table);
+			if (theirs != null && !theirs.rows().isEmpty() && !refilled.contains(table)
+					&& new TableMerge(this.ours, table, this.last).apply(theirs, this.resolver, conflicts,
+							violations)) {
 				this.changed.add(table);
 			}
 		}
-		if (!this.conflicts.isEmpty()) {
-			throw new MergeConflictException(this.conflicts);
+		refills.fill(this.resolver, conflicts, violations);
+		if (!conflicts.isEmpty()) {
+			throw new MergeConflictException(conflicts);
 		}
-		this.violations.requireNone();
+		violations.requireNone();
 	}
 
 	/**

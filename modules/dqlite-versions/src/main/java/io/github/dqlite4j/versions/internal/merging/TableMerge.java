@@ -9,6 +9,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.ConflictResolver;
 import io.github.dqlite4j.versions.RowChange;
@@ -18,7 +20,6 @@ import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the changes of another branch into the rows of a table, which already has its
@@ -60,6 +61,17 @@ final class TableMerge {
 	}
 
 	/**
+	 * Create an instance for rows that have all columns of the table.
+	 */
+	TableMerge(Database database, String table) throws SQLException {
+		this.database = database;
+		this.table = table;
+		this.shape = TableShape.of(database, table);
+		this.names = Map.of();
+		this.unknown = Set.of();
+	}
+
+	/**
 	 * Apply changes.
 	 * @param changes the changes of the other branch
 	 * @param resolver resolves conflicts, or {@code null}
@@ -86,14 +98,7 @@ final class TableMerge {
 			Map<List<@Nullable Object>, @Nullable Map<String, @Nullable Object>> merged = new HashMap<>();
 			for (List<@Nullable Object> key : some) {
 				Row own = present.get(key);
-				RowMerge result = merge(Objects.requireNonNull(theirs.rows().get(key)), own, resolver);
-				Conflict conflict = result.conflict();
-				if (conflict != null && (resolver == null || !resolver.supports(conflict))) {
-					conflicts.add(conflict);
-				}
-				else if (conflict != null && resolver != null) {
-					result = new RowMerge(complete(conflict, resolver.resolve(conflict)), null);
-				}
+				RowMerge result = decide(Objects.requireNonNull(theirs.rows().get(key)), own, resolver, conflicts);
 				if (!result.keeps(own)) {
 					merged.put(key, result.row());
 				}
@@ -105,7 +110,24 @@ final class TableMerge {
 		return changed;
 	}
 
-	private RowMerge merge(RowChange change, @Nullable Row own, @Nullable ConflictResolver resolver) {
+	/**
+	 * Merge a row, and resolve or report its conflict.
+	 */
+	RowMerge decide(RowChange change, @Nullable Map<String, @Nullable Object> own, @Nullable ConflictResolver resolver,
+			List<Conflict> conflicts) throws SQLException {
+		RowMerge result = merge(change, own, resolver);
+		Conflict conflict = result.conflict();
+		if (conflict != null && resolver != null && resolver.supports(conflict)) {
+			return new RowMerge(complete(conflict, resolver.resolve(conflict)), null);
+		}
+		if (conflict != null) {
+			conflicts.add(conflict);
+		}
+		return result;
+	}
+
+	private RowMerge merge(RowChange change, @Nullable Map<String, @Nullable Object> own,
+			@Nullable ConflictResolver resolver) {
 		RowMerge result = RowMerge.of(change, own, this.shape.columns(), this.unknown);
 		Decisions.Contested contested = (resolver instanceof Decisions decisions) ? decisions.contested(this.table,
 				Decisions.orEmpty((change.to() != null) ? change.to() : change.from())) : null;

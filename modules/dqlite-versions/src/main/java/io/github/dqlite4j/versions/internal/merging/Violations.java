@@ -8,17 +8,17 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
-import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.versions.ConstraintViolation;
 import io.github.dqlite4j.versions.ConstraintViolationException;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.Row;
-import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
 import io.github.dqlite4j.versions.internal.text.RowText;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the rows for which the engine rejects a merge. The transaction must be rolled
@@ -45,6 +45,10 @@ public final class Violations {
 	private final List<ConstraintViolation> found = new ArrayList<>();
 
 	private @Nullable SQLException first;
+
+	private final Map<List<Object>, ConstraintViolation> unconverted = new LinkedHashMap<>();
+
+	private @Nullable SQLException firstUnconverted;
 
 	Violations(Database database) {
 		this.database = database;
@@ -110,20 +114,6 @@ public final class Violations {
 			.toList();
 	}
 
-	/**
-	 * Find the rows for which a unique index could not be created.
-	 */
-	void findDuplicates(SchemaObject index, SQLException failure) throws SQLException {
-		Statement.Index tree = Statement.Index.parse(index.sql());
-		String key = tree.terms().stream().map((term) -> term.place().text()).collect(Collectors.joining(", "));
-		String condition = (tree.where() != null) ? tree.where().place().text() : "1";
-		String rows = " FROM " + Database.quote(index.table()) + " WHERE (" + condition + ")";
-		List<String> all = columns(index.table());
-		this.database.forEach((row) -> add(index.table(), Row.read(row, all, 1), failure),
-				"SELECT " + Database.quote(all) + rows + " AND (" + key + ") IN (SELECT " + key + rows + " GROUP BY "
-						+ key + " HAVING count(*) > 1) ORDER BY " + key + " LIMIT " + MOST);
-	}
-
 	private void add(String table, Map<String, @Nullable Object> row, SQLException failure) {
 		String type = switch (String.valueOf(failure.getSQLState())) {
 			case UNIQUE -> "unique index";
@@ -137,19 +127,41 @@ public final class Violations {
 		this.first = (this.first != null) ? this.first : failure;
 	}
 
-	void requireNone() throws ConstraintViolationException {
-		SQLException failure = this.first;
-		if (failure != null) {
-			String rows = this.found.stream()
-				.limit(MAX_SHOWN)
-				.map((violation) -> violation.table() + " " + RowText.of(violation.row()))
-				.collect(Collectors.joining(" and "));
-			throw new ConstraintViolationException(
-					"Nothing was changed, because the result would be invalid: " + failure.getMessage()
-							+ ". The rows are " + rows + ((this.found.size() > MAX_SHOWN) ? " and others" : "")
-							+ ". Correct this on one of the branches, commit, and try again",
-					String.valueOf(failure.getSQLState()), failure.getErrorCode(), this.found);
+	/**
+	 * Report a row that can't get the changes of the other side's columns.
+	 */
+	void addUnconverted(String table, Map<String, @Nullable Object> row, SQLException reason) {
+		if (this.unconverted.size() < MOST) {
+			this.unconverted.putIfAbsent(List.of(table, row),
+					new ConstraintViolation(table, "conversion", row, String.valueOf(reason.getMessage())));
 		}
+		this.firstUnconverted = Objects.requireNonNullElse(this.firstUnconverted, reason);
+	}
+
+	void requireConverted() throws ConstraintViolationException {
+		if (this.firstUnconverted != null) {
+			throw refusal("rows can't be migrated", this.firstUnconverted, List.copyOf(this.unconverted.values()),
+					"Correct these rows or run the same migration on their branch");
+		}
+	}
+
+	void requireNone() throws ConstraintViolationException {
+		if (this.first != null) {
+			throw refusal("the result would be invalid", this.first, this.found, "Correct this on one of the branches");
+		}
+	}
+
+	private static ConstraintViolationException refusal(String why, SQLException failure,
+			List<ConstraintViolation> violations, String remedy) {
+		String rows = violations.stream()
+			.limit(MAX_SHOWN)
+			.map((violation) -> violation.table() + " " + RowText.of(violation.row()))
+			.collect(Collectors.joining(" and "));
+		return new ConstraintViolationException(
+				"Nothing was changed, because " + why + ": " + failure.getMessage() + ". The rows are " + rows
+						+ ((violations.size() > MAX_SHOWN) ? " and others" : "") + ". " + remedy
+						+ ", commit, and try again",
+				String.valueOf(failure.getSQLState()), failure.getErrorCode(), violations);
 	}
 
 }

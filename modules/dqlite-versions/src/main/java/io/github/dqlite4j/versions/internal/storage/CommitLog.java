@@ -163,6 +163,7 @@ public final class CommitLog {
 				json(hashes));
 		this.database.updateAll("INSERT OR IGNORE INTO vc_commit (" + Database.quote(columns) + ") VALUES ", commits,
 				"");
+		new AlterationLog(this.database).addAll(new AlterationLog(other.database), hashes);
 	}
 
 	/**

@@ -75,6 +75,15 @@ public final class Database {
 	}
 
 	/**
+	 * Alter a table as the application would: the driver translates the action.
+	 */
+	public void alter(String table, String action) throws SQLException {
+		try (Statement statement = this.connection.createStatement()) {
+			statement.execute("ALTER TABLE " + quote(table) + " " + action);
+		}
+	}
+
+	/**
 	 * Run a statement, and return the number of changed rows.
 	 */
 	public int update(String sql, @Nullable Object... parameters) throws SQLException {

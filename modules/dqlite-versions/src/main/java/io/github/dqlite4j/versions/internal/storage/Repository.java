@@ -206,6 +206,13 @@ public final class Repository {
 	}
 
 	/**
+	 * Return how commits have changed columns.
+	 */
+	public AlterationLog alterations() {
+		return new AlterationLog(this.database);
+	}
+
+	/**
 	 * Return whether the state of a commit can be read in this database.
 	 */
 	public boolean hasState(String hash) throws SQLException {
@@ -259,9 +266,15 @@ public final class Repository {
 			// definitions may use the driver's types and functions
 			tables.addAll(this.database.strings("SELECT table_name FROM dolt_status WHERE table_name GLOB 'dqlite_*'"));
 		}
-		this.schema.record(this.log.lastPoint() + 1, redefined.isEmpty() ? tables : this.schema.withOtherNames(tables),
-				redefined);
-		return Optional.of(add(draft));
+		if (!redefined.isEmpty()) {
+			tables.addAll(this.schema.withOtherNames(tables));
+		}
+		if (!redefined.isEmpty() || tables.contains(Alteration.TYPES)) {
+			alterations().discardOutdated();
+			alterations().commit(draft.hash(), (table) -> tables.stream().anyMatch(table::equalsIgnoreCase));
+		}
+		this.schema.record(this.log.lastPoint() + 1, tables, redefined);
+		return Optional.of(insert(draft));
 	}
 
 	/**
@@ -288,9 +301,14 @@ public final class Repository {
 	}
 
 	/**
-	 * Add a commit for the recorded state.
+	 * Add a commit for the recorded state of a merge.
 	 */
 	public Commit add(Draft draft) throws SQLException {
+		alterations().commit(draft.hash(), (table) -> true);
+		return insert(draft);
+	}
+
+	private Commit insert(Draft draft) throws SQLException {
 		return draft.after(Objects.requireNonNull(this.log.insert(draft)));
 	}
 
@@ -346,6 +364,7 @@ public final class Repository {
 	}
 
 	private Set<String> install(Set<SchemaObject> target, Set<String> tables, long point) throws SQLException {
+		alterations().discard((table) -> tables.stream().anyMatch(table::equalsIgnoreCase));
 		return this.schema.install(target, tables, point, Set.of(), () -> {
 			this.schema.restoreRows(point, tables);
 			return true;

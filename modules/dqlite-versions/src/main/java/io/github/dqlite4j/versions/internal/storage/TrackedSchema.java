@@ -377,8 +377,9 @@ public final class TrackedSchema {
 								+ shape.key().keySet() + ". Rename or drop one of them, commit, and try again",
 						"23000");
 			}
-			this.database.run("INSERT INTO " + Database.quote(table.name()) + " (" + Database.quote(sources.keySet())
-					+ ") " + History.rows(former, List.copyOf(sources.values()), point));
+			this.database
+				.run("INSERT OR ABORT INTO " + Database.quote(table.name()) + " (" + Database.quote(sources.keySet())
+						+ ") " + History.rows(former, List.copyOf(sources.values()), point));
 		}
 	}
 

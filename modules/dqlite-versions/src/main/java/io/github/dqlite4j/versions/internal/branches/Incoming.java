@@ -1,0 +1,109 @@
+package io.github.dqlite4j.versions.internal.branches;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.versions.internal.merging.Difference;
+import io.github.dqlite4j.versions.internal.merging.Sides;
+import io.github.dqlite4j.versions.internal.merging.TableContent;
+import io.github.dqlite4j.versions.internal.storage.Alteration;
+import io.github.dqlite4j.versions.internal.storage.CommitGraph;
+import io.github.dqlite4j.versions.internal.storage.Repository;
+
+/**
+ * What a merge, revert or cherry-pick brings: the changes between its bases and a commit.
+ */
+final class Incoming {
+
+	private final States states;
+
+	private final String base;
+
+	private final String commit;
+
+	/**
+	 * The changes that have led to further merge bases.
+	 */
+	private final List<Incoming> furtherBases = new ArrayList<>();
+
+	private Difference difference;
+
+	private @Nullable List<Alteration> alterations;
+
+	Incoming(States states, String base, String commit) throws SQLException {
+		this.states = states;
+		this.base = base;
+		this.commit = commit;
+		this.difference = states.difference(base, commit);
+	}
+
+	/**
+	 * Return the changes since some merge bases. Several bases are merged first, which
+	 * can have several merge bases again.
+	 */
+	static Incoming since(States states, CommitGraph graph, Set<String> from, String to) throws SQLException {
+		List<String> bases = List.copyOf(from);
+		Incoming incoming = new Incoming(states, bases.get(0), to);
+		for (int i = 1; i < bases.size(); i++) {
+			String base = bases.get(i);
+			Incoming further = since(states, graph, graph.bases(bases.subList(0, i), base), base);
+			incoming.difference = incoming.difference.fromMergeWith(states.difference(base, to), further.difference);
+			incoming.furtherBases.add(further);
+		}
+		return incoming;
+	}
+
+	Difference difference() {
+		return this.difference;
+	}
+
+	/**
+	 * Return the tables that may have to be changed. A conversion counts even if it has
+	 * changed no row of its branch.
+	 */
+	Predicate<String> affected() throws SQLException {
+		boolean all = !alterations().isEmpty() || this.difference.affects(Alteration.TYPES);
+		return (table) -> all || this.difference.affects(table);
+	}
+
+	/**
+	 * Return the sides for a merge into the last commit of a branch.
+	 */
+	Sides into(Repository ours) throws SQLException {
+		String head = ours.log().head().hash();
+		if (head.equals(this.base)) {
+			return Sides.following(this.states.tables(this.commit), alterations());
+		}
+		return new Sides(this::readBase, this.states.tables(head), this.states.tables(this.commit),
+				alterationsUntil(head), alterations());
+	}
+
+	private List<Alteration> alterations() throws SQLException {
+		if (this.alterations == null) {
+			this.alterations = alterationsUntil(this.commit);
+		}
+		return this.alterations;
+	}
+
+	private List<Alteration> alterationsUntil(String end) throws SQLException {
+		List<Alteration> found = this.states.alterations(this.base, end);
+		for (Incoming further : this.furtherBases) {
+			found = Alteration.without(found, further.alterations());
+		}
+		return found;
+	}
+
+	private @Nullable TableContent readBase(String table) throws SQLException {
+		TableContent content = this.states.tables(this.base).read(table);
+		for (Incoming further : this.furtherBases) {
+			content = (content != null) ? content.mergedWith(table, further.difference) : null;
+		}
+		return content;
+	}
+
+}

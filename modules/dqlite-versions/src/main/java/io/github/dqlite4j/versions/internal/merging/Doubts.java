@@ -1,0 +1,148 @@
+package io.github.dqlite4j.versions.internal.merging;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+
+import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
+import io.github.dqlite4j.versions.internal.merging.ConvertedRows.Cells;
+import io.github.dqlite4j.versions.internal.merging.ConvertedRows.Side;
+import io.github.dqlite4j.versions.internal.merging.Lineage.Step;
+import io.github.dqlite4j.versions.internal.merging.Matches.Match;
+
+/**
+ * Refuses the rows that a migration would have changed by statements that a merge can't
+ * repeat. Of an UPDATE, only the result is known.
+ *
+ * @param table the name of the table
+ * @param columns the IDs of its merged columns
+ * @param converted its converted rows
+ * @param matches those that belong together
+ * @param violations receives the rows
+ */
+record Doubts(String table, List<String> columns, ConvertedRows converted, Matches matches, Violations violations) {
+
+	/**
+	 * Look at the changes of one side.
+	 * @param fillsOthers whether it has filled new tables, or new columns of other tables
+	 */
+	void find(Side side, boolean fillsOthers) throws SQLException {
+		Side other = this.converted.other(side);
+		boolean fills = fillsOthers;
+		for (String id : this.columns) {
+			List<Step> steps = this.converted.ownSteps(side, id);
+			List<ColumnChange> conversions = steps.stream()
+				.map(Step::change)
+				.filter((change) -> change.kind() == ColumnChange.Kind.CONVERT)
+				.toList();
+			boolean added = !other.columns().all().contains(id);
+			if (!added && !conversions.isEmpty()) {
+				findConverted(side, id, conversions);
+			}
+			fills |= added ? isFilled(side, id) : isRewritten(side, id, 2);
+		}
+		for (String id : side.columns().dropped()) {
+			if (fills && !Lineage.isNew(id) && !other.columns().dropped().contains(id)) {
+				refuseWritten(other, id, "one side has dropped " + this.table + "." + id
+						+ " and may have moved its values elsewhere, while the other has written to it");
+			}
+		}
+		if (this.matches.mayHaveMoved(side)) {
+			findMoved(side, other);
+		}
+	}
+
+	private void findConverted(Side side, String id, List<ColumnChange> conversions) {
+		Side other = this.converted.other(side);
+		String name = this.table + "." + conversions.get(0).column();
+		if (isRewritten(side, id, conversions.stream().anyMatch(ColumnChange::calculates) ? 2 : 1)) {
+			refuseWritten(other, id, "one side has changed the type of " + name
+					+ " and given most rows values that the conversion does not explain, while the other has written to it");
+		}
+		else if (isConvertedAlready(other, id, conversions.get(0).column())) {
+			refuseWritten(other, id,
+					"one side has converted " + name + ", and the other seems to have done the same in another way");
+		}
+		else {
+			SQLException reason = new SQLException(
+					"both sides have updated " + name + ", and its conversion hides one of the updates", "23000");
+			for (Match match : this.matches.all()) {
+				Cells row = match.of(other);
+				if (row != null && row.isConvertedApart(id) && match.isUpdated(side, id)
+						&& !match.isUpdated(other, id)) {
+					this.violations.addUnconverted(this.table, row.written(), reason);
+				}
+			}
+		}
+	}
+
+	/**
+	 * Return whether a side has written values to a new column. Without old rows, an
+	 * UPDATE leaves no trace.
+	 */
+	private boolean isFilled(Side side, String id) {
+		return this.matches.all().stream().anyMatch((match) -> match.isUpdated(side, id))
+				|| this.matches.all().stream().noneMatch((match) -> match.base() != null && match.of(side) != null);
+	}
+
+	/**
+	 * Return whether a side has updated most values of a column. NULL and 0 do not count,
+	 * because most calculations keep them.
+	 */
+	private boolean isRewritten(Side side, String id, int least) {
+		List<Match> telling = telling(side, id);
+		long updated = telling.stream().filter((match) -> match.isUpdated(side, id)).count();
+		return updated >= least && updated * 2 > telling.size();
+	}
+
+	private List<Match> telling(Side side, String id) {
+		return this.matches.all().stream().filter((match) -> {
+			Cells base = match.base();
+			Object value = (base != null && match.of(side) != null) ? base.get(id) : null;
+			return value != null && !(value instanceof Unknown)
+					&& !(value instanceof Number number && number.doubleValue() == 0);
+		}).toList();
+	}
+
+	/**
+	 * Return whether a side has updated most values to what the conversion makes of the
+	 * base.
+	 */
+	private boolean isConvertedAlready(Side side, String id, String name) {
+		List<Match> telling = telling(side, id);
+		return 2 * telling.stream()
+			.filter((match) -> match.isUpdated(side, id)
+					&& Objects.deepEquals(Objects.requireNonNull(match.of(side)).written().get(name),
+							Objects.requireNonNull(match.base()).get(id)))
+			.count() > telling.size();
+	}
+
+	private void refuseWritten(Side side, String id, String why) {
+		SQLException reason = new SQLException(why, "23000");
+		for (Match match : this.matches.all()) {
+			Cells row = match.of(side);
+			Cells base = match.base();
+			if (row != null
+					&& ((base != null) ? !row.agrees(base, id) || row.isConvertedApart(id) : row.get(id) != null)) {
+				this.violations.addUnconverted(this.table, row.written(), reason);
+			}
+		}
+	}
+
+	/**
+	 * Without a key that lasts, a changed row looks like a deleted and a new one, and
+	 * would miss the changes of the other side.
+	 */
+	private void findMoved(Side side, Side other) {
+		SQLException reason = new SQLException("both sides have changed rows of " + this.table
+				+ " that no key identifies before and after its migration", "23000");
+		for (Match match : this.matches.all()) {
+			Cells base = match.base();
+			if (base != null && match.of(side) == null && (match.of(other) == null
+					|| this.columns.stream().anyMatch((id) -> Lineage.isNew(id) && match.isUpdated(other, id)))) {
+				this.violations.addUnconverted(this.table, base.written(), reason);
+			}
+		}
+	}
+
+}

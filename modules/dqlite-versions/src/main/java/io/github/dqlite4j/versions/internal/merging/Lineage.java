@@ -1,0 +1,213 @@
+package io.github.dqlite4j.versions.internal.merging;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
+import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange.Kind;
+import io.github.dqlite4j.jdbc.internal.definitions.ColumnChanges;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.versions.internal.storage.Alteration;
+import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
+import io.github.dqlite4j.versions.internal.storage.SchemaObject;
+
+/**
+ * What one side of a merge has made of the columns of a table. A column keeps its ID
+ * under all its names: its name at the merge base, or its first name behind a mark. What
+ * the log of alterations does not explain is taken from the definitions.
+ */
+final class Lineage {
+
+	private static final String NEW = "\0";
+
+	private final String table;
+
+	private final RenamedColumns renamed;
+
+	private final Map<String, String> ids = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+	/**
+	 * The last type by ID, also of dropped columns.
+	 */
+	private final Map<String, String> types = new LinkedHashMap<>();
+
+	private final List<Step> steps = new ArrayList<>();
+
+	private boolean plain = true;
+
+	/**
+	 * Follow the columns from the definition at the merge base to that of a side.
+	 */
+	Lineage(SchemaObject base, SchemaObject side, List<Alteration> alterations, RenamedColumns renamed)
+			throws SQLException {
+		this.table = base.name();
+		this.renamed = renamed;
+		for (ColumnChange column : ColumnChanges.creating(base.sql())) {
+			this.ids.put(column.column(), idAtBase(column.column()));
+			this.types.put(idAtBase(column.column()), column.to());
+		}
+		List<ColumnChange> columns = ColumnChanges.creating(side.sql());
+		for (Alteration alteration : alterations) {
+			if (alteration.table().equalsIgnoreCase(this.table)) {
+				ColumnChange change = alteration.change();
+				follow(change);
+				this.plain &= change.kind() == Kind.RENAME
+						|| !alteration.undone() && columns.contains(change) && !change.calculates();
+			}
+		}
+		int logged = this.steps.size();
+		arriveAt(columns);
+		this.ids
+			.forEach((name, id) -> this.plain &= id.equals(idAtBase(name)) || !this.types.containsKey(idAtBase(name)));
+		this.plain &= this.steps.size() == logged && dropped().isEmpty() && keyAtBase(base.sql())
+			.equals(TableDefinition.parse(side.sql()).primaryColumns().stream().map(this.ids::get).toList());
+	}
+
+	static String idAtBase(String column) {
+		return column.toLowerCase(Locale.ROOT);
+	}
+
+	static List<String> keyAtBase(String sql) {
+		return TableDefinition.parse(sql).primaryColumns().stream().map(Lineage::idAtBase).toList();
+	}
+
+	static boolean isNew(String id) {
+		return id.startsWith(NEW);
+	}
+
+	private void follow(ColumnChange change) throws SQLException {
+		if (change.kind() == Kind.ADD) {
+			add(change);
+		}
+		else if (change.kind() == Kind.DROP || change.kind() == Kind.RENAME) {
+			String id = this.ids.remove(presentName(change.column()));
+			if (id != null && change.kind() == Kind.RENAME) {
+				this.ids.put(change.to(), id);
+			}
+		}
+		else {
+			List<String> inputs = new ArrayList<>();
+			for (String name : change.inputNames()) {
+				String id = this.ids.get(presentName(name));
+				inputs.add((id != null) ? id : add(new ColumnChange(Kind.ADD, name, "", change.from(), null, "")));
+			}
+			if (change.kind() == Kind.CONVERT) {
+				expectType(inputs.get(0), change.column(), change.from());
+				this.types.put(inputs.get(0), change.to());
+			}
+			this.steps.add(new Step(inputs.get(0), change, inputs));
+		}
+	}
+
+	/**
+	 * Any client can rename a column, and a merged alteration has the names of its
+	 * branch.
+	 */
+	private String presentName(String name) throws SQLException {
+		return this.ids.containsKey(name) ? name
+				: this.renamed.in(this.table, this.ids.keySet()).getOrDefault(name, name);
+	}
+
+	private String add(ColumnChange change) {
+		String id = NEW + idAtBase(change.column());
+		while (this.types.containsKey(id)) {
+			id = NEW + id;
+		}
+		this.ids.put(change.column(), id);
+		this.types.put(id, change.to());
+		this.steps.add(new Step(id, change, List.of()));
+		return id;
+	}
+
+	private void expectType(String id, String name, String type) {
+		String former = Objects.requireNonNull(this.types.put(id, type));
+		if (!ColumnChange.areAlike(former, type)) {
+			this.steps.add(new Step(id, ColumnChange.unknown(name, former, type), List.of(id)));
+		}
+	}
+
+	private void arriveAt(List<ColumnChange> columns) throws SQLException {
+		Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+		columns.forEach((column) -> names.add(column.column()));
+		for (ColumnChange column : columns) {
+			String former = presentName(column.column());
+			String id = names.contains(former) ? this.ids.get(column.column()) : this.ids.remove(former);
+			if (id == null) {
+				add(column);
+			}
+			else {
+				this.ids.put(column.column(), id);
+				expectType(id, column.column(), column.to());
+			}
+		}
+		this.ids.keySet().retainAll(names);
+	}
+
+	/**
+	 * Return whether the side has only renamed columns, and added some whose default all
+	 * rows get.
+	 */
+	boolean isPlain() {
+		return this.plain;
+	}
+
+	/**
+	 * Return the ID of a column of the side, or {@code null}.
+	 */
+	@Nullable String id(String column) {
+		return this.ids.get(column);
+	}
+
+	/**
+	 * Return the IDs of all columns that the side has or had.
+	 */
+	Set<String> all() {
+		return this.types.keySet();
+	}
+
+	List<String> dropped() {
+		return all().stream().filter((id) -> !this.ids.containsValue(id)).toList();
+	}
+
+	String type(String id) {
+		return this.types.getOrDefault(id, "");
+	}
+
+	List<Step> steps() {
+		return this.steps;
+	}
+
+	List<Step> steps(String id) {
+		return this.steps.stream().filter((step) -> step.id().equals(id)).toList();
+	}
+
+	/**
+	 * A change that gives a column its values.
+	 *
+	 * @param id the ID of the column
+	 * @param change the change
+	 * @param inputs the IDs of the columns that it reads
+	 */
+	record Step(String id, ColumnChange change, List<String> inputs) {
+
+		boolean converts() {
+			return this.change.kind() != Kind.ADD;
+		}
+
+		boolean isKnown() {
+			return this.change.value() != null;
+		}
+
+	}
+
+}

@@ -1,0 +1,156 @@
+package io.github.dqlite4j.versions.internal.merging;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
+import io.github.dqlite4j.jdbc.internal.definitions.ColumnChanges;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.versions.Conflict;
+import io.github.dqlite4j.versions.ConflictResolver;
+import io.github.dqlite4j.versions.RowChange;
+import io.github.dqlite4j.versions.internal.merging.ConvertedRows.Cells;
+import io.github.dqlite4j.versions.internal.merging.ConvertedRows.Side;
+import io.github.dqlite4j.versions.internal.merging.Lineage.Step;
+import io.github.dqlite4j.versions.internal.merging.Matches.Match;
+import io.github.dqlite4j.versions.internal.storage.Repository;
+import io.github.dqlite4j.versions.internal.storage.SchemaObject;
+
+/**
+ * Merges all rows of a table whose columns or constraints have changed. The table only
+ * gets the merged rows, so that its constraints see no others.
+ */
+final class MigratedTable {
+
+	private final String table;
+
+	private final ConvertedRows converted;
+
+	private final List<String> names;
+
+	private final List<String> ids;
+
+	private final List<String> key;
+
+	private final Violations violations;
+
+	MigratedTable(SchemaObject merged, ConvertedRows converted, Violations violations) throws SQLException {
+		this.table = merged.name();
+		this.converted = converted;
+		this.names = ColumnChanges.creating(merged.sql()).stream().map(ColumnChange::column).toList();
+		this.ids = converted.ids(this.names);
+		this.key = converted.ids(TableDefinition.parse(merged.sql()).primaryColumns());
+		this.violations = violations;
+	}
+
+	/**
+	 * Insert the merged rows into the empty table.
+	 * @param fillsOthers whether a side has filled new tables, or new columns of other
+	 * tables
+	 */
+	void fill(Repository ours, Predicate<Side> fillsOthers, @Nullable ConflictResolver resolver,
+			List<Conflict> conflicts) throws SQLException {
+		this.converted.run(ours.database());
+		Matches matches = new Matches(this.converted, this.ids, this.key);
+		List<Side> sides = List.of(this.converted.ours(), this.converted.theirs());
+		for (Side side : sides) {
+			new Doubts(this.table, this.ids, this.converted, matches, this.violations).find(side,
+					fillsOthers.test(side));
+		}
+		for (Side side : sides) {
+			this.ids.forEach((id) -> share(side, id, matches));
+		}
+		TableMerge merge = new TableMerge(ours.database(), this.table);
+		List<List<@Nullable Object>> rows = new ArrayList<>();
+		for (Match match : matches.all()) {
+			if (!isGone(match) && isKnown(match)) {
+				Map<String, @Nullable Object> own = named(match.of(this.converted.ours()));
+				RowChange change = new RowChange(this.table, named(match.base()),
+						named(match.of(this.converted.theirs())));
+				Map<String, @Nullable Object> row = (change.from() == null && change.to() == null) ? own
+						: merge.decide(change, own, resolver, conflicts).row();
+				if (row != null) {
+					rows.add(TableContent.values(this.names, row));
+				}
+			}
+		}
+		this.violations.requireConverted();
+		// the engine makes up the IDs of a new key, after those that exist
+		rows.sort(Comparator
+			.comparing((row) -> this.key.size() == 1 && row.get(this.ids.indexOf(this.key.get(0))) == null));
+		this.violations.insert(this.table, this.names, rows);
+	}
+
+	/**
+	 * Give the other states the values of a side where they have none of their own: in
+	 * its new column, and in place of what could not be converted.
+	 */
+	private void share(Side side, String id, Matches matches) {
+		Side other = this.converted.other(side);
+		boolean added = !other.columns().all().contains(id);
+		boolean calculated = side.columns()
+			.steps(id)
+			.stream()
+			.map(Step::inputs)
+			.anyMatch((inputs) -> inputs.size() > 1);
+		for (Match match : matches.all()) {
+			Cells row = match.of(side);
+			Cells base = match.base();
+			Cells twin = match.of(other);
+			boolean lacking = base != null && base.get(id) instanceof Unknown && ((twin != null) ? twin.agrees(base, id)
+					: other.columns().steps(id).size() < side.columns().steps(id).size());
+			if (row != null && (lacking || added && (!calculated || twin == null))) {
+				Stream.of(base, twin).filter(Objects::nonNull).forEach((each) -> each.set(id, row.get(id)));
+			}
+		}
+	}
+
+	/**
+	 * Return whether one side has deleted a row that the other has not changed.
+	 */
+	private boolean isGone(Match match) {
+		Cells base = match.base();
+		List<Cells> rows = sides(match);
+		return base != null && rows.size() < 2
+				&& rows.stream().allMatch((row) -> row.key(this.ids).equals(base.key(this.ids)));
+	}
+
+	private List<Cells> sides(Match match) {
+		return Stream.of(match.of(this.converted.ours()), match.of(this.converted.theirs()))
+			.filter(Objects::nonNull)
+			.toList();
+	}
+
+	private boolean isKnown(Match match) {
+		for (Cells row : sides(match)) {
+			Unknown unknown = Unknown.among(row.values(this.ids));
+			if (unknown != null) {
+				this.violations.addUnconverted(this.table, row.written(), unknown.reason());
+				return false;
+			}
+		}
+		return true;
+	}
+
+	private @Nullable Map<String, @Nullable Object> named(@Nullable Cells row) {
+		if (row == null) {
+			return null;
+		}
+		Map<String, @Nullable Object> cells = new LinkedHashMap<>();
+		for (int i = 0; i < this.ids.size(); i++) {
+			Object value = row.get(this.ids.get(i));
+			cells.put(this.names.get(i), (value instanceof Unknown unknown) ? unknown.former() : value);
+		}
+		return cells;
+	}
+
+}

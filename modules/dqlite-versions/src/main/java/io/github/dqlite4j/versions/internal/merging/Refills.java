@@ -1,0 +1,178 @@
+package io.github.dqlite4j.versions.internal.merging;
+
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
+import io.github.dqlite4j.jdbc.internal.definitions.ColumnChanges;
+import io.github.dqlite4j.versions.Conflict;
+import io.github.dqlite4j.versions.ConflictResolver;
+import io.github.dqlite4j.versions.internal.storage.Alteration;
+import io.github.dqlite4j.versions.internal.storage.History;
+import io.github.dqlite4j.versions.internal.storage.Literals;
+import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
+import io.github.dqlite4j.versions.internal.storage.Repository;
+import io.github.dqlite4j.versions.internal.storage.SchemaObject;
+
+/**
+ * The tables that a merge creates anew and fills with their merged rows, because it is
+ * not enough to apply the changed ones.
+ */
+final class Refills {
+
+	private final Repository ours;
+
+	private final Difference difference;
+
+	private final Sides sides;
+
+	private final Set<SchemaObject> present;
+
+	private final Map<String, SchemaObject> baseTables;
+
+	private final Map<String, SchemaObject> ourTables;
+
+	private final Map<String, SchemaObject> theirTables;
+
+	/**
+	 * The tables that get the rows of the other side as they are.
+	 */
+	private final Map<String, TableContent> taken = new TreeMap<>();
+
+	private final Map<SchemaObject, ConvertedRows> migrated = new LinkedHashMap<>();
+
+	Refills(Repository ours, Set<SchemaObject> present, Difference difference, Sides sides) {
+		this.ours = ours;
+		this.difference = difference;
+		this.sides = sides;
+		this.present = present;
+		this.baseTables = History.tables(difference.before());
+		this.ourTables = History.tables(present);
+		this.theirTables = History.tables(difference.after());
+	}
+
+	/**
+	 * Return the tables that the other side has changed, and whose definition or columns
+	 * either side has.
+	 */
+	List<SchemaObject> candidates(Set<SchemaObject> target) {
+		Set<String> theirs = this.difference.altered(this.difference.after(), this.sides.theirAlterations());
+		Set<String> own = this.difference.altered(this.present, this.sides.ourAlterations());
+		return target.stream()
+			.filter(SchemaObject::isTable)
+			.filter((table) -> theirs.contains(table.name())
+					|| own.contains(table.name()) && this.difference.changes(table.name()))
+			.filter((table) -> Stream.of(this.baseTables, this.ourTables, this.theirTables)
+				.allMatch((tables) -> tables.containsKey(table.name())))
+			.toList();
+	}
+
+	/**
+	 * Read the rows of a table if it needs to be refilled.
+	 * @param table its merged definition
+	 * @param always whether also if no values are converted
+	 */
+	void consider(SchemaObject table, boolean always) throws SQLException {
+		String name = table.name();
+		Lineage ourColumns = lineage(name, this.ourTables, this.sides.ourAlterations());
+		Lineage theirColumns = lineage(name, this.theirTables, this.sides.theirAlterations());
+		if (!always && ourColumns.isPlain() && theirColumns.isPlain()) {
+			return;
+		}
+		TableContent theirs = this.sides.theirs().read(name);
+		TableContent base = this.sides.follows() ? null : this.sides.base().read(name);
+		TableContent own = (base != null) ? this.sides.ours().read(name) : null;
+		if (theirs != null
+				&& (this.sides.follows() || base != null && own != null && ourColumns.isPlain() && own.isLike(base))) {
+			this.taken.put(name, theirs);
+		}
+		else if (theirs != null && base != null && own != null) {
+			this.migrated.put(table, new ConvertedRows(name, base, ourColumns, own, theirColumns, theirs));
+		}
+		else if (movesValues(ourColumns) || movesValues(theirColumns)) {
+			throw new DefinitionConflictException("Nothing was changed: the rows of table " + name
+					+ " would have to be converted, but the sides "
+					+ "have no single earlier state of it. Merge the commit before the migration first, or run the migration on a new branch",
+					List.of(name));
+		}
+	}
+
+	private static boolean movesValues(Lineage columns) {
+		return columns.steps().stream().anyMatch((step) -> step.converts() || !columns.dropped().isEmpty());
+	}
+
+	private Lineage lineage(String table, Map<String, SchemaObject> side, List<Alteration> alterations)
+			throws SQLException {
+		return new Lineage(Objects.requireNonNull(this.baseTables.get(table)), Objects.requireNonNull(side.get(table)),
+				alterations, new RenamedColumns(this.ours.database()));
+	}
+
+	Set<String> tables() {
+		Set<String> tables = new TreeSet<>(this.taken.keySet());
+		this.migrated.keySet().forEach((table) -> tables.add(table.name()));
+		return tables;
+	}
+
+	/**
+	 * Fill the tables, which are empty and have their merged definitions.
+	 */
+	void fill(@Nullable ConflictResolver resolver, List<Conflict> conflicts, Violations violations)
+			throws SQLException {
+		for (Map.Entry<String, TableContent> table : this.taken.entrySet()) {
+			violations.insert(table.getKey(), table.getValue().columns(), table.getValue().rows());
+		}
+		for (Map.Entry<SchemaObject, ConvertedRows> table : this.migrated.entrySet()) {
+			ConvertedRows converted = table.getValue();
+			String name = table.getKey().name();
+			boolean own = !converted.ours().columns().dropped().isEmpty()
+					&& fillsOthers(name, this.ourTables, this.sides.ours(), this.sides.ourAlterations());
+			boolean their = !converted.theirs().columns().dropped().isEmpty()
+					&& fillsOthers(name, this.theirTables, this.sides.theirs(), this.sides.theirAlterations());
+			new MigratedTable(table.getKey(), converted, violations).fill(this.ours,
+					(side) -> (side == converted.ours()) ? own : their, resolver, conflicts);
+		}
+	}
+
+	/**
+	 * Return whether a side has values in a new table, or in a new column of another one,
+	 * that are not its default.
+	 */
+	private boolean fillsOthers(String except, Map<String, SchemaObject> tables, Sides.Tables contents,
+			List<Alteration> alterations) throws SQLException {
+		for (SchemaObject table : tables.values()) {
+			SchemaObject base = this.baseTables.get(table.name());
+			if (table.name().equals(except) || table.name().equals(Alteration.TYPES)
+					|| base != null && base.sql().equals(table.sql())) {
+				continue;
+			}
+			Lineage lineage = (base != null) ? lineage(table.name(), tables, alterations) : null;
+			List<ColumnChange> added = ColumnChanges.creating(table.sql())
+				.stream()
+				.filter((column) -> lineage == null
+						|| Lineage.isNew(Objects.requireNonNull(lineage.id(column.column()))))
+				.toList();
+			TableContent content = added.isEmpty() ? null : contents.read(table.name());
+			if (content != null && added.stream().anyMatch((column) -> isFilled(content, column))) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private static boolean isFilled(TableContent content, ColumnChange column) {
+		int place = content.columns().indexOf(column.column());
+		return content.rows()
+			.stream()
+			.anyMatch((row) -> row.get(place) != null && !Literals.of(row.get(place)).equals(column.value()));
+	}
+
+}

@@ -1,0 +1,94 @@
+package io.github.dqlite4j.versions.internal.merging;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.versions.internal.storage.RowChanges;
+
+/**
+ * A table with all its rows, in some state.
+ *
+ * @param sql its definition
+ * @param columns its stored columns
+ * @param rows their values
+ */
+public record TableContent(String sql, List<String> columns, List<List<@Nullable Object>> rows) {
+
+	/**
+	 * Return whether another table has the same definition and rows.
+	 */
+	boolean isLike(TableContent other) {
+		if (!this.sql.equals(other.sql) || this.rows.size() != other.rows.size()) {
+			return false;
+		}
+		Map<List<@Nullable Object>, Integer> counts = new HashMap<>();
+		this.rows.forEach((row) -> counts.merge(comparable(row), 1, Integer::sum));
+		return other.rows.stream().allMatch((row) -> counts.merge(comparable(row), -1, Integer::sum) >= 0);
+	}
+
+	/**
+	 * Return values in a form that can be compared.
+	 */
+	public static List<@Nullable Object> comparable(List<? extends @Nullable Object> row) {
+		List<@Nullable Object> values = new ArrayList<>(row);
+		values.replaceAll((value) -> (value instanceof byte[] bytes) ? ByteBuffer.wrap(bytes) : value);
+		return values;
+	}
+
+	/**
+	 * Return one of the rows by column.
+	 */
+	Map<String, @Nullable Object> named(List<@Nullable Object> row) {
+		Map<String, @Nullable Object> cells = new LinkedHashMap<>();
+		for (int i = 0; i < row.size(); i++) {
+			cells.put(this.columns.get(i), row.get(i));
+		}
+		return cells;
+	}
+
+	/**
+	 * Merge the changes that have led to another merge base into this one.
+	 * @return the result, or {@code null} if the bases have other definitions or no key
+	 */
+	public @Nullable TableContent mergedWith(String table, Difference since) {
+		RowChanges changes = since.rows().get(table);
+		if (!since.changes(table)) {
+			return this;
+		}
+		if (changes == null || !changes.hasKey() || !this.columns.containsAll(changes.key())
+				|| !changes.columns().containsAll(this.columns)
+				|| !Difference.definitions(since.before(), table).contains(this.sql)
+				|| !Difference.definitions(since.after(), table).contains(this.sql)) {
+			return null;
+		}
+		Map<List<@Nullable Object>, Map<String, @Nullable Object>> merged = new LinkedHashMap<>();
+		for (List<@Nullable Object> row : this.rows) {
+			merged.put(changes.keyOf(named(row)), named(row));
+		}
+		List<List<@Nullable Object>> result = new ArrayList<>();
+		changes.rows().forEach((key, change) -> {
+			Map<String, @Nullable Object> row = RowMerge.of(change, merged.remove(key), this.columns, Set.of()).row();
+			if (row != null) {
+				result.add(values(this.columns, row));
+			}
+		});
+		for (Map<String, @Nullable Object> row : merged.values()) {
+			result.add(values(this.columns, row));
+		}
+		return new TableContent(this.sql, this.columns, result);
+	}
+
+	static List<@Nullable Object> values(List<String> columns, Map<String, @Nullable Object> row) {
+		List<@Nullable Object> values = new ArrayList<>(columns.size());
+		columns.forEach((column) -> values.add(row.get(column)));
+		return values;
+	}
+
+}

@@ -1,0 +1,220 @@
+package io.github.dqlite4j.versions.internal.storage;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
+import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
+import io.github.dqlite4j.jdbc.internal.definitions.ColumnChanges;
+import io.github.dqlite4j.jdbc.internal.hook.Execution;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+
+/**
+ * How each commit has changed columns since its first parent. The definitions do not tell
+ * how values were converted, and a merge has to repeat that. An entry without a hash is
+ * not committed yet. The table is created with its first entry.
+ *
+ * @param database the database of the branch
+ */
+public record AlterationLog(Database database) {
+
+	private static final String CREATE = """
+			CREATE TABLE IF NOT EXISTS vc_alteration (seq INTEGER PRIMARY KEY, hash TEXT, gen INTEGER,
+			tbl_name TEXT NOT NULL COLLATE NOCASE, kind TEXT NOT NULL, name TEXT NOT NULL, former TEXT NOT NULL,
+			present TEXT NOT NULL, value TEXT, inputs TEXT NOT NULL, undone INTEGER NOT NULL)""";
+
+	private static final int RECENT_COMMITS = 64;
+
+	private boolean exists() throws SQLException {
+		return this.database.exists("SELECT 1 FROM sqlite_schema WHERE name = 'vc_alteration'");
+	}
+
+	/**
+	 * Run a statement, and note what it does to the columns of committed tables.
+	 * @param tables the tables that it may change
+	 */
+	public void observe(Execution execution, Collection<String> tables) throws SQLException {
+		Map<String, String> before = definitions(tables);
+		execution.proceed();
+		Statement tree = StatementParser.read(execution.statement().sql()).tree();
+		List<Alteration> entries = new ArrayList<>();
+		definitions(before.keySet())
+			.forEach((table, after) -> ColumnChanges.of(tree, Objects.requireNonNull(before.get(table)), after)
+				.forEach((change) -> entries.add(new Alteration(table, change, false))));
+		if (tree instanceof Definition.RenameLabel rename) {
+			entries.add(new Alteration(Alteration.TYPES, new ColumnChange(ColumnChange.Kind.RELABEL, rename.type(),
+					rename.label(), rename.newLabel(), "", ""), false));
+		}
+		add(entries);
+	}
+
+	private Map<String, String> definitions(Collection<String> tables) throws SQLException {
+		Map<String, String> definitions = new LinkedHashMap<>();
+		for (String table : tables) {
+			this.database.forEach((row) -> definitions.put(table, row.getString(1)), """
+					SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = ?1 COLLATE NOCASE
+					AND EXISTS (SELECT 1 FROM vc_schema WHERE gone IS NULL AND name = ?1 COLLATE NOCASE)""", table);
+		}
+		return definitions;
+	}
+
+	/**
+	 * Add entries for the next commit of their tables.
+	 */
+	public void add(List<Alteration> entries) throws SQLException {
+		add(null, entries);
+	}
+
+	private void add(@Nullable String hash, List<Alteration> entries) throws SQLException {
+		if (!entries.isEmpty()) {
+			this.database.run(CREATE);
+		}
+		for (Alteration entry : entries) {
+			ColumnChange change = entry.original();
+			this.database.update(
+					"INSERT INTO vc_alteration VALUES (NULL, ?, (SELECT max(gen) FROM vc_point), ?, ?, ?, ?, ?, ?, ?, ?)",
+					hash, entry.table(), change.kind().name(), change.column(), change.from(), change.to(),
+					change.value(), change.inputs(), entry.undone());
+		}
+	}
+
+	/**
+	 * Let the uncommitted entries of some tables belong to a commit.
+	 */
+	void commit(String hash, Predicate<String> tables) throws SQLException {
+		for (String table : uncommitted(tables)) {
+			this.database.update("UPDATE vc_alteration SET hash = ? WHERE hash IS NULL AND tbl_name = ?", hash, table);
+		}
+	}
+
+	/**
+	 * Forget the uncommitted entries of some tables.
+	 */
+	void discard(Predicate<String> tables) throws SQLException {
+		for (String table : uncommitted(tables)) {
+			this.database.update("DELETE FROM vc_alteration WHERE hash IS NULL AND tbl_name = ?", table);
+		}
+	}
+
+	private List<String> uncommitted(Predicate<String> tables) throws SQLException {
+		return exists() ? this.database.strings("SELECT DISTINCT tbl_name FROM vc_alteration WHERE hash IS NULL")
+			.stream()
+			.filter(tables)
+			.toList() : List.of();
+	}
+
+	/**
+	 * Forget entries whose changes a client without this log has committed or discarded.
+	 * Their table has a newer definition, or its committed one, or is attached although
+	 * its values were changed.
+	 */
+	public void discardOutdated() throws SQLException {
+		if (!uncommitted((table) -> true).isEmpty()) {
+			this.database
+				.run("""
+						DELETE FROM vc_alteration WHERE hash IS NULL AND tbl_name IN (SELECT tbl_name FROM vc_alteration a WHERE hash IS NULL AND (
+						a.tbl_name IN (SELECT name FROM vc_schema WHERE born > a.gen)
+						OR iif(a.tbl_name = 'dqlite_definition', a.tbl_name NOT IN (SELECT table_name FROM dolt_status),
+							a.tbl_name NOT IN (SELECT name FROM vc_redefined)
+							OR kind NOT IN ('ADD', 'RENAME') AND a.tbl_name IN (SELECT name FROM vc_live WHERE history <> 0))))""");
+		}
+	}
+
+	/**
+	 * Take over the entries of some commits of another branch.
+	 */
+	void addAll(AlterationLog other, Set<String> hashes) throws SQLException {
+		Map<String, List<Alteration>> entries = other.committed();
+		entries.keySet().retainAll(hashes);
+		if (!entries.isEmpty()) {
+			entries.keySet().removeAll(committed().keySet());
+		}
+		for (Map.Entry<String, List<Alteration>> commit : entries.entrySet()) {
+			add(commit.getKey(), commit.getValue());
+		}
+	}
+
+	private Map<String, List<Alteration>> committed() throws SQLException {
+		Map<String, List<Alteration>> entries = new LinkedHashMap<>();
+		if (exists()) {
+			this.database.forEach(
+					(row) -> entries.computeIfAbsent(row.getString("hash"), (hash) -> new ArrayList<>()).add(read(row)),
+					"SELECT * FROM vc_alteration WHERE hash IS NOT NULL ORDER BY seq");
+		}
+		return entries;
+	}
+
+	private static Alteration read(ResultSet row) throws SQLException {
+		return new Alteration(row.getString("tbl_name"),
+				new ColumnChange(ColumnChange.Kind.valueOf(row.getString("kind")), row.getString("name"),
+						row.getString("former"), row.getString("present"), row.getString("value"),
+						row.getString("inputs")),
+				row.getBoolean("undone"));
+	}
+
+	/**
+	 * Return the entries on the way from a commit of this branch to one of another: back
+	 * by first parents until their lines meet, and then forward. What is done and undone
+	 * on the way is left out.
+	 */
+	public List<Alteration> between(String from, AlterationLog other, String to) throws SQLException {
+		Map<String, List<Alteration>> entries = committed();
+		if (!other.equals(this)) {
+			entries.putAll(other.committed());
+		}
+		if (entries.isEmpty()) {
+			return List.of();
+		}
+		for (long limit = RECENT_COMMITS;; limit *= 8) {
+			Set<String> back = line(from, limit);
+			Set<String> forth = other.line(to, limit);
+			if (!Collections.disjoint(back, forth) || Math.max(back.size(), forth.size()) < limit) {
+				List<Alteration> way = new ArrayList<>();
+				since(back, forth, entries).forEach((entry) -> way.add(0, entry.inverse()));
+				way.addAll(since(forth, back, entries));
+				return net(way);
+			}
+		}
+	}
+
+	private static List<Alteration> since(Set<String> line, Set<String> other, Map<String, List<Alteration>> entries) {
+		List<Alteration> found = new ArrayList<>();
+		line.stream()
+			.takeWhile((hash) -> !other.contains(hash))
+			.forEach((hash) -> found.addAll(0, entries.getOrDefault(hash, List.of())));
+		return found;
+	}
+
+	private static List<Alteration> net(List<Alteration> way) {
+		List<Alteration> rest = new ArrayList<>();
+		for (Alteration entry : way) {
+			if (!entry.inverse().removeFrom(rest)) {
+				rest.add(entry);
+			}
+		}
+		return rest;
+	}
+
+	/**
+	 * Return a commit and its first parents, newest first.
+	 */
+	private Set<String> line(String hash, long limit) throws SQLException {
+		return new LinkedHashSet<>(this.database.strings("""
+				WITH RECURSIVE a (hash) AS (SELECT ? UNION ALL SELECT parent FROM a JOIN vc_commit USING (hash)
+				WHERE parent IS NOT NULL LIMIT ?) SELECT hash FROM a""", hash, limit));
+	}
+
+}
