@@ -125,6 +125,18 @@
 
 	<profiles>
 		<profile>
+			<!-- mvn spring-boot:run -Pcluster: three instances on this machine -->
+			<id>cluster</id>
+			<properties>
+				<cluster.directory>cluster-data</cluster.directory>
+				<!-- each is the first of three ports -->
+				<cluster.web-port>8081</cluster.web-port>
+				<cluster.node-port>9081</cluster.node-port>
+				<spring-boot.run.main-class>io.github.dqlite4j.sample.launcher.LocalCluster</spring-boot.run.main-class>
+				<spring-boot.run.arguments>"${cluster.directory}" "${cluster.web-port}" "${cluster.node-port}"</spring-boot.run.arguments>
+			</properties>
+		</profile>
+		<profile>
 			<id>browser</id>
 			<properties>
 				<excluded.tags>none()</excluded.tags>

@@ -1,53 +1,131 @@
-import { element } from './dom.js';
-import { request } from './http.js';
+import { drawMembers } from './cluster-picture.js';
+import { element, showFigure } from './dom.js';
+import { startHeartbeat } from './heartbeat.js';
+import { probe } from './http.js';
+import { current, instanceOf, instances, nameOf } from './instances.js';
 
-const REFRESH_MILLISECONDS = 3000;
+const REFRESH_MILLISECONDS = 1000;
+const SHOWN_EVENTS = 4;
 
 const panel = document.getElementById('cluster');
 const link = document.getElementById('cluster-link');
-const trouble = document.getElementById('cluster-trouble');
-const facts = document.getElementById('cluster-facts');
+const status = document.getElementById('cluster-status');
 const care = document.getElementById('cluster-care');
-const nodes = document.getElementById('nodes');
+const events = document.getElementById('cluster-events');
+
+let members = instances.map((instance) => ({ address: instance.node, role: 'member', state: 'unknown' }));
+let lastLeader;
+let leaderless = false;
+let hasArchive = true;
+const lastStates = new Map();
 
 /**
- * Shows the cluster and refreshes the view. Does nothing if the application does not have
- * this endpoint (404).
+ * Shows the cluster and keeps the view current. Shows nothing if the application does not have
+ * the endpoint (404).
  */
-export async function watchCluster() {
-	if (document.hidden || await refresh()) {
-		setTimeout(watchCluster, REFRESH_MILLISECONDS);
+export function watchCluster() {
+	if (instances.length > 0) {
+		document.getElementById('notice').after(panel);
+		startHeartbeat();
 	}
+	refresh();
 }
 
 async function refresh() {
-	try {
-		showCluster(await request('GET', 'actuator/dqlite'));
-	}
-	catch (error) {
-		if (error.status === 404) {
-			panel.hidden = link.hidden = true;
-			return false;
-		}
-		trouble.textContent = `${error.message}. Trying again …`;
-		trouble.hidden = panel.hidden = false;
-	}
-	return true;
-}
-
-function showCluster(cluster) {
-	panel.hidden = link.hidden = false;
-	trouble.hidden = Boolean(cluster.leader) && !cluster.warning;
-	if (!cluster.leader) {
-		trouble.textContent = 'The cluster has no leader. Trying again …';
+	const cluster = await probe('GET', 'actuator/dqlite')
+		// by now, the page has turned to another instance
+		.catch(() => probe('GET', 'actuator/dqlite'))
+		.catch((error) => ({ error }));
+	panel.hidden = link.hidden = cluster.error?.status === 404;
+	if (panel.hidden) {
 		return;
 	}
-	trouble.textContent = cluster.warning ?? '';
-	facts.textContent = `Database “${cluster.database}”, SQLite ${cluster.sqliteVersion}, `
-		+ `driver ${cluster.driverVersion}`;
-	nodes.replaceChildren(...cluster.nodes.map(nodeRow));
-	care.textContent = [backupText(cluster.backup), certificateText(cluster.certificate)].join(' ').trim();
-	care.hidden = !care.textContent;
+	members = cluster.leader ? cluster.nodes : await Promise.all(members.map(withoutLeader));
+	members.sort((one, other) => one.address.localeCompare(other.address, 'en', { numeric: true }));
+	drawMembers(members);
+	showStatus(cluster);
+	recordChanges(cluster);
+	await showArchive(cluster.leader);
+	setTimeout(refresh, REFRESH_MILLISECONDS);
+}
+
+/**
+ * Only a leader lists the members. Without one, the page can only ask whether each instance runs.
+ */
+async function withoutLeader(member) {
+	const instance = current && instanceOf(member.address);
+	const state = instance ? await probe('GET', 'actuator/info', instance).then(() => 'waiting', () => 'gone') : 'unknown';
+	return { ...member, leader: false, state };
+}
+
+function showStatus(cluster) {
+	const well = members.filter((member) => member.state === 'ok').length;
+	let [text, tone] = [`${well} of ${members.length} members are up to date.`, well < members.length ? 'warning' : 'good'];
+	if (cluster.error) {
+		[text, tone] = [`${cluster.error.message}. Trying again …`, 'bad'];
+	}
+	else if (!cluster.leader) {
+		[text, tone] = ['No leader. Reads and writes wait until more than half of the voters elect one.', 'bad'];
+	}
+	else if (cluster.warning) {
+		[text, tone] = [`${text} The cluster works, but the next failure stops it.`, 'warning'];
+	}
+	else if (members.length === 1) {
+		[text, tone] = ['One instance keeps its data on disk, but nobody takes over if it fails.', 'warning'];
+	}
+	// screen readers announce each assignment
+	if (status.textContent !== text) {
+		status.textContent = text;
+	}
+	status.className = tone;
+	document.getElementById('get-three').hidden = members.length !== 1 || instances.length > 0;
+	care.textContent = [
+		current && `This page talks to ${current.name}.`,
+		cluster.leader && `Database “${cluster.database}”, SQLite ${cluster.sqliteVersion}, driver ${cluster.driverVersion}.`,
+		backupText(cluster.backup),
+		certificateText(cluster.certificate),
+	].filter(Boolean).join(' ');
+}
+
+function recordChanges({ leader, error }) {
+	for (const { address, state } of members.filter((member) => !['unknown', 'waiting'].includes(member.state))) {
+		if (state !== (lastStates.get(address) ?? 'ok')) {
+			record(`${nameOf(address)} is ${state === 'ok' ? 'back and up to date' : state}`);
+		}
+		lastStates.set(address, state);
+	}
+	if (leader && lastLeader && leader !== lastLeader) {
+		record(`${nameOf(leader)} was elected leader in place of ${nameOf(lastLeader)}`);
+	}
+	else if (leader && (leaderless || !lastLeader)) {
+		record(`${nameOf(leader)} is the leader`);
+	}
+	else if (!leader && !leaderless) {
+		record(error ? error.message : 'No leader responds');
+	}
+	leaderless = !leader;
+	lastLeader = leader ?? lastLeader;
+}
+
+function record(text) {
+	events.prepend(element('li', {}, element('time', {}, new Date().toLocaleTimeString()), ' ', text));
+	events.children[SHOWN_EVENTS]?.remove();
+}
+
+async function showArchive(leader) {
+	if (!hasArchive) {
+		return;
+	}
+	try {
+		// the leader writes the archive, and followers learn of that seconds later
+		const { details } = await probe('GET', 'actuator/health/dqliteArchive', current && instanceOf(leader));
+		const age = details.lagSeconds === undefined ? '?' : `< ${details.lagSeconds + 1} s`;
+		showFigure('archive', age, details.problem ?? 'behind the database', details.problem ? 'bad' : '');
+	}
+	catch (error) {
+		hasArchive = error.status !== 404;
+		showFigure('archive', hasArchive ? '?' : 'none', hasArchive ? 'no answer' : 'not configured');
+	}
 }
 
 function backupText(backup) {
@@ -64,14 +142,4 @@ function certificateText(certificate) {
 	}
 	return certificate.problem
 		?? `First certificate to expire: ${certificate.subject}, ${new Date(certificate.expires).toLocaleString()}.`;
-}
-
-function nodeRow(node) {
-	const role = element('td', {}, node.role);
-	if (node.leader) {
-		role.append(' ', element('span', { class: 'badge' }, 'leader'));
-	}
-	const failed = node.state !== 'ok' && node.state !== 'unknown';
-	const state = failed ? element('span', { class: 'badge removed' }, node.state) : node.state;
-	return element('tr', {}, element('td', {}, node.address), role, element('td', {}, state));
 }

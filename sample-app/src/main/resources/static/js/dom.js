@@ -2,12 +2,32 @@
  * Creates an element. Children are elements or text. Text is never interpreted as HTML.
  */
 export function element(name, attributes = {}, ...children) {
-	const created = document.createElement(name);
+	return fill(document.createElement(name), attributes, children);
+}
+
+/**
+ * Creates an element of SVG in the same way.
+ */
+export function shape(name, attributes, ...children) {
+	return fill(document.createElementNS('http://www.w3.org/2000/svg', name), attributes, children);
+}
+
+function fill(created, attributes, children) {
 	for (const [key, value] of Object.entries(attributes)) {
 		created.setAttribute(key, value);
 	}
 	created.append(...children);
 	return created;
+}
+
+/**
+ * Shows a figure of the cluster with a note below it. The tone may be good or bad.
+ */
+export function showFigure(id, value, note, tone = '') {
+	const figure = document.getElementById(id);
+	figure.className = tone;
+	figure.children[1].textContent = value;
+	figure.children[2].textContent = note;
 }
 
 /**

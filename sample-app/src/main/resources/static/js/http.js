@@ -1,3 +1,5 @@
+import { current, leave } from './instances.js';
+
 /**
  * The branch of this page, such as /?on=spring. It is sent with every request.
  */
@@ -27,9 +29,20 @@ export async function request(method, path, body, on = branch) {
 		options.headers['Content-Type'] = 'application/json';
 		options.body = JSON.stringify(body);
 	}
-	const url = new URL(path, document.baseURI);
-	url.searchParams.set('branch', on);
-	const response = await fetch(url, { ...options, signal: AbortSignal.timeout(30_000) }).catch((cause) => {
+	return send(current, `${path}${path.includes('?') ? '&' : '?'}branch=${encodeURIComponent(on)}`, options, 30_000);
+}
+
+/**
+ * Sends a request that watches the cluster. It names no branch, and soon gives up on a silent instance.
+ */
+export function probe(method, path, instance = current) {
+	return send(instance, path, { method }, 4000);
+}
+
+async function send(instance, path, options, timeout) {
+	const url = new URL(path, instance?.url ?? document.baseURI);
+	const response = await fetch(url, { ...options, signal: AbortSignal.timeout(timeout) }).catch((cause) => {
+		leave(instance);
 		throw new Error('The application does not respond', { cause });
 	});
 	const isJson = /^application\/(.+\+)?json/.test(response.headers.get('Content-Type') ?? '');

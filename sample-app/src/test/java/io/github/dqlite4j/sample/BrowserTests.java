@@ -108,6 +108,13 @@ class BrowserTests {
 	}
 
 	@Test
+	void oneInstanceSaysHowToGetThree() {
+		this.browser.awaitTrue("document.getElementById('archive').textContent.includes('not configured')");
+		assertThat(textOf("#get-three:not([hidden])")).contains("mvn spring-boot:run -Pcluster");
+		assertThat(textOf("#members .leader")).contains("127.0.0.1:");
+	}
+
+	@Test
 	void previewsAMergeAndDeletesTheMergedBranch() {
 		createBranch();
 		changeFirstName("Timothy", "<b>Tim</b>", this.branch);

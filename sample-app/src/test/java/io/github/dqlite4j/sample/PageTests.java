@@ -32,8 +32,8 @@ class PageTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "app", "branches", "cluster", "conflicts", "diff", "dom", "employee-form", "http", "merge",
-			"teams", "versions" })
+	@ValueSource(strings = { "app", "branches", "cluster", "cluster-picture", "heartbeat", "instances", "conflicts",
+			"diff", "dom", "employee-form", "http", "merge", "teams", "versions" })
 	void scriptsDoNotInsertHtml(String script) {
 		assertThat(text("/js/" + script + ".js"))
 			.doesNotContainPattern("innerHTML|outerHTML|insertAdjacentHTML|eval\\(");

@@ -1,0 +1,10 @@
+# For mvn spring-boot:run -Pcluster, which adds the ports and directories of each instance.
+spring:
+  datasource:
+    dqlite:
+      secret: ${DQLITE_SECRET}
+      monitor-interval: 1s
+      node:
+        restore: latest # from the archive, if all data directories are gone
+  flyway:
+    locations: classpath:db/migration,classpath:db/cluster
