@@ -40,7 +40,10 @@ async function refresh() {
 	if (panel.hidden) {
 		return;
 	}
-	members = cluster.leader ? cluster.nodes : await Promise.all(members.map(withoutLeader));
+	// only a leader lists the members
+	const listed = cluster.leader ? cluster.nodes
+		: members.map((member) => ({ ...member, leader: false, state: cluster.error ? 'unknown' : 'waiting' }));
+	members = await Promise.all(listed.map(checkInstance));
 	members.sort((one, other) => one.address.localeCompare(other.address, 'en', { numeric: true }));
 	drawMembers(members);
 	showStatus(cluster);
@@ -50,12 +53,13 @@ async function refresh() {
 }
 
 /**
- * Only a leader lists the members. Without one, the page can only ask whether each instance runs.
+ * Marks a member as gone if its instance refuses connections. The cluster's own check takes seconds longer.
  */
-async function withoutLeader(member) {
+async function checkInstance(member) {
 	const instance = current && instanceOf(member.address);
-	const state = instance ? await probe('GET', 'actuator/info', instance).then(() => 'waiting', () => 'gone') : 'unknown';
-	return { ...member, leader: false, state };
+	const refuses = instance && await fetch(`${instance.url}/actuator/info`, { signal: AbortSignal.timeout(REFRESH_MILLISECONDS) })
+		.then(() => false, (error) => error instanceof TypeError);
+	return refuses ? { ...member, state: 'gone' } : member;
 }
 
 function showStatus(cluster) {
