@@ -4,7 +4,5 @@ spring:
     dqlite:
       secret: ${DQLITE_SECRET}
       monitor-interval: 1s
-      node:
-        restore: latest # from the archive, if all data directories are gone
   flyway:
     locations: classpath:db/migration,classpath:db/cluster

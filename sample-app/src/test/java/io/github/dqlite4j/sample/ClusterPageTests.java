@@ -25,7 +25,7 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * Watches the cluster of {@code mvn spring-boot:run -Pcluster} in a browser. It leaves
- * {@code target/cluster.png}, from which the picture of the README is copied.
+ * {@code target/cluster.png}, the page after a failover.
  */
 @Tag("browser")
 class ClusterPageTests {
@@ -180,7 +180,7 @@ class ClusterPageTests {
 	}
 
 	private void awaitWritesWithoutLoss() {
-		long wanted = Long.parseLong(textOf("#writes dd")) + Long.getLong("sample.writes", 10);
+		long wanted = Long.parseLong(textOf("#writes dd")) + 10;
 		this.browser.awaitTrue("parseInt(document.querySelector('#lost.good dd + dd')?.textContent) >= " + wanted);
 		assertThat(textOf("#lost dd")).isEqualTo("0");
 	}

@@ -9,9 +9,12 @@ import java.util.Map;
 import javax.sql.DataSource;
 
 import com.jayway.jsonpath.JsonPath;
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.testing.Fixtures;
+import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -46,6 +49,23 @@ class ReleasedDirectoryTests {
 			}
 			assertBranchesHaveTheirOwnIds(api);
 			assertForeignKeys(api, context.getBean(DataSource.class));
+		}
+	}
+
+	@Test
+	void instanceOfTheClusterStartsWithItsHeartbeats(@TempDir Path directory) throws Exception {
+		Fixtures.unpack("sample-3", "sample", directory);
+		String node = FreePort.address();
+		try (ConfigurableApplicationContext context = SpringApplication.run(SampleApplication.class,
+				"--spring.profiles.active=cluster", "--server.port=0", "--sample.instances=",
+				"--DQLITE_SECRET=" + ClusterSecret.generate().text(), "--spring.datasource.dqlite.node.address=" + node,
+				"--spring.datasource.dqlite.node.join=" + node,
+				"--spring.datasource.dqlite.node.data-dir=" + directory);
+				Connection connection = context.getBean(DataSource.class).getConnection()) {
+			assertThat(Sql.rows(connection, "SELECT number FROM heartbeat ORDER BY number")).containsExactly("1", "2",
+					"3");
+			assertThat(Sql.number(connection, "SELECT count(*) FROM employee")).isEqualTo(12);
+			assertThat(Sql.rows(connection, "SELECT * FROM dolt_status")).isEmpty();
 		}
 	}
 

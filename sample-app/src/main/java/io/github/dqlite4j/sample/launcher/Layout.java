@@ -74,7 +74,7 @@ record Layout(Path directory, int webPort, int nodePort) {
 				"--server.port=" + (this.webPort + number - 1), "--sample.instances=" + ofAll(this::url),
 				node + "address=" + node(number), node + "join=" + ofAll(this::node),
 				node + "data-dir=" + this.directory.resolve("instance-" + number),
-				node + "archive=" + archive().toUri());
+				node + "archive=" + archive().toUri(), node + "restore=latest");
 	}
 
 	private static String ofAll(Function<Integer, String> value) {
