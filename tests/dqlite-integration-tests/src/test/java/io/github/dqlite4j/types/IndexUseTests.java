@@ -51,7 +51,7 @@ class IndexUseTests {
 
 	private static final List<String> INDEXES = List.of("name", "lower(email)", "upper(name)", "total", "made", "seen",
 			"mood", "shop, total desc", "(made::date)", "(cast(seen as date))", "((doc ->> 'n')::int)",
-			"((doc ->> 'n')::numeric)", "(doc ->> 's')", "lower(doc ->> 's')");
+			"((doc ->> 'n')::numeric)", "(doc ->> 's')", "lower(doc ->> 's')", "coalesce(made, '9999-12-31')");
 
 	/**
 	 * What bc6fa852 has stored for those.
@@ -60,7 +60,7 @@ class IndexUseTests {
 			"mood", "shop, total desc", "(date(made))", "(cast(seen as date))",
 			"(CAST(CASE WHEN typeof(doc ->> 'n') IN ('integer', 'real') THEN doc -> 'n' ELSE doc ->> 'n' END AS INTEGER))",
 			"(CAST(CASE WHEN typeof(doc ->> 'n') IN ('integer', 'real') THEN doc -> 'n' ELSE doc ->> 'n' END AS numeric))",
-			"(doc ->> 's')", "lower(doc ->> 's')");
+			"(doc ->> 's')", "lower(doc ->> 's')", "coalesce(made, '9999-12-31')");
 
 	private static final String QUERIES = """
 			name like ?[text ab] || '%'
@@ -97,6 +97,9 @@ class IndexUseTests {
 			(doc ->> 'n')::int in (select o.id from t o where o.id = 2)
 			(doc ->> 'n')::numeric > 17.5
 			select id from t order by (doc ->> 'n')::int desc limit 3
+			select id from t order by (doc ->> 'n')::numeric desc, id limit 3
+			coalesce(made, '9999-12-31') > ?[local 2024-03-02T10:00]
+			total = cast(?[decimal 12.5] as numeric)
 			select distinct made from t order by made limit 3
 			select distinct made from t where id + 0 > 1 order by 1 desc limit 2 offset ?[long 1]
 			select distinct seen as at, id from t order by at, id limit 3
@@ -190,6 +193,42 @@ class IndexUseTests {
 			}
 		}
 		return faults;
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '§', textBlock = """
+			date_trunc('month', made)   | = '2024-03-01'
+			extract(day from made)      | = 2
+			(doc -> 'n')::int           | < 3
+			(doc ->> 'n')::float        | in (1, 2.5)
+			(doc ->> 'n')::numeric(9,1) | = 3
+			(doc ->> 'ok')::boolean     | = true
+			(doc ->> 'ref')::uuid       | = ?[uuid 0a000000-0000-4000-8000-000000000001]
+			(doc ->> 'ref')::uuid       | in ('0A000000-0000-4000-8000-000000000001')
+			""")
+	void indexesOnOtherCastsAreUsed(String key, String test) throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url + "bare")) {
+			connection.setAutoCommit(false);
+			AnswerTests.run(connection, """
+					insert into t (id, doc) values (100, '{"ok": true, "ref": "{0A000000000040008000000000000001}"}'),
+					(101, '{"ok": " ON"}'), (102, '{"ok": "off"}')""");
+			String query = "select id from t where " + key + " " + test + " order by +id";
+			String rows = AnswerTests.run(connection, query);
+			AnswerTests.run(connection, "create index probe on t ((" + key + "))");
+			assertThat(AnswerTests.run(connection, query)).isNotEmpty().isEqualTo(rows);
+			assertThat(AnswerTests.run(connection, "explain query plan " + query))
+				.contains("SEARCH t USING INDEX probe");
+			connection.rollback();
+		}
+	}
+
+	@Test
+	void havingMayNameAnAggregateByItsAlias() throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url + "indexed")) {
+			assertThat(AnswerTests.run(connection,
+					"select count(*) as n from t where total = 12.5 group by total having total > n or total = n"))
+				.isEqualTo("6");
+		}
 	}
 
 	@Test

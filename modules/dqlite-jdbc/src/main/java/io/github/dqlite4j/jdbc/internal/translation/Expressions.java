@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -142,7 +143,15 @@ final class Expressions {
 	 * Translate the condition of WHERE, ON or HAVING.
 	 */
 	String filter(Expression condition) throws SQLException {
-		this.searches = this.context.isDefinition() ? Map.of() : Searches.in(this.context, condition);
+		// an alias may stand for an aggregate, which can't move into a subquery
+		boolean aggregates = condition.walk()
+			.stream()
+			.anyMatch((part) -> part instanceof Expression.Name name && !this.scope.tables().hasColumn(name.name())
+					&& Optional.ofNullable(this.scope.alias(name.name()))
+						.map(Value::sql)
+						.filter(RepeatedOperands::isBoundToRows)
+						.isPresent());
+		this.searches = (this.context.isDefinition() || aggregates) ? Map.of() : Searches.in(this.context, condition);
 		return DecimalSql.number(this.context, of(condition));
 	}
 

@@ -44,6 +44,13 @@ record IndexKey(String sql, Fit fit, boolean sorts, Table.@Nullable Column colum
 		return new IndexKey(name, this.fit, this.sorts && this.fit == Fit.SAME, this.column, this.ofJson);
 	}
 
+	/**
+	 * Return whether the engine finds a value in the index as it is translated.
+	 */
+	boolean isValue(Value value) {
+		return Table.signature(this.sql).equals(Table.signature(value.sql()));
+	}
+
 	boolean isFolded() {
 		return this.fit == Fit.LOWER || this.fit == Fit.UPPER;
 	}
@@ -63,13 +70,21 @@ record IndexKey(String sql, Fit fit, boolean sorts, Table.@Nullable Column colum
 		/** Only ASCII is folded. */
 		LOWER, UPPER,
 
+		/**
+		 * It is the nearest double, so it has the order of the values, but takes some for
+		 * equal.
+		 */
+		NEAREST,
+
 		/** It is calculated with doubles. */
 		NEAR,
 
 		/** It is also rounded in another way. */
 		ROUNDED,
 
-		/** It is the day in UTC, or NULL for a spelling that SQLite can't read. */
+		/**
+		 * It is less than two days away, or NULL for a spelling that SQLite can't read.
+		 */
 		DAY,
 
 		/** It is the year, which SQLite makes of a cast to a date. */

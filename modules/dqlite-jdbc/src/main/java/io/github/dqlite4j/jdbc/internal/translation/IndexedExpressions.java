@@ -4,9 +4,12 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.translation.IndexKey.Fit;
@@ -68,15 +71,74 @@ final class IndexedExpressions {
 		if (value.is(Kind.DATE) && Set.of("CAST", "DATE").contains(operation(expression))) {
 			return day(expression);
 		}
+		boolean checked = expression instanceof Expression.Call || this.context.isStrict();
+		String same = isCalendarPart(expression) ? StoredSql.asInIndex(expression, this.scope)
+				: (checked && this.context.hasFunctions()) ? ofCast(expression, this.scope) : null;
+		if (same != null && this.context.isIndexed(same)) {
+			return new IndexKey("(" + same + ")", Fit.SAME, true);
+		}
 		String stored = stored(expression);
 		if (stored == null) {
 			return null;
+		}
+		if (picksTime(expression)) {
+			return new IndexKey(stored, Fit.DAY, false);
+		}
+		if (value.is(Kind.DECIMAL) && operation(expression).equals("CAST") && isNear(expression, true)
+				&& (isText(operands(expression).get(0)) || value.column() != null)) {
+			return new IndexKey("(" + stored + ")", Fit.NEAREST, false);
 		}
 		if (isSame(expression) || isNear(expression, true)) {
 			return new IndexKey("(" + stored + ")", value.is(Kind.DECIMAL) ? Fit.NEAR : Fit.SAME,
 					isNear(expression, false) || !value.is(Kind.DECIMAL));
 		}
 		return isRounded(expression) ? new IndexKey("(" + stored + ")", Fit.ROUNDED, false) : null;
+	}
+
+	/**
+	 * Return what to index for a cast that SQLite lacks, or {@code null} for any other
+	 * expression. SQLite itself would index the year of a date, and 0 for most booleans
+	 * and UUIDs.
+	 */
+	static @Nullable String ofCast(Expression expression, Scope scope) {
+		Kind target = target(expression);
+		if (target == Kind.DATE) {
+			return StoredSql.asInIndex(expression, scope);
+		}
+		Value operand = (target != null) ? StoredSql.valueInIndex(operands(expression).get(0), scope) : null;
+		if (operand == null || !operand.is(Kind.TEXT) && !operand.is(Form.JSON_PART) || CaseFolding.isFolded(operand)) {
+			return null;
+		}
+		String text = "lower(trim(" + operand.sql() + ", char(9, 10, 11, 12, 13, 32, 123, 125)))";
+		return (target == Kind.BOOLEAN) ? "(%1$s GLOB '[ty1]*' OR %1$s = 'on') + 0".formatted(text)
+				: Stream.of("1, 8", "9, 4", "13, 4", "17, 4", "21")
+					.map((part) -> "substr(replace(" + text + ", '-', ''), " + part + ")")
+					.collect(Collectors.joining(" || '-' || "));
+	}
+
+	/**
+	 * Return the type of such a cast.
+	 */
+	static @Nullable Kind target(Expression expression) {
+		Expression bare = expression.bare();
+		String type = (bare instanceof Expression.Cast cast) ? cast.type().text()
+				: (operation(bare).equals("CAST") && bare instanceof Expression.Call call
+						&& call.arguments().get(call.arguments().size() - 1) instanceof Expression.Literal name)
+								? name.value() : "";
+		Kind kind = type.isEmpty() ? null : SqlType.declared(type).kind();
+		return (kind == Kind.DATE || kind == Kind.BOOLEAN || kind == Kind.UUID) ? kind : null;
+	}
+
+	/**
+	 * All spellings of a local time have the same text up to the hour.
+	 */
+	private boolean isCalendarPart(Expression expression) {
+		List<Value> operands = operands(expression).stream().map(this::value).toList();
+		return Set.of("DATE_TRUNC", "EXTRACT", "DATE_PART").contains(operation(expression)) && operands.size() == 2
+				&& String.valueOf(operands.get(0).text()).matches("(?i)year|quarter|month|week|day|dow|isodow|doy|hour")
+				&& operands.get(1).column() != null
+				&& (operands.get(1).is(Kind.TIMESTAMP) || operands.get(1).is(Kind.DATE))
+				&& !value(expression).is(Kind.INSTANT);
 	}
 
 	private @Nullable IndexKey day(Expression cast) {
@@ -153,6 +215,14 @@ final class IndexedExpressions {
 				&& operands.stream().allMatch((operand) -> isNear(operand, anySize && keepsSize));
 	}
 
+	private boolean picksTime(Expression expression) {
+		return Set.of("COALESCE", "IFNULL").contains(operation(expression)) && value(expression).kind().isTemporal()
+				&& operands(expression).stream()
+					.map(this::value)
+					.allMatch((time) -> time.column() != null
+							|| String.valueOf(time.text()).matches("\\d{4}-\\d\\d-\\d\\d.*"));
+	}
+
 	private boolean isRounded(Expression expression) {
 		List<Expression> operands = operands(expression);
 		Value value = value(expression);
@@ -163,7 +233,7 @@ final class IndexedExpressions {
 
 	private boolean isText(Expression expression) {
 		Value value = value(expression);
-		return value.is(Form.JSON_PART) || value.is(Kind.TEXT)
+		return value.is(Form.JSON_PART) || (value.is(Kind.TEXT) || operation(expression).equals("->"))
 				&& (isUnchanged(expression) || value.sql().equals(StoredSql.asInIndex(expression, this.scope)));
 	}
 

@@ -77,7 +77,7 @@ final class KeyConditions {
 		}
 		return switch (key.fit()) {
 			case DIGITS -> digits(rows, key, operator, value);
-			case NEAR, ROUNDED -> near(rows, key, operator, value);
+			case NEAREST, NEAR, ROUNDED -> near(rows, key, operator, value);
 			case LOWER, UPPER -> (operator.equals("=") && this.context.hasFunctions())
 					? folded(key, Texts.text(this.context, value)) : null;
 			case SAME -> key.ofJson() ? jsonPart(key, operator, value) : same(rows, key, operator, value);
@@ -137,9 +137,15 @@ final class KeyConditions {
 	}
 
 	private @Nullable String same(Value rows, IndexKey key, String operator, Value given) throws SQLException {
-		Value value = Literals.unquoted(given);
-		return (!rows.isNumber() || !value.isNumber() || Table.signature(key.sql()).equals(Table.signature(rows.sql())))
-				? null : key.sql() + " " + operator + " (" + DecimalSql.number(this.context, value) + ")";
+		if (key.isValue(rows) || !rows.isNumber() && !rows.is(Kind.UUID) && !rows.is(Kind.BOOLEAN)) {
+			return null;
+		}
+		Value value = rows.isNumber() ? Literals.unquoted(given) : given;
+		if (rows.isNumber() ? !value.isNumber() : value.known() == null && !value.is(rows.kind())) {
+			return null;
+		}
+		return key.sql() + " " + operator + " (" + (rows.isNumber() ? DecimalSql.number(this.context, value)
+				: Comparisons.forms(this.context, List.of(rows, value), false).get(1)) + ")";
 	}
 
 }

@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
-import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.translation.IndexKey.Fit;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
  * The conditions by which an index finds the rows that are equal to any of many values.
@@ -122,7 +123,7 @@ final class KeySets {
 
 	private boolean fits(Value item) {
 		return this.rows.isNumber() ? item.is(Kind.DECIMAL) || item.is(Kind.INTEGER) || item.is(this.rows.kind())
-				: item.is(Kind.TEXT) && !mayBeCollated(item);
+				: item.is(this.rows.is(Kind.UUID) ? Kind.UUID : Kind.TEXT) && !mayBeCollated(item);
 	}
 
 	private @Nullable String among(String query, @Nullable TimeComparisons times) throws SQLException {
@@ -156,9 +157,15 @@ final class KeySets {
 				.map((form) -> "SELECT +(" + form + ") FROM dqlite_items")
 				.collect(Collectors.joining(" UNION ALL "));
 		}
-		boolean checked = this.rows.isNumber()
-				&& !Table.signature(index.sql()).equals(Table.signature(this.rows.sql()));
-		return (index.fit() == Fit.SAME && checked) ? "SELECT item FROM dqlite_items" : null;
+		return (index.fit() == Fit.SAME && !index.isValue(this.rows)
+				&& (this.rows.isNumber() || this.rows.is(Kind.UUID))) ? "SELECT item FROM dqlite_items" : null;
+	}
+
+	private static boolean isConstant(String sql) {
+		return SqlTokens.all(sql)
+			.stream()
+			.filter((token) -> token.type() == SqlToken.Type.WORD || token.type() == SqlToken.Type.QUOTED_NAME)
+			.allMatch((word) -> word.text().matches("(?i)VALUES|NULL|CAST|AS|NUMERIC|IIF|TYPEOF|dqlite_\\w+"));
 	}
 
 	/**
@@ -167,7 +174,8 @@ final class KeySets {
 	 */
 	private @Nullable String storedDecimals(String query) throws SQLException {
 		Lookup lookup = Lookup.of(this.context, this.rows);
-		if (lookup == null) {
+		// for each row of a join, this would take longer than it saves
+		if (lookup == null || !isConstant(query)) {
 			return null;
 		}
 		String starts = lookup.starts("SELECT " + SortKeys.digits("column1") + " FROM (" + query + ")", IN_DECIMALS,

@@ -19,6 +19,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.translation.IndexKey.Fit;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -155,7 +156,8 @@ final class Rows {
 			Value value = (item != null) ? item : expressions.of(term);
 			this.context.falseFriends().ordered(select.meant(term), value);
 			boolean last = term == this.query.order().get(this.query.order().size() - 1);
-			this.text.put(term, key(term, value, item != null, Comparisons.order(this.context, value, last)));
+			this.text.put(term, roughly(term, value)
+					+ key(term, value, item != null, Comparisons.order(this.context, value, last)));
 			if (term == this.query.order().get(0) && select.distinct() && results.isComplete()
 					&& results.values().stream().allMatch((each) -> each.column() != null)) {
 				FirstTimes.put(this.context, this.text, this.query, scope, value);
@@ -171,6 +173,19 @@ final class Rows {
 		for (int i = 0; i < results.values().size(); i++) {
 			countCopies(i, results.values().get(i), scope);
 		}
+	}
+
+	/**
+	 * Return the term to put before one of ORDER BY, if an index has all of its order but
+	 * the last digits.
+	 */
+	private String roughly(Expression term, Value value) throws SQLException {
+		IndexKey key = IndexKey.of(this.context, value);
+		if (key == null || key.fit() != Fit.NEAREST) {
+			return "";
+		}
+		this.sortsRest = true;
+		return key.sql() + Query.direction(term) + NullOrder.words(this.context, term, value) + ", ";
 	}
 
 	private void countCopies(int index, Value value, Scope scope) {

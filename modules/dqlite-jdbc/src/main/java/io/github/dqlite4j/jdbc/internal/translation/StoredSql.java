@@ -239,8 +239,8 @@ final class StoredSql {
 	static boolean needsTables(Parsed<Statement> parsed) {
 		Statement tree = parsed.tree();
 		return tree instanceof Definition.Trigger
-				|| tree instanceof Statement.Index index
-						&& (index.unique() || index.terms().stream().anyMatch(StoredSql::castsToDate))
+				|| tree instanceof Statement.Index index && (index.unique()
+						|| index.terms().stream().anyMatch((term) -> IndexedExpressions.target(term) != null))
 				|| (tree instanceof Statement.Derived || tree instanceof Statement.Index)
 						&& (!parsed.spellings().isEmpty() || ForeignCalls.occurIn(parsed.sql()));
 	}
@@ -292,8 +292,9 @@ final class StoredSql {
 		}
 		for (Expression part : Stream.concat(calculated.stream(), Stream.ofNullable(index.where())).toList()) {
 			this.doubt = (this.doubt != null) ? this.doubt : new StoredMeaning(table).booleanAsText(part);
-			String day = castsToDate(part) ? asInIndex(part, scope(table.name(), Relation.of(table))) : null;
-			text.put(part, (day != null && !index.unique()) ? day : ofIndex(part.place(), table, index.unique()));
+			String cast = (index.unique() || part == index.where()) ? null
+					: IndexedExpressions.ofCast(part, scope(table.name(), Relation.of(table)));
+			text.put(part, (cast != null) ? cast : ofIndex(part.place(), table, index.unique()));
 		}
 		this.doubt = index.unique() ? this.doubt : null;
 	}
@@ -303,6 +304,11 @@ final class StoredSql {
 	 * {@code null} if no index can have it.
 	 */
 	static @Nullable String asInIndex(Expression expression, Scope scope) {
+		Value value = valueInIndex(expression, scope);
+		return (value != null) ? value.sql() : null;
+	}
+
+	static @Nullable Value valueInIndex(Expression expression, Scope scope) {
 		if (SqlTokens.all(expression.place().text())
 			.stream()
 			.anyMatch((token) -> token.is("SELECT") || token.text().startsWith("?"))) {
@@ -310,19 +316,12 @@ final class StoredSql {
 		}
 		try {
 			Context context = Context.stored(NO_TABLES, NOW_IN_CHECK);
-			String sql = new Expressions(context, scope).of(expression).sql();
-			return context.slots().isEmpty() ? sql : null;
+			Value value = new Expressions(context, scope).of(expression);
+			return context.slots().isEmpty() ? value : null;
 		}
 		catch (SQLException ex) {
 			return null;
 		}
-	}
-
-	/**
-	 * SQLite would index the year.
-	 */
-	private static boolean castsToDate(Expression term) {
-		return term.bare() instanceof Expression.Cast cast && cast.type().text().equalsIgnoreCase("date");
 	}
 
 	private String ofIndex(Place part, Table table, boolean unique) throws SQLException {
