@@ -117,7 +117,31 @@ class Session implements AutoCloseable {
 		}
 	}
 
-	private void undo() {
+	/**
+	 * Return the steps of a plan, each on a line.
+	 */
+	String plan(String prefix, Node query) throws SQLException {
+		String explain = this.database.isPostgreSql() ? "explain " : "explain query plan ";
+		try (PreparedStatement statement = this.connection.prepareStatement(prefix + explain + query.sql())) {
+			bind(statement, query);
+			StringBuilder plan = new StringBuilder();
+			try (ResultSet steps = statement.executeQuery()) {
+				while (steps.next()) {
+					plan.append(steps.getString(steps.getMetaData().getColumnCount())).append('\n');
+				}
+			}
+			return plan.toString();
+		}
+	}
+
+	private void bind(PreparedStatement statement, Node sql) throws SQLException {
+		int index = 1;
+		for (Node parameter : sql.parameters()) {
+			bind(statement, index++, parameter.value());
+		}
+	}
+
+	void undo() {
 		try {
 			this.connection.rollback();
 		}
@@ -133,10 +157,7 @@ class Session implements AutoCloseable {
 	private List<List<String>> run(Node sql, boolean classic) throws SQLException {
 		this.listener.announce(sql.describe());
 		try (PreparedStatement statement = this.connection.prepareStatement(sql.sql())) {
-			int index = 1;
-			for (Node parameter : sql.parameters()) {
-				bind(statement, index++, parameter.value());
-			}
+			bind(statement, sql);
 			if (!statement.execute()) {
 				return List.of(List.of("changed " + statement.getUpdateCount()));
 			}
