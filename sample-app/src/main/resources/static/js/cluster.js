@@ -31,11 +31,15 @@ export function watchCluster() {
 	refresh();
 }
 
+/**
+ * Asks for the state of the cluster. After each failure, the page has turned to another instance.
+ */
+function readCluster(attempts = instances.length) {
+	return probe('GET', 'actuator/dqlite').catch((error) => (attempts > 1 ? readCluster(attempts - 1) : { error }));
+}
+
 async function refresh() {
-	const cluster = await probe('GET', 'actuator/dqlite')
-		// by now, the page has turned to another instance
-		.catch(() => probe('GET', 'actuator/dqlite'))
-		.catch((error) => ({ error }));
+	const cluster = await readCluster();
 	panel.hidden = link.hidden = cluster.error?.status === 404;
 	if (panel.hidden) {
 		return;

@@ -81,7 +81,7 @@ async function keepChecking() {
 		const upTo = acknowledged;
 		try {
 			const { stored } = await probe('GET', `${path}?upTo=${upTo}`);
-			showFigure('lost', upTo - stored, `${stored} of ${upTo} read back`, stored === upTo ? 'good' : 'bad');
+			showFigure('lost', upTo - stored, `${stored} of ${upTo} found`, stored === upTo ? 'good' : 'bad');
 		}
 		catch {
 			showFigure('lost', '?', 'can’t be checked now');

@@ -26,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class Instance {
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(30);
+	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
 	private static final HttpClient http = HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
 
@@ -111,7 +111,8 @@ final class Instance {
 	}
 
 	/**
-	 * Wait for the end of the process, and kill it if that takes too long.
+	 * Wait for the end of the process, and kill it if that takes too long, as it does
+	 * without a leader.
 	 */
 	void awaitEnd() {
 		if (isAlive()) {
