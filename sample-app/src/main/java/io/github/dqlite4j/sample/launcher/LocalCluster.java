@@ -61,7 +61,9 @@ public final class LocalCluster {
 			cluster.serve();
 		}
 		catch (IOException | IllegalStateException ex) {
-			say("%nThe cluster can't start. %s%n", (ex instanceof IOException) ? ex : String.valueOf(ex.getMessage()));
+			// the frame sets it apart from the long summary that Maven prints next
+			say("%n%1$s%nTHE CLUSTER CAN'T START%n%n%2$s%n%1$s%n", "*".repeat(72),
+					(ex instanceof IOException) ? ex : String.valueOf(ex.getMessage()));
 			System.exit(1);
 		}
 	}
