@@ -151,6 +151,9 @@ class ReadyCommandTests {
 					&& member(nodes, third.address()).get("role").asString().equals("voter"));
 			link.cutFrom((peer) -> peer != 0);
 			Awaiting.until("it misses the leader", () -> state(nodes, third).equals("isolated"));
+			Sql.execute("jdbc:dqlite://" + nodes + "/other", "create table missed (n integer)");
+			Tool.run("ready", third.address(), "--nodes", nodes, "--timeout", "5s")
+				.failed(ExitStatus.FAILED, " is behind");
 			commitMany(nodes);
 			for (String address : List.of(third.address(), listen)) {
 				Tool.run("ready", address, "--nodes", nodes).failed(ExitStatus.FAILED, address + " is far behind");

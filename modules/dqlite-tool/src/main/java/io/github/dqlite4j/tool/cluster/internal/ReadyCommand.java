@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
@@ -28,8 +29,10 @@ import picocli.CommandLine.Parameters;
  * {@code ready}: checks one node, for a readiness probe.
  */
 @Command(name = "ready", description = { "Check that a node runs, that its Raft works, and that there is a leader.",
-		"Exit code 1 if its Raft has stopped or it is a voter that is far behind, 3 if it can't be reached or there is no leader." })
+		"Exit code 1 if its Raft has stopped or it is a voter that has not caught up, 3 if it can't be reached or there is no leader." })
 public final class ReadyCommand implements Callable<Integer> {
+
+	private static final Duration PAUSE = Duration.ofMillis(100);
 
 	@Mixin
 	private final ClusterOptions options = new ClusterOptions();
@@ -66,19 +69,30 @@ public final class ReadyCommand implements Callable<Integer> {
 	private static void requireCaughtUp(Cluster cluster, Deadline deadline, NodeAddress node, NodeReport first)
 			throws IOException, EngineException {
 		long committed = committed(within(cluster, deadline));
-		if (!isBehind(first, committed) || !votes(within(cluster, deadline).members(), node)) {
+		if (first.applied() >= committed && !isFarBehind(first, committed)
+				|| !votes(within(cluster, deadline).members(), node)) {
 			return;
 		}
-		// the first report is older than that of the leader
-		NodeReport report = status(within(cluster, deadline), node);
-		if (report != null && isBehind(report, committed)) {
-			throw new CommandFailure("The voter " + node + " is far behind: it has applied " + report.applied() + " of "
-					+ Math.max(committed, report.committed()) + " entries of the log. Stop no other node until it has"
-					+ " caught up. If it does not, check its log, disk and network.");
+		// a voter learns of the last commit with the next heartbeat, and after a restart
+		// only once the leader has dialled it
+		Deadline patience = Deadline.after(Duration.ofMillis(Math.max(deadline.remainingMillis() * 2 / 3, 1)));
+		while (true) {
+			NodeReport report = status(within(cluster, deadline), node);
+			if (report == null || report.applied() >= committed && !isFarBehind(report, committed)) {
+				return;
+			}
+			if (isFarBehind(report, committed) || patience.isOver()) {
+				throw new CommandFailure("The voter " + node
+						+ (isFarBehind(report, committed) ? " is far behind" : " is behind") + ": it has applied "
+						+ report.applied() + " of " + Math.max(committed, report.committed())
+						+ " entries of the log. Stop no other node until it has"
+						+ " caught up. If it does not, check its log, disk and network.");
+			}
+			LockSupport.parkNanos(PAUSE.toNanos());
 		}
 	}
 
-	private static boolean isBehind(NodeReport report, long committed) {
+	private static boolean isFarBehind(NodeReport report, long committed) {
 		return MemberState.of(NodeRole.VOTER, report, committed) == MemberState.BEHIND;
 	}
 
