@@ -611,12 +611,24 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 
 	@Override
 	public @Nullable SQLWarning getWarnings() throws SQLException {
-		return null;
+		SQLWarning first = null;
+		for (Result result : this.results) {
+			if (result.warning() != null) {
+				SQLWarning warning = new SQLWarning(result.warning(), "01000");
+				if (first == null) {
+					first = warning;
+				}
+				else {
+					first.setNextWarning(warning);
+				}
+			}
+		}
+		return first;
 	}
 
 	@Override
 	public void clearWarnings() throws SQLException {
-		// there are no warnings
+		this.results.replaceAll((result) -> new Result(result.rows(), result.updateCount(), null));
 	}
 
 	@Override

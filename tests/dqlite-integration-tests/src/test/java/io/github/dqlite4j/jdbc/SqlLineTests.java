@@ -82,6 +82,18 @@ class SqlLineTests {
 	}
 
 	@Test
+	void grantGivesAWarning() throws SQLException {
+		assertThat(this.console.type("create user ann;")).anyMatch((line) -> line.contains("set a secret"));
+		try (Connection connection = DriverManager.getConnection(this.url);
+				Statement statement = connection.createStatement()) {
+			statement.execute("create user ann; grant select on t to ann");
+			assertThat(statement.getWarnings().getNextWarning().getMessage()).startsWith("GRANT has no effect");
+			statement.clearWarnings();
+			assertThat((Throwable) statement.getWarnings()).isNull();
+		}
+	}
+
+	@Test
 	void runsAScript() throws IOException {
 		assertThat(runScript()).containsSubsequence("No rows affected", "No rows affected", "No rows affected",
 				"1 row affected", "1 row affected", "'id','name'", "'1','Ada; \"the first\" -- no comment'",

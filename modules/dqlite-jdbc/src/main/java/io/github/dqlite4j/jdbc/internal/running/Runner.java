@@ -240,16 +240,14 @@ public final class Runner {
 		if (change == null) {
 			return translateAndSend(statement, call);
 		}
-		if (change == SchemaChange.NOTHING) {
-			SqlLog.withoutEffect(statement);
-		}
+		String warning = (change == SchemaChange.NOTHING) ? SqlLog.withoutEffect(statement) : null;
 		if (outer != null) {
 			change.run(outer);
 		}
 		else {
 			SchemaStatements.run(this, statement, change, call);
 		}
-		return Result.NO_CHANGES;
+		return new Result(null, 0, warning);
 	}
 
 	Result translateAndSend(SqlStatement statement, Call call) throws SQLException {

@@ -46,16 +46,19 @@ final class SqlLog {
 
 	/**
 	 * Warn if a statement seems to restrict access. Its text can hold a password.
+	 * @return the warning, or {@code null} for another statement
 	 */
-	static void withoutEffect(SqlStatement statement) {
+	static @Nullable String withoutEffect(SqlStatement statement) {
 		String start = String.join(" ", statement.words());
 		for (String command : OF_ACCESS) {
 			if (start.startsWith(command)) {
-				once(command
-						+ " has no effect: dqlite has no users, and whoever can connect can change all data. To close"
-						+ " a cluster, set a secret (spring.datasource.dqlite.secret, or DQLITE_SECRET)");
+				String warning = command + " has no effect: dqlite has no users. To close a cluster, set a secret"
+						+ " (spring.datasource.dqlite.secret, or DQLITE_SECRET). For read-only access, see 'dqlite reader'";
+				once(warning);
+				return warning;
 			}
 		}
+		return null;
 	}
 
 	static void step(String sql) {
