@@ -57,6 +57,10 @@ public final class NodeProcess implements AutoCloseable {
 
 	private JavaProcess launch(List<String> more) {
 		List<String> command = new ArrayList<>(List.of("-Xmx64m", "-XX:ErrorFile=" + this.log + ".crash-%p"));
+		if (System.getenv("DQLITE_SECRET") != null) {
+			// as in production: only the full compiler encrypts quickly
+			command.add("-XX:TieredStopAtLevel=4");
+		}
 		command.addAll(SharedClasses.options(this.program.classPath()));
 		command.add(LeashedMain.class.getName());
 		command.addAll(this.program.main());

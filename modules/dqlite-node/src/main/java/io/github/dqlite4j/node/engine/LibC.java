@@ -2,7 +2,6 @@ package io.github.dqlite4j.node.engine;
 
 import com.sun.jna.Library;
 import com.sun.jna.Native;
-import com.sun.jna.NativeLong;
 import com.sun.jna.Pointer;
 import com.sun.jna.ptr.PointerByReference;
 
@@ -34,10 +33,6 @@ public interface LibC extends Library {
 	int connect(int socket, Pointer address, int length);
 
 	int setsockopt(int socket, int level, int option, Pointer value, int length);
-
-	NativeLong recv(int socket, Pointer buffer, NativeLong length, int flags);
-
-	NativeLong send(int socket, Pointer buffer, NativeLong length, int flags);
 
 	int shutdown(int socket, int how);
 

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import com.sun.jna.Memory;
 import com.sun.jna.Native;
-import com.sun.jna.NativeLong;
+import com.sun.jna.NativeLibrary;
 import com.sun.jna.Pointer;
 import io.github.dqlite4j.node.engine.LibC;
 import org.jspecify.annotations.Nullable;
@@ -176,9 +176,8 @@ public final class NativeSocket implements Closeable {
 		try {
 			int most = Math.min(length, BUFFER_SIZE);
 			this.outgoing.write(0, bytes, 0, most);
-			int count = this.library
-				.send(this.descriptor, this.outgoing, new NativeLong(most), MSG_NOSIGNAL | MSG_DONTWAIT)
-				.intValue();
+			int count = (int) Calls.send(this.descriptor, Pointer.nativeValue(this.outgoing), most,
+					MSG_NOSIGNAL | MSG_DONTWAIT);
 			if (count < 0 && Native.getLastError() != EAGAIN && Native.getLastError() != EINTR) {
 				throw failure("Writing to the local socket failed");
 			}
@@ -256,6 +255,22 @@ public final class NativeSocket implements Closeable {
 	}
 
 	/**
+	 * The functions that each request calls, without the reflection of {@link LibC}. The
+	 * engine only runs on 64 bits.
+	 */
+	private static final class Calls {
+
+		static {
+			Native.register(Calls.class, NativeLibrary.getProcess());
+		}
+
+		static native long recv(int socket, long buffer, long length, int flags);
+
+		static native long send(int socket, long buffer, long length, int flags);
+
+	}
+
+	/**
 	 * The input stream.
 	 */
 	private final class Input extends InputStream {
@@ -288,8 +303,7 @@ public final class NativeSocket implements Closeable {
 		private int receive(int length) throws IOException {
 			NativeSocket socket = NativeSocket.this;
 			while (true) {
-				int count = socket.library.recv(socket.descriptor, socket.incoming, new NativeLong(length), 0)
-					.intValue();
+				int count = (int) Calls.recv(socket.descriptor, Pointer.nativeValue(socket.incoming), length, 0);
 				if (count >= 0) {
 					return count;
 				}
@@ -338,9 +352,8 @@ public final class NativeSocket implements Closeable {
 			NativeSocket socket = NativeSocket.this;
 			int done = 0;
 			while (done < length) {
-				Pointer rest = (done == 0) ? socket.outgoing : socket.outgoing.share(done);
-				int count = socket.library.send(socket.descriptor, rest, new NativeLong(length - done), MSG_NOSIGNAL)
-					.intValue();
+				int count = (int) Calls.send(socket.descriptor, Pointer.nativeValue(socket.outgoing) + done,
+						length - done, MSG_NOSIGNAL);
 				if (count >= 0) {
 					done += count;
 				}
