@@ -100,6 +100,7 @@ class IndexUseTests {
 			select id from t order by (doc ->> 'n')::numeric desc, id limit 3
 			coalesce(made, '9999-12-31') > ?[local 2024-03-02T10:00]
 			total = cast(?[decimal 12.5] as numeric)
+			select name from t where name like 'ab%' order by name limit 5
 			select distinct made from t order by made limit 3
 			select distinct made from t where id + 0 > 1 order by 1 desc limit 2 offset ?[long 1]
 			select distinct seen as at, id from t order by at, id limit 3
@@ -228,6 +229,20 @@ class IndexUseTests {
 			assertThat(AnswerTests.run(connection,
 					"select count(*) as n from t where total = 12.5 group by total having total > n or total = n"))
 				.isEqualTo("6");
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '§', textBlock = """
+			where lower(email) like 'i%' order by lower(email) limit 3 | MULTI-INDEX
+			where id = 1 and made in (select made from t)              | dqlite_row
+			where total > shop * 2                                     | SUBQUERY
+			join t o on o.id = t.shop and o.total = t.total            | SUBQUERY
+			""")
+	void noWorkIsAddedThatSavesNone(String rest, String step) throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url + "indexed")) {
+			assertThat(AnswerTests.run(connection, "explain query plan select t.id from t " + rest))
+				.doesNotContain(step);
 		}
 	}
 

@@ -44,9 +44,13 @@ public final class SortKeys {
 		String magnitude = ("(length(ltrim(replace(%1$s, '.', ''), %2$s)) - length(replace(ltrim(ltrim(%1$s, %2$s), "
 				+ "'0123456789'), '.', '')) + CAST(substr(%1$s, %3$s + 1) AS INTEGER))")
 			.formatted(text, PADDING, exponentAt(text));
-		return "CASE WHEN CAST(" + text + " AS NUMERIC) <> " + text + " THEN CAST(" + text + " AS BLOB) WHEN " + digits
-				+ " = '' THEN '5' WHEN instr(" + mantissa(text) + ", '-') THEN (2500 - " + magnitude + ") || "
-				+ reversed + " || '~' ELSE (7500 + " + magnitude + ") || " + digits + " END";
+		// the same for the usual spelling, in fewer steps
+		String usual = ("%1$s GLOB '[1-9]*' AND %1$s NOT GLOB '*[^0-9.]*' THEN (7499 + instr(%1$s || '.', '.')) || "
+				+ "rtrim(replace(%1$s, '.', ''), '0')")
+			.formatted(text);
+		return "CASE WHEN CAST(" + text + " AS NUMERIC) <> " + text + " THEN CAST(" + text + " AS BLOB) WHEN " + usual
+				+ " WHEN " + digits + " = '' THEN '5' WHEN instr(" + mantissa(text) + ", '-') THEN (2500 - " + magnitude
+				+ ") || " + reversed + " || '~' ELSE (7500 + " + magnitude + ") || " + digits + " END";
 	}
 
 	/**

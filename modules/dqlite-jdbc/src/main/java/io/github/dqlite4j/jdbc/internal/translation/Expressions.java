@@ -7,7 +7,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -143,15 +142,7 @@ final class Expressions {
 	 * Translate the condition of WHERE, ON or HAVING.
 	 */
 	String filter(Expression condition) throws SQLException {
-		// an alias may stand for an aggregate, which can't move into a subquery
-		boolean aggregates = condition.walk()
-			.stream()
-			.anyMatch((part) -> part instanceof Expression.Name name && !this.scope.tables().hasColumn(name.name())
-					&& Optional.ofNullable(this.scope.alias(name.name()))
-						.map(Value::sql)
-						.filter(RepeatedOperands::isBoundToRows)
-						.isPresent());
-		this.searches = (this.context.isDefinition() || aggregates) ? Map.of() : Searches.in(this.context, condition);
+		this.searches = Searches.in(this.context, this.scope, condition);
 		return DecimalSql.number(this.context, of(condition));
 	}
 

@@ -169,6 +169,10 @@ final class JoinedTables {
 		return this.sources.isEmpty();
 	}
 
+	boolean isOneTable() {
+		return this.sources.size() == 1 && this.sources.get(0).relation.isTable();
+	}
+
 	boolean hasTable(String name) {
 		return this.sources.stream().anyMatch((source) -> source.name.equalsIgnoreCase(name));
 	}

@@ -4,6 +4,8 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +14,8 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.translation.IndexKey.Fit;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
  * The conditions by which an index finds the rows for the comparisons of one conjunction.
@@ -26,8 +30,17 @@ final class KeyConditions {
 	 */
 	private final Map<List<String>, String> bounds = new HashMap<>();
 
+	private boolean joined;
+
 	KeyConditions(Context context) {
 		this.context = context;
+	}
+
+	/**
+	 * Note that another comparison joins the tables by an index.
+	 */
+	void noteJoin() {
+		this.joined = true;
 	}
 
 	/**
@@ -96,10 +109,26 @@ final class KeyConditions {
 	}
 
 	private @Nullable String digits(Value rows, IndexKey key, String operator, Value value) throws SQLException {
-		String text = KeySets.digits(this.context, value);
+		String text = isOnlyChecked(rows, value) ? null : KeySets.digits(this.context, value);
 		return (text == null || operator.equals("=") && Comparisons.areWholeDigits(List.of(rows, value))) ? null
 				: key.sql() + " " + operator + " (SELECT " + SortKeys.ofDecimal("dqlite_text") + " FROM (SELECT " + text
 						+ " AS dqlite_text))";
+	}
+
+	/**
+	 * Return whether a value comes from the same row, or from one that is joined in
+	 * another way. Sort keys would then be calculated for each row, and find none.
+	 */
+	private boolean isOnlyChecked(Value rows, Value value) throws SQLException {
+		List<SqlToken> words = SqlTokens.all(value.sql());
+		if (KeySets.isConstant(value.sql()) || words.stream().anyMatch((word) -> word.is("SELECT"))) {
+			return false;
+		}
+		Table table = this.context.table(null, Objects.requireNonNull(rows.column()).table());
+		String own = SqlTokens.all(rows.sql()).get(0).name();
+		return this.joined || IntStream.range(0, words.size())
+			.anyMatch((i) -> table != null && table.column(words.get(i).name()) != null
+					&& (i < 2 || !words.get(i - 1).is('.') || words.get(i - 2).name().equalsIgnoreCase(own)));
 	}
 
 	private @Nullable String near(Value rows, IndexKey key, String operator, Value given) throws SQLException {

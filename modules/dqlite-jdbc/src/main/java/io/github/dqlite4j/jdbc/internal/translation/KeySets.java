@@ -161,11 +161,11 @@ final class KeySets {
 				&& (this.rows.isNumber() || this.rows.is(Kind.UUID))) ? "SELECT item FROM dqlite_items" : null;
 	}
 
-	private static boolean isConstant(String sql) {
+	static boolean isConstant(String sql) {
 		return SqlTokens.all(sql)
 			.stream()
 			.filter((token) -> token.type() == SqlToken.Type.WORD || token.type() == SqlToken.Type.QUOTED_NAME)
-			.allMatch((word) -> word.text().matches("(?i)VALUES|NULL|CAST|AS|NUMERIC|IIF|TYPEOF|dqlite_\\w+"));
+			.allMatch((word) -> word.text().matches("(?i)VALUES|NULL|CAST|AS|NUMERIC|IIF|TYPEOF|\\d\\w*|dqlite_\\w+"));
 	}
 
 	/**

@@ -183,7 +183,8 @@ final class Predicates {
 		String test = like(like, value, pattern, escape);
 		Searches searches = this.expressions.searches(like);
 		return (searches != null)
-				? searches.and(value, Prefixes.ofPattern(this.context, like, value, pattern, escape), test) : test;
+				? searches.and(value, Prefixes.ofPattern(this.context, this.scope, like, value, pattern, escape), test)
+				: test;
 	}
 
 	private String like(Expression.Like like, Value value, Value pattern, @Nullable Value escape) throws SQLException {

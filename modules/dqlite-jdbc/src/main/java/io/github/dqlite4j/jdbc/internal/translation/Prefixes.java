@@ -28,7 +28,7 @@ final class Prefixes {
 	/**
 	 * Return the condition for an index, or {@code null}.
 	 */
-	static @Nullable String ofPattern(Context context, Expression.Like like, Value rows, Value pattern,
+	static @Nullable String ofPattern(Context context, Scope scope, Expression.Like like, Value rows, Value pattern,
 			@Nullable Value escape) throws SQLException {
 		boolean glob = like.operator().equals("GLOB");
 		boolean anyCase = !glob && !context.isStrict();
@@ -43,7 +43,7 @@ final class Prefixes {
 		return ranges(context, rows,
 				"(SELECT substr(pattern, 1, instr(replace(replace(pattern, '?', '*'), '[', '*') || '*', '*') - 1) "
 						+ "FROM (SELECT CAST(" + whole + " AS TEXT) AS pattern))",
-				anyCase);
+				anyCase, scope.wantsFirstBy(like.value()));
 	}
 
 	/**
@@ -51,7 +51,7 @@ final class Prefixes {
 	 */
 	static @Nullable String ofStart(Context context, Value rows, Expression written, Value start) throws SQLException {
 		return (start.is(Kind.TEXT) && applies(context, rows, written))
-				? ranges(context, rows, "(" + start.sql() + ")", false) : null;
+				? ranges(context, rows, "(" + start.sql() + ")", false, false) : null;
 	}
 
 	/**
@@ -76,27 +76,36 @@ final class Prefixes {
 				: first instanceof Expression.Literal literal && !LikePatterns.lacksPrefix(literal.value());
 	}
 
-	private static String ranges(Context context, Value rows, String prefix, boolean anyCase) throws SQLException {
+	/**
+	 * Return the condition for a prefix.
+	 * @param inOrder whether it must be one range, which the engine can read in order
+	 */
+	private static String ranges(Context context, Value rows, String prefix, boolean anyCase, boolean inOrder)
+			throws SQLException {
 		IndexKey key = rows.indexed();
 		String term = (key != null) ? key.sql() : rows.sql();
 		Lookup lookup = Lookup.of(context, rows);
 		if (key != null && key.isFolded()) {
 			String folded = key.function() + "(" + prefix + ")";
-			return (lookup != null) ? spellings(term, lookup, folded, "dqlite_spellings(%s, '" + key.function() + "')")
+			return (lookup != null)
+					? spellings(term, lookup, folded, "dqlite_spellings(%s, '" + key.function() + "')", inOrder)
 					: Searches.between(term, extreme("min", "first", folded, key),
 							extreme("max", "last", folded, key) + Lookup.END);
 		}
 		if (lookup != null) {
-			// a column of texts can hold bytes, which sort behind them
-			return anyCase
-					? spellings(term, lookup, prefix, "json_array(upper(%1$s), lower(%1$s))") + " OR "
-							+ Searches.between(term, "x''", "x'ffff'")
-					: Searches.between(term, prefix,
-							"iif(" + lookup.exists(">= x''") + ", x'ffff', " + prefix + Lookup.END + ")");
+			return anyCase ? spellings(term, lookup, prefix, "json_array(upper(%1$s), lower(%1$s))", inOrder)
+					: Searches.between(term, prefix, end(lookup, prefix));
 		}
 		String range = anyCase ? Searches.between(term, "upper(" + prefix + ")", "lower(" + prefix + ")" + Lookup.END)
 				: Searches.between(term, prefix, prefix + Lookup.END);
 		return (key != null && key.ofJson()) ? range + " OR " + Searches.numbers(term) : range;
+	}
+
+	/**
+	 * A column of texts can hold bytes, which sort behind them.
+	 */
+	private static String end(Lookup lookup, String prefix) {
+		return "iif(" + lookup.exists(">= x''") + ", x'ffff', " + prefix + Lookup.END + ")";
 	}
 
 	private static String extreme(String aggregate, String end, String prefix, IndexKey key) {
@@ -108,17 +117,18 @@ final class Prefixes {
 	 * Return the ranges of the spellings of a prefix that the index has.
 	 * @param choices the format for the spellings of one character
 	 */
-	private static String spellings(String term, Lookup lookup, String prefix, String choices) {
+	private static String spellings(String term, Lookup lookup, String prefix, String choices, boolean inOrder) {
 		String found = "("
 				+ lookup.starts("SELECT " + prefix, choices.formatted("substr(goal, length(start) + 1, 1)"),
 						"value <> ''")
 				+ "SELECT start FROM dqlite_starts WHERE length(start) = length(goal) ORDER BY start ";
 		List<String> ranges = new ArrayList<>();
-		for (int i = 0; i < RANGES; i++) {
-			String first = found + "LIMIT 1 OFFSET " + i + ")";
-			ranges
-				.add(Searches.between(term, first, ((i < RANGES - 1) ? first : found + "DESC LIMIT 1)") + Lookup.END));
+		for (int i = 0; !inOrder && i < RANGES - 1; i++) {
+			String spelling = found + "LIMIT 1 OFFSET " + i + ")";
+			ranges.add(Searches.between(term, spelling, spelling + Lookup.END));
 		}
+		ranges.add(Searches.between(term, "ifnull(" + found + "LIMIT 1 OFFSET " + ranges.size() + "), x'')",
+				end(lookup, found + "DESC LIMIT 1)")));
 		return String.join(" OR ", ranges);
 	}
 

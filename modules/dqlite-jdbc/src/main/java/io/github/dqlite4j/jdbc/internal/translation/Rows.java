@@ -134,6 +134,9 @@ final class Rows {
 		if (this.query.order().isEmpty()) {
 			scope.findOnlyExtreme(select);
 		}
+		else if (!this.query.limit().isEmpty()) {
+			scope.takeFirstBy(select.meant(this.query.order().get(0)));
+		}
 		Members.inColumns(this.context, this.text, select, scope);
 		this.context.sequences().number(numbering(select, outer, expressions));
 		Results results = new Results(expressions, scope, select.items(), true);

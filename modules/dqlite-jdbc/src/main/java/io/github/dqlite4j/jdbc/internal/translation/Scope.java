@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
@@ -50,6 +51,11 @@ final class Scope {
 	private Map<String, Value> selected = Map.of();
 
 	private Expression.@Nullable Call onlyExtreme;
+
+	/**
+	 * The first term of ORDER BY, if the query has a limit.
+	 */
+	private @Nullable Expression firstBy;
 
 	Scope() {
 		this(null, null, "");
@@ -212,6 +218,14 @@ final class Scope {
 					.allMatch((part) -> !(part instanceof Expression.Name name) || this.tables.find(name) != null)) {
 			this.onlyExtreme = call;
 		}
+	}
+
+	void takeFirstBy(Expression term) {
+		this.firstBy = term;
+	}
+
+	boolean wantsFirstBy(Expression term) {
+		return this.firstBy != null && Table.signature(this.firstBy).equals(Table.signature(term));
 	}
 
 	boolean isOnlyExtreme(Expression.Call call) {

@@ -12,6 +12,8 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 
@@ -53,7 +55,10 @@ final class Searches {
 	/**
 	 * Return the searches for the tests that AND and OR connect in a filter.
 	 */
-	static Map<Expression, Searches> in(Context context, Expression filter) {
+	static Map<Expression, Searches> in(Context context, Scope scope, Expression filter) throws SQLException {
+		if (context.isDefinition() || filter.walk().stream().anyMatch((part) -> namesAggregate(scope, part))) {
+			return Map.of();
+		}
 		Map<Expression, Searches> tests = new IdentityHashMap<>();
 		Deque<Map.Entry<Expression, Searches>> open = new ArrayDeque<>(
 				List.of(Map.entry(filter, new Searches(context, false))));
@@ -67,11 +72,52 @@ final class Searches {
 					.forEach((operand) -> open
 						.add(Map.entry(operand, operator.equals("OR") ? new Searches(context, true) : searches)));
 			}
+			else if (!searches.inOr && operator.equals("=") && givesKey(context, scope, Expression.operands(part))) {
+				return Map.of();
+			}
 			else {
 				tests.put(part, searches);
+				if (operator.equals("=") && isPlainJoin(scope, Expression.operands(part))) {
+					searches.conditions.noteJoin();
+				}
 			}
 		}
 		return tests;
+	}
+
+	/**
+	 * An aggregate can't move into a subquery, and neither can its alias.
+	 */
+	private static boolean namesAggregate(Scope scope, Expression part) {
+		Value aliased = (part instanceof Expression.Name name && !scope.tables().hasColumn(name.name()))
+				? scope.alias(name.name()) : null;
+		return aliased != null && RepeatedOperands.isBoundToRows(aliased.sql());
+	}
+
+	/**
+	 * Return whether an equality finds the only row, so that the other tests need no
+	 * index.
+	 */
+	private static boolean givesKey(Context context, Scope scope, List<Expression> operands) throws SQLException {
+		boolean given = operands.get(1) instanceof Expression.Parameter
+				|| operands.get(1) instanceof Expression.Literal;
+		Table.Column column = (given && scope.tables().isOneTable()) ? plainKey(scope, operands.get(0)) : null;
+		Table table = (column != null) ? context.table(null, column.table()) : null;
+		return column != null && table != null && table.keys().contains(List.of(column.name()));
+	}
+
+	private static boolean isPlainJoin(Scope scope, List<Expression> operands) {
+		return operands.stream().allMatch(Expression.Name.class::isInstance)
+				&& operands.stream().anyMatch((operand) -> plainKey(scope, operand) != null);
+	}
+
+	/**
+	 * Return a column that is compared as its index has it, or {@code null}.
+	 */
+	private static Table.@Nullable Column plainKey(Scope scope, Expression operand) {
+		Value value = (operand instanceof Expression.Name name) ? scope.tables().find(name) : null;
+		return (value != null && value.column() != null && value.column().leads()
+				&& (value.is(Kind.INTEGER) || value.is(Kind.UUID) || value.is(Kind.TEXT))) ? value.column() : null;
 	}
 
 	/**
