@@ -1,5 +1,7 @@
 package io.github.dqlite4j.versions;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -194,6 +196,36 @@ class MigrationMergeTests {
 		diverge(TABLE.replace("PRIMARY KEY", ""), CENTS, WRITES);
 		run(this.main, "CALL dolt_merge('f')");
 		assertThat(prices(this.main)).isEqualTo("150 225 999 275");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void renamedTableGetsTheRowsOfTheOtherSide(boolean forth) throws SQLException {
+		diverge(TABLE,
+				"ALTER TABLE t RENAME TO a; ALTER TABLE a ALTER p TYPE BIGINT USING p * 100; ALTER TABLE a RENAME TO b",
+				WRITES);
+		Connection target = forth ? this.main : this.branch;
+		run(target, forth ? "INSERT INTO t (id, p) VALUES (6, 6); CALL dolt_merge('f')"
+				: "INSERT INTO b (id, p) VALUES (6, 600); CALL dolt_merge('main')");
+		assertThat(query(target, "SELECT p FROM b ORDER BY id")).containsExactly("150", "225", "999", "275", "600");
+		assertThat(query(target, "SELECT * FROM dolt_status")).isEmpty();
+	}
+
+	@Test
+	void rowsDoNotFollowATableThatWasSetAside() throws SQLException {
+		diverge(TABLE, "ALTER TABLE t RENAME TO old; CREATE TABLE u AS SELECT id, p FROM old", WRITES);
+		assertRefused(this.main, "dolt_merge('f')", "23000", "p = 2.75");
+	}
+
+	@Test
+	void logOfFormat3IsWrittenAndRead() throws Exception {
+		diverge(TABLE, CENTS + ", DROP n, ADD k INT DEFAULT 5; ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'; "
+				+ "ALTER TABLE t RENAME s TO text; ALTER TABLE t RENAME TO u", WRITES);
+		List<String> written = query(this.branch, "SELECT * FROM vc_alteration");
+		run(this.branch, "DROP TABLE vc_alteration", Files.readString(Path.of("src/test/resources/format-3.sql")));
+		assertThat(query(this.branch, "SELECT * FROM vc_alteration")).isEqualTo(written);
+		run(this.main, "CALL dolt_merge('f')");
+		assertThat(query(this.main, "SELECT * FROM u WHERE id = 4")).containsExactly("4 275 44 fine 5");
 	}
 
 	@Test

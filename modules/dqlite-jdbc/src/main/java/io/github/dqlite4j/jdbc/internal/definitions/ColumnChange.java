@@ -40,7 +40,7 @@ public record ColumnChange(Kind kind, String column, String from, String to, @Nu
 		return switch (this.kind) {
 			case ADD, DROP -> new ColumnChange((this.kind == Kind.ADD) ? Kind.DROP : Kind.ADD, this.column, this.to,
 					this.from, this.value, "");
-			case RENAME -> new ColumnChange(this.kind, this.to, this.to, this.from, "", "");
+			case RENAME, RENAME_TABLE -> new ColumnChange(this.kind, this.to, this.to, this.from, "", "");
 			case RELABEL -> new ColumnChange(this.kind, this.column, this.to, this.from, "", "");
 			case CONVERT -> new ColumnChange(this.kind, this.column, this.to, this.from, calculates() ? null : "",
 					Quoting.name(this.column) + " " + this.to);
@@ -100,7 +100,7 @@ public record ColumnChange(Kind kind, String column, String from, String to, @Nu
 		if (this.kind != other.kind || !this.column.equalsIgnoreCase(other.column)) {
 			return false;
 		}
-		if (this.kind == Kind.RENAME || this.kind == Kind.RELABEL) {
+		if (this.kind == Kind.RENAME || this.kind == Kind.RENAME_TABLE || this.kind == Kind.RELABEL) {
 			return this.from.equals(other.from) && this.to.equals(other.to);
 		}
 		return areAlike(this.from, other.from) && areAlike(this.to, other.to)
@@ -143,6 +143,12 @@ public record ColumnChange(Kind kind, String column, String from, String to, @Nu
 		 * It has another name.
 		 */
 		RENAME,
+
+		/**
+		 * Its table has another name. One change stands for all columns, and has the name
+		 * of the table.
+		 */
+		RENAME_TABLE,
 
 		/**
 		 * It has another type, or other values.

@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
-import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
@@ -161,12 +160,8 @@ final class EnumTypes {
 		String literal = Quoting.literal(label);
 		for (SchemaObject object : new Catalog(this.session).objects("instr(sql, ?) AND instr(lower(sql), lower(?))",
 				literal, use.column())) {
-			boolean names = !object.type().equals("table") || TableDefinition.parse(object.sql())
-				.items()
-				.stream()
-				.flatMap((item) -> item.constraints().stream())
-				.anyMatch((each) -> !EnumColumn.isCheck(each) && each.kind() != Constraint.Kind.DEFAULT
-						&& each.place().text().contains(literal));
+			boolean names = !object.type().equals("table")
+					|| EnumColumn.isNamedIn(TableDefinition.parse(object.sql()), label);
 			if (names && !object.isSortIndex()
 					&& (object.type().equals("view") || object.table().equalsIgnoreCase(use.tableName()))) {
 				throw Refusals.unsupported(

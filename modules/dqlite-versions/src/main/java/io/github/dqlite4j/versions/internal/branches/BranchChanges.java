@@ -227,7 +227,7 @@ public record BranchChanges(Branches branches, String branch) {
 		try (States states = new States(this.branches, repository)) {
 			Incoming incoming = new Incoming(states, step.from(), step.to());
 			difference = incoming.difference();
-			repository.commitBefore(step.draft(), incoming.affected());
+			repository.commitBefore(step.draft(), incoming.affected(repository));
 			if (!Merge.apply(repository, difference, incoming.into(repository), resolver)) {
 				return false;
 			}

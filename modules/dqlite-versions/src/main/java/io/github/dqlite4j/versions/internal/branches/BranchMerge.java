@@ -102,7 +102,7 @@ final class BranchMerge {
 		}
 		Incoming incoming = Incoming.since(this.states, this.graph, this.bases, this.commit);
 		Difference difference = incoming.difference();
-		boolean changed = this.ours.commitBefore(draft, incoming.affected());
+		boolean changed = this.ours.commitBefore(draft, incoming.affected(this.ours));
 		boolean fastForward = !changed && options.fastForward() && kind() == MergeResult.Kind.FAST_FORWARD;
 		if (options.fastForwardOnly() && !fastForward) {
 			throw new SQLException(
@@ -154,7 +154,7 @@ final class BranchMerge {
 		String last = this.ourGraph.head();
 		for (String commit : commits.subList(Math.max(0, commits.size() - MAX_STEPS), commits.size())) {
 			Incoming step = (commits.size() == 1) ? all : new Incoming(this.states, last, commit);
-			if (written.stream().anyMatch(step.affected())) {
+			if (written.stream().anyMatch(step.affected(this.ours))) {
 				return Map.of(this.commit, all);
 			}
 			steps.put(commit, step);

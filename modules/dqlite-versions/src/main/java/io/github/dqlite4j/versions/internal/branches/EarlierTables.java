@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.StoredType;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.versions.internal.storage.ColumnTypes;
@@ -21,7 +23,6 @@ import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The tables and views as they were at earlier commits, as queries.
@@ -43,7 +44,7 @@ public record EarlierTables(Branches branches, Repository present) {
 			queries.put(object.name(), "SELECT * FROM " + Database.quote(object.name() + " at " + ref));
 		}
 		List<Map<String, MergedTable>> commits = state.changes();
-		for (SchemaObject object : schema(state, commits)) {
+		for (SchemaObject object : state.schema(commits)) {
 			if (object.isTable()) {
 				queries.put(object.name(), query(state, commits, object, true));
 			}
@@ -52,14 +53,6 @@ public record EarlierTables(Branches branches, Repository present) {
 			}
 		}
 		return queries;
-	}
-
-	private static Set<SchemaObject> schema(State state, List<Map<String, MergedTable>> commits) throws SQLException {
-		Set<SchemaObject> schema = state.repository().history().schema(state.point());
-		for (Map<String, MergedTable> commit : commits) {
-			schema = State.schemaAfter(schema, commit);
-		}
-		return schema;
 	}
 
 	/**
@@ -132,7 +125,7 @@ public record EarlierTables(Branches branches, Repository present) {
 				throw CommitLog.noState(hash);
 			}
 			List<Map<String, MergedTable>> commits = state.changes();
-			SchemaObject former = History.tables(schema(state, commits)).get(table);
+			SchemaObject former = History.tables(state.schema(commits)).get(table);
 			if (former == null) {
 				throw new SQLException("There was no table '" + table + "' at " + ref, "55000");
 			}

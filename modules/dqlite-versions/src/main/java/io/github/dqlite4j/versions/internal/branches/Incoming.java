@@ -64,10 +64,12 @@ final class Incoming {
 
 	/**
 	 * Return the tables that may have to be changed. A conversion counts even if it has
-	 * changed no row of its branch.
+	 * changed no row of its branch. A table that the current branch lacks may have
+	 * another name there.
 	 */
-	Predicate<String> affected() throws SQLException {
-		boolean all = !alterations().isEmpty() || this.difference.affects(Alteration.TYPES);
+	Predicate<String> affected(Repository ours) throws SQLException {
+		boolean all = !alterations().isEmpty() || this.difference.affects(Alteration.TYPES)
+				|| !ours.history().tables(Long.MAX_VALUE).keySet().containsAll(this.difference.rows().keySet());
 		return (table) -> all || this.difference.affects(table);
 	}
 

@@ -41,10 +41,12 @@ record Doubts(String table, List<String> columns, ConvertedRows converted, Match
 			}
 			fills |= added ? isFilled(side, id) : isRewritten(side, id, 2);
 		}
-		for (String id : side.columns().dropped()) {
-			if (fills && !Lineage.isNew(id) && !other.columns().dropped().contains(id)) {
-				refuseWritten(other, id, "one side has dropped " + this.table + "." + id
-						+ " and may have moved its values elsewhere, while the other has written to it");
+		for (String id : side.columns().abandoned()) {
+			boolean dropped = side.columns().dropped().contains(id);
+			if (!Lineage.isNew(id) && (dropped ? fills && !other.columns().dropped().contains(id)
+					: fillsOthers && !other.columns().abandoned().contains(id))) {
+				refuseWritten(other, id, "one side has " + (dropped ? "dropped " : "renamed the table of ") + this.table
+						+ "." + id + " and may have moved its values elsewhere, while the other has written to it");
 			}
 		}
 		if (this.matches.mayHaveMoved(side)) {

@@ -2,6 +2,7 @@ package io.github.dqlite4j.versions.internal.merging;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -43,7 +44,9 @@ final class Lineage {
 
 	private final List<Step> steps = new ArrayList<>();
 
-	private boolean plain = true;
+	private final boolean tableRenamed;
+
+	private boolean plain;
 
 	/**
 	 * Follow the columns from the definition at the merge base to that of a side.
@@ -57,9 +60,16 @@ final class Lineage {
 			this.types.put(idAtBase(column.column()), column.to());
 		}
 		List<ColumnChange> columns = ColumnChanges.creating(side.sql());
+		List<String> names = Alteration.names(this.table, alterations);
+		if (!names.get(names.size() - 1).equalsIgnoreCase(side.name())) {
+			// another table has taken its name
+			names = List.of(this.table);
+		}
+		this.tableRenamed = names.size() > 1;
+		this.plain = !this.tableRenamed;
 		for (Alteration alteration : alterations) {
-			if (alteration.table().equalsIgnoreCase(this.table)) {
-				ColumnChange change = alteration.change();
+			ColumnChange change = alteration.change();
+			if (change.kind() != Kind.RENAME_TABLE && names.stream().anyMatch(alteration.table()::equalsIgnoreCase)) {
 				follow(change);
 				this.plain &= change.kind() == Kind.RENAME
 						|| !alteration.undone() && columns.contains(change) && !change.calculates();
@@ -177,6 +187,14 @@ final class Lineage {
 
 	List<String> dropped() {
 		return all().stream().filter((id) -> !this.ids.containsValue(id)).toList();
+	}
+
+	/**
+	 * Return the columns that the side may have given up: those that it has dropped, or
+	 * all if it has renamed the table.
+	 */
+	Collection<String> abandoned() {
+		return this.tableRenamed ? all() : dropped();
 	}
 
 	String type(String id) {

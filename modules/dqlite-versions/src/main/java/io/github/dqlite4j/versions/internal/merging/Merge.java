@@ -8,7 +8,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -27,6 +29,7 @@ import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
+import io.github.dqlite4j.versions.internal.text.RowText;
 
 /**
  * Applies the changes of another branch to the tables of a repository, in the open
@@ -136,9 +139,12 @@ public final class Merge {
 							+ ". Use the same definition on both, commit, and try again",
 					conflicting.stream().map((object) -> object.substring(object.indexOf(' ') + 1)).toList());
 		}
-		requireNoConflict(difference, History.tables(present), History.tables(target));
+		Refills refills = new Refills(this.ours, present, difference, this.sides);
+		Map<String, SchemaObject> tables = History.tables(target);
+		requireNoConflict(difference, History.tables(present),
+				(table) -> tables.containsKey(table) || refills.isRenamed(table));
 		requireAvailableNames(present, target);
-		Set<String> redefined = new TreeSet<>(install(present, target));
+		Set<String> redefined = new TreeSet<>(merge(present, target, refills));
 		if (!this.sides.follows() && difference.affects(Alteration.TYPES)
 				&& Stream.concat(present.stream(), target.stream())
 					.anyMatch((object) -> object.name().equals(Alteration.TYPES))) {
@@ -153,8 +159,8 @@ public final class Merge {
 	 * rows usually satisfy them on the way too, and need not be read. If not, a second
 	 * attempt finds out whether the merged rows do.
 	 */
-	private Set<String> install(Set<SchemaObject> present, Set<SchemaObject> target) throws SQLException {
-		Refills refills = new Refills(this.ours, present, this.difference, this.sides);
+	private Set<String> merge(Set<SchemaObject> present, Set<SchemaObject> target, Refills refills)
+			throws SQLException {
 		List<SchemaObject> tables = refills.candidates(target);
 		for (SchemaObject table : tables) {
 			refills.consider(table, false);
@@ -221,25 +227,29 @@ public final class Merge {
 	/**
 	 * Reject dropping a table in which the other branch has changed rows.
 	 */
-	private void requireNoConflict(Difference difference, Map<String, SchemaObject> present,
-			Map<String, SchemaObject> target) throws SQLException {
-		Set<String> conflicting = new TreeSet<>();
-		for (Map.Entry<String, RowChanges> table : difference.rows().entrySet()) {
-			SchemaObject own = present.get(table.getKey());
-			if (target.containsKey(table.getKey())) {
+	private void requireNoConflict(Difference difference, Map<String, SchemaObject> present, Predicate<String> stays)
+			throws SQLException {
+		Map<String, String> conflicting = new TreeMap<>();
+		for (RowChanges changes : difference.rows().values()) {
+			SchemaObject own = present.get(changes.table());
+			if (stays.test(changes.table())) {
 				continue;
 			}
-			boolean dropped = History.tables(difference.after()).containsKey(table.getKey())
-					? !table.getValue().rows().isEmpty() : own != null && !isUnchanged(own, table.getValue());
-			if (dropped) {
-				conflicting.add(table.getKey());
+			String row = History.tables(difference.after()).containsKey(changes.table()) ? changes.rows()
+				.values()
+				.stream()
+				.findFirst()
+				.map((change) -> RowText.of(Decisions.orEmpty((change.to() != null) ? change.to() : change.from())))
+				.orElse(null) : (own != null) ? changedRow(own, changes) : null;
+			if (row != null) {
+				conflicting.put(changes.table(), row);
 			}
 		}
 		if (!conflicting.isEmpty()) {
-			throw new DefinitionConflictException(
-					"Nothing was changed: one branch has dropped or renamed " + conflicting
-							+ " and the other has changed its rows. Drop or keep it on both, commit, and merge again",
-					conflicting);
+			throw new DefinitionConflictException("Nothing was changed: one branch has dropped or renamed "
+					+ conflicting.keySet() + " and the other has changed its rows, such as "
+					+ String.join(" and ", conflicting.values()) + ". Drop or keep it on both, commit, and merge again",
+					conflicting.keySet());
 		}
 	}
 
@@ -251,7 +261,7 @@ public final class Merge {
 		Set<String> replaced = new TreeSet<>();
 		for (RowChanges changes : difference.rows().values()) {
 			SchemaObject own = present.get(changes.table());
-			if (!changes.hasKey() && own != null && isUnchanged(own, changes)) {
+			if (!changes.hasKey() && own != null && changedRow(own, changes) == null) {
 				replaced.add(changes.table());
 			}
 		}
@@ -273,7 +283,11 @@ public final class Merge {
 		}
 	}
 
-	private boolean isUnchanged(SchemaObject table, RowChanges dropped) throws SQLException {
+	/**
+	 * Describe a row in which a table differs from the one that the other side has
+	 * dropped, or return {@code null}.
+	 */
+	private @Nullable String changedRow(SchemaObject table, RowChanges dropped) throws SQLException {
 		List<String> columns = new ArrayList<>(this.ours.history().columns(table.name(), this.last));
 		columns.remove(TableShape.ROWID);
 		Map<String, String> names = new RenamedColumns(this.database).in(table.name(), columns);
@@ -286,7 +300,8 @@ public final class Merge {
 		this.database.query(
 				(row) -> counts.merge(RowChanges.values(columns, Row.read(row, columns, 1)), -1, Integer::sum),
 				History.rows(table, columns, this.last));
-		return counts.values().stream().allMatch((count) -> count == 0);
+		counts.values().removeIf((count) -> count == 0);
+		return counts.isEmpty() ? null : RowText.of(TableContent.named(columns, counts.keySet().iterator().next()));
 	}
 
 }

@@ -3,7 +3,6 @@ package io.github.dqlite4j.versions.internal.merging;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +22,7 @@ import io.github.dqlite4j.versions.internal.merging.ConvertedRows.Side;
 import io.github.dqlite4j.versions.internal.merging.Lineage.Step;
 import io.github.dqlite4j.versions.internal.merging.Matches.Match;
 import io.github.dqlite4j.versions.internal.storage.Repository;
+import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 
 /**
@@ -32,6 +32,8 @@ import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 final class MigratedTable {
 
 	private final String table;
+
+	private final String definition;
 
 	private final ConvertedRows converted;
 
@@ -45,6 +47,7 @@ final class MigratedTable {
 
 	MigratedTable(SchemaObject merged, ConvertedRows converted, Violations violations) throws SQLException {
 		this.table = merged.name();
+		this.definition = merged.sql();
 		this.converted = converted;
 		this.names = ColumnChanges.creating(merged.sql()).stream().map(ColumnChange::column).toList();
 		this.ids = converted.ids(this.names);
@@ -145,12 +148,9 @@ final class MigratedTable {
 		if (row == null) {
 			return null;
 		}
-		Map<String, @Nullable Object> cells = new LinkedHashMap<>();
-		for (int i = 0; i < this.ids.size(); i++) {
-			Object value = row.get(this.ids.get(i));
-			cells.put(this.names.get(i), (value instanceof Unknown unknown) ? unknown.former() : value);
-		}
-		return cells;
+		List<@Nullable Object> values = row.values(this.ids);
+		values.replaceAll((value) -> (value instanceof Unknown unknown) ? unknown.former() : value);
+		return Row.converted(this.definition, this.names, values);
 	}
 
 }

@@ -37,11 +37,20 @@ final class Refills {
 
 	private final Set<SchemaObject> present;
 
+	/**
+	 * The tables of the base. Like those of the sides, they are listed under their merged
+	 * names.
+	 */
 	private final Map<String, SchemaObject> baseTables;
 
 	private final Map<String, SchemaObject> ourTables;
 
 	private final Map<String, SchemaObject> theirTables;
+
+	/**
+	 * The former names of the tables that a side has renamed.
+	 */
+	private final Set<String> renamed = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
 	/**
 	 * The tables that get the rows of the other side as they are.
@@ -58,6 +67,39 @@ final class Refills {
 		this.baseTables = History.tables(difference.before());
 		this.ourTables = History.tables(present);
 		this.theirTables = History.tables(difference.after());
+		for (String table : sides.follows() ? List.<String>of() : List.copyOf(this.baseTables.keySet())) {
+			followRename(table, lastName(table, sides.ourAlterations()), lastName(table, sides.theirAlterations()));
+		}
+	}
+
+	private static String lastName(String table, List<Alteration> alterations) {
+		List<String> names = Alteration.names(table, alterations);
+		return names.get(names.size() - 1);
+	}
+
+	/**
+	 * List a table under its new name, unless the sides disagree or one of the names also
+	 * means another table.
+	 */
+	private void followRename(String former, String own, String their) {
+		String name = own.equalsIgnoreCase(former) ? their : own;
+		List<Map<String, SchemaObject>> states = List.of(this.baseTables, this.ourTables, this.theirTables);
+		if (this.ourTables.containsKey(own) && this.theirTables.containsKey(their)
+				&& (their.equalsIgnoreCase(former) || their.equalsIgnoreCase(name))
+				&& states.stream().allMatch((tables) -> tables.containsKey(former) != tables.containsKey(name))) {
+			states.stream()
+				.filter((tables) -> tables.containsKey(former))
+				.forEach((tables) -> tables.put(name, tables.remove(former)));
+			this.renamed.add(former);
+		}
+	}
+
+	boolean isRenamed(String former) {
+		return this.renamed.contains(former);
+	}
+
+	private static String nameIn(Map<String, SchemaObject> state, String table) {
+		return Objects.requireNonNull(state.get(table)).name();
 	}
 
 	/**
@@ -69,10 +111,10 @@ final class Refills {
 		Set<String> own = this.difference.altered(this.present, this.sides.ourAlterations());
 		return target.stream()
 			.filter(SchemaObject::isTable)
-			.filter((table) -> theirs.contains(table.name())
-					|| own.contains(table.name()) && this.difference.changes(table.name()))
 			.filter((table) -> Stream.of(this.baseTables, this.ourTables, this.theirTables)
 				.allMatch((tables) -> tables.containsKey(table.name())))
+			.filter((table) -> Stream.of(table.name(), nameIn(this.baseTables, table.name()))
+				.anyMatch((name) -> theirs.contains(name) || own.contains(name) && this.difference.changes(name)))
 			.toList();
 	}
 
@@ -88,9 +130,9 @@ final class Refills {
 		if (!always && ourColumns.isPlain() && theirColumns.isPlain()) {
 			return;
 		}
-		TableContent theirs = this.sides.theirs().read(name);
-		TableContent base = this.sides.follows() ? null : this.sides.base().read(name);
-		TableContent own = (base != null) ? this.sides.ours().read(name) : null;
+		TableContent theirs = this.sides.theirs().read(nameIn(this.theirTables, name));
+		TableContent base = this.sides.follows() ? null : this.sides.base().read(nameIn(this.baseTables, name));
+		TableContent own = (base != null) ? this.sides.ours().read(nameIn(this.ourTables, name)) : null;
 		if (theirs != null
 				&& (this.sides.follows() || base != null && own != null && ourColumns.isPlain() && own.isLike(base))) {
 			this.taken.put(name, theirs);
@@ -98,7 +140,7 @@ final class Refills {
 		else if (theirs != null && base != null && own != null) {
 			this.migrated.put(table, new ConvertedRows(name, base, ourColumns, own, theirColumns, theirs));
 		}
-		else if (movesValues(ourColumns) || movesValues(theirColumns)) {
+		else if (movesValues(ourColumns) || movesValues(theirColumns) || isRenamed(nameIn(this.baseTables, name))) {
 			throw new DefinitionConflictException("Nothing was changed: the rows of table " + name
 					+ " would have to be converted, but the sides "
 					+ "have no single earlier state of it. Merge the commit before the migration first, or run the migration on a new branch",
@@ -133,9 +175,9 @@ final class Refills {
 		for (Map.Entry<SchemaObject, ConvertedRows> table : this.migrated.entrySet()) {
 			ConvertedRows converted = table.getValue();
 			String name = table.getKey().name();
-			boolean own = !converted.ours().columns().dropped().isEmpty()
+			boolean own = !converted.ours().columns().abandoned().isEmpty()
 					&& fillsOthers(name, this.ourTables, this.sides.ours(), this.sides.ourAlterations());
-			boolean their = !converted.theirs().columns().dropped().isEmpty()
+			boolean their = !converted.theirs().columns().abandoned().isEmpty()
 					&& fillsOthers(name, this.theirTables, this.sides.theirs(), this.sides.theirAlterations());
 			new MigratedTable(table.getKey(), converted, violations).fill(this.ours,
 					(side) -> (side == converted.ours()) ? own : their, resolver, conflicts);
@@ -148,13 +190,14 @@ final class Refills {
 	 */
 	private boolean fillsOthers(String except, Map<String, SchemaObject> tables, Sides.Tables contents,
 			List<Alteration> alterations) throws SQLException {
-		for (SchemaObject table : tables.values()) {
-			SchemaObject base = this.baseTables.get(table.name());
-			if (table.name().equals(except) || table.name().equals(Alteration.TYPES)
+		for (Map.Entry<String, SchemaObject> each : tables.entrySet()) {
+			SchemaObject table = each.getValue();
+			SchemaObject base = this.baseTables.get(each.getKey());
+			if (each.getKey().equals(except) || table.name().equals(Alteration.TYPES)
 					|| base != null && base.sql().equals(table.sql())) {
 				continue;
 			}
-			Lineage lineage = (base != null) ? lineage(table.name(), tables, alterations) : null;
+			Lineage lineage = (base != null) ? lineage(each.getKey(), tables, alterations) : null;
 			List<ColumnChange> added = ColumnChanges.creating(table.sql())
 				.stream()
 				.filter((column) -> lineage == null

@@ -46,9 +46,13 @@ public record TableContent(String sql, List<String> columns, List<List<@Nullable
 	 * Return one of the rows by column.
 	 */
 	Map<String, @Nullable Object> named(List<@Nullable Object> row) {
+		return named(this.columns, row);
+	}
+
+	static Map<String, @Nullable Object> named(List<String> columns, List<@Nullable Object> row) {
 		Map<String, @Nullable Object> cells = new LinkedHashMap<>();
 		for (int i = 0; i < row.size(); i++) {
-			cells.put(this.columns.get(i), row.get(i));
+			cells.put(columns.get(i), row.get(i));
 		}
 		return cells;
 	}

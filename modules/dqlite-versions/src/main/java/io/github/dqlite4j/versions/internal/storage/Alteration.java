@@ -8,7 +8,7 @@ import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
 /**
  * An entry of the {@link AlterationLog}.
  *
- * @param table the name of the table, or {@link #TYPES}
+ * @param table the name of the table before the commit, or {@link #TYPES}
  * @param original what a statement has done
  * @param undone whether the entry takes that back, as a revert does
  */
@@ -62,6 +62,20 @@ public record Alteration(String table, ColumnChange original, boolean undone) {
 			}
 		}
 		return rest;
+	}
+
+	/**
+	 * Return the names that a table has in turn, from its first one.
+	 */
+	public static List<String> names(String table, List<Alteration> entries) {
+		List<String> names = new ArrayList<>(List.of(table));
+		for (Alteration entry : entries) {
+			if (entry.original.kind() == ColumnChange.Kind.RENAME_TABLE
+					&& entry.change().from().equalsIgnoreCase(names.get(names.size() - 1))) {
+				names.add(entry.change().to());
+			}
+		}
+		return names;
 	}
 
 }

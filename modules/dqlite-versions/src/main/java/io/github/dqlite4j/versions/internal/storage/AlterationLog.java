@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -21,6 +20,7 @@ import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
 
 /**
  * How each commit has changed columns since its first parent. The definitions do not tell
@@ -36,6 +36,8 @@ public record AlterationLog(Database database) {
 			tbl_name TEXT NOT NULL COLLATE NOCASE, kind TEXT NOT NULL, name TEXT NOT NULL, former TEXT NOT NULL,
 			present TEXT NOT NULL, value TEXT, inputs TEXT NOT NULL, undone INTEGER NOT NULL)""";
 
+	private static final String DEFINITION = "SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE";
+
 	private static final int RECENT_COMMITS = 64;
 
 	private boolean exists() throws SQLException {
@@ -47,13 +49,27 @@ public record AlterationLog(Database database) {
 	 * @param tables the tables that it may change
 	 */
 	public void observe(Execution execution, Collection<String> tables) throws SQLException {
-		Map<String, String> before = definitions(tables);
+		Map<String, String> before = new LinkedHashMap<>();
+		for (String table : tables) {
+			this.database.forEach((row) -> before.put(table, row.getString(1)), DEFINITION, table);
+		}
 		execution.proceed();
 		Statement tree = StatementParser.read(execution.statement().sql()).tree();
 		List<Alteration> entries = new ArrayList<>();
-		definitions(before.keySet())
-			.forEach((table, after) -> ColumnChanges.of(tree, Objects.requireNonNull(before.get(table)), after)
-				.forEach((change) -> entries.add(new Alteration(table, change, false))));
+		for (Map.Entry<String, String> table : before.entrySet()) {
+			String name = table.getKey();
+			String newName = newName(tree, name);
+			String committed = committedName(name);
+			String after = this.database.value(String.class, DEFINITION, newName);
+			if (committed != null && after != null) {
+				ColumnChanges.of(tree, table.getValue(), after)
+					.forEach((change) -> entries.add(new Alteration(committed, change, false)));
+				if (!newName.equalsIgnoreCase(name)) {
+					entries.add(new Alteration(committed,
+							new ColumnChange(ColumnChange.Kind.RENAME_TABLE, name, name, newName, "", ""), false));
+				}
+			}
+		}
 		if (tree instanceof Definition.RenameLabel rename) {
 			entries.add(new Alteration(Alteration.TYPES, new ColumnChange(ColumnChange.Kind.RELABEL, rename.type(),
 					rename.label(), rename.newLabel(), "", ""), false));
@@ -61,14 +77,26 @@ public record AlterationLog(Database database) {
 		add(entries);
 	}
 
-	private Map<String, String> definitions(Collection<String> tables) throws SQLException {
-		Map<String, String> definitions = new LinkedHashMap<>();
-		for (String table : tables) {
-			this.database.forEach((row) -> definitions.put(table, row.getString(1)), """
-					SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = ?1 COLLATE NOCASE
-					AND EXISTS (SELECT 1 FROM vc_schema WHERE gone IS NULL AND name = ?1 COLLATE NOCASE)""", table);
+	private static String newName(Statement tree, String table) {
+		String name = table;
+		if (tree instanceof Definition.AlterTable alter) {
+			for (TableAction action : alter.actions()) {
+				name = (action instanceof TableAction.RenameTable rename) ? rename.newName() : name;
+			}
 		}
-		return definitions;
+		return name;
+	}
+
+	/**
+	 * Return the name of a table in the last commit, or {@code null} if it is new.
+	 */
+	private @Nullable String committedName(String table) throws SQLException {
+		String former = exists() ? this.database.value(String.class,
+				"SELECT tbl_name FROM vc_alteration WHERE hash IS NULL AND kind = 'RENAME_TABLE' "
+						+ "AND present = ? COLLATE NOCASE ORDER BY seq DESC",
+				table) : null;
+		return (former != null) ? former : this.database.value(String.class,
+				"SELECT name FROM vc_schema WHERE gone IS NULL AND name = ? COLLATE NOCASE", table);
 	}
 
 	/**
@@ -129,7 +157,7 @@ public record AlterationLog(Database database) {
 						a.tbl_name IN (SELECT name FROM vc_schema WHERE born > a.gen)
 						OR iif(a.tbl_name = 'dqlite_definition', a.tbl_name NOT IN (SELECT table_name FROM dolt_status),
 							a.tbl_name NOT IN (SELECT name FROM vc_redefined)
-							OR kind NOT IN ('ADD', 'RENAME') AND a.tbl_name IN (SELECT name FROM vc_live WHERE history <> 0))))""");
+							OR kind NOT IN ('ADD', 'RENAME', 'RENAME_TABLE') AND a.tbl_name IN (SELECT name FROM vc_live WHERE history <> 0))))""");
 		}
 	}
 

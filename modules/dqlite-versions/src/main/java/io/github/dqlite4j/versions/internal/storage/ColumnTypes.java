@@ -13,12 +13,13 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.StoredType;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.translation.StoredRows;
 import io.github.dqlite4j.versions.Conflict;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the rows of earlier states, diffs and conflicts the types of their table, so that
@@ -83,7 +84,10 @@ public final class ColumnTypes {
 	 * so that {@code ALTER TYPE} leaves a table with these values alone.
 	 */
 	public StoredType fitting(String column, List<?> values) {
-		StoredType type = present(column);
+		return fitting(present(column), values);
+	}
+
+	private static StoredType fitting(StoredType type, List<?> values) {
 		String affinity = TableShape.affinity(type.declared());
 		Set<String> labels = new LinkedHashSet<>(type.labels());
 		for (Object value : values) {
@@ -103,12 +107,13 @@ public final class ColumnTypes {
 	 * Return the type for all sides of some conflicts.
 	 */
 	public StoredType inConflicts(String column, List<Conflict> conflicts) {
-		return fitting(column,
-				conflicts.stream()
-					.flatMap((conflict) -> Stream.of(conflict.base(), conflict.ours(), conflict.theirs()))
-					.filter(Objects::nonNull)
-					.map((row) -> row.get(column))
-					.toList());
+		List<Map<String, @Nullable Object>> rows = conflicts.stream()
+			.flatMap((conflict) -> Stream.of(conflict.base(), conflict.ours(), conflict.theirs()))
+			.filter(Objects::nonNull)
+			.toList();
+		String merged = (!rows.isEmpty() && rows.get(0) instanceof Row first) ? first.definition() : null;
+		return fitting(parse(merged).getOrDefault(column, present(column)),
+				rows.stream().map((row) -> row.get(column)).toList());
 	}
 
 	private static boolean keeps(String affinity, Object value) {

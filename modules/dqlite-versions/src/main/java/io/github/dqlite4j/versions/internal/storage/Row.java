@@ -25,7 +25,10 @@ public final class Row extends AbstractMap<String, @Nullable Object> {
 
 	private final @Nullable Object[] values;
 
-	private Row(List<String> columns, @Nullable Object[] values) {
+	private final @Nullable String definition;
+
+	private Row(List<String> columns, @Nullable Object[] values, @Nullable String definition) {
+		this.definition = definition;
 		this.columns = columns;
 		this.values = values;
 	}
@@ -41,14 +44,30 @@ public final class Row extends AbstractMap<String, @Nullable Object> {
 		for (int i = 0; i < values.length; i++) {
 			values[i] = stored.getStoredValue(first + i);
 		}
-		return new Row(columns, values);
+		return new Row(columns, values, null);
+	}
+
+	/**
+	 * Return a row of a table that a merge redefines. Its conflict is shown while the
+	 * table still has its former types.
+	 */
+	public static Row converted(String definition, List<String> columns, List<@Nullable Object> values) {
+		return new Row(columns, values.toArray(), definition);
+	}
+
+	/**
+	 * Return the definition that the values were converted for, or {@code null}.
+	 */
+	@Nullable String definition() {
+		return this.definition;
 	}
 
 	/**
 	 * Return a copy of a row.
 	 */
 	public static Map<String, @Nullable Object> copy(Map<String, @Nullable Object> row) {
-		return (row instanceof Row own) ? new Row(own.columns, own.values.clone()) : new LinkedHashMap<>(row);
+		return (row instanceof Row own) ? new Row(own.columns, own.values.clone(), own.definition)
+				: new LinkedHashMap<>(row);
 	}
 
 	@Override
