@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.oracle.ModelTable.Field;
@@ -35,23 +36,153 @@ final class Alterations {
 
 	private int names;
 
+	/**
+	 * The last ID of a row if inserts name their IDs, as they must on branches, or else
+	 * 0.
+	 */
+	private int lastId;
+
 	private Alterations(long seed) {
-		this.random = new Random(seed);
+		this.random = new Random(seed * 0x9E3779B97F4A7C15L);
+		for (int i = 0; i < TABLES; i++) {
+			this.tables.add(new ModelTable("t" + i));
+			record("create table t" + i + " (id serial primary key)", true);
+		}
 	}
 
 	/**
 	 * Return the statements for an empty database.
 	 */
 	static List<Step> of(long seed, int count) {
-		Alterations alterations = new Alterations(seed * 0x9E3779B97F4A7C15L);
-		for (int i = 0; i < TABLES; i++) {
-			alterations.tables.add(new ModelTable("t" + i));
-			alterations.record("create table t" + i + " (id serial primary key)", true);
-		}
+		Alterations alterations = new Alterations(seed);
 		while (alterations.steps.size() < count) {
 			alterations.next();
 		}
 		return alterations.steps;
+	}
+
+	/**
+	 * Return a source of statements that succeed, for {@link MergedMigrationTests}.
+	 */
+	static Alterations forBranches(long seed) {
+		Alterations alterations = new Alterations(seed);
+		alterations.lastId = 1;
+		return alterations;
+	}
+
+	/**
+	 * Return the statements that create and fill the tables.
+	 */
+	List<String> start() {
+		List<String> statements = new ArrayList<>(this.steps.stream().map(Step::sql).toList());
+		statements.addAll(accepted(6, this::alter));
+		statements.addAll(accepted(12, this::insert));
+		return statements;
+	}
+
+	/**
+	 * Return writes that the tables of the model do not get.
+	 */
+	List<String> writesElsewhere(int count) {
+		List<ModelTable> before = copy();
+		List<String> writes = accepted(count, (number) -> switch (this.random.nextInt(5)) {
+			case 0 -> delete(number);
+			case 1, 2 -> update(number);
+			default -> insert(number);
+		});
+		this.tables = before;
+		return writes;
+	}
+
+	List<String> migration(int count) {
+		return accepted(count, (number) -> switch (this.random.nextInt(12)) {
+			case 0 -> rename(number);
+			case 1 -> insert(number);
+			case 2, 3, 4 -> calculate(number);
+			case 5 -> fillNulls(number);
+			default -> alter(number);
+		});
+	}
+
+	/**
+	 * Go on with the rows that a database has.
+	 */
+	void take(Map<String, List<String>> content) {
+		for (ModelTable table : this.tables) {
+			table.rows.clear();
+			for (String line : content.get(table.name)) {
+				String[] values = line.split("\\|");
+				Map<Integer, String> row = new HashMap<>();
+				table.fields.keySet().forEach((key) -> row.put(key, values[row.size() + 1]));
+				table.rows.put(Integer.valueOf(values[0]), row);
+			}
+		}
+	}
+
+	private List<String> accepted(int count, Function<Integer, String> statement) {
+		List<String> statements = new ArrayList<>();
+		for (int attempt = 0; statements.size() < count && attempt < 1000; attempt++) {
+			List<ModelTable> before = copy();
+			String sql = statement.apply(this.random.nextInt(TABLES));
+			if (!sql.isEmpty() && isValid()) {
+				statements.add(sql);
+			}
+			else {
+				this.tables = before;
+			}
+		}
+		return statements;
+	}
+
+	private String update(int number) {
+		ModelTable table = this.tables.get(number);
+		if (table.rows.isEmpty() || table.fields.isEmpty()) {
+			return "";
+		}
+		int id = any(List.copyOf(table.rows.keySet()));
+		int key = any(List.copyOf(table.fields.keySet()));
+		Field field = table.fields.get(key);
+		String value = value(field);
+		table.rows.get(id).put(key, value);
+		return "update " + table.name + " set " + field.name() + " = " + field.literal(value) + " where id = " + id;
+	}
+
+	/**
+	 * Give a column other values, and keep its type.
+	 */
+	private String calculate(int number) {
+		ModelTable table = this.tables.get(number);
+		if (table.fields.isEmpty()) {
+			return "";
+		}
+		int key = any(List.copyOf(table.fields.keySet()));
+		Field field = table.fields.get(key);
+		table.rows.forEach((id, row) -> row.compute(key, (same, value) -> value.equals(NULL) ? NULL
+				: field.isText() ? value + "0" : Long.toString(Long.parseLong(value) + id)));
+		return "alter table " + table.name + " alter " + field.name() + " type " + field.type() + " using "
+				+ field.name() + (field.isText() ? " || '0'" : " + id");
+	}
+
+	private String fillNulls(int number) {
+		ModelTable table = this.tables.get(number);
+		if (table.fields.isEmpty()) {
+			return "";
+		}
+		int key = any(List.copyOf(table.fields.keySet()));
+		Field field = table.fields.get(key);
+		List<String> ids = new ArrayList<>(List.of("0"));
+		table.rows.forEach((id, row) -> {
+			if (row.replace(key, NULL, "2")) {
+				ids.add(id.toString());
+			}
+		});
+		table.fields.put(key, new Field(field.name(), field.type(), true, field.defaultValue()));
+		return "update %1$s set %2$s = %3$s where id in (%4$s); alter table %1$s alter %2$s set not null"
+			.formatted(table.name, field.name(), field.literal("2"), String.join(", ", ids));
+	}
+
+	private List<ModelTable> copy() {
+		return this.tables.stream().map(ModelTable::copy).collect(Collectors.toList());
 	}
 
 	private void record(String sql, boolean accepted) {
@@ -65,7 +196,7 @@ final class Alterations {
 	}
 
 	private void next() {
-		List<ModelTable> before = this.tables.stream().map(ModelTable::copy).collect(Collectors.toList());
+		List<ModelTable> before = copy();
 		int number = this.random.nextInt(TABLES);
 		int choice = this.random.nextInt(100);
 		String sql = (choice < 45) ? alter(number) : (choice < 85) ? insert(number)
@@ -103,8 +234,9 @@ final class Alterations {
 				given.put(field.name(), field.literal(row.get(key)));
 			}
 		});
+		table.nextId = (this.lastId > 0) ? ++this.lastId : table.nextId;
 		table.rows.put(table.nextId, row);
-		if (!isValid()) {
+		if (this.lastId > 0 || !isValid()) {
 			given.put("id", Integer.toString(table.nextId));
 		}
 		table.nextId++;
