@@ -19,16 +19,18 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.DqliteDriver;
-import io.github.dqlite4j.node.DqliteNodeMain;
-import io.github.dqlite4j.testing.FreePort;
-import io.github.dqlite4j.testing.NodeProcess;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.github.dqlite4j.jdbc.DqliteDriver;
+import io.github.dqlite4j.node.DqliteNodeMain;
+import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.NodeProcess;
+
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Drivers of the previous version and of this one take turns with the versions of one
@@ -79,10 +81,34 @@ class VersionsUpgradeCheck {
 			takeSteps(STEPS / 4);
 			this.drivers = List.of(previous, new DqliteDriver());
 			takeSteps(STEPS);
+			migrate(previous, new DqliteDriver());
 			node.stop();
 			node.restartOn(UpgradeCheck.THIS_VERSION);
 			takeSteps(STEPS);
 		}
+	}
+
+	/**
+	 * The previous driver neither writes nor tidies the log of alterations, and must go
+	 * on working beside it.
+	 */
+	private void migrate(Driver previous, Driver present) throws SQLException {
+		String cents = "ALTER TABLE fee ALTER price TYPE BIGINT USING price * 100";
+		String commit = "CALL dolt_commit('-Am', 'Fees')";
+		run(previous, MAIN,
+				"CREATE TABLE fee (id INT PRIMARY KEY, price NUMERIC(10,2)); INSERT INTO fee VALUES (1, 1.5); "
+						+ commit);
+		run(previous, MAIN,
+				"CALL dolt_branch('old'); CALL dolt_branch('new'); INSERT INTO fee VALUES (2, 2.75); " + commit);
+		run(previous, "old", cents + "; " + commit);
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run(present, MAIN, "CALL dolt_merge('old')"))
+			.havingCause()
+			.withMessageContaining("price = 2.75");
+		run(present, "new", "ALTER TABLE fee ALTER price TYPE NUMERIC(10,2) USING price + 1");
+		run(previous, "new", "CALL dolt_reset('--hard')");
+		run(present, "new", cents + "; " + commit);
+		run(present, MAIN, "CALL dolt_merge('new')");
+		assertThat(prices(previous, MAIN, "fee")).isEqualTo(Map.of(1, 150, 2, 275));
 	}
 
 	private static URLClassLoader previousClasses() throws IOException {
@@ -168,7 +194,10 @@ class VersionsUpgradeCheck {
 	}
 
 	private void run(String branch, String sql) throws SQLException {
-		Driver driver = any(this.drivers);
+		run(any(this.drivers), branch, sql);
+	}
+
+	private void run(Driver driver, String branch, String sql) throws SQLException {
 		this.steps.add("\n" + ((driver instanceof DqliteDriver) ? "new" : "old") + " on " + branch + ": " + sql);
 		try (Connection connection = connect(driver, branch); Statement statement = connection.createStatement()) {
 			statement.execute(sql);
