@@ -24,7 +24,8 @@ import org.springframework.core.io.ByteArrayResource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the examples in {@code README.md}.
+ * Tests for the examples in {@code README.md}, and for that of a client in
+ * {@code docs/spring-boot.md}.
  */
 class ReadmeTests {
 
@@ -42,8 +43,12 @@ class ReadmeTests {
 	}
 
 	private List<String> blocks(String language) {
+		return blocks(this.readme, language);
+	}
+
+	private static List<String> blocks(String page, String language) {
 		return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
-			.matcher(this.readme)
+			.matcher(page)
 			.results()
 			.map((MatchResult match) -> match.group(1))
 			.toList();
@@ -79,7 +84,9 @@ class ReadmeTests {
 
 	@Test
 	void configurationOfAMemberWorks() throws IOException {
-		DqliteProperties properties = bind(blocks("yaml").get(1));
+		DqliteProperties properties = bind(blocks("yaml").get(0));
+		assertThat(properties.getSecret()).isNotNull();
+		assertThat(properties.getNode().getArchive()).hasToString("file:/mnt/backups/app");
 		assertThat(properties.getNode().getAddress()).isEqualTo("10.0.0.1:9001");
 		assertThat(properties.getNode().getJoin()).containsExactly("10.0.0.1:9001", "10.0.0.2:9001", "10.0.0.3:9001");
 		assertThat(properties.getNode().getDataDir()).hasToString("/var/lib/app/dqlite");
@@ -87,8 +94,9 @@ class ReadmeTests {
 
 	@Test
 	void configurationOfAClientWorks() throws IOException {
-		DqliteProperties properties = bind(blocks("yaml").get(2));
-		String url = this.readme.replaceAll("(?s).*spring\\.datasource\\.url=(jdbc:dqlite:[^`]*)`.*", "$1");
+		String page = read("docs/spring-boot.md");
+		DqliteProperties properties = bind(blocks(page, "yaml").get(0));
+		String url = page.replaceAll("(?s).*spring\\.datasource\\.url=(jdbc:dqlite:[^`]*)`.*", "$1");
 		ConnectionOptions options = DqliteUrl.parse(url);
 		assertThat(properties.getNodes().stream().map(NodeAddress::parse)).isEqualTo(options.nodes());
 		assertThat(properties.getDatabase()).isEqualTo(options.database().value());
