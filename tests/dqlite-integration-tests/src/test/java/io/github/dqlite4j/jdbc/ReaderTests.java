@@ -126,9 +126,9 @@ class ReaderTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "insert into product (price) values (1)", "update product set price = 0",
-			"truncate product", "begin; select * from product for update", "select nextval('ticket')",
-			"select setval('ticket', 9)", "create sequence other", "alter sequence ticket restart",
-			"create schema other", "alter table product alter price type text",
+			"truncate product", "begin; select * from product for update", "begin; lock table product",
+			"select nextval('ticket')", "select setval('ticket', 9)", "create sequence other",
+			"alter sequence ticket restart", "create schema other", "alter table product alter price type text",
 			"with d as (delete from product returning id) select * from d", "do $$ begin delete from product; end $$",
 			"call dolt_commit('-Am', 'x')", "call dolt_branch('mine')", "call dolt_branch('-D', 'spring')",
 			"call dolt_tag('mine')", "call dolt_merge('spring')", "call dolt_reset('--hard')",
@@ -175,6 +175,16 @@ class ReaderTests {
 				.hasMessageNotContaining("dqread");
 			node.connect("shop", next).close();
 			assertThat(other.isValid(30)).isTrue();
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "begin", "begin; select * from t" })
+	void memberGetsTheLockThatAReaderIsDenied(String begin) throws Exception {
+		try (Connection member = node.connect("plain", node.secret().text())) {
+			Sql.execute(member, begin, "lock table t");
+			assertThat(node.administration().connections()).anyMatch(OpenConnection::holdsWriteLock);
+			Sql.execute(member, "rollback");
 		}
 	}
 

@@ -120,9 +120,8 @@ public final class SchemaRules {
 			return SchemaChange.NOTHING;
 		}
 		return switch (command) {
-			// every change takes the write lock of the whole database
-			case "LOCK" -> (session) -> {
-			};
+			// takes the write lock of the whole database
+			case "LOCK" -> (session) -> session.query("SELECT 1 FOR UPDATE");
 			case "DROP DATABASE" -> (session) -> requireEmpty(session, sql);
 			default -> throw Refusals.of(command, sql);
 		};
