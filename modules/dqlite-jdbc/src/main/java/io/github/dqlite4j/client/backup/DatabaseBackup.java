@@ -108,6 +108,10 @@ public final class DatabaseBackup {
 	 * @throws IOException if the backup fails; partial files are deleted
 	 */
 	public BackupResult run(Path target) throws IOException {
+		if (this.cluster.isReader()) {
+			throw new IOException(
+					"permission denied: a reader can't take a backup. Connect with the secret of the cluster.");
+		}
 		Path file = target.toAbsolutePath().normalize();
 		check(file);
 		check(sequencesOf(file));

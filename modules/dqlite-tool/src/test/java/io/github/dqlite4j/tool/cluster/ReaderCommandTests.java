@@ -36,6 +36,8 @@ class ReaderCommandTests {
 			assertThat(Tool.run("sql", cluster, reader, "-c", "select * from t").ok().out()).contains("4711");
 			Tool.run("sql", cluster, reader, "-c", "delete from t").failed(1, "permission denied");
 			Tool.run("connections", cluster, reader).failed(1, "permission denied");
+			assertThat(Tool.run("backup", cluster, reader, directory.resolve("copy.db").toString()).err())
+				.contains("can't take a backup");
 			Tool.run("reader", "bob", cluster, reader).failed(2, "set DQLITE_SECRET");
 			Tool.run("reader", "Ann B", cluster, member).failed(2, "the name of a reader");
 			try (Connection open = DriverManager.getConnection(url, "", token)) {
