@@ -297,4 +297,38 @@ class MigrationMergeTests {
 		}
 	}
 
+	@Test
+	void columnThatIsAddedAgainKeepsItsNulls() throws SQLException {
+		diverge(TABLE + "; CALL dolt_commit('-Am', 'first'); ALTER TABLE t DROP n",
+				"ALTER TABLE t ADD n INT DEFAULT 7; UPDATE t SET n = NULL WHERE id = 1",
+				"INSERT INTO t (id) VALUES (4)");
+		run(this.main, "CALL dolt_merge('f')");
+		assertThat(query(this.main, "SELECT n FROM t ORDER BY id")).containsExactly("null", "7", "7", "7", "7");
+	}
+
+	@Test
+	void bothSidesMigrateOtherColumns() throws SQLException {
+		diverge(TABLE, CENTS + "; INSERT INTO t (id, p, n) VALUES (6, 600, 6)",
+				"ALTER TABLE t ALTER n TYPE TEXT USING '#' || n; " + WRITES);
+		run(this.main, "CALL dolt_merge('f')");
+		assertThat(query(this.main, "SELECT p, n FROM t ORDER BY id")).containsExactly("150 null", "225 #2", "999 #2",
+				"275 4", "600 #6");
+	}
+
+	@Test
+	void branchMigratesAgainAfterItsMerge() throws SQLException {
+		diverge(TABLE, CENTS, WRITES);
+		run(this.main, "CALL dolt_merge('f')");
+		commit(this.branch, "ALTER TABLE t ALTER p TYPE BIGINT USING p + 1");
+		run(this.main, "CALL dolt_merge('f')");
+		assertThat(prices(this.main)).isEqualTo("151 226 1000 276");
+	}
+
+	@Test
+	void newTableDoesNotReferToAFormerName() throws SQLException {
+		diverge(TABLE, "ALTER TABLE t RENAME TO u", WRITES + "; CREATE TABLE c (t INT REFERENCES t)");
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run(this.main, "CALL dolt_merge('f')"))
+			.withMessageContaining("c refers to t");
+	}
+
 }

@@ -201,6 +201,7 @@ public final class Merge {
 		if (!merged.equals(Difference.withoutHistory(present))
 				&& !merged.equals(Difference.withoutHistory(this.difference.after()))) {
 			this.ours.schema().requireValid();
+			SchemaMerge.requireParents(target, present, this.difference.after());
 		}
 		return redefined;
 	}

@@ -21,6 +21,7 @@ import io.github.dqlite4j.versions.internal.storage.History;
 import io.github.dqlite4j.versions.internal.storage.Literals;
 import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
 import io.github.dqlite4j.versions.internal.storage.Repository;
+import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 
 /**
@@ -127,7 +128,7 @@ final class Refills {
 		String name = table.name();
 		Lineage ourColumns = lineage(name, this.ourTables, this.sides.ourAlterations());
 		Lineage theirColumns = lineage(name, this.theirTables, this.sides.theirAlterations());
-		if (!always && ourColumns.isPlain() && theirColumns.isPlain()) {
+		if (!always && ourColumns.isPlain() && theirColumns.isPlain() && !addsAgain(name, theirColumns)) {
 			return;
 		}
 		TableContent theirs = this.sides.theirs().read(nameIn(this.theirTables, name));
@@ -146,6 +147,26 @@ final class Refills {
 					+ "have no single earlier state of it. Merge the commit before the migration first, or run the migration on a new branch",
 					List.of(name));
 		}
+	}
+
+	/**
+	 * Return whether a new column with a default has the name of an earlier one. Its
+	 * history then has NULL for the old rows, so that a row that gets NULL does not count
+	 * as changed.
+	 */
+	private boolean addsAgain(String table, Lineage columns) throws SQLException {
+		RowChanges changes = this.difference.rows().get(table);
+		for (Lineage.Step step : columns.steps()) {
+			String column = step.change().column();
+			if (!"".equals(step.change().value())
+					&& (this.ours.history().everHad(table, column) || changes != null && changes.rows()
+						.values()
+						.stream()
+						.anyMatch((change) -> change.from() != null && change.from().get(column) == null))) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	private static boolean movesValues(Lineage columns) {

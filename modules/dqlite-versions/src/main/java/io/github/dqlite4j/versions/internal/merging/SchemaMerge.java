@@ -5,9 +5,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.versions.internal.storage.History;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 
 /**
@@ -56,6 +60,39 @@ final class SchemaMerge {
 			}
 		}
 		return merged;
+	}
+
+	/**
+	 * Reject a foreign key of one side to a table that the other has dropped or renamed.
+	 */
+	static void requireParents(Set<SchemaObject> merged, Set<SchemaObject> ours, Set<SchemaObject> theirs)
+			throws DefinitionConflictException {
+		Map<String, String> broken = withoutParent(merged);
+		broken.keySet().removeAll(withoutParent(ours).keySet());
+		broken.keySet().removeAll(withoutParent(theirs).keySet());
+		if (!broken.isEmpty()) {
+			throw new DefinitionConflictException("Nothing was changed: " + String.join(" and ", broken.keySet())
+					+ ", which one side has dropped or renamed. Make the same change on both, commit, and try again",
+					broken.values());
+		}
+	}
+
+	/**
+	 * Return the tables that refer to a missing one, by a description of their foreign
+	 * key.
+	 */
+	private static Map<String, String> withoutParent(Set<SchemaObject> schema) {
+		Map<String, SchemaObject> tables = History.tables(schema);
+		Map<String, String> broken = new TreeMap<>();
+		for (SchemaObject table : tables.values()) {
+			TableDefinition.parse(table.sql())
+				.constraints(Constraint.Kind.FOREIGN_KEY)
+				.stream()
+				.map((key) -> key.reference().parent().text())
+				.filter((parent) -> !tables.containsKey(parent))
+				.forEach((parent) -> broken.put(table.name() + " refers to " + parent, table.name()));
+		}
+		return broken;
 	}
 
 	private static Map<List<String>, SchemaObject> byName(Set<SchemaObject> schema) {

@@ -74,6 +74,15 @@ public final class History {
 	}
 
 	/**
+	 * Return whether any commit has had a column.
+	 */
+	public boolean everHad(String table, String column) throws SQLException {
+		return this.database.exists(
+				"SELECT 1 FROM vc_schema s JOIN json_each(s.columns) j WHERE s.name = ? AND j.value = ? COLLATE NOCASE",
+				table, column);
+	}
+
+	/**
 	 * Return the columns that a table has or had at last.
 	 * @return the columns, or an empty list if there was no such table
 	 */
