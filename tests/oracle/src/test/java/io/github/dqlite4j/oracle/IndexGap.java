@@ -65,7 +65,7 @@ enum IndexGap {
 		String query = each.query().sql().replace(key, "KEY");
 		boolean search = each.condition() != null && !has(query, "in \\(select|is (not )?null");
 		if (!asWritten && has(query,
-				"where KEY$|not KEY|KEY (is (true|not null|not false)|not between|<>)|KEY [<>=]+ KEY|, KEY\\)\\)|exists|, a.id\\) =")) {
+				"where KEY$|not KEY|KEY (is (true|not null|not false)|<>)|<> KEY|not between|KEY [<>=]+ KEY|, KEY\\)\\)|exists|, a.id\\) =")) {
 			return PLANNER;
 		}
 		if (!each.isColumn()) {
