@@ -66,6 +66,7 @@ class IndexUseTests {
 			name like ?[text ab] || '%'
 			name like concat(?[text a], 'b%')
 			name like 'ab%'
+			name like 'a%_' || 'c' escape '%'
 			name like ?[text a!_%] escape '!'
 			name like ?[text a*] || '%' or name like 'Ém%'
 			name glob replace(?[text ab%], '%', '*')

@@ -39,7 +39,9 @@ final class Prefixes {
 			return null;
 		}
 		String character = (escape != null) ? escape.sql() : anyCase ? "''" : "'\\'";
-		String whole = glob ? pattern.sql() : "dqlite_glob((" + pattern.sql() + ") || '%', " + character + ")";
+		// the added wildcard keeps the pattern from ending with its escape character
+		String whole = glob ? pattern.sql()
+				: "dqlite_glob((" + pattern.sql() + ") || iif(" + character + " = '%', '__', '%'), " + character + ")";
 		return ranges(context, rows,
 				"(SELECT substr(pattern, 1, instr(replace(replace(pattern, '?', '*'), '[', '*') || '*', '*') - 1) "
 						+ "FROM (SELECT CAST(" + whole + " AS TEXT) AS pattern))",
