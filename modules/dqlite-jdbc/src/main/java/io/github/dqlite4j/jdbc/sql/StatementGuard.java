@@ -18,7 +18,7 @@ public final class StatementGuard {
 			Map.entry("WAL_CHECKPOINT", "every node checkpoints its copy of the database automatically"),
 			Map.entry("WAL_AUTOCHECKPOINT", "every node checkpoints its copy of the database automatically"),
 			Map.entry("LOCKING_MODE", "the engine manages the locks"),
-			Map.entry("READ_UNCOMMITTED", "every transaction is serializable"),
+			Map.entry("READ_UNCOMMITTED", "no transaction reads what another has not committed"),
 			Map.entry("DELETE_DATABASE", "it would delete the database under all connections; drop its tables instead"),
 			Map.entry("OPTIMIZE", "it can write without the write lock, which blocks all writers; run ANALYZE instead"),
 			Map.entry("INCREMENTAL_VACUUM", "its changes would not be replicated; run VACUUM instead"),
