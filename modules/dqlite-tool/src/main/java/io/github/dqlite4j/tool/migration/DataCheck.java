@@ -23,10 +23,12 @@ import org.sqlite.SQLiteErrorCode;
 final class DataCheck {
 
 	/**
-	 * Leaves out what belongs to SQLite, and the history of a database with versions.
+	 * Leaves out what belongs to SQLite or the driver, and the history of a database with
+	 * versions.
 	 */
 	private static final String OBJECTS = SqlParser.verbatim("""
 			SELECT name, sql FROM sqlite_schema WHERE type = '%s' AND name NOT GLOB 'sqlite_*'
+			AND name NOT IN ('dqlite_sequence', 'dqlite_definition')
 			AND sql NOT LIKE 'CREATE VIRTUAL %%' AND NOT ((name GLOB 'vc_*' OR name GLOB 'dolt_*')
 				AND EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'vc_staged')) ORDER BY name""");
 

@@ -105,6 +105,12 @@ class DataCheckTests {
 	}
 
 	@Test
+	void leavesOutTheTablesOfTheDriver() throws SQLException {
+		Sql.execute(this.url, "create sequence numbers; create type mood as enum ('ok'); create table t (m mood)");
+		assertThat(Tool.run("check", this.url).out()).contains("No problems", "Tables: 1,");
+	}
+
+	@Test
 	void repairsOtherSpellings() throws SQLException {
 		write(ITEM + MISSPELT);
 		assertThat(summary()).containsExactly("price spelling 2", "total spelling 1", "active spelling 2",
