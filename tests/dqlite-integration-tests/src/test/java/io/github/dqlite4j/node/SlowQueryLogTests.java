@@ -121,11 +121,12 @@ class SlowQueryLogTests {
 	void waitForTheLockOnTheNodeIsTold() throws SQLException {
 		try (Connection holder = DriverManager.getConnection(this.url); Statement held = holder.createStatement()) {
 			held.execute("begin; delete from t");
-			CompletableFuture.runAsync(() -> assertThatExceptionOfType(SQLException.class).isThrownBy(
-					() -> Sql.execute(this.url + "?slowQueryThreshold=100ms&busyTimeout=3s", "update t set id = 2")))
+			CompletableFuture.runAsync(() -> assertThatExceptionOfType(SQLException.class).isThrownBy(() -> Sql
+				.execute(this.url + "?slowQueryThreshold=100ms&busyTimeout=3s", "begin; select id from t for update")))
 				.join();
 		}
-		assertThat(line("update t")).containsPattern("at least [123]\\d{3} ms").contains("failed with");
+		assertThat(line("select id from t FOR UPDATE")).containsPattern("at least [123]\\d{3} ms")
+			.contains("failed with");
 	}
 
 	@Test
