@@ -39,7 +39,7 @@ class RefusedStatementTests {
 			PRAGMA main.wal_checkpoint(TRUNCATE)             | checkpoints
 			PRAGMA wal_autocheckpoint=1                      | checkpoints
 			PRAGMA locking_mode=EXCLUSIVE                    | locks
-			PRAGMA read_uncommitted=1                        | serializable
+			PRAGMA read_uncommitted=1                        | has not committed
 			PRAGMA writable_schema=1                         | unusable
 			PRAGMA writable_schema=RESET                     | unusable
 			PRAGMA hard_heap_limit=100000                    | whole process
