@@ -25,8 +25,6 @@ final class LockWatch {
 
 	private static final Logger logger = LoggerFactory.getLogger(LockWatch.class);
 
-	private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(1);
-
 	private final Cluster cluster;
 
 	private final long patienceNanos;
@@ -71,7 +69,7 @@ final class LockWatch {
 		long askedAt = System.nanoTime();
 		List<OpenConnection> listed = List.of();
 		try {
-			listed = new ClusterAdministration(this.cluster, ANSWER_TIMEOUT).connections(node);
+			listed = new ClusterAdministration(this.cluster, this.cluster.options().connectTimeout()).connections(node);
 		}
 		catch (IOException | EngineException ex) {
 			logger.debug("Node {} does not tell who waits for the write lock: {}", node, ex.getMessage());

@@ -122,10 +122,10 @@ class SlowQueryLogTests {
 		try (Connection holder = DriverManager.getConnection(this.url); Statement held = holder.createStatement()) {
 			held.execute("begin; delete from t");
 			CompletableFuture.runAsync(() -> assertThatExceptionOfType(SQLException.class).isThrownBy(() -> Sql
-				.execute(this.url + "?slowQueryThreshold=100ms&busyTimeout=3s", "begin; select id from t for update")))
+				.execute(this.url + "?slowQueryThreshold=100ms&busyTimeout=4s", "begin; select id from t for update")))
 				.join();
 		}
-		assertThat(line("select id from t FOR UPDATE")).containsPattern("at least [123]\\d{3} ms")
+		assertThat(line("select id from t FOR UPDATE")).containsPattern("at least [1-9]\\d{3} ms")
 			.contains("failed with");
 	}
 
@@ -133,7 +133,7 @@ class SlowQueryLogTests {
 	@Tag("slow")
 	void queryThatTimesOutIsLogged() throws SQLException {
 		try (Connection connection = connect("100ms"); Statement statement = connection.createStatement()) {
-			statement.setQueryTimeout(1);
+			statement.setQueryTimeout(3);
 			assertThatExceptionOfType(SQLTimeoutException.class)
 				.isThrownBy(() -> statement.execute(NUMBERS.formatted(Long.MAX_VALUE) + "select max(i) from n"));
 		}

@@ -33,9 +33,11 @@ public final class SessionHolder {
 	private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(500);
 
 	/**
-	 * How long a plan may wait for a session, or that of a write for the lock.
+	 * The plan of a write needs the write lock.
 	 */
-	private static final Duration PLAN_TIMEOUT = Duration.ofMillis(500);
+	private static final Duration PLAN_LOCK_TIMEOUT = Duration.ofMillis(500);
+
+	private static final Duration PLAN_SESSION_TIMEOUT = Duration.ofSeconds(2);
 
 	private volatile Cluster cluster;
 
@@ -220,10 +222,10 @@ public final class SessionHolder {
 	public List<List<String>> explain(String sql, Parameters parameters)
 			throws IOException, EngineException, NotRepeatableException {
 		Session own = current();
-		try (Session other = (own != null) ? null : this.cluster.openSession(Deadline.after(PLAN_TIMEOUT))) {
+		try (Session other = (own != null) ? null : this.cluster.openSession(Deadline.after(PLAN_SESSION_TIMEOUT))) {
 			Exchanges exchanges = new Exchanges((own != null) ? own : Objects.requireNonNull(other),
 					() -> exchangeDeadline(Deadline.NEVER));
-			exchanges.session().limitLockWait(Deadline.after(PLAN_TIMEOUT), exchanges.deadlines().get());
+			exchanges.session().limitLockWait(Deadline.after(PLAN_LOCK_TIMEOUT), exchanges.deadlines().get());
 			// explaining a write resets changes()
 			RowCounters.Values before = this.counters.read(exchanges);
 			List<List<String>> rows = exchanges.rows(sql, parameters);
