@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static io.github.dqlite4j.versions.TestNode.query;
 import static io.github.dqlite4j.versions.TestNode.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
@@ -113,6 +114,9 @@ class EarlierTypesTests {
 		assertThat(query(main, "SELECT cents * 2, w, w * 2 FROM dolt_history_t WHERE id = 1 ORDER BY m"))
 			.containsExactly("300 5.7 11.4", "3.0 5.678 11.356");
 		run(main, "ALTER TYPE mood RENAME VALUE 'sad' TO 'blue'", "CALL dolt_commit('-Am', 'three')");
+		assertThatExceptionOfType(SQLException.class)
+			.isThrownBy(() -> query(main, "SELECT id FROM dolt_history_t ORDER BY m"))
+			.withMessageContaining("no longer has");
 		assertThat(query(main, "SELECT m FROM t AS OF 'v1' ORDER BY m")).containsExactly("sad", "ok");
 		assertThat(query(main, "SELECT id FROM dolt_history_t WHERE m::text = 'sad'")).containsExactly("2");
 	}

@@ -57,6 +57,8 @@ final class Context {
 
 	private final Set<String> indexedExpressions = new HashSet<>();
 
+	private final List<Expression.Cast> indexedCasts = new ArrayList<>();
+
 	private final List<String> sources = new ArrayList<>();
 
 	private @Nullable ZoneId usedZone;
@@ -252,7 +254,15 @@ final class Context {
 		boolean builtIn = lower.startsWith("sqlite_") || lower.startsWith("pragma_");
 		Table table = builtIn ? null : this.translator.catalog().table(schema, name);
 		if (table != null && !isStored()) {
-			this.indexedExpressions.addAll(table.indexedExpressions());
+			if (this.indexedExpressions.addAll(table.indexedExpressions())) {
+				table.indexes()
+					.stream()
+					.flatMap((index) -> index.terms().stream())
+					.map(Expression::bare)
+					.filter(Expression.Cast.class::isInstance)
+					.map(Expression.Cast.class::cast)
+					.forEach(this.indexedCasts::add);
+			}
 		}
 		return table;
 	}
@@ -279,6 +289,10 @@ final class Context {
 
 	boolean isIndexed(Expression expression) {
 		return mayBeIndexed(expression) && isIndexed(expression.place().text());
+	}
+
+	List<Expression.Cast> indexedCasts() {
+		return this.indexedCasts;
 	}
 
 	boolean isIndexed(String sql) {
@@ -426,7 +440,11 @@ final class Context {
 	 */
 	String failure(String state, String message) {
 		return hasFunctions() ? "dqlite_fail('" + state + "', " + Quoting.literal(message) + ")"
-				: "json_extract('0', " + Quoting.literal("!" + state + " " + message) + ")";
+				: plainFailure(state, message);
+	}
+
+	static String plainFailure(String state, String message) {
+		return "json_extract('0', " + Quoting.literal("!" + state + " " + message) + ")";
 	}
 
 	/**

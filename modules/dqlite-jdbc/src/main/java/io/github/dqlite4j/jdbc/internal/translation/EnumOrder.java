@@ -21,15 +21,25 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
  * texts.
  *
  * @param labels the labels
+ * @param past whether the values are from versions, and so may have labels that were
+ * renamed since
  */
-record EnumOrder(List<String> labels) {
+record EnumOrder(List<String> labels, boolean past) {
+
+	EnumOrder(List<String> labels) {
+		this(labels, false);
+	}
+
+	EnumOrder(Table.Column column) {
+		this(column.labels(), StoredRows.has(column));
+	}
 
 	/**
 	 * Return the order for ORDER BY, or {@code null} if a value is not of an enum.
 	 */
 	static @Nullable EnumOrder forSorting(Value value) {
 		Table.Column column = value.column();
-		return (column != null && !column.labels().isEmpty()) ? new EnumOrder(column.labels()) : value.labels();
+		return (column != null && !column.labels().isEmpty()) ? new EnumOrder(column) : value.labels();
 	}
 
 	/**
@@ -37,7 +47,11 @@ record EnumOrder(List<String> labels) {
 	 * Only the named enums of PostgreSQL have one: MySQL compares the texts.
 	 */
 	static @Nullable EnumOrder forComparing(List<Value> values) {
-		return values.stream().map(Value::labels).filter(Objects::nonNull).findFirst().orElse(null);
+		return values.stream()
+			.map(Value::labels)
+			.filter(Objects::nonNull)
+			.reduce((first, next) -> first.past ? first : new EnumOrder(first.labels, next.past))
+			.orElse(null);
 	}
 
 	/**
@@ -52,14 +66,19 @@ record EnumOrder(List<String> labels) {
 	private boolean fits(Value value) {
 		String literal = value.text();
 		return (literal != null) ? this.labels.contains(literal)
-				: equals(value.labels()) || value.known() != null || value.is(Kind.NULL);
+				: value.labels() != null && this.labels.equals(value.labels().labels) || value.known() != null
+						|| value.is(Kind.NULL);
 	}
 
 	/**
 	 * Return the SQL for the position of a label.
 	 */
 	String position(String label) {
-		return SortKeys.ofLabel(label, this.labels);
+		String position = SortKeys.ofLabel(label, this.labels);
+		return !this.past ? position : "coalesce(" + position + ", iif((" + label + ") IS NULL, NULL, " + Context
+			.plainFailure("22P02",
+					"A label that the enum no longer has cannot be sorted. Cast the column to text, or read that version with AS OF")
+				+ "))";
 	}
 
 	/**

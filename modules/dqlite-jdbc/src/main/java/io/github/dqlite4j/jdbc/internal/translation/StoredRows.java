@@ -10,6 +10,8 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import org.jspecify.annotations.Nullable;
+
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredType;
@@ -18,7 +20,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The queries with which versions read rows as a table has stored them. They are not
@@ -65,7 +66,11 @@ public final class StoredRows {
 	 * Return whether a value is a column of such a query.
 	 */
 	static boolean has(Value value) {
-		return value.column() != null && value.column().table().equals(NAME);
+		return value.column() != null && has(value.column());
+	}
+
+	static boolean has(Table.Column column) {
+		return column.table().equals(NAME);
 	}
 
 	/**

@@ -46,7 +46,7 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 		boolean untyped = column.type().kind() == Kind.UNKNOWN;
 		return new Value("", column.type(), digits ? Form.DIGITS : untyped ? Form.UNTYPED : Form.STORED, false, column,
 				null, null, null, null,
-				(column.enumName() != null && !column.labels().isEmpty()) ? new EnumOrder(column.labels()) : null);
+				(column.enumName() != null && !column.labels().isEmpty()) ? new EnumOrder(column) : null);
 	}
 
 	static Value of(String sql, Interval interval) {
