@@ -143,12 +143,12 @@ class AnswerTests {
 	void indexesGiveTheOrderWithNullAboveAllValues() throws SQLException {
 		try (Connection connection = DriverManager.getConnection(url + "sorted?strict=true")) {
 			check(connection, "create table t (id bigint primary key, shop int not null, due date, name text)");
-			for (String key : List.of("due, id", "shop, due", "lower(name)")) {
+			for (String key : List.of("due, id", "shop, due")) {
 				check(connection, "create index on t (" + key + ")");
 			}
 			check(connection, "create view v as select id, due from t");
 			for (String query : List.of("t order by id desc", "t order by due", "t order by due desc, id desc",
-					"t order by due, id", "t where shop = 1 order by due desc", "t order by lower(name)",
+					"t order by due, id", "t where shop = 1 order by due desc",
 					"t where due > ?[date 2024-01-01] order by due, id", "v order by due, id",
 					"t left join t o on o.id = t.shop order by t.due, t.id")) {
 				assertThat(run(connection, "explain query plan select * from " + query + " limit 3")).as(query)

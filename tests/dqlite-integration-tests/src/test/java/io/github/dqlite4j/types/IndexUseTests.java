@@ -91,6 +91,10 @@ class IndexUseTests {
 			lower(doc ->> 's') = 'émile'
 			doc ->> 's' in (select o.name from t o where o.id = 2)
 			mood > 'sad'
+			(mood, id) > ('ok', 3)
+			lower(email) >= 'é'
+			lower(email) between 'ab' and ?[text j]
+			select id from t where lower(email) between 'a' and 'éz' order by lower(email), id
 			made::date = ?[date 2024-03-01]
 			cast(made as date) between '2024-03-02' and ?[date 2024-03-03]
 			date(seen) = ?[date 2024-03-02]
@@ -225,6 +229,18 @@ class IndexUseTests {
 	}
 
 	@Test
+	void aCastOfAColumnOfTextsUsesItsIndex() throws SQLException {
+		Sql.execute(url + "codes", "create table u (id int primary key, code text, name text)",
+				"create index probe on u ((code::int))", "create index other on u (cast(name as int))");
+		try (Connection connection = DriverManager.getConnection(url + "codes?strict=true")) {
+			for (String test : List.of("code::int = 7", "name::integer = 7", "cast(code as integer) between 1 and 7")) {
+				assertThat(AnswerTests.run(connection, "explain query plan select * from u where " + test)).as(test)
+					.contains("SEARCH u");
+			}
+		}
+	}
+
+	@Test
 	void havingMayNameAnAggregateByItsAlias() throws SQLException {
 		try (Connection connection = DriverManager.getConnection(url + "indexed")) {
 			assertThat(AnswerTests.run(connection,
@@ -235,7 +251,7 @@ class IndexUseTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '§', textBlock = """
-			where lower(email) like 'i%' order by lower(email) limit 3 | MULTI-INDEX
+			where name like 'a%' order by name limit 3                 | MULTI-INDEX
 			where id = 1 and made in (select made from t)              | dqlite_row
 			where total > shop * 2                                     | SUBQUERY
 			join t o on o.id = t.shop and o.total = t.total            | SUBQUERY

@@ -36,11 +36,6 @@ enum Difference {
 	DOUBLES,
 
 	/**
-	 * If an index has {@code lower(column)}, its order only folds ASCII letters.
-	 */
-	ORDER_OF_INDEXED_CASE,
-
-	/**
 	 * JSON is kept as it is written, and without strict compared so. Answers are compared
 	 * without spaces and the order of keys, and {@code =} gets only documents that have
 	 * one spelling.

@@ -101,10 +101,7 @@ class IndexPropertyTests {
 			return;
 		}
 		if (indexed.isRefusal() || !values(indexed).equals(values(bare))) {
-			if (sortsByCase(each)) {
-				count("other rows: " + Difference.ORDER_OF_INDEXED_CASE);
-			}
-			else if (sortsSpellings(each) && ours.answer(each.question(), List.of(REPAIR, index)).equals(bare)) {
+			if (sortsSpellings(each) && ours.answer(each.question(), List.of(REPAIR, index)).equals(bare)) {
 				count("other rows: equal times in two spellings are sorted by their text");
 			}
 			else {
@@ -133,11 +130,6 @@ class IndexPropertyTests {
 
 	private static boolean sortsSpellings(IndexCase each) {
 		return each.condition() == null && Set.of(Type.TIME, Type.TIMESTAMP, Type.INSTANT).contains(each.key().type());
-	}
-
-	private static boolean sortsByCase(IndexCase each) {
-		return each.key().template().matches("(lower|upper)\\(§\\)")
-				&& IndexCase.has(each.query().sql(), " [<>]=? |between|order by");
 	}
 
 	/**

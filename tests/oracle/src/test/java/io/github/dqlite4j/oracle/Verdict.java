@@ -25,8 +25,6 @@ record Verdict(Outcome outcome, String detail) {
 	private static final Pattern CONDITIONAL = Pattern
 		.compile("\\b(case|coalesce|and|or|in|exists|limit|join|where|having|nullif|is|lag|lead|first_value|count)\\b");
 
-	private static final Pattern ORDERING = Pattern.compile(" [<>]=? |between|order by §|(min|max)\\(§");
-
 	private static final Pattern ROUNDING_COLUMN = Pattern.compile("timestamp(?:tz)?\\(([0-5])\\)");
 
 	static Verdict of(Scenario scenario, Case question, Answer expected, Answer actual) {
@@ -35,9 +33,7 @@ record Verdict(Outcome outcome, String detail) {
 			return verdict;
 		}
 		Node statement = question.subject();
-		if (ordersByIndexedCase(scenario, statement)) {
-			return meant(Difference.ORDER_OF_INDEXED_CASE);
-		}
+
 		if (hasOperand(statement, "nullif(", Type.JSON)) {
 			return meant(Difference.JSON_TEXT);
 		}
@@ -78,16 +74,6 @@ record Verdict(Outcome outcome, String detail) {
 			}
 		}
 		return false;
-	}
-
-	private static boolean ordersByIndexedCase(Scenario scenario, Node statement) {
-		return statement.all()
-			.filter((node) -> ORDERING.matcher(node.template()).find()
-					|| node.is(Trait.RESULT) && statement.sql().contains("order by 1"))
-			.flatMap((node) -> node.children().stream())
-			.map((operand) -> operand.sql().replaceFirst("\\(\\w\\.", "("))
-			.anyMatch((key) -> key.contains("(")
-					&& scenario.tables().stream().anyMatch((table) -> table.indexes().contains(key)));
 	}
 
 	private static Verdict of(Case question, boolean strict, Answer expected, Answer actual) {

@@ -49,16 +49,12 @@ final class CaseFolding {
 		return value.is(Form.LOWER) || value.is(Form.UPPER);
 	}
 
-	static boolean isIndexed(Value value) {
-		return isFolded(value) && value.indexed() != null && value.indexed().sorts();
-	}
-
 	private static String function(Value folded) {
 		return folded.is(Form.LOWER) ? "lower" : "upper";
 	}
 
 	/**
-	 * Return a value as the order of an index has it.
+	 * Return a value as an index has it.
 	 */
 	static String builtIn(Value value) {
 		return (isFolded(value) && value.inner() != null) ? function(value) + "(" + value.inner().sql() + ")"

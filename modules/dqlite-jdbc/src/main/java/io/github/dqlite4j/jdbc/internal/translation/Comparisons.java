@@ -58,7 +58,7 @@ final class Comparisons {
 			return decimals(context, operands, orders);
 		}
 		boolean withText = operands.stream().anyMatch((value) -> value.is(Kind.TEXT) && !value.is(Form.JSON_PART));
-		boolean keepsIndex = orders && operands.stream().anyMatch(CaseFolding::isIndexed);
+
 		Value typed = operands.stream()
 			.filter((value) -> StoredValues.hasSpellings(value.kind()))
 			.findFirst()
@@ -84,7 +84,7 @@ final class Comparisons {
 				forms.add(withText ? Texts.text(context, value) : Texts.jsonValue(context, value));
 			}
 			else {
-				forms.add(keepsIndex ? CaseFolding.builtIn(value) : value.sql());
+				forms.add(value.sql());
 			}
 		}
 		return forms;

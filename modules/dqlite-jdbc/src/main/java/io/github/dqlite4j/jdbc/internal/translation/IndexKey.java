@@ -48,7 +48,7 @@ record IndexKey(String sql, Fit fit, boolean sorts, Table.@Nullable Column colum
 	 * Return whether the engine finds a value in the index as it is translated.
 	 */
 	boolean isValue(Value value) {
-		return Table.signature(this.sql).equals(Table.signature(value.sql()));
+		return this.sql.equals(value.sql()) || this.sql.equals("(" + value.sql() + ")");
 	}
 
 	boolean isFolded() {

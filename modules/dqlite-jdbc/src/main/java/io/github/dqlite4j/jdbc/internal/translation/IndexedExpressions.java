@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.translation.IndexKey.Fit;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
@@ -54,8 +55,8 @@ final class IndexedExpressions {
 		if (inner != null && CaseFolding.isFolded(value)) {
 			Fit fit = value.is(Form.LOWER) ? Fit.LOWER : Fit.UPPER;
 			if (this.context.isIndexed(CaseFolding.builtIn(value))) {
-				return new IndexKey(CaseFolding.builtIn(value), fit, this.context.isIndexed(written),
-						inner.is(Kind.TEXT) ? inner.column() : null, false);
+				return new IndexKey(CaseFolding.builtIn(value), fit, false, inner.is(Kind.TEXT) ? inner.column() : null,
+						false);
 			}
 			return (inner.is(Form.JSON_PART) && this.context.isIndexed(written))
 					? new IndexKey(written, fit, false, null, true) : null;
@@ -65,7 +66,7 @@ final class IndexedExpressions {
 			return this.context.isIndexed(part)
 					? new IndexKey("(" + part + ")", Fit.SAME, !this.context.isStrict(), null, true) : null;
 		}
-		if (!value.is(Form.DIGITS) && this.context.isIndexed(value.sql())) {
+		if (!value.is(Form.DIGITS) && this.context.isIndexed(value.sql()) && storedCast(expression) == null) {
 			return new IndexKey("(" + value.sql() + ")", Fit.SAME, !value.is(Kind.JSON));
 		}
 		if (value.is(Kind.DATE) && Set.of("CAST", "DATE").contains(operation(expression))) {
@@ -158,6 +159,10 @@ final class IndexedExpressions {
 	 * Return an expression as an index has it, or {@code null} if none does.
 	 */
 	private @Nullable String stored(Expression expression) {
+		String cast = storedCast(expression);
+		if (cast != null) {
+			return cast;
+		}
 		if (this.context.isIndexed(expression)) {
 			return expression.place().text();
 		}
@@ -168,6 +173,29 @@ final class IndexedExpressions {
 		}
 		String sql = StoredSql.asInIndex(expression, this.scope);
 		return (sql != null && this.context.isIndexed(sql)) ? sql : null;
+	}
+
+	/**
+	 * Return the cast of a text to a number with the type as an index spells it. The
+	 * engine tells even {@code int} from {@code INT}.
+	 */
+	private @Nullable String storedCast(Expression expression) {
+		Value value = value(expression);
+		if (!operation(expression).equals("CAST") || !value.isNumber() || !isText(operands(expression).get(0))) {
+			return null;
+		}
+		Expression text = operands(expression).get(0);
+		List<String> forms = List.of(text.place().text(), value(text).sql());
+		for (Expression.Cast cast : this.context.indexedCasts()) {
+			SqlType type = SqlType.declared(cast.type().text());
+			for (String form : forms) {
+				if (value.is(type.kind()) && !type.keepsText()
+						&& Table.signature(form).equals(Table.signature(cast.operand()))) {
+					return "CAST(" + form + " AS " + cast.type().text() + ")";
+				}
+			}
+		}
+		return null;
 	}
 
 	/**

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.IndexKey.Fit;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -74,7 +76,8 @@ final class KeyConditions {
 		Table.Column column = rows.column();
 		if (!equal && rows.labels() != null && column != null && value.known() != null) {
 			Table table = this.context.table(null, column.table());
-			return (table == null || table.hasSortKey(column)) ? null
+			return (table == null || table.hasSortKey(column))
+					? String.join(" " + operator + " ", rows.labels().positions(List.of(rows, value)))
 					: rows.sql() + " IN " + rows.labels().labelsThatAre(operator, value.sql());
 		}
 		TimeComparisons times = TimeComparisons.of(this.context, List.of(rows, value));
@@ -91,8 +94,8 @@ final class KeyConditions {
 		return switch (key.fit()) {
 			case DIGITS -> digits(rows, key, operator, value);
 			case NEAREST, NEAR, ROUNDED -> near(rows, key, operator, value);
-			case LOWER, UPPER -> (operator.equals("=") && this.context.hasFunctions())
-					? folded(key, Texts.text(this.context, value)) : null;
+			case LOWER, UPPER -> !this.context.hasFunctions() ? null : operator.equals("=")
+					? folded(key, Texts.text(this.context, value)) : foldedRange(key, operator, value);
 			case SAME -> key.ofJson() ? jsonPart(key, operator, value) : same(rows, key, operator, value);
 			case DAY, YEAR -> null;
 		};
@@ -148,6 +151,23 @@ final class KeyConditions {
 	static String range(String term, String operator, String first, String last) {
 		return operator.equals("=") ? Searches.between(term, first, last)
 				: term + (operator.startsWith(">") ? " >= " + first : " <= " + last);
+	}
+
+	/**
+	 * An entry is its value up to the first letter beyond ASCII. Some of those fold to an
+	 * i or a later letter.
+	 */
+	private static @Nullable String foldedRange(IndexKey key, String operator, Value value) {
+		return (key.ofJson() || !value.is(Kind.TEXT) || KeySets.mayBeCollated(value)) ? null
+				: range(key.sql(), operator, start(value.sql(), '~'),
+						start(value.sql(), (key.fit() == Fit.LOWER) ? 'h' : 'H') + Lookup.END);
+	}
+
+	private static String start(String text, char highest) {
+		String characters = IntStream.rangeClosed(' ', highest)
+			.mapToObj(Character::toString)
+			.collect(Collectors.joining());
+		return "substr(%1$s, 1, length(%1$s) - length(ltrim(%1$s, %2$s)))".formatted(text, Quoting.literal(characters));
 	}
 
 	private static String folded(IndexKey key, String text) {

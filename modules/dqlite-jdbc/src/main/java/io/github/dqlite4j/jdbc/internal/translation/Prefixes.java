@@ -90,7 +90,7 @@ final class Prefixes {
 		if (key != null && key.isFolded()) {
 			String folded = key.function() + "(" + prefix + ")";
 			return (lookup != null)
-					? spellings(term, lookup, folded, "dqlite_spellings(%s, '" + key.function() + "')", inOrder)
+					? spellings(term, lookup, folded, "dqlite_spellings(%s, '" + key.function() + "')", false)
 					: Searches.between(term, extreme("min", "first", folded, key),
 							extreme("max", "last", folded, key) + Lookup.END);
 		}
