@@ -1,7 +1,7 @@
 import { drawMembers } from './cluster-picture.js';
 import { element, showFigure } from './dom.js';
 import { startHeartbeat } from './heartbeat.js';
-import { probe } from './http.js';
+import { fromAnyInstance, probe } from './http.js';
 import { current, instanceOf, instances, nameOf } from './instances.js';
 
 const REFRESH_MILLISECONDS = 1000;
@@ -31,15 +31,8 @@ export function watchCluster() {
 	refresh();
 }
 
-/**
- * Asks for the state of the cluster. After each failure, the page has turned to another instance.
- */
-function readCluster(attempts = instances.length) {
-	return probe('GET', 'actuator/dqlite').catch((error) => (attempts > 1 ? readCluster(attempts - 1) : { error }));
-}
-
 async function refresh() {
-	const cluster = await readCluster();
+	const cluster = await fromAnyInstance(() => probe('GET', 'actuator/dqlite')).catch((error) => ({ error }));
 	panel.hidden = link.hidden = cluster.error?.status === 404;
 	if (panel.hidden) {
 		return;

@@ -1,4 +1,4 @@
-import { current, leave } from './instances.js';
+import { current, instances, leave } from './instances.js';
 
 /**
  * The branch of this page, such as /?on=spring. It is sent with every request.
@@ -29,7 +29,22 @@ export async function request(method, path, body, on = branch) {
 		options.headers['Content-Type'] = 'application/json';
 		options.body = JSON.stringify(body);
 	}
-	return send(current, `${path}${path.includes('?') ? '&' : '?'}branch=${encodeURIComponent(on)}`, options, 30_000);
+	const target = `${path}${path.includes('?') ? '&' : '?'}branch=${encodeURIComponent(on)}`;
+	const attempt = () => send(current, target, options, 30_000);
+	// a write without a response may have been applied
+	return method === 'GET' ? fromAnyInstance(attempt) : attempt();
+}
+
+/**
+ * Repeats a read that gets no response. After each failure, the page has turned to another instance.
+ */
+export function fromAnyInstance(read, attempts = instances.length) {
+	return read().catch((error) => {
+		if (error instanceof Problem || attempts <= 1) {
+			throw error;
+		}
+		return fromAnyInstance(read, attempts - 1);
+	});
 }
 
 /**
