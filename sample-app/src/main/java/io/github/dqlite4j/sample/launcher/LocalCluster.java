@@ -134,12 +134,13 @@ public final class LocalCluster {
 			this.starting.remove(instance);
 			instance.kill();
 			say("%s was the leader, and is killed.", instance);
-		}, () -> say("No leader responds. A leader needs two running instances."));
+		}, () -> say(this.starting.isEmpty() ? "No leader responds. A leader needs two running instances."
+				: "An instance is still starting. Try again when it is ready."));
 	}
 
 	private void restart() {
 		if (this.ended.isEmpty()) {
-			say("All instances are running.");
+			say("All instances are running or starting.");
 		}
 		for (Instance instance : this.instances.stream().filter(this.ended::contains).toList()) {
 			try {
