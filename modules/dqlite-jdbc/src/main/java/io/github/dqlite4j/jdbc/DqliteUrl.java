@@ -85,6 +85,16 @@ public final class DqliteUrl {
 	 * problem
 	 */
 	public static ConnectionOptions parse(String url, Properties properties) {
+		ConnectionOptions options = parseWithoutPassword(url, properties);
+		for (String key : properties.stringPropertyNames()) {
+			if (key.strip().equalsIgnoreCase("password")) {
+				options = Passwords.apply(options, properties.getProperty(key));
+			}
+		}
+		return options;
+	}
+
+	private static ConnectionOptions parseWithoutPassword(String url, Properties properties) {
 		try {
 			return build(url.stripLeading(), properties);
 		}
@@ -130,11 +140,6 @@ public final class DqliteUrl {
 		if (options.database().isReserved()) {
 			throw new IllegalArgumentException(
 					"the database name is reserved for the counters of sequences: use another name");
-		}
-		for (String key : properties.stringPropertyNames()) {
-			if (key.strip().equalsIgnoreCase("password")) {
-				options = Passwords.apply(options, properties.getProperty(key));
-			}
 		}
 		return options;
 	}

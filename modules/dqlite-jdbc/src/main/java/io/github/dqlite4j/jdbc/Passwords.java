@@ -25,7 +25,12 @@ final class Passwords {
 			return options;
 		}
 		if (ClusterSecret.isIn(password)) {
-			return options.withSecret(ClusterSecret.parse(password));
+			try {
+				return options.withSecret(ClusterSecret.parse(password));
+			}
+			catch (IllegalArgumentException ex) {
+				throw new IllegalArgumentException("The password can't be used: " + ex.getMessage(), ex);
+			}
 		}
 		if (!warned.getAndSet(true)) {
 			logger

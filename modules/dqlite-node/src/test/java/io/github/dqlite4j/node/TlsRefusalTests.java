@@ -67,7 +67,7 @@ class TlsRefusalTests {
 
 	@Test
 	void refusesAClientInPlainText() throws Exception {
-		refuse("127.0.0.1", "", "uses TLS: set ssl=true", "does not use TLS");
+		refuse("127.0.0.1", "", "uses TLS: give the secret", "does not use TLS");
 	}
 
 	@Test

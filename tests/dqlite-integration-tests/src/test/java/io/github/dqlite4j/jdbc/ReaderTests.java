@@ -95,6 +95,8 @@ class ReaderTests {
 		}
 		assertThatThrownBy(() -> node.connect("single?versions=true&branch=other", token))
 			.hasMessageContaining("no branch 'other'");
+		assertThatThrownBy(() -> node.connect("plain", token.substring(0, 50)))
+			.hasMessageStartingWith("The password can't");
 		assertThatThrownBy(() -> node.connect("other", token)).hasFieldOrPropertyWithValue("SQLState", "3D000");
 		assertSameRows("plain?versions=true", "select * from t");
 	}
@@ -119,7 +121,8 @@ class ReaderTests {
 			assertThat(Sql.number(reader, "select count(*) from product")).isEqualTo(2);
 			reader.commit();
 			reader.setAutoCommit(true);
-			Sql.execute(reader, "begin", "select * from product", "commit", "call dolt_checkout('spring')");
+			Sql.execute(reader, "set row_security = off", "reset all", "begin", "select * from product", "commit",
+					"call dolt_checkout('spring')");
 			assertThat(Sql.number(reader, "select price from product")).isEqualTo(3);
 		}
 	}
@@ -127,6 +130,7 @@ class ReaderTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "insert into product (price) values (1)", "update product set price = 0",
 			"truncate product", "begin; select * from product for update", "begin; lock table product",
+			"select * from product for share", "grant all on product to ann", "comment on table product is 'x'",
 			"select nextval('ticket')", "select setval('ticket', 9)", "create sequence other",
 			"alter sequence ticket restart", "create schema other", "alter table product alter price type text",
 			"with d as (delete from product returning id) select * from d", "do $$ begin delete from product; end $$",
@@ -138,7 +142,7 @@ class ReaderTests {
 		for (boolean autoCommit : List.of(true, false)) {
 			try (Connection reader = node.connect(SHOP, token)) {
 				reader.setAutoCommit(autoCommit);
-				assertThatThrownBy(() -> Sql.execute(reader, sql)).hasMessageContaining("the reader ann can only query")
+				assertThatThrownBy(() -> Sql.execute(reader, sql)).hasMessageContaining("can only query")
 					.hasFieldOrPropertyWithValue("SQLState", "42501");
 			}
 		}

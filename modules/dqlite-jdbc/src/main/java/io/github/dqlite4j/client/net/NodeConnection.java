@@ -376,9 +376,9 @@ public final class NodeConnection implements Closeable {
 			return timeout;
 		}
 		if (this.tls == null && this.reader.endsWithTlsAlert()) {
-			return new TlsException("uses TLS: set ssl=true, and sslRootCert unless the JVM trusts its authority;"
-					+ " or give the secret of the cluster (as the password, DQLITE_SECRET or"
-					+ " spring.datasource.dqlite.secret)", failure);
+			return new TlsException("uses TLS: give the secret of the cluster (as the password, DQLITE_SECRET or"
+					+ " spring.datasource.dqlite.secret). For certificates, set ssl=true, and sslRootCert unless the JVM"
+					+ " trusts their authority", failure);
 		}
 		return TlsException.explain(failure);
 	}

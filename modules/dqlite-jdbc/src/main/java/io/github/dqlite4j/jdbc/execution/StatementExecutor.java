@@ -521,6 +521,9 @@ public final class StatementExecutor {
 			throw SqlExceptions.state("The connection is read-only (setReadOnly or @Transactional(readOnly = true)): "
 					+ "it can't run a statement that writes or locks", "25006");
 		}
+		if (statement.has(SqlStatement.Trait.LOCKS_ROWS) && this.sessions.cluster().isReader()) {
+			throw SqlExceptions.deniedToReader();
+		}
 	}
 
 	/**

@@ -314,6 +314,16 @@ public final class SqlExceptions {
 	}
 
 	/**
+	 * Return the exception for a reader's statement that would seem to succeed, because
+	 * the node hears nothing of it to deny.
+	 */
+	public static SQLException deniedToReader() {
+		return state(
+				"permission denied: a reader can only query. To write, lock or administer, connect with the secret of the cluster",
+				DENIED);
+	}
+
+	/**
 	 * Return the exception for an unsupported feature. Its SQLState is null, because
 	 * connection pools close a connection after 0A000.
 	 */

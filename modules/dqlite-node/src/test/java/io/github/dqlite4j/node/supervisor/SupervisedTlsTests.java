@@ -50,7 +50,7 @@ class SupervisedTlsTests {
 			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> connect(node, "renewed", "other"));
 			assertThatExceptionOfType(SQLException.class)
 				.isThrownBy(() -> DriverManager.getConnection("jdbc:dqlite://" + node.address() + "/app"))
-				.withMessageContaining("uses TLS: set ssl=true");
+				.withMessageContaining("uses TLS: give the secret");
 			context.renew(certificates.material("renewed", "other"));
 			Awaiting.until("the node has the new certificate", () -> isServedBy(node, "renewed", "other"));
 			ProcessHandle.of(node.state().pid()).orElseThrow().destroyForcibly();

@@ -133,7 +133,7 @@ class TlsFailureTests {
 	@Test
 	void reportsThatTheServerUsesTls() throws Exception {
 		try (TlsProxy proxy = proxy("server")) {
-			assertThat(failure(proxy.address(), "")).startsWith("uses TLS: set ssl=true");
+			assertThat(failure(proxy.address(), "")).startsWith("uses TLS: give the secret");
 		}
 	}
 

@@ -123,7 +123,7 @@ class BundleClusterTests {
 		String address = address(start("node.data-dir=" + this.directory));
 		assertThatExceptionOfType(SQLException.class)
 			.isThrownBy(() -> DriverManager.getConnection("jdbc:dqlite://" + address + "/app"))
-			.withMessageContaining("uses TLS: set ssl=true");
+			.withMessageContaining("uses TLS: give the secret");
 		assertThatExceptionOfType(SQLException.class)
 			.isThrownBy(() -> DriverManager
 				.getConnection("jdbc:dqlite://" + address + "/app?sslRootCert=" + certificates.certificate("root")))

@@ -240,6 +240,10 @@ public final class Runner {
 		if (change == null) {
 			return translateAndSend(statement, call);
 		}
+		if (change == SchemaChange.NOTHING && sessions().cluster().isReader()
+				&& !List.of("SET", "RESET", "SELECT").contains(statement.words().get(0))) {
+			throw SqlExceptions.deniedToReader();
+		}
 		String warning = (change == SchemaChange.NOTHING) ? SqlLog.withoutEffect(statement) : null;
 		if (outer != null) {
 			change.run(outer);
