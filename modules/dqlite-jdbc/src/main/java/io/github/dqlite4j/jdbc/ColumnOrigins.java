@@ -44,7 +44,8 @@ final class ColumnOrigins {
 	 * @throws SQLException if asking for them ends nodes
 	 */
 	List<@Nullable CatalogColumn> find(String sql, List<String> columnNames, boolean received) throws SQLException {
-		Result result = new Result(sql, columnNames, this.connection.runner().sessions().schemaChanges());
+		Result result = new Result(sql, columnNames, this.connection.runner().sessions().schemaChanges(),
+				this.connection.runner().schemaGeneration());
 		List<@Nullable CatalogColumn> columns = this.cache.get(result);
 		if (columns != null) {
 			return columns;
@@ -88,9 +89,10 @@ final class ColumnOrigins {
 	}
 
 	/**
-	 * A result is described anew after the connection has changed the schema.
+	 * A result is described anew after the connection has changed the schema, or has
+	 * noticed that another one has.
 	 */
-	private record Result(String sql, List<String> columnNames, long schemaChanges) {
+	private record Result(String sql, List<String> columnNames, long schemaChanges, long generation) {
 
 	}
 

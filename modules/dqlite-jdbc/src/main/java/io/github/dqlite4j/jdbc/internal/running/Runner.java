@@ -98,6 +98,13 @@ public final class Runner {
 		this.slow.logEnded();
 	}
 
+	/**
+	 * Return a number that changes when statements are translated for another schema.
+	 */
+	public long schemaGeneration() {
+		return this.translations.generation();
+	}
+
 	ConnectionOptions options() {
 		return this.sessions.cluster().options();
 	}

@@ -145,6 +145,10 @@ final class Translations {
 				&& !this.tables.mayRollBack(deadline);
 	}
 
+	long generation() {
+		return this.generation;
+	}
+
 	@Nullable Table table(Query.Source source, Deadline deadline) throws SQLException {
 		return this.tables.find(source.schema(), source.name(), deadline);
 	}
