@@ -1,8 +1,11 @@
 package io.github.dqlite4j.versions;
 
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -33,6 +36,9 @@ class MigrationMergeTests {
 			INSERT INTO t VALUES (4, 2.75, '44', 4, 'ok'); UPDATE t SET p = 9.99, s = '7' WHERE id = 3; DELETE FROM t WHERE id = 5""";
 
 	private static final String CENTS = "ALTER TABLE t ALTER p TYPE BIGINT USING p * 100";
+
+	private static final String COPY = """
+			CREATE TABLE u (id INT PRIMARY KEY, p NUMERIC(10,2), s TEXT, n INT, m mood NOT NULL DEFAULT 'ok');""";
 
 	private static final String ROWS = "SELECT * FROM t ORDER BY 1, 2";
 
@@ -81,6 +87,9 @@ class MigrationMergeTests {
 			"ALTER TABLE t ADD k INT; ALTER TABLE t ALTER k TYPE INT USING p * 100",
 			"ALTER TABLE t DROP s; ALTER TABLE t ADD s TEXT",
 			"ALTER TABLE t RENAME s TO former; ALTER TABLE t ADD s TEXT", "ALTER TABLE t DROP m",
+			"ALTER TABLE t ALTER s TYPE TEXT USING n::text",
+			"ALTER TABLE t RENAME TO u; ALTER TABLE u ALTER n TYPE INT USING n * 10; ALTER TABLE u RENAME TO t",
+			COPY + "INSERT INTO u SELECT * FROM t; DROP TABLE t; ALTER TABLE u RENAME TO t",
 			"ALTER TYPE mood RENAME TO feeling",
 			"ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'; ALTER TYPE mood ADD VALUE 'ok'" })
 	void mergeGivesWhatTheMigrationGivesAfterTheWrites(String migration) throws SQLException {
@@ -121,6 +130,33 @@ class MigrationMergeTests {
 		run(this.main, "CALL dolt_revert('HEAD')", "UPDATE t SET m = 'sad' WHERE id = 3", "CALL dolt_merge('f')");
 		run(this.branch, "UPDATE t SET m = 'sad' WHERE id = 3");
 		assertThat(query(this.main, ROWS)).isEqualTo(query(this.branch, ROWS));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = {
+			"ALTER TABLE t ADD f INT; UPDATE t SET f = p * 100; ALTER TABLE t ALTER p TYPE BIGINT USING f; ALTER TABLE t DROP f",
+			"ALTER TABLE t ADD f INT; UPDATE t SET f = 100; ALTER TABLE t ALTER p TYPE BIGINT USING p * f",
+			"ALTER TABLE t ADD f TEXT; UPDATE t SET f = p; ALTER TABLE t ALTER p TYPE TEXT USING NULL",
+			COPY + "INSERT INTO u SELECT id, p * 100, s, n, m FROM t; DROP TABLE t; ALTER TABLE u RENAME TO t" })
+	void newRowThatMissesAStepIsNamed(String migration) throws SQLException {
+		diverge(TABLE, migration, "INSERT INTO t (id, p) VALUES (4, 2.75)");
+		assertRefused(this.main, "dolt_merge('f')", "23000", "p = 2.75");
+		assertRefused(this.branch, "dolt_merge('main')", "23000", "p = 2.75");
+	}
+
+	@Test
+	void queryThatRanBeforeTheMergeGetsTheNewTypes() throws SQLException {
+		diverge(TABLE, CENTS, WRITES);
+		try (PreparedStatement query = this.main.prepareStatement("SELECT * FROM t WHERE id = 4")) {
+			for (Object price : List.of(new BigDecimal("2.75"), 275L)) {
+				try (ResultSet row = query.executeQuery()) {
+					row.next();
+					assertThat(row.getObject("id")).hasToString("4");
+					assertThat(row.getObject("p")).isEqualTo(price);
+				}
+				run(this.main, "CALL dolt_merge('f')");
+			}
+		}
 	}
 
 	private static void assertRefused(Connection connection, String call, String state, String row)

@@ -45,8 +45,8 @@ record TableChanges(Connection connection) {
 		Affected affected = Affected.of(execution.statement());
 		try (TableChange change = new TableChange(this.connection)) {
 			Database database = new Database(this.connection);
-			AlterationLog log = (text.has(0, "alter") && Repository.isInitialized(database))
-					? new AlterationLog(database) : null;
+			AlterationLog log = ((text.has(0, "alter") || text.has(0, "drop", "table"))
+					&& Repository.isInitialized(database)) ? new AlterationLog(database) : null;
 			if (log != null) {
 				log.discardOutdated();
 			}

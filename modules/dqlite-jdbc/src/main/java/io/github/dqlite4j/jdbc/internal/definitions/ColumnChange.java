@@ -67,6 +67,30 @@ public record ColumnChange(Kind kind, String column, String from, String to, @Nu
 	}
 
 	/**
+	 * Return whether a conversion leaves every value as it is.
+	 */
+	public boolean keepsValues() {
+		return this.kind == Kind.CONVERT && "".equals(this.value) && areAlike(this.from, this.to);
+	}
+
+	/**
+	 * Return whether a conversion does not read the values that it replaces.
+	 */
+	public boolean discardsValues() {
+		return this.value != null && !this.value.isEmpty() && !mentions(this.value, this.column);
+	}
+
+	/**
+	 * Any word counts, because the tree of an expression lacks the operands of foreign
+	 * spellings.
+	 */
+	static boolean mentions(String expression, String column) {
+		return SqlTokens.all(expression)
+			.stream()
+			.anyMatch((token) -> token.type() != SqlToken.Type.LITERAL && token.name().equalsIgnoreCase(column));
+	}
+
+	/**
 	 * Return the columns that it reads. Its own is the first one.
 	 */
 	public List<String> inputNames() {

@@ -67,6 +67,17 @@ public final class ColumnChanges {
 		return stored(table).map((column) -> adding(table, column)).toList();
 	}
 
+	/**
+	 * Return the changes of a table that is dropped. A copy may take its name, and is
+	 * then expected to have its values.
+	 */
+	public static List<ColumnChange> dropping(String sql) {
+		return creating(sql).stream()
+			.map((column) -> new ColumnChange(Kind.CONVERT, column.column(), column.to(), column.to(), "",
+					Quoting.name(column.column()) + " " + column.to()))
+			.toList();
+	}
+
 	private static Stream<Column> stored(Draft table) {
 		return table.columns().stream().filter((column) -> !column.isGenerated());
 	}
@@ -136,7 +147,8 @@ public final class ColumnChanges {
 			.concat(Stream.of(old),
 					this.before.columns()
 						.stream()
-						.filter((other) -> other != old && using != null && using.uses(other.name())))
+						.filter((other) -> other != old && using != null
+								&& ColumnChange.mentions(using.place().text(), other.name())))
 			.toList();
 		String value = (using != null) ? unqualified(using.place().text()) : "";
 		if (types.size() > 1 || inputs.stream().anyMatch(Column::isGenerated)

@@ -3,6 +3,9 @@ package io.github.dqlite4j.versions.internal.merging;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
 import io.github.dqlite4j.versions.internal.merging.ConvertedRows.Cells;
@@ -57,7 +60,12 @@ record Doubts(String table, List<String> columns, ConvertedRows converted, Match
 	private void findConverted(Side side, String id, List<ColumnChange> conversions) {
 		Side other = this.converted.other(side);
 		String name = this.table + "." + conversions.get(0).column();
-		if (isRewritten(side, id, conversions.stream().anyMatch(ColumnChange::calculates) ? 2 : 1)) {
+		if (dependsOnUpdate(side, id, conversions)) {
+			refuse(other, (match) -> Objects.requireNonNull(match.of(other))
+				.isConvertedApart(id), "one side has converted " + name
+						+ " with the help of a new column that an UPDATE has filled, while the other has written to it");
+		}
+		else if (isRewritten(side, id, conversions.stream().anyMatch(ColumnChange::calculates) ? 2 : 1)) {
 			refuseWritten(other, id, "one side has changed the type of " + name
 					+ " and given most rows values that the conversion does not explain, while the other has written to it");
 		}
@@ -76,6 +84,19 @@ record Doubts(String table, List<String> columns, ConvertedRows converted, Match
 				}
 			}
 		}
+	}
+
+	/**
+	 * Return whether a column was converted from a new one that the rows of the other
+	 * side lack, or was emptied into one.
+	 */
+	private boolean dependsOnUpdate(Side side, String id, List<ColumnChange> conversions) {
+		Stream<String> involved = conversions.stream().anyMatch(ColumnChange::discardsValues)
+				? side.columns().all().stream()
+				: side.columns().steps(id).stream().flatMap((step) -> step.inputs().stream());
+		Set<String> shared = this.converted.other(side).columns().all();
+		return involved.anyMatch(
+				(each) -> !shared.contains(each) && (side.columns().dropped().contains(each) || isFilled(side, each)));
 	}
 
 	/**
@@ -120,12 +141,18 @@ record Doubts(String table, List<String> columns, ConvertedRows converted, Match
 	}
 
 	private void refuseWritten(Side side, String id, String why) {
+		refuse(side, (match) -> {
+			Cells row = Objects.requireNonNull(match.of(side));
+			Cells base = match.base();
+			return (base != null) ? !row.agrees(base, id) || row.isConvertedApart(id) : row.get(id) != null;
+		}, why);
+	}
+
+	private void refuse(Side side, Predicate<Match> refused, String why) {
 		SQLException reason = new SQLException(why, "23000");
 		for (Match match : this.matches.all()) {
 			Cells row = match.of(side);
-			Cells base = match.base();
-			if (row != null
-					&& ((base != null) ? !row.agrees(base, id) || row.isConvertedApart(id) : row.get(id) != null)) {
+			if (row != null && refused.test(match)) {
 				this.violations.addUnconverted(this.table, row.written(), reason);
 			}
 		}

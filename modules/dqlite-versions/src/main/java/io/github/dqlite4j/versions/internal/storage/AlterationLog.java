@@ -61,7 +61,11 @@ public record AlterationLog(Database database) {
 			String newName = newName(tree, name);
 			String committed = committedName(name);
 			String after = this.database.value(String.class, DEFINITION, newName);
-			if (committed != null && after != null) {
+			if (committed != null && execution.statement().words().get(0).equals("DROP")) {
+				ColumnChanges.dropping(table.getValue())
+					.forEach((change) -> entries.add(new Alteration(committed, change, false)));
+			}
+			else if (committed != null && after != null) {
 				ColumnChanges.of(tree, table.getValue(), after)
 					.forEach((change) -> entries.add(new Alteration(committed, change, false)));
 				if (!newName.equalsIgnoreCase(name)) {
