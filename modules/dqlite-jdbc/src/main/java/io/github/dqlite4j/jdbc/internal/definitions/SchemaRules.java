@@ -131,10 +131,12 @@ public final class SchemaRules {
 	 * It is not known whether the name means this database.
 	 */
 	private static void requireEmpty(SchemaSession session, String sql) throws SQLException {
-		for (SchemaObject table : new Catalog(session).objects("type IN ('table', 'view') AND name NOT GLOB 'sqlite_*' "
-				+ "AND name NOT GLOB 'dqlite_*' AND name <> 'flyway_schema_history'")) {
-			throw Refusals.unsupported(Place.shown(sql) + " in a database with tables, such as " + table.name() + ",",
-					"use DROP TABLE for each table that is meant");
+		if (!new Catalog(session)
+			.objects("type IN ('table', 'view') AND name NOT GLOB 'sqlite_*' "
+					+ "AND name NOT GLOB 'dqlite_*' AND name <> 'flyway_schema_history'")
+			.isEmpty()) {
+			throw Refusals.unsupported(Place.shown(sql) + " on a connection whose database has tables",
+					"connect to the database that is meant, and use DROP TABLE for each of its tables");
 		}
 	}
 
