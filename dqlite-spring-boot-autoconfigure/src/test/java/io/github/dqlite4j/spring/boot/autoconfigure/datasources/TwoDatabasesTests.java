@@ -109,7 +109,8 @@ class TwoDatabasesTests {
 	private static ConfigurableApplicationContext run(Path directory) {
 		return new SpringApplicationBuilder(ArchiveApplication.class).web(WebApplicationType.NONE)
 			.properties("spring.datasource.dqlite.node.data-dir=" + directory,
-					"spring.flyway.locations=classpath:db/notes", "app.audit.hikari.maximum-pool-size=2")
+					"spring.flyway.locations=classpath:db/notes", "app.audit.hikari.maximum-pool-size=2",
+					"spring.jooq.sql-dialect=sqlite")
 			.run();
 	}
 
