@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,16 +12,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.testing.Nodes;
+import io.github.dqlite4j.testing.RestoresTimeZone;
+import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import io.github.dqlite4j.jdbc.sql.SqlParser;
-import io.github.dqlite4j.testing.Nodes;
-import io.github.dqlite4j.testing.RestoresTimeZone;
-import io.github.dqlite4j.testing.Sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -260,6 +260,21 @@ class IndexUseTests {
 		try (Connection connection = DriverManager.getConnection(url + "indexed")) {
 			assertThat(AnswerTests.run(connection, "explain query plan select t.id from t " + rest))
 				.doesNotContain(step);
+		}
+	}
+
+	@Test
+	void instantsThatAreStoredWithAnOffsetAreFoundInASet() throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url + "offsets");
+				Statement statement = connection.createStatement()) {
+			statement.execute(
+					"create table t (at timestamptz); create index by_at on t (at); create table k (at timestamptz)");
+			statement.execute("insert into k values ('2024-03-01 23:30:00+00')");
+			statement.execute(
+					"/* verbatim */ insert into t values ('2024-03-02 01:30:00+02:00'), ('2024-03-01T18:30:00-05:00'), ('2024-03-01 23:30:00+02:00')");
+			String query = "select count(*) from t where at in (select at from k)";
+			assertThat(AnswerTests.run(connection, query)).isEqualTo("2");
+			assertThat(AnswerTests.run(connection, "explain " + query)).contains("SEARCH t").doesNotContain("SCAN t");
 		}
 	}
 

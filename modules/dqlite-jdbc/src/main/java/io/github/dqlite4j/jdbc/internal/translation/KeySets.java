@@ -137,8 +137,19 @@ final class KeySets {
 			return null;
 		}
 		Lookup lookup = Lookup.of(this.context, this.rows);
-		return (lookup == null || times.isShifted(this.rows)) ? null
-				: lookup.beside("dqlite_items", times.spellings(lookup.term(), ITEM));
+		if (lookup == null || times.isShifted(this.rows)) {
+			return null;
+		}
+		if (this.rows.is(Kind.INSTANT)) {
+			// an instant that is stored with its offset can be up to a day away
+			return lookup.beside(
+					"(SELECT DISTINCT iif(typeof(item) = 'text', substr(item, 1, 10), item) AS item FROM dqlite_items) AS dqlite_items",
+					Searches.between(lookup.term(),
+							"iif(typeof(%1$s) = 'text', ifnull(date(%1$s, '-1 days'), %1$s), %1$s)".formatted(ITEM),
+							"iif(typeof(%1$s) = 'text', ifnull(date(%1$s, '1 days'), %1$s) || '~', %1$s)"
+								.formatted(ITEM)));
+		}
+		return lookup.beside("dqlite_items", times.spellings(lookup.term(), ITEM));
 	}
 
 	private @Nullable String entries(IndexKey index) throws SQLException {
