@@ -154,7 +154,7 @@ class SchemaChangeTests extends AbstractMetadataTests {
 		change("drop table t; create table t (a int, b int)");
 		assertThat(types("select a, b from t")).containsExactly("INT", "INT");
 		change("drop table t; create table t (a int, b varchar(10)); insert into t values (1, 'x')");
-		assertThat(types("select a, b from t")).containsExactly("INT", "TEXT");
+		assertThat(types("select a, b from t")).containsExactly("INT", "varchar");
 		assertThat(types("select b, a from t")).containsExactly("varchar", "INT");
 	}
 
