@@ -144,6 +144,28 @@ class MigrationMergeTests {
 		assertRefused(this.branch, "dolt_merge('main')", "23000", "p = 2.75");
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			id + 100, p, s, n, m FROM t        | DELETE FROM t WHERE id = 3        | id = 3
+			id + 100, p, s, n, m FROM t        | INSERT INTO t (id) VALUES (4)     | id = 4
+			id, p * n, s, n, m FROM t          | UPDATE t SET n = 7 WHERE id = 3   | id = 3
+			id, p, s, coalesce(n, 0), m FROM t | INSERT INTO t (id) VALUES (4)     | id = 4
+			* FROM t WHERE id < 4              | INSERT INTO t (id) VALUES (4)     | id = 4
+			""")
+	void writeThatAChangedCopyHasMissedIsNamed(String query, String write, String row) throws SQLException {
+		diverge(TABLE, COPY + "INSERT INTO u SELECT " + query + "; DROP TABLE t; ALTER TABLE u RENAME TO t", write);
+		assertRefused(this.main, "dolt_merge('f')", "23000", row);
+		assertRefused(this.branch, "dolt_merge('main')", "23000", row);
+	}
+
+	@Test
+	void changedInputOfAHelperColumnIsNamed() throws SQLException {
+		diverge(TABLE,
+				"ALTER TABLE t ADD f INT; UPDATE t SET f = length(s); ALTER TABLE t ALTER p TYPE BIGINT USING p * f",
+				"UPDATE t SET s = 'long' WHERE id = 3");
+		assertRefused(this.main, "dolt_merge('f')", "23000", "id = 3");
+	}
+
 	@Test
 	void queryThatRanBeforeTheMergeGetsTheNewTypes() throws SQLException {
 		diverge(TABLE, CENTS, WRITES);

@@ -31,6 +31,11 @@ record Doubts(String table, List<String> columns, ConvertedRows converted, Match
 	 */
 	void find(Side side, boolean fillsOthers) throws SQLException {
 		Side other = this.converted.other(side);
+		if (isChangedCopy(side)) {
+			refuse(other, (match) -> isChanged(match, other), "one side has replaced " + this.table
+					+ " by a copy with other rows or values, while the other has written to it");
+			return;
+		}
 		boolean fills = fillsOthers;
 		for (String id : this.columns) {
 			List<Step> steps = this.converted.ownSteps(side, id);
@@ -57,13 +62,37 @@ record Doubts(String table, List<String> columns, ConvertedRows converted, Match
 		}
 	}
 
+	/**
+	 * Return whether a side has dropped the table, and its successor lacks some of the
+	 * rows as they were.
+	 */
+	private boolean isChangedCopy(Side side) {
+		return hasDropped(side) && !hasDropped(this.converted.other(side))
+				&& this.matches.all().stream().anyMatch((match) -> match.base() != null && isChanged(match, side));
+	}
+
+	private static boolean hasDropped(Side side) {
+		return side.columns().steps().stream().anyMatch((step) -> step.change().keepsValues());
+	}
+
+	/**
+	 * Return whether a side has inserted, updated or deleted a row.
+	 */
+	private boolean isChanged(Match match, Side side) {
+		Cells row = match.of(side);
+		if (row == null || match.base() == null) {
+			return row != null || match.base() != null;
+		}
+		return this.columns.stream().anyMatch((id) -> match.isUpdated(side, id) || row.isConvertedApart(id));
+	}
+
 	private void findConverted(Side side, String id, List<ColumnChange> conversions) {
 		Side other = this.converted.other(side);
 		String name = this.table + "." + conversions.get(0).column();
 		if (dependsOnUpdate(side, id, conversions)) {
-			refuse(other, (match) -> Objects.requireNonNull(match.of(other))
-				.isConvertedApart(id), "one side has converted " + name
-						+ " with the help of a new column that an UPDATE has filled, while the other has written to it");
+			refuse(other, (match) -> match.of(other) != null && isChanged(match, other), "one side has converted "
+					+ name
+					+ " with the help of a new column that it has updated or dropped again, while the other has written to it");
 		}
 		else if (isRewritten(side, id, conversions.stream().anyMatch(ColumnChange::calculates) ? 2 : 1)) {
 			refuseWritten(other, id, "one side has changed the type of " + name
@@ -142,16 +171,17 @@ record Doubts(String table, List<String> columns, ConvertedRows converted, Match
 
 	private void refuseWritten(Side side, String id, String why) {
 		refuse(side, (match) -> {
-			Cells row = Objects.requireNonNull(match.of(side));
+			Cells row = match.of(side);
 			Cells base = match.base();
-			return (base != null) ? !row.agrees(base, id) || row.isConvertedApart(id) : row.get(id) != null;
+			return row != null
+					&& ((base != null) ? !row.agrees(base, id) || row.isConvertedApart(id) : row.get(id) != null);
 		}, why);
 	}
 
 	private void refuse(Side side, Predicate<Match> refused, String why) {
 		SQLException reason = new SQLException(why, "23000");
 		for (Match match : this.matches.all()) {
-			Cells row = match.of(side);
+			Cells row = (match.of(side) != null) ? match.of(side) : match.base();
 			if (row != null && refused.test(match)) {
 				this.violations.addUnconverted(this.table, row.written(), reason);
 			}
