@@ -76,8 +76,6 @@ public final class EnumColumn {
 
 	/**
 	 * Return the labels of a column in their order; none if it is not of an enum.
-	 * @param sql the stored definition of the table
-	 * @param column one of its columns
 	 */
 	public static List<String> labels(Column column) {
 		for (Constraint constraint : column.constraints()) {
