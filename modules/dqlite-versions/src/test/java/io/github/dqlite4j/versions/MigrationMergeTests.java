@@ -40,6 +40,9 @@ class MigrationMergeTests {
 	private static final String COPY = """
 			CREATE TABLE u (id INT PRIMARY KEY, p NUMERIC(10,2), s TEXT, n INT, m mood NOT NULL DEFAULT 'ok');""";
 
+	private static final String REBUILD = COPY
+			+ "INSERT INTO u SELECT * FROM t; DROP TABLE t; ALTER TABLE u RENAME TO t";
+
 	private static final String ROWS = "SELECT * FROM t ORDER BY 1, 2";
 
 	@RegisterExtension
@@ -89,8 +92,7 @@ class MigrationMergeTests {
 			"ALTER TABLE t RENAME s TO former; ALTER TABLE t ADD s TEXT", "ALTER TABLE t DROP m",
 			"ALTER TABLE t ALTER s TYPE TEXT USING n::text",
 			"ALTER TABLE t RENAME TO u; ALTER TABLE u ALTER n TYPE INT USING n * 10; ALTER TABLE u RENAME TO t",
-			COPY + "INSERT INTO u SELECT * FROM t; DROP TABLE t; ALTER TABLE u RENAME TO t",
-			"ALTER TYPE mood RENAME TO feeling",
+			REBUILD, "ALTER TYPE mood RENAME TO feeling",
 			"ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'; ALTER TYPE mood ADD VALUE 'ok'" })
 	void mergeGivesWhatTheMigrationGivesAfterTheWrites(String migration) throws SQLException {
 		diverge(TABLE, migration, WRITES);
@@ -156,6 +158,41 @@ class MigrationMergeTests {
 		diverge(TABLE, COPY + "INSERT INTO u SELECT " + query + "; DROP TABLE t; ALTER TABLE u RENAME TO t", write);
 		assertRefused(this.main, "dolt_merge('f')", "23000", row);
 		assertRefused(this.branch, "dolt_merge('main')", "23000", row);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { REBUILD, "CREATE TABLE saved AS SELECT * FROM t;" + REBUILD,
+			"ALTER TABLE t RENAME TO old;" + COPY
+					+ "INSERT INTO u SELECT * FROM old; ALTER TABLE u RENAME TO t; DROP TABLE old",
+			"CREATE TABLE old AS SELECT * FROM t; DROP TABLE t;" + COPY
+					+ "ALTER TABLE u RENAME TO t; INSERT INTO t SELECT * FROM old; DROP TABLE old",
+			COPY + "ALTER TABLE u ADD k INT DEFAULT 5; INSERT INTO u (id, p, s, n, m) SELECT * FROM t; DROP TABLE t; ALTER TABLE u RENAME TO t",
+			COPY + "ALTER TABLE u DROP n; INSERT INTO u SELECT id, p, s, m FROM t; DROP TABLE t; ALTER TABLE U RENAME TO t" })
+	void editsAroundAnExactCopyAreMerged(String rebuild) throws SQLException {
+		diverge(TABLE, "UPDATE t SET p = 7 WHERE id = 1;" + rebuild + "; DELETE FROM t WHERE id = 2", WRITES);
+		commit(this.branch, "UPDATE t SET p = p + 1 WHERE id = 1");
+		run(this.main, "CALL dolt_merge('f')");
+		assertThat(prices(this.main)).isEqualTo("8.00 9.99 2.75");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = {
+			"CREATE TABLE saved AS SELECT * FROM t;" + COPY
+					+ "INSERT INTO u SELECT id, p * 100, s, n, m FROM t; DROP TABLE t",
+			COPY + "INSERT INTO u SELECT * FROM t; DROP TABLE t; ALTER TABLE u ALTER n TYPE INT USING n * 10",
+			COPY + "ALTER TABLE u ADD k INT; INSERT INTO u SELECT *, id * 2 FROM t; DROP TABLE t" })
+	void exactCopyDoesNotExcuseAChangedOne(String copy) throws SQLException {
+		diverge(TABLE + ";" + REBUILD, copy + "; ALTER TABLE u RENAME TO t",
+				REBUILD + "; INSERT INTO t (id, p) VALUES (4, 2.75)");
+		assertRefused(this.main, "dolt_merge('f')", "23000", "p = 2.75");
+	}
+
+	@Test
+	void changedCopyThatBothSidesHaveMadeIsMerged() throws SQLException {
+		String cents = REBUILD.replace("*", "id, p * 100, s, n, m");
+		diverge(TABLE, cents, "INSERT INTO t (id, p) VALUES (4, 2.75);" + cents);
+		run(this.main, "CALL dolt_merge('f')");
+		assertThat(prices(this.main)).isEqualTo("150.00 225.00 300.00 275.00 500.00");
 	}
 
 	@Test
@@ -277,8 +314,10 @@ class MigrationMergeTests {
 
 	@Test
 	void logOfFormat3IsWrittenAndRead() throws Exception {
-		diverge(TABLE, CENTS + ", DROP n, ADD k INT DEFAULT 5; ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'; "
-				+ "ALTER TABLE t RENAME s TO text; ALTER TABLE t RENAME TO u", WRITES);
+		diverge(TABLE + "; CREATE TABLE d AS SELECT 1 AS x",
+				CENTS + ", DROP n, ADD k INT DEFAULT 5; ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'; "
+						+ "ALTER TABLE t RENAME s TO text; ALTER TABLE t RENAME TO u; DROP TABLE d",
+				WRITES);
 		List<String> written = query(this.branch, "SELECT * FROM vc_alteration");
 		run(this.branch, "DROP TABLE vc_alteration", Files.readString(Path.of("src/test/resources/format-3.sql")));
 		assertThat(query(this.branch, "SELECT * FROM vc_alteration")).isEqualTo(written);

@@ -22,7 +22,8 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
  * @param to the new type, name or label; empty for a dropped column
  * @param value the default of a new or dropped column, the expression after USING, an
  * empty text if there is none, or {@code null} if it is not known
- * @param inputs the definitions of the columns that a conversion reads
+ * @param inputs the definitions of the columns that a conversion reads, or the quoted
+ * names of the exact copies of a dropped table
  */
 public record ColumnChange(Kind kind, String column, String from, String to, @Nullable String value, String inputs) {
 
@@ -41,6 +42,7 @@ public record ColumnChange(Kind kind, String column, String from, String to, @Nu
 			case ADD, DROP -> new ColumnChange((this.kind == Kind.ADD) ? Kind.DROP : Kind.ADD, this.column, this.to,
 					this.from, this.value, "");
 			case RENAME, RENAME_TABLE -> new ColumnChange(this.kind, this.to, this.to, this.from, "", "");
+			case DROP_TABLE -> this;
 			case RELABEL -> new ColumnChange(this.kind, this.column, this.to, this.from, "", "");
 			case CONVERT -> new ColumnChange(this.kind, this.column, this.to, this.from, calculates() ? null : "",
 					Quoting.name(this.column) + " " + this.to);
@@ -64,13 +66,6 @@ public record ColumnChange(Kind kind, String column, String from, String to, @Nu
 		Expression operand = Defaults
 			.withoutCasts((expression instanceof Expression.Cast cast) ? cast.operand() : expression);
 		return !(operand instanceof Expression.Name name && name.name().equalsIgnoreCase(this.column));
-	}
-
-	/**
-	 * Return whether a conversion leaves every value as it is.
-	 */
-	public boolean keepsValues() {
-		return this.kind == Kind.CONVERT && "".equals(this.value) && areAlike(this.from, this.to);
 	}
 
 	/**
@@ -173,6 +168,12 @@ public record ColumnChange(Kind kind, String column, String from, String to, @Nu
 		 * of the table.
 		 */
 		RENAME_TABLE,
+
+		/**
+		 * Its table is dropped, and no exact copy has taken its place. One change stands
+		 * for all columns, and has the name of the table.
+		 */
+		DROP_TABLE,
 
 		/**
 		 * It has another type, or other values.

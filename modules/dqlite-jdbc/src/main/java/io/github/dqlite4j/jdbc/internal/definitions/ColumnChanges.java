@@ -67,17 +67,6 @@ public final class ColumnChanges {
 		return stored(table).map((column) -> adding(table, column)).toList();
 	}
 
-	/**
-	 * Return the changes of a table that is dropped. A copy may take its name, and is
-	 * then expected to have its values.
-	 */
-	public static List<ColumnChange> dropping(String sql) {
-		return creating(sql).stream()
-			.map((column) -> new ColumnChange(Kind.CONVERT, column.column(), column.to(), column.to(), "",
-					Quoting.name(column.column()) + " " + column.to()))
-			.toList();
-	}
-
 	private static Stream<Column> stored(Draft table) {
 		return table.columns().stream().filter((column) -> !column.isGenerated());
 	}

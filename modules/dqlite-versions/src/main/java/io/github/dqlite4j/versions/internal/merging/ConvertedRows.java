@@ -191,9 +191,6 @@ final class ConvertedRows {
 	}
 
 	private void convert(Database database, Step step, ColumnChange change, List<Cells> rows) throws SQLException {
-		if (change.keepsValues()) {
-			return;
-		}
 		boolean constant = !change.calculates();
 		Map<Object, List<Cells>> alike = new LinkedHashMap<>();
 		for (Cells row : rows) {

@@ -67,12 +67,8 @@ record Doubts(String table, List<String> columns, ConvertedRows converted, Match
 	 * rows as they were.
 	 */
 	private boolean isChangedCopy(Side side) {
-		return hasDropped(side) && !hasDropped(this.converted.other(side))
+		return side.columns().replacements() > this.converted.other(side).columns().replacements()
 				&& this.matches.all().stream().anyMatch((match) -> match.base() != null && isChanged(match, side));
-	}
-
-	private static boolean hasDropped(Side side) {
-		return side.columns().steps().stream().anyMatch((step) -> step.change().keepsValues());
 	}
 
 	/**

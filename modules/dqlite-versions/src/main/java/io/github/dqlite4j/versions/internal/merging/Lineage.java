@@ -48,6 +48,8 @@ final class Lineage {
 
 	private boolean plain;
 
+	private int replacements;
+
 	/**
 	 * Follow the columns from the definition at the merge base to that of a side.
 	 */
@@ -98,6 +100,9 @@ final class Lineage {
 	private void follow(ColumnChange change) throws SQLException {
 		if (change.kind() == Kind.ADD) {
 			add(change);
+		}
+		else if (change.kind() == Kind.DROP_TABLE) {
+			this.replacements++;
 		}
 		else if (change.kind() == Kind.DROP || change.kind() == Kind.RENAME) {
 			String id = this.ids.remove(presentName(change.column()));
@@ -169,6 +174,13 @@ final class Lineage {
 	 */
 	boolean isPlain() {
 		return this.plain;
+	}
+
+	/**
+	 * Return how often the side has replaced the table by one that is no exact copy.
+	 */
+	int replacements() {
+		return this.replacements;
 	}
 
 	/**

@@ -170,7 +170,8 @@ final class Refills {
 	}
 
 	private static boolean movesValues(Lineage columns) {
-		return columns.steps().stream().anyMatch((step) -> step.converts() || !columns.dropped().isEmpty());
+		return columns.replacements() > 0
+				|| columns.steps().stream().anyMatch((step) -> step.converts() || !columns.dropped().isEmpty());
 	}
 
 	private Lineage lineage(String table, Map<String, SchemaObject> side, List<Alteration> alterations)

@@ -38,6 +38,8 @@ public record AlterationLog(Database database) {
 
 	private static final String DEFINITION = "SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = ? COLLATE NOCASE";
 
+	private static final String HAS_COPY = " WHERE hash IS NULL AND kind = 'DROP_TABLE' AND instr(lower(inputs), lower(?))";
+
 	private static final int RECENT_COMMITS = 64;
 
 	private boolean exists() throws SQLException {
@@ -53,6 +55,13 @@ public record AlterationLog(Database database) {
 		for (String table : tables) {
 			this.database.forEach((row) -> before.put(table, row.getString(1)), DEFINITION, table);
 		}
+		if (execution.statement().words().get(0).equals("DROP")) {
+			for (String table : before.keySet()) {
+				beforeDrop(table);
+			}
+			execution.proceed();
+			return;
+		}
 		execution.proceed();
 		Statement tree = StatementParser.read(execution.statement().sql()).tree();
 		List<Alteration> entries = new ArrayList<>();
@@ -61,11 +70,10 @@ public record AlterationLog(Database database) {
 			String newName = newName(tree, name);
 			String committed = committedName(name);
 			String after = this.database.value(String.class, DEFINITION, newName);
-			if (committed != null && execution.statement().words().get(0).equals("DROP")) {
-				ColumnChanges.dropping(table.getValue())
-					.forEach((change) -> entries.add(new Alteration(committed, change, false)));
+			if (committed == null) {
+				settle(name, newName);
 			}
-			else if (committed != null && after != null) {
+			else if (after != null) {
 				ColumnChanges.of(tree, table.getValue(), after)
 					.forEach((change) -> entries.add(new Alteration(committed, change, false)));
 				if (!newName.equalsIgnoreCase(name)) {
@@ -79,6 +87,45 @@ public record AlterationLog(Database database) {
 					rename.label(), rename.newLabel(), "", ""), false));
 		}
 		add(entries);
+	}
+
+	private void beforeDrop(String table) throws SQLException {
+		String committed = committedName(table);
+		String original = (committed != null) ? committed : originalOf(table);
+		if (original == null) {
+			return;
+		}
+		List<String> copies = new TableCopies(this.database).of(table, original);
+		boolean replaced = copies.stream().anyMatch(original::equalsIgnoreCase);
+		if (committed == null) {
+			settle(table, replaced ? original : null);
+		}
+		else if (!replaced) {
+			add(List.of(new Alteration(committed,
+					new ColumnChange(ColumnChange.Kind.DROP_TABLE, committed, "", "", "", Database.quote(copies)),
+					false)));
+		}
+	}
+
+	/**
+	 * Return the dropped table of which a table is an exact copy, or {@code null}.
+	 */
+	private @Nullable String originalOf(String copy) throws SQLException {
+		return exists() ? this.database.value(String.class, "SELECT tbl_name FROM vc_alteration" + HAS_COPY,
+				Database.quote(copy)) : null;
+	}
+
+	/**
+	 * Forget that a table was dropped if its exact copy has taken its place. After any
+	 * other change, a copy no longer counts as exact.
+	 * @param successor the table that has the rows of the copy now, or {@code null}
+	 */
+	private void settle(String copy, @Nullable String successor) throws SQLException {
+		if (exists()) {
+			String quoted = Database.quote(copy);
+			this.database.update("DELETE FROM vc_alteration" + HAS_COPY + " AND tbl_name = ?", quoted, successor);
+			this.database.update("UPDATE vc_alteration SET inputs = ''" + HAS_COPY, quoted);
+		}
 	}
 
 	private static String newName(Statement tree, String table) {
