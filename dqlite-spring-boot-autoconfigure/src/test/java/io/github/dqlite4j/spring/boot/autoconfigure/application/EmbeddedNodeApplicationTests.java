@@ -95,6 +95,17 @@ class EmbeddedNodeApplicationTests {
 			.doesNotContain("\tat org.springframework");
 	}
 
+	@Test
+	void failedJoinIsReportedWithItsOwnRemedy(CapturedOutput output) throws Exception {
+		String node = "spring.datasource.dqlite.node.";
+		String founder = FreePort.address();
+		assertThatExceptionOfType(Exception.class)
+			.isThrownBy(() -> run("db/notes", node + "join=" + founder, node + "join-timeout=2s"));
+		assertThat(output.toString().split("APPLICATION FAILED TO START")[1])
+			.contains("could not join the cluster of [" + founder + "]", "founds the cluster", node + "join")
+			.doesNotContain("leader-timeout");
+	}
+
 	private ConfigurableApplicationContext run(String location, String... properties) {
 		Stream<String> own = Stream.of("spring.datasource.dqlite.node.data-dir=" + this.directory,
 				"spring.flyway.locations=classpath:" + location);
