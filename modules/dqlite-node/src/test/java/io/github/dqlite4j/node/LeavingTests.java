@@ -127,6 +127,25 @@ class LeavingTests {
 		}
 	}
 
+	@Test
+	void doesNotWarnWhileTheThirdNodeJoins() throws Exception {
+		ListAppender<ILoggingEvent> events = new ListAppender<>();
+		events.start();
+		Logger logger = (Logger) LoggerFactory.getLogger(NodeAgent.class);
+		logger.addAppender(events);
+		try {
+			DqliteNode founder = keep(builder(this.directory.resolve("founder")).address(FreePort.address())
+				.rolesInterval(Duration.ofMinutes(3))
+				.start());
+			start();
+			assertThat(role(start())).isEqualTo(NodeRole.VOTER);
+			assertThat(warnings(events)).noneMatch((warning) -> warning.contains(founder.address()));
+		}
+		finally {
+			logger.detachAppender(events);
+		}
+	}
+
 	private static List<String> warnings(ListAppender<ILoggingEvent> events) {
 		return List.copyOf(events.list)
 			.stream()

@@ -10,6 +10,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.transport.NodeEndpoint;
@@ -83,6 +84,8 @@ public final class NodeAgent implements AutoCloseable {
 	private long askedLeader;
 
 	private long polls;
+
+	private @Nullable Deadline thirdExpected;
 
 	private boolean warnedOfPair;
 
@@ -208,11 +211,18 @@ public final class NodeAgent implements AutoCloseable {
 		return sorted;
 	}
 
+	/**
+	 * Every new cluster has two members for a moment, so only a pair that lasts counts.
+	 */
 	private void warnOfPair(List<NodeInfo> members) {
 		if (members.size() != PAIR) {
 			this.warnedOfPair = false;
+			this.thirdExpected = null;
 		}
-		else if (!this.warnedOfPair) {
+		else if (this.thirdExpected == null) {
+			this.thirdExpected = Deadline.after(this.interval);
+		}
+		else if (!this.warnedOfPair && this.thirdExpected.isOver()) {
 			this.warnedOfPair = true;
 			logger.warn(
 					"The dqlite cluster of {} and {} does not tolerate failures: if one of its two nodes fails, the"
