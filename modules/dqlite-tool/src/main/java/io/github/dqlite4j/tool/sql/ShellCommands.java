@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
 /**
@@ -84,7 +85,9 @@ final class ShellCommands {
 		switch (name) {
 			case "tables" -> this.runner.run("SELECT name, type FROM sqlite_schema WHERE type IN ('table', 'view')"
 					+ " AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\' AND name <> 'dqlite_definition'"
-					+ (argument.isEmpty() ? "" : " AND name LIKE " + Quoting.literal(argument)) + " ORDER BY name");
+					+ (argument.isEmpty() ? " AND NOT " + CatalogAdditions.OF_VERSIONS
+							: " AND name LIKE " + Quoting.literal(argument))
+					+ " ORDER BY name");
 			case "indexes" ->
 				this.runner.run("SELECT name, tbl_name AS \"table\" FROM sqlite_schema WHERE type = 'index'"
 						+ (argument.isEmpty() ? "" : " AND tbl_name LIKE " + Quoting.literal(argument))

@@ -98,7 +98,11 @@ public final class SqlCommand implements Callable<Integer> {
 			return status;
 		}
 		catch (ScriptFailure ex) {
-			throw new CommandFailure(ex.status(), String.valueOf(ex.getMessage()), ex.getCause());
+			String message = String.valueOf(ex.getMessage());
+			if (message.contains("no such table")) {
+				message += EmptyDatabase.hint(options).map(". "::concat).orElse("");
+			}
+			throw new CommandFailure(ex.status(), message, ex.getCause());
 		}
 	}
 
@@ -141,6 +145,7 @@ public final class SqlCommand implements Callable<Integer> {
 			PrintWriter writer = terminal.writer();
 			writer
 				.println("Database " + options.database() + ". End statements with a semicolon; .help lists commands.");
+			EmptyDatabase.hint(options).ifPresent(writer::println);
 			SqlRunner runner = new SqlRunner(connection, settings(), writer, true);
 			return new InteractiveShell(terminal, options.database() + "> ", runner, historyFile()).run();
 		}

@@ -47,6 +47,28 @@ class SqlCommandTests {
 	}
 
 	@Test
+	void missingTableOfAnEmptyDatabaseNamesTheOtherDatabases() {
+		Tool.run("sql", "--url", node.url("unused"), "-c", "select 1").ok();
+		Tool run = Tool.run("sql", "--url", node.url("shpo"), "-c", "select * from item");
+		run.failed(ExitStatus.FAILED, "no such table: item");
+		assertThat(run.err()).containsPattern("The database 'shpo' is empty.*--database: .*shop")
+			.doesNotContain("unused");
+		assertThat(run("-c", "select * from nowhere").err()).contains("no such table").doesNotContain("is empty");
+	}
+
+	@Test
+	void tablesOfVersionsAreListedOnlyForAPattern() {
+		String url = node.url("versioned") + "?versions=true";
+		Tool.run("sql", "--url", url, "-c", "create table t (id int primary key)", "-c",
+				"call dolt_commit('-Am', 'first')")
+			.ok();
+		assertThat(Tool.run("sql", "--url", url, "-m", "csv", "--no-headers", "-c", ".tables", "-c", ".tables dolt_log")
+			.ok()
+			.out()
+			.lines()).containsExactly("t,table", "dolt_log,view");
+	}
+
+	@Test
 	void alignsTables() {
 		assertThat(lines("-c", "select * from item")).containsExactly("id | name     | price | data",
 				"---+----------+-------+-----------", " 1 | pen      |   1.5 | x'00ff'",

@@ -19,12 +19,14 @@ public record CatalogAdditions(List<View> views) {
 	public static final CatalogAdditions NONE = new CatalogAdditions(List.of());
 
 	/**
-	 * The driver knows the objects of versions itself, because a database tool lacks the
-	 * module.
+	 * The condition that the column {@code name} is that of an object of versions. The
+	 * driver knows them itself, because a database tool lacks the module.
 	 */
-	private static final String OBJECTS = "select name, schema, iif((name glob 'vc_*' or name glob 'dolt_*')"
-			+ " and type in ('TABLE', 'VIEW') and exists (select 1 from sqlite_schema s where s.name = 'dolt_log'),"
-			+ " 'SYSTEM ' || type, type) as type from objects";
+	public static final String OF_VERSIONS = "((name glob 'vc_*' or name glob 'dolt_*')"
+			+ " and exists (select 1 from sqlite_schema s where s.name = 'dolt_log'))";
+
+	private static final String OBJECTS = "select name, schema, iif(type in ('TABLE', 'VIEW') and " + OF_VERSIONS
+			+ ", 'SYSTEM ' || type, type) as type from objects";
 
 	/**
 	 * Return a query for name, schema and type of all objects, which reads those of the
