@@ -10,5 +10,5 @@ INSERT INTO vc_alteration VALUES
 	(5, NULL, 1, 'dqlite_definition', 'RELABEL', 'mood', 'ok', 'fine', '', '', 0),
 	(6, NULL, 1, 't', 'RENAME', 's', 's', 'text', '', '', 0),
 	(7, NULL, 1, 't', 'RENAME_TABLE', 't', 't', 'u', '', '', 0),
-	(8, NULL, 1, 'd', 'DROP_TABLE', 'd', '', '', '', '', 0);
+	(8, NULL, 1, 'd', 'DROP_TABLE', 'd', 'CREATE TABLE d (x TEXT)', '', '', '', 0);
 UPDATE vc_alteration SET hash = (SELECT hash FROM vc_head);

@@ -187,6 +187,28 @@ class MigrationMergeTests {
 		assertRefused(this.main, "dolt_merge('f')", "23000", "p = 2.75");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "", "; DROP TABLE old", "; CALL dolt_commit('-Am', 'copy'); DROP TABLE old" })
+	void changedCopyOfARenamedTableIsNamed(String end) throws SQLException {
+		diverge(TABLE, COPY
+				+ "INSERT INTO u SELECT id, p * 100, s, n, m FROM t; ALTER TABLE t RENAME TO old; ALTER TABLE u RENAME TO t"
+				+ end, "INSERT INTO t (id, p) VALUES (4, 2.75)");
+		assertRefused(this.main, "dolt_merge('f')", "23000", "p = 2.75");
+		assertRefused(this.branch, "dolt_merge('main')", "23000", "p = 2.75");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "DROP TABLE t; ALTER TABLE u RENAME TO t",
+			"ALTER TABLE t RENAME TO old; ALTER TABLE u RENAME TO t; DROP TABLE old" })
+	void exactCopyConvertsToItsTypes(String swap) throws SQLException {
+		diverge(TABLE,
+				COPY.replace("10,2", "12,3").replace("n INT", "n BIGINT") + "INSERT INTO u SELECT * FROM t;" + swap,
+				WRITES);
+		run(this.main, "CALL dolt_merge('f')");
+		assertThat(query(this.main, "SELECT p, n FROM t WHERE id > 2 ORDER BY id")).containsExactly("9.990 2",
+				"2.750 4");
+	}
+
 	@Test
 	void changedCopyThatBothSidesHaveMadeIsMerged() throws SQLException {
 		String cents = REBUILD.replace("*", "id, p * 100, s, n, m");
@@ -314,7 +336,7 @@ class MigrationMergeTests {
 
 	@Test
 	void logOfFormat3IsWrittenAndRead() throws Exception {
-		diverge(TABLE + "; CREATE TABLE d AS SELECT 1 AS x",
+		diverge(TABLE + "; CREATE TABLE d (x TEXT)",
 				CENTS + ", DROP n, ADD k INT DEFAULT 5; ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'; "
 						+ "ALTER TABLE t RENAME s TO text; ALTER TABLE t RENAME TO u; DROP TABLE d",
 				WRITES);

@@ -18,7 +18,8 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
  *
  * @param kind what it has done
  * @param column the name of the column before the change, or that of a new one
- * @param from the former type, name or label; empty for a new column
+ * @param from the former type, name or label, or the definition of a dropped table; empty
+ * for a new column
  * @param to the new type, name or label; empty for a dropped column
  * @param value the default of a new or dropped column, the expression after USING, an
  * empty text if there is none, or {@code null} if it is not known

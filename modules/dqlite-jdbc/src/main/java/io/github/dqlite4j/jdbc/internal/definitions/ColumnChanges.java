@@ -32,10 +32,10 @@ public final class ColumnChanges {
 
 	private final List<TableAction> actions;
 
-	private ColumnChanges(Statement statement, String before, String after) {
+	private ColumnChanges(List<TableAction> actions, String before, String after) {
 		this.before = draft(before);
 		this.after = draft(after);
-		this.actions = (statement instanceof Definition.AlterTable alter) ? alter.actions() : List.of();
+		this.actions = actions;
 	}
 
 	private static Draft draft(String sql) {
@@ -56,7 +56,20 @@ public final class ColumnChanges {
 						""))
 				.toList();
 		}
-		return new ColumnChanges(statement, before, after).all();
+		return new ColumnChanges((statement instanceof Definition.AlterTable alter) ? alter.actions() : List.of(),
+				before, after)
+			.all();
+	}
+
+	/**
+	 * Return the conversions of rows that are copied from one stored definition to
+	 * another.
+	 */
+	public static List<ColumnChange> copying(String from, String to) {
+		return new ColumnChanges(List.of(), from, to).all()
+			.stream()
+			.filter((change) -> change.kind() == Kind.CONVERT)
+			.toList();
 	}
 
 	/**

@@ -65,10 +65,11 @@ final class Lineage {
 		List<String> names = Alteration.names(this.table, alterations);
 		if (!names.get(names.size() - 1).equalsIgnoreCase(side.name())) {
 			// another table has taken its name
+			this.replacements = (names.size() > 1) ? 1 : 0;
 			names = List.of(this.table);
 		}
 		this.tableRenamed = names.size() > 1;
-		this.plain = !this.tableRenamed;
+		this.plain = !this.tableRenamed && this.replacements == 0;
 		for (Alteration alteration : alterations) {
 			ColumnChange change = alteration.change();
 			if (change.kind() != Kind.RENAME_TABLE && names.stream().anyMatch(alteration.table()::equalsIgnoreCase)) {
@@ -177,7 +178,8 @@ final class Lineage {
 	}
 
 	/**
-	 * Return how often the side has replaced the table by one that is no exact copy.
+	 * Return how often the side has replaced the table by one that is not known to be an
+	 * exact copy.
 	 */
 	int replacements() {
 		return this.replacements;

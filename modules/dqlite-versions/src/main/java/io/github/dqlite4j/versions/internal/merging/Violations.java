@@ -141,7 +141,7 @@ public final class Violations {
 	void requireConverted() throws ConstraintViolationException {
 		if (this.firstUnconverted != null) {
 			throw refusal("rows can't be migrated", this.firstUnconverted, List.copyOf(this.unconverted.values()),
-					"Correct these rows or run the same migration on their branch");
+					"Run the same migration on the branch of these rows, or undo their changes there");
 		}
 	}
 

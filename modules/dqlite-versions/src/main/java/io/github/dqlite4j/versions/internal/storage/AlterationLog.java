@@ -9,10 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
-
-import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.definitions.ColumnChanges;
@@ -21,6 +20,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How each commit has changed columns since its first parent. The definitions do not tell
@@ -56,8 +56,8 @@ public record AlterationLog(Database database) {
 			this.database.forEach((row) -> before.put(table, row.getString(1)), DEFINITION, table);
 		}
 		if (execution.statement().words().get(0).equals("DROP")) {
-			for (String table : before.keySet()) {
-				beforeDrop(table);
+			for (Map.Entry<String, String> table : before.entrySet()) {
+				beforeDrop(table.getKey(), table.getValue());
 			}
 			execution.proceed();
 			return;
@@ -89,7 +89,7 @@ public record AlterationLog(Database database) {
 		add(entries);
 	}
 
-	private void beforeDrop(String table) throws SQLException {
+	private void beforeDrop(String table, String definition) throws SQLException {
 		String committed = committedName(table);
 		String original = (committed != null) ? committed : originalOf(table);
 		if (original == null) {
@@ -99,12 +99,31 @@ public record AlterationLog(Database database) {
 		boolean replaced = copies.stream().anyMatch(original::equalsIgnoreCase);
 		if (committed == null) {
 			settle(table, replaced ? original : null);
+			return;
 		}
-		else if (!replaced) {
-			add(List.of(new Alteration(committed,
-					new ColumnChange(ColumnChange.Kind.DROP_TABLE, committed, "", "", "", Database.quote(copies)),
-					false)));
+		if (!committed.equalsIgnoreCase(table)) {
+			this.database.update(
+					"DELETE FROM vc_alteration WHERE hash IS NULL AND kind = 'RENAME_TABLE' AND present = ? COLLATE NOCASE",
+					table);
 		}
+		if (replaced) {
+			addCopy(committed, definition);
+		}
+		else {
+			add(List.of(new Alteration(committed, new ColumnChange(ColumnChange.Kind.DROP_TABLE, committed, definition,
+					"", "", Database.quote(copies)), false)));
+		}
+	}
+
+	/**
+	 * Note the new types of an exact copy that has taken the place of a table.
+	 */
+	private void addCopy(String table, String former) throws SQLException {
+		String present = Objects.requireNonNull(this.database.value(String.class, DEFINITION, table));
+		add(ColumnChanges.copying(former, present)
+			.stream()
+			.map((change) -> new Alteration(table, change, false))
+			.toList());
 	}
 
 	/**
@@ -123,7 +142,11 @@ public record AlterationLog(Database database) {
 	private void settle(String copy, @Nullable String successor) throws SQLException {
 		if (exists()) {
 			String quoted = Database.quote(copy);
-			this.database.update("DELETE FROM vc_alteration" + HAS_COPY + " AND tbl_name = ?", quoted, successor);
+			String replaced = " FROM vc_alteration" + HAS_COPY + " AND tbl_name = ?";
+			for (Alteration drop : this.database.query(AlterationLog::read, "SELECT *" + replaced, quoted, successor)) {
+				addCopy(drop.table(), drop.original().from());
+			}
+			this.database.update("DELETE" + replaced, quoted, successor);
 			this.database.update("UPDATE vc_alteration SET inputs = ''" + HAS_COPY, quoted);
 		}
 	}
