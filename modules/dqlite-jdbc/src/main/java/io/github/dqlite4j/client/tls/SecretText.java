@@ -38,7 +38,8 @@ final class SecretText {
 	static byte[] decode(String text) {
 		if (text.isEmpty() || text.startsWith("${")) {
 			throw new IllegalArgumentException(
-					"the secret is empty, or a variable that is not set: create one with 'dqlite secret'");
+					"the secret is empty, or a variable that is not set: give that of the cluster."
+							+ " For a new cluster, create one with 'dqlite secret'");
 		}
 		if (!text.startsWith(PREFIX)) {
 			throw new IllegalArgumentException("the secret does not begin with " + PREFIX

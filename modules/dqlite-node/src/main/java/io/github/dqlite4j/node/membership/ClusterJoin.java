@@ -132,8 +132,7 @@ public final class ClusterJoin {
 						: "Start the nodes to join. If there is no cluster yet and each node is configured with the addresses of"
 								+ " all others, the node with the lowest address (here "
 								+ Formation.founder(this.address, this.peers)
-								+ ") founds the cluster once all of them are running. A node without nodes to join founds a"
-								+ " cluster immediately.",
+								+ ") founds the cluster once all of them are running. If that node has failed, its log says why.",
 				failure);
 	}
 

@@ -160,7 +160,8 @@ public final class FirstData {
 					"The data directory " + this.directory.path() + " has no data, and the archive " + archive
 							+ " can't be read. It may have the data of a lost cluster, so no cluster was founded. "
 							+ sentence(ex),
-					"Start again when the store can be read.", ex);
+					"Start again when the store can be read. Create the directory or bucket of a new archive yourself.",
+					ex);
 		}
 		if (!histories.isEmpty() && !this.source.isSet()) {
 			throw new NodeStartException(Reason.NOT_RESTORED,
