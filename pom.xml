@@ -317,6 +317,7 @@
 				<groupId>org.springframework.boot</groupId>
 				<artifactId>spring-boot-maven-plugin</artifactId>
 				<configuration>
+					<!-- only the sample runs, so .mvn/jvm.config hides Maven's warning that this goal is not thread-safe -->
 					<skip>${spring-boot.run.skip}</skip>
 				</configuration>
 			</plugin>
