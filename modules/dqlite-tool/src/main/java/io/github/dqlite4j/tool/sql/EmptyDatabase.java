@@ -35,7 +35,7 @@ final class EmptyDatabase {
 			return others.isEmpty() ? Optional.empty() : Optional.of("The database '" + options.database()
 					+ "' is empty. To use another one, give --database: " + String.join(", ", others));
 		}
-		catch (SQLException | IOException ex) {
+		catch (SQLException | IOException | IllegalArgumentException ex) {
 			// a reader may not list the databases, and the hint must not hide the actual
 			// error
 			return Optional.empty();
