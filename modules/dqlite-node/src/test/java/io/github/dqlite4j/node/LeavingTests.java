@@ -21,6 +21,7 @@ import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -45,8 +46,19 @@ class LeavingTests {
 
 	private final List<DqliteNode> nodes = new ArrayList<>();
 
+	private final Logger logger = (Logger) LoggerFactory.getLogger(NodeAgent.class);
+
+	private final ListAppender<ILoggingEvent> events = new ListAppender<>();
+
+	@BeforeEach
+	void captureLog() {
+		this.events.start();
+		this.logger.addAppender(this.events);
+	}
+
 	@AfterEach
 	void stopNodes() {
+		this.logger.detachAppender(this.events);
 		this.nodes.forEach(DqliteNode::close);
 	}
 
@@ -109,45 +121,27 @@ class LeavingTests {
 
 	@Test
 	void warnsOnceAboutAClusterOfTwo() throws Exception {
-		ListAppender<ILoggingEvent> events = new ListAppender<>();
-		events.start();
-		Logger logger = (Logger) LoggerFactory.getLogger(NodeAgent.class);
-		logger.addAppender(events);
-		try {
-			DqliteNode founder = start();
-			DqliteNode second = start();
-			Awaiting.until("the warning is logged", () -> !warnings(events).isEmpty());
-			write(founder);
-			assertThat(warnings(events)).singleElement()
-				.asString()
-				.contains(founder.address(), second.address(), "does not tolerate failures", "Add a third node");
-		}
-		finally {
-			logger.detachAppender(events);
-		}
+		DqliteNode founder = start();
+		DqliteNode second = start();
+		Awaiting.until("the warning is logged", () -> !warnings().isEmpty());
+		write(founder);
+		assertThat(warnings()).singleElement()
+			.asString()
+			.contains(founder.address(), second.address(), "does not tolerate failures", "Add a third node");
 	}
 
 	@Test
 	void doesNotWarnWhileTheThirdNodeJoins() throws Exception {
-		ListAppender<ILoggingEvent> events = new ListAppender<>();
-		events.start();
-		Logger logger = (Logger) LoggerFactory.getLogger(NodeAgent.class);
-		logger.addAppender(events);
-		try {
-			DqliteNode founder = keep(builder(this.directory.resolve("founder")).address(FreePort.address())
-				.rolesInterval(Duration.ofMinutes(3))
-				.start());
-			start();
-			assertThat(role(start())).isEqualTo(NodeRole.VOTER);
-			assertThat(warnings(events)).noneMatch((warning) -> warning.contains(founder.address()));
-		}
-		finally {
-			logger.detachAppender(events);
-		}
+		DqliteNode founder = keep(builder(this.directory.resolve("founder")).address(FreePort.address())
+			.rolesInterval(Duration.ofMinutes(3))
+			.start());
+		start();
+		assertThat(role(start())).isEqualTo(NodeRole.VOTER);
+		assertThat(warnings()).noneMatch((warning) -> warning.contains(founder.address()));
 	}
 
-	private static List<String> warnings(ListAppender<ILoggingEvent> events) {
-		return List.copyOf(events.list)
+	private List<String> warnings() {
+		return List.copyOf(this.events.list)
 			.stream()
 			.map(ILoggingEvent::getFormattedMessage)
 			.filter((message) -> message.contains("tolerate"))
