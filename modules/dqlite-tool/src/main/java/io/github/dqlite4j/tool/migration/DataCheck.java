@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -29,8 +30,8 @@ final class DataCheck {
 	private static final String OBJECTS = SqlParser.verbatim("""
 			SELECT name, sql FROM sqlite_schema WHERE type = '%s' AND name NOT GLOB 'sqlite_*'
 			AND name NOT IN ('dqlite_sequence', 'dqlite_definition')
-			AND sql NOT LIKE 'CREATE VIRTUAL %%' AND NOT ((name GLOB 'vc_*' OR name GLOB 'dolt_*')
-				AND EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'vc_staged')) ORDER BY name""");
+			AND sql NOT LIKE 'CREATE VIRTUAL %%' AND NOT
+			""" + CatalogAdditions.OF_VERSIONS + " ORDER BY name");
 
 	private final Connection connection;
 
