@@ -140,7 +140,7 @@ public record AlterationLog(Database database) {
 	 * @param successor the table that has the rows of the copy now, or {@code null}
 	 */
 	private void settle(String copy, @Nullable String successor) throws SQLException {
-		if (exists()) {
+		if (originalOf(copy) != null) {
 			String quoted = Database.quote(copy);
 			String replaced = " FROM vc_alteration" + HAS_COPY + " AND tbl_name = ?";
 			for (Alteration drop : this.database.query(AlterationLog::read, "SELECT *" + replaced, quoted, successor)) {
