@@ -23,8 +23,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
  */
 record HistoryColumns(Database database, int number) {
 
-	private static final Pattern LITERAL = Pattern.compile("[-+]?[0-9.]+|'([^']|'')*'|TRUE|FALSE",
-			Pattern.CASE_INSENSITIVE);
+	static final Pattern LITERAL = Pattern.compile("[-+]?[0-9.]+|('[^']*+')++|TRUE|FALSE", Pattern.CASE_INSENSITIVE);
 
 	/**
 	 * Return all columns, including those that the table no longer has.

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.internal.Sha256;
@@ -23,8 +22,6 @@ record TableCopies(Database database) {
 	private static final String CANDIDATES = """
 			SELECT name FROM sqlite_schema WHERE type = 'table' AND rootpage > 0 AND name <> ? COLLATE NOCASE
 			AND name NOT GLOB 'vc_*' AND (name = ? COLLATE NOCASE OR name NOT IN (SELECT name FROM vc_schema WHERE gone IS NULL))""";
-
-	private static final Pattern CONSTANT = Pattern.compile("(?i)[-+]?[\\d.]+|('[^']*+')++|true|false");
 
 	/**
 	 * Return the tables that have the rows of one. They may lack columns, and have
@@ -52,7 +49,7 @@ record TableCopies(Database database) {
 		List<String> expected = new ArrayList<>();
 		this.database.forEach((row) -> {
 			String column = Database.quote(row.getString(1));
-			String added = CONSTANT.matcher(row.getString(2)).matches() ? row.getString(2) : "NULL";
+			String added = HistoryColumns.LITERAL.matcher(row.getString(2)).matches() ? row.getString(2) : "NULL";
 			columns.add(column);
 			expected.add(row.getBoolean(3) ? column : added);
 		}, """
