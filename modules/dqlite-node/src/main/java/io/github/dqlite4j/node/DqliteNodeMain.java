@@ -122,7 +122,8 @@ public final class DqliteNodeMain {
 		List<String> databases = SettingText.entries(List.of(options.getOrDefault(DATABASE, "")));
 		ClusterSecret secret = ClusterSecret.fromEnvironment();
 		return new Arguments(
-				DqliteNode.builder(node).tls((secret != null) ? secret.forNode(tls(options)) : tls(options)),
+				DqliteNode.builder(node.standAlone())
+					.tls((secret != null) ? secret.forNode(tls(options)) : tls(options)),
 				databases.stream().map(DatabaseName::new).toList());
 	}
 

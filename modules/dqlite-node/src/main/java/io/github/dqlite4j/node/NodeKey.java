@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.github.dqlite4j.node.directory.DiskReserve;
+import io.github.dqlite4j.node.internal.memory.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +74,7 @@ public enum NodeKey {
 
 	STATEMENT_MEMORY("statement-memory", sizeLimit("The statement memory"), null,
 			"Memory that the running statements may take together, 0 for no limit. Default: 512MB plus twice the size"
-					+ " of the database."),
+					+ " of the database, or less if memory is small."),
 
 	TRANSACTION_SIZE("transaction-size", sizeLimit("The transaction size"), "1GB",
 			"Size of the pages that one transaction may change, 0 for the most that is possible (2000MB)."),
@@ -125,7 +126,13 @@ public enum NodeKey {
 
 	RESTORE("restore", ValueType.text("SOURCE"), null,
 			"Data with which a new cluster starts: latest or a time such as 2026-11-21T14:30:00Z from the archive, or"
-					+ " backups as DATABASE=FILE,... It has no effect on a node that has data or joins a cluster.");
+					+ " backups as DATABASE=FILE,... It has no effect on a node that has data or joins a cluster."),
+
+	MEMORY("memory",
+			ValueType.size((bytes) -> bytes == 0 || bytes >= MemoryBudget.SMALLEST,
+					"The memory must be 0 or at least 32 MB"),
+			null, "Memory that the node may use outside the Java heap, 0 for no limit. The data may take a quarter to a"
+					+ " third of it. Default: the memory of the container or machine, less what the JVM needs.");
 
 	private final String key;
 
@@ -191,8 +198,15 @@ public enum NodeKey {
 	 * @return sentences for users, with the default
 	 */
 	public String description() {
-		return (this.defaultValue != null) ? this.description + " Default: " + this.defaultValue + "."
-				: this.description;
+		return (this.defaultValue != null) ? this.description + " Default: " + this.defaultValue
+				+ (followsMemory() ? ", or less if memory is small." : ".") : this.description;
+	}
+
+	/**
+	 * Return whether a small memory budget lowers the default.
+	 */
+	boolean followsMemory() {
+		return this == TRANSACTION_SIZE || this == LOG_SIZE || this == READER_BACKLOG;
 	}
 
 	ValueType<?> type() {

@@ -13,6 +13,8 @@ import io.github.dqlite4j.node.engine.NativeNode.NativeException;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.internal.cluster.ClusterFile;
+import io.github.dqlite4j.node.internal.memory.Hosting;
+import io.github.dqlite4j.node.internal.memory.MemoryBudget;
 import io.github.dqlite4j.node.transport.EngineAddress;
 import io.github.dqlite4j.node.transport.PeerDialer;
 import io.github.dqlite4j.node.transport.Transport;
@@ -43,7 +45,7 @@ final class NodeLauncher {
 
 	NodeLauncher(Engine engine, NodeOptions settings, Transport transport) {
 		this.engine = engine;
-		this.settings = settings;
+		this.settings = settings.withMemoryOf(Hosting.EMBEDDED);
 		this.transport = transport;
 	}
 
@@ -110,14 +112,19 @@ final class NodeLauncher {
 		node.setLimit("statement-memory-per-byte", automatic ? STATEMENT_MEMORY_PER_BYTE : 0);
 		node.setLimit("processors", Runtime.getRuntime().availableProcessors());
 		node.setLimit(NodeKey.SHARED_COMMIT.key(), this.settings.flag(NodeKey.SHARED_COMMIT) ? 1 : 0);
-		for (NodeKey size : List.of(NodeKey.TRANSACTION_SIZE, NodeKey.LOG_SIZE, NodeKey.READER_BACKLOG)) {
-			node.setLimit(size.key(), this.settings.number(size));
-		}
+		MemoryBudget memory = this.settings.memory();
+		node.setLimit(NodeKey.TRANSACTION_SIZE.key(), this.settings.number(NodeKey.TRANSACTION_SIZE));
+		setSize(node, NodeKey.LOG_SIZE, memory.logSize());
+		setSize(node, NodeKey.READER_BACKLOG, memory.readerBacklog());
 		for (NodeKey time : List.of(NodeKey.IDLE_TRANSACTION_TIMEOUT, NodeKey.KEEPALIVE)) {
 			node.setLimit(time.key(), this.settings.time(time).toMillis());
 		}
 		node.setLimitIfKnown(NodeKey.LOST_WRITER_TIMEOUT.key(),
 				this.settings.time(NodeKey.LOST_WRITER_TIMEOUT).toMillis());
+	}
+
+	private void setSize(NativeNode node, NodeKey key, long byDefault) throws NativeException {
+		node.setLimit(key.key(), this.settings.isFixed(key) ? this.settings.number(key) : byDefault);
 	}
 
 	private void bind(NativeNode node, EngineAddress listen) throws NodeStartException {

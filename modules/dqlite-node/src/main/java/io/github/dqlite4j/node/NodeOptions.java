@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 import io.github.dqlite4j.node.ValueType.Entries;
+import io.github.dqlite4j.node.internal.memory.Hosting;
+import io.github.dqlite4j.node.internal.memory.MemoryBudget;
 import io.github.dqlite4j.node.membership.RolePolicy;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +43,7 @@ public final class NodeOptions {
 		NodeOptions options = new NodeOptions(dataDirectory, new EnumMap<>(NodeKey.class));
 		for (NodeKey key : NodeKey.values()) {
 			String text = key.defaultValue();
-			if (text != null) {
+			if (text != null && !key.followsMemory()) {
 				options = options.with(key, text);
 			}
 		}
@@ -69,11 +71,43 @@ public final class NodeOptions {
 	 * Return the value of a setting.
 	 * @param key the setting
 	 * @return a text that {@link #with(NodeKey, String)} reads; empty if the setting is
-	 * not set and has no default
+	 * not set and has no default. A default that follows the memory is given as on a
+	 * large machine.
 	 */
 	public String get(NodeKey key) {
-		Object value = this.values.get(key);
+		Object value = valueOrDefault(key);
 		return (value != null) ? key.type().print(value) : "";
+	}
+
+	/**
+	 * Return whether a setting has a fixed value.
+	 * @param key the setting
+	 * @return {@code false} if it has no value, or a default that follows the memory
+	 */
+	public boolean isFixed(NodeKey key) {
+		return this.values.containsKey(key);
+	}
+
+	private @Nullable Object valueOrDefault(NodeKey key) {
+		String text = key.defaultValue();
+		return (isFixed(key) || text == null) ? this.values.get(key) : key.type().parser().apply(text);
+	}
+
+	/**
+	 * Return the same options for a node that has its JVM to itself, and may therefore
+	 * use the memory that an application's classes would need.
+	 * @return the options, with a value for {@link NodeKey#MEMORY}
+	 */
+	public NodeOptions standAlone() {
+		return withMemoryOf(Hosting.STAND_ALONE);
+	}
+
+	NodeOptions withMemoryOf(Hosting hosting) {
+		return isFixed(NodeKey.MEMORY) ? this : withValue(NodeKey.MEMORY, hosting.budget().bytes());
+	}
+
+	MemoryBudget memory() {
+		return new MemoryBudget(withMemoryOf(Hosting.EMBEDDED).number(NodeKey.MEMORY));
 	}
 
 	/**
@@ -144,7 +178,7 @@ public final class NodeOptions {
 	}
 
 	private Object required(NodeKey key) {
-		return Objects.requireNonNull(this.values.get(key), key.key());
+		return Objects.requireNonNull(valueOrDefault(key), key.key());
 	}
 
 	RolePolicy rolePolicy() {

@@ -63,7 +63,8 @@ class ArchitectureTests {
 			.resideInAPackage(NODE + ".supervisor")
 			.should()
 			.dependOnClassesThat(resideInAPackage(NODE + "..")
-				.and(resideOutsideOfPackages(NODE, NODE + ".failure", NODE + ".archive", NODE + ".supervisor"))
+				.and(resideOutsideOfPackages(NODE, NODE + ".failure", NODE + ".archive", NODE + ".supervisor",
+						NODE + ".internal.memory"))
 				.and(not(describe("the owner of a store", (type) -> type.getSimpleName().equals("NodeStore")))))
 			.check(production);
 	}

@@ -2,7 +2,9 @@ package io.github.dqlite4j.spring.boot.autoconfigure;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -104,21 +106,33 @@ public class DqliteNodeProperties {
 	private DataSize diskReserve = DataSize.ofMegabytes(64);
 
 	/**
+	 * The sizes that were set, of those whose default follows the memory.
+	 */
+	private final Set<String> setSizes = new HashSet<>();
+
+	/**
+	 * Memory that the node may use outside the Java heap. The data may take a quarter to
+	 * a third of it. When not set, the memory of the container or machine, less what the
+	 * JVM needs. Zero lifts the limit.
+	 */
+	private @Nullable DataSize memory;
+
+	/**
 	 * Memory that the running statements may take together. A statement that needs more
-	 * fails. When not set, 512MB plus twice the size of the database. Zero lifts the
-	 * limit.
+	 * fails. When not set, 512MB plus twice the size of the database, or less if memory
+	 * is small. Zero lifts the limit.
 	 */
 	private @Nullable DataSize statementMemory;
 
 	/**
-	 * Size of the pages that one transaction may change. Zero means the most that is
-	 * possible, 2000MB.
+	 * Size of the pages that one transaction may change. The default is less if memory is
+	 * small. Zero means the most that is possible, 2000MB.
 	 */
 	private DataSize transactionSize = DataSize.ofGigabytes(1);
 
 	/**
-	 * Size of the log at which the node takes a snapshot and drops older entries. Zero
-	 * lifts the limit.
+	 * Size of the log at which the node takes a snapshot and drops older entries. The
+	 * default is less if memory is small. Zero lifts the limit.
 	 */
 	private DataSize logSize = DataSize.ofMegabytes(256);
 
@@ -129,8 +143,8 @@ public class DqliteNodeProperties {
 	private Duration idleTransactionTimeout = Duration.ofSeconds(30);
 
 	/**
-	 * Size of later changes that an open read may keep in memory before it is ended. Zero
-	 * lifts the limit.
+	 * Size of later changes that an open read may keep in memory before it is ended. The
+	 * default is less if memory is small. Zero lifts the limit.
 	 */
 	private DataSize readerBacklog = DataSize.ofMegabytes(256);
 
@@ -318,6 +332,18 @@ public class DqliteNodeProperties {
 		this.diskReserve = diskReserve;
 	}
 
+	public @Nullable DataSize getMemory() {
+		return this.memory;
+	}
+
+	public void setMemory(@Nullable DataSize memory) {
+		this.memory = memory;
+	}
+
+	@Nullable DataSize ifSet(String key, DataSize size) {
+		return this.setSizes.contains(key) ? size : null;
+	}
+
 	public @Nullable DataSize getStatementMemory() {
 		return this.statementMemory;
 	}
@@ -330,16 +356,24 @@ public class DqliteNodeProperties {
 		return this.transactionSize;
 	}
 
+	/**
+	 * Set a size that holds whatever the memory is.
+	 */
 	public void setTransactionSize(DataSize transactionSize) {
 		this.transactionSize = transactionSize;
+		this.setSizes.add("transaction-size");
 	}
 
 	public DataSize getLogSize() {
 		return this.logSize;
 	}
 
+	/**
+	 * Set a size that holds whatever the memory is.
+	 */
 	public void setLogSize(DataSize logSize) {
 		this.logSize = logSize;
+		this.setSizes.add("log-size");
 	}
 
 	public Duration getIdleTransactionTimeout() {
@@ -354,8 +388,12 @@ public class DqliteNodeProperties {
 		return this.readerBacklog;
 	}
 
+	/**
+	 * Set a size that holds whatever the memory is.
+	 */
 	public void setReaderBacklog(DataSize readerBacklog) {
 		this.readerBacklog = readerBacklog;
+		this.setSizes.add("reader-backlog");
 	}
 
 	public Duration getKeepalive() {

@@ -82,11 +82,12 @@ record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeI
 			case ROLES_INTERVAL -> properties.getRolesInterval();
 			case DISK_RESERVE -> properties.getDiskReserve();
 			case LIBRARY -> properties.getLibrary();
+			case MEMORY -> properties.getMemory();
 			case STATEMENT_MEMORY -> properties.getStatementMemory();
-			case TRANSACTION_SIZE -> properties.getTransactionSize();
-			case LOG_SIZE -> properties.getLogSize();
+			case TRANSACTION_SIZE -> properties.ifSet(key.key(), properties.getTransactionSize());
+			case LOG_SIZE -> properties.ifSet(key.key(), properties.getLogSize());
 			case IDLE_TRANSACTION_TIMEOUT -> properties.getIdleTransactionTimeout();
-			case READER_BACKLOG -> properties.getReaderBacklog();
+			case READER_BACKLOG -> properties.ifSet(key.key(), properties.getReaderBacklog());
 			case KEEPALIVE -> properties.getKeepalive();
 			case LOST_WRITER_TIMEOUT -> properties.getLostWriterTimeout();
 			case SHARED_COMMIT -> properties.isSharedCommit();

@@ -57,7 +57,7 @@ record ChildSettings(NodeOptions node, @Nullable RenewableSslContext tls, NodeSt
 		List<String> fields = new ArrayList<>();
 		fields.add(this.node.dataDirectory().toString());
 		for (NodeKey key : NodeKey.values()) {
-			fields.add(this.node.get(key));
+			fields.add(this.node.isFixed(key) ? this.node.get(key) : "");
 		}
 		fields.add((this.tls != null) ? KeyMaterialText.encode(this.tls.material()) : "");
 		fields.add(Objects.toString(this.archive.store(), ""));

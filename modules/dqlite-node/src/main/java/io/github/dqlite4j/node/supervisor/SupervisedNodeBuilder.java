@@ -13,6 +13,7 @@ import io.github.dqlite4j.node.NodeSettings;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.internal.archive.NodeStore;
+import io.github.dqlite4j.node.internal.memory.Hosting;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,12 +99,20 @@ public final class SupervisedNodeBuilder extends NodeBuilder<SupervisedNodeBuild
 	public SupervisedNode start() throws NodeStartException {
 		NodeStore archive = NodeStore.of(archiveStore(), options().get(NodeKey.ARCHIVE));
 		try {
-			return start(new ChildSettings(options(), this.tls, archive, this.secret));
+			return start(new ChildSettings(withMemory(options()), this.tls, archive, this.secret));
 		}
 		catch (NodeStartException | RuntimeException ex) {
 			archive.close();
 			throw ex;
 		}
+	}
+
+	/**
+	 * The node's process does not know how much of the container the application takes.
+	 */
+	private static NodeOptions withMemory(NodeOptions options) {
+		return options.isFixed(NodeKey.MEMORY) ? options
+				: options.with(NodeKey.MEMORY, Hosting.SUPERVISED.budget().bytes() + "B");
 	}
 
 	private SupervisedNode start(ChildSettings settings) throws NodeStartException {

@@ -119,7 +119,7 @@ public final class ServerCommand implements Callable<Integer> {
 		List<DatabaseName> names;
 		try {
 			ClusterSecret secret = ClusterSecret.fromEnvironment();
-			builder = DqliteNode.builder(options()).tls((secret != null) ? secret.forNode(tls()) : tls());
+			builder = DqliteNode.builder(options().standAlone()).tls((secret != null) ? secret.forNode(tls()) : tls());
 			RestoreSource.parse(options().get(NodeKey.RESTORE));
 			if (!this.settings.get(NodeKey.ARCHIVE).originalStringValues().isEmpty()) {
 				// the node needs the store until the process ends
