@@ -82,6 +82,16 @@ public final class JavaProcess implements AutoCloseable {
 	}
 
 	/**
+	 * Kill the process when its resident memory passes a limit. To tell its JVM the
+	 * limit, start it with {@link MemoryLimit#jvmOptions(int)}.
+	 * @param megabytes the limit
+	 * @return the limit, which knows the peak
+	 */
+	public MemoryLimit limitMemory(int megabytes) {
+		return MemoryLimit.watch(this.process.toHandle(), megabytes);
+	}
+
+	/**
 	 * Wait until the program writes a line.
 	 * @param prefix the beginning of the line
 	 * @return the rest of the line

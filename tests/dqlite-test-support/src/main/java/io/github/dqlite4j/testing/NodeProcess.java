@@ -7,6 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node in a separate process, which can be killed, paused, stopped and restarted with
@@ -25,6 +28,8 @@ public final class NodeProcess implements AutoCloseable {
 	private JavaProcess process;
 
 	private String address = "";
+
+	private @Nullable MemoryLimit memoryLimit;
 
 	private NodeProcess(Program program, Path directory, List<String> arguments) {
 		this.program = program;
@@ -61,6 +66,10 @@ public final class NodeProcess implements AutoCloseable {
 			// as in production: only the full compiler encrypts quickly
 			command.add("-XX:TieredStopAtLevel=4");
 		}
+		int megabytes = this.program.megabytes();
+		if (megabytes > 0) {
+			command.addAll(MemoryLimit.jvmOptions(megabytes));
+		}
 		command.addAll(SharedClasses.options(this.program.classPath()));
 		command.add(LeashedMain.class.getName());
 		command.addAll(this.program.main());
@@ -73,7 +82,9 @@ public final class NodeProcess implements AutoCloseable {
 				// the old log contains the ready line of the previous process
 				Files.move(this.log, this.log.resolveSibling(this.log.getFileName() + "." + System.nanoTime()));
 			}
-			return JavaProcess.start(this.log, this.program.wrapper(), command);
+			JavaProcess started = JavaProcess.start(this.log, this.program.wrapper(), command);
+			this.memoryLimit = (megabytes > 0) ? started.limitMemory(megabytes) : null;
+			return started;
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
@@ -109,6 +120,14 @@ public final class NodeProcess implements AutoCloseable {
 	 */
 	public long pid() {
 		return this.process.pid();
+	}
+
+	/**
+	 * Return the memory limit of the process that was started last.
+	 * @see Program#limitedTo(int)
+	 */
+	public MemoryLimit memoryLimit() {
+		return Objects.requireNonNull(this.memoryLimit, "The program of the node has no memory limit");
 	}
 
 	/**
@@ -222,7 +241,7 @@ public final class NodeProcess implements AutoCloseable {
 	 * @param classPath the class path
 	 */
 	public void restartOn(String classPath) {
-		this.program = new Program(this.program.wrapper(), classPath, this.program.main());
+		this.program = new Program(this.program.wrapper(), classPath, this.program.main(), this.program.megabytes());
 		restart();
 	}
 
@@ -244,7 +263,8 @@ public final class NodeProcess implements AutoCloseable {
 	 * Return the output of the process since its last start.
 	 */
 	public String log() {
-		return "Log of the node " + this.address + " (" + this.log + "):\n" + this.process.output();
+		String memory = (this.memoryLimit != null) ? "; " + this.memoryLimit : "";
+		return "Log of the node " + this.address + " (" + this.log + memory + "):\n" + this.process.output();
 	}
 
 	@Override
@@ -265,13 +285,21 @@ public final class NodeProcess implements AutoCloseable {
 	 * that signals reach the node; may be empty
 	 * @param classPath the class path, which must include this module
 	 * @param main the main class, followed by its first arguments
+	 * @param megabytes the {@link MemoryLimit}, or 0 for none
 	 */
-	public record Program(List<String> wrapper, String classPath, List<String> main) {
+	public record Program(List<String> wrapper, String classPath, List<String> main, int megabytes) {
 
 		/**
 		 * The main class of the module {@code dqlite-node}.
 		 */
 		public static final Program NODE = of("io.github.dqlite4j.node.DqliteNodeMain");
+
+		/**
+		 * Create a program without a memory limit.
+		 */
+		public Program(List<String> wrapper, String classPath, List<String> main) {
+			this(wrapper, classPath, main, 0);
+		}
 
 		/**
 		 * Return a program with the class path of this process.
@@ -286,7 +314,16 @@ public final class NodeProcess implements AutoCloseable {
 		 * @param command a command that executes the following one in the same process
 		 */
 		public Program wrappedBy(List<String> command) {
-			return new Program(command, this.classPath, this.main);
+			return new Program(command, this.classPath, this.main, this.megabytes);
+		}
+
+		/**
+		 * Return the same program as if in a container: its JVM is told the limit, and is
+		 * killed above it.
+		 * @param megabytes the {@link MemoryLimit}, or 0 for none
+		 */
+		public Program limitedTo(int megabytes) {
+			return new Program(this.wrapper, this.classPath, this.main, megabytes);
 		}
 
 	}

@@ -1,0 +1,65 @@
+package io.github.dqlite4j.chaos.cluster;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.github.dqlite4j.testing.JavaProcess;
+import io.github.dqlite4j.testing.MemoryLimit;
+import io.github.dqlite4j.testing.NodeProcess;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+/**
+ * Tests for {@link MemoryLimit}.
+ */
+class MemoryLimitTests {
+
+	@Test
+	void processIsKilledAboveItsLimit() throws IOException {
+		assumeTrue(MemoryLimit.ENFORCED);
+		try (JavaProcess process = JavaProcess.start(GrowingMain.class)) {
+			MemoryLimit limit = process.limitMemory(128);
+			assertThat(limit.isExceeded()).isFalse();
+			process.send("");
+			process.awaitEnd();
+			assertThat(process.exitStatus()).isEqualTo(137);
+			assertThat(limit.isExceeded()).isTrue();
+			assertThat(limit.peak()).isGreaterThan(128 << 20);
+		}
+	}
+
+	@Test
+	void nodeKeepsItsLimitAfterARestart(@TempDir Path directory) {
+		try (NodeProcess node = NodeProcess.launch(NodeProcess.Program.NODE.limitedTo(512), directory.resolve("node"),
+				List.of())) {
+			node.awaitReady().kill();
+			MemoryLimit first = node.memoryLimit();
+			node.restart();
+			assertThat(node.memoryLimit()).isNotSameAs(first);
+			assertThat(node.memoryLimit().peak()).isGreaterThan(16 << 20);
+			assertThat(ProcessHandle.of(node.pid()).orElseThrow().info().commandLine().orElseThrow())
+				.contains("-XX:MaxRAM=512m");
+		}
+	}
+
+	/**
+	 * Takes 128 MB outside the heap for each byte of its input.
+	 */
+	static final class GrowingMain {
+
+		public static void main(String[] args) throws IOException {
+			List<ByteBuffer> buffers = new ArrayList<>();
+			while (System.in.read() >= 0) {
+				buffers.add(ByteBuffer.allocateDirect(128 << 20));
+			}
+		}
+
+	}
+
+}
