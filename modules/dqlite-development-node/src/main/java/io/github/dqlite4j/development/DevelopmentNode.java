@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.internal.Build;
 import io.github.dqlite4j.node.RunningNode;
 import io.github.dqlite4j.node.failure.NodeStartException;
@@ -34,6 +35,8 @@ public final class DevelopmentNode implements RunningNode {
 	private static final int BACKLOG = 128;
 
 	private final DataDirectory directory;
+
+	private final BackgroundTask accepting = new BackgroundTask("dqlite-development-node");
 
 	private final ServerSocket listener;
 
@@ -78,9 +81,7 @@ public final class DevelopmentNode implements RunningNode {
 			DataDirectory directory = DataDirectory.open(dataDirectory);
 			DevelopmentNode node = new DevelopmentNode(directory, listener,
 					(address != null) ? address : "127.0.0.1:" + listener.getLocalPort());
-			Thread acceptor = new Thread(node::accept, "dqlite-development-node");
-			acceptor.setDaemon(true);
-			acceptor.start();
+			node.accepting.thread(node::accept).start();
 			started = true;
 			if (!listener.getInetAddress().isLoopbackAddress()) {
 				logger.warn(
@@ -182,6 +183,7 @@ public final class DevelopmentNode implements RunningNode {
 	 */
 	@Override
 	public void close() {
+		this.accepting.close();
 		if (this.listener.isClosed()) {
 			return;
 		}

@@ -10,6 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.internal.SuspectStatements;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.tls.TlsOptions;
@@ -61,6 +62,8 @@ public final class DqliteNode implements RunningNode {
 	private final ExitHook exitHook;
 
 	private final @Nullable DiskWatch diskWatch;
+
+	private final BackgroundTask rejoining = new BackgroundTask("dqlite-rejoin");
 
 	private final CountDownLatch closing = new CountDownLatch(1);
 
@@ -119,9 +122,7 @@ public final class DqliteNode implements RunningNode {
 			@Nullable DiskReserve reserve, NodeStartup restart) {
 		DqliteNode node = new DqliteNode(directory, engine, identity, reserve, restart);
 		node.waitBecause(failure.getMessage());
-		Thread thread = new Thread(node::rejoin, "dqlite-rejoin");
-		thread.setDaemon(true);
-		thread.start();
+		node.rejoining.thread(node::rejoin).start();
 		return node;
 	}
 
@@ -154,9 +155,9 @@ public final class DqliteNode implements RunningNode {
 					pause = tryToRejoin();
 				}
 			}
+			watchDisk();
 		}
 		catch (InterruptedException ex) {
-			logger.error("The {} no longer waits for its data: the thread was interrupted", this);
 			Thread.currentThread().interrupt();
 		}
 	}
@@ -169,7 +170,6 @@ public final class DqliteNode implements RunningNode {
 		try {
 			if (!this.closed) {
 				adopt(this.restart.start());
-				watchDisk();
 			}
 			return REJOIN_PAUSE;
 		}
@@ -346,6 +346,7 @@ public final class DqliteNode implements RunningNode {
 
 	private <E extends Exception> void stopForGood(LastAct<E> before) throws E {
 		this.closed = true;
+		this.rejoining.close();
 		this.closing.countDown();
 		if (this.diskWatch != null) {
 			this.diskWatch.close();
@@ -398,7 +399,7 @@ public final class DqliteNode implements RunningNode {
 			DqliteNode.this.lock.lock();
 			try {
 				NodeService running = DqliteNode.this.service;
-				if (running != null && !DqliteNode.this.closed) {
+				if (running != null && isRunning()) {
 					DqliteNode.this.problem = why;
 					running.stop(DqliteNode.this.databases, running.handover()::run);
 				}

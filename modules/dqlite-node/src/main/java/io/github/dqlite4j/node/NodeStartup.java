@@ -285,14 +285,25 @@ final class NodeStartup {
 				new NodeClient(own, ASSIGN_TIMEOUT), transport);
 		NodeAgent agent = new NodeAgent(identity, own, () -> NodeMemory.of(this.directory.path()).problem(), membership,
 				takeover, roles, this.settings.time(NodeKey.ROLES_INTERVAL));
-		agent.start();
-		indexes.atStart(deadline);
-		ClusterIdentity known = cluster.identity();
-		logger.info("Started dqlite node {} at {} in {} ({}), built from commit {}", identity.displayId(),
-				identity.address(), this.directory.path(),
-				(known != null) ? "cluster " + known : "its cluster has no identity yet", Build.commit());
-		return new NodeService(identity, node, transport, agent, membership, new Handover(identity, own, transport),
-				indexes, startArchiver(own, membership));
+		boolean serves = false;
+		try {
+			agent.start();
+			indexes.atStart(deadline);
+			ClusterIdentity known = cluster.identity();
+			logger.info("Started dqlite node {} at {} in {} ({}), built from commit {}", identity.displayId(),
+					identity.address(), this.directory.path(),
+					(known != null) ? "cluster " + known : "its cluster has no identity yet", Build.commit());
+			NodeService service = new NodeService(identity, node, transport, agent, membership,
+					new Handover(identity, own, transport), indexes, startArchiver(own, membership));
+			serves = true;
+			return service;
+		}
+		finally {
+			if (!serves) {
+				agent.close();
+				indexes.close();
+			}
+		}
 	}
 
 	private @Nullable Archiver startArchiver(NodeEndpoint own, Membership membership) {

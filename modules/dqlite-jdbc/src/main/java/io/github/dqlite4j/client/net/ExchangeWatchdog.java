@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.client.LeaderWatch;
+import io.github.dqlite4j.client.internal.BackgroundTask;
 
 /**
  * Closes connections whose exchange has passed its deadline, and reports long exchanges
@@ -22,6 +23,8 @@ final class ExchangeWatchdog {
 
 	private final Set<NodeConnection> connections = ConcurrentHashMap.newKeySet();
 
+	private final BackgroundTask task = new BackgroundTask("dqlite-exchange-watchdog");
+
 	private final AtomicBoolean running = new AtomicBoolean();
 
 	private ExchangeWatchdog() {
@@ -34,9 +37,15 @@ final class ExchangeWatchdog {
 	void add(NodeConnection connection) {
 		this.connections.add(connection);
 		if (this.running.compareAndSet(false, true)) {
-			Thread thread = new Thread(this::run, "dqlite-exchange-watchdog");
-			thread.setDaemon(true);
-			thread.start();
+			try {
+				this.task.thread(this::run).start();
+			}
+			catch (OutOfMemoryError ex) {
+				// the next connection tries again
+				this.connections.remove(connection);
+				this.running.set(false);
+				throw ex;
+			}
 		}
 	}
 

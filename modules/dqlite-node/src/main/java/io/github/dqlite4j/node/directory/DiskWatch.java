@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
+import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +33,12 @@ public final class DiskWatch implements AutoCloseable {
 
 	private final CountDownLatch closed = new CountDownLatch(1);
 
+	private final BackgroundTask task = new BackgroundTask("dqlite-disk");
+
 	private final Thread thread;
+
+	/** Stays set after a failed round, which may have freed the reserve already. */
+	private boolean suspending;
 
 	private boolean suspended;
 
@@ -46,8 +52,7 @@ public final class DiskWatch implements AutoCloseable {
 	public DiskWatch(DiskReserve reserve, Guarded node) {
 		this.reserve = reserve;
 		this.node = node;
-		this.thread = new Thread(this::run, "dqlite-disk");
-		this.thread.setDaemon(true);
+		this.thread = this.task.thread(this::run);
 	}
 
 	public void start() {
@@ -78,7 +83,6 @@ public final class DiskWatch implements AutoCloseable {
 			}
 		}
 		catch (InterruptedException ex) {
-			logger.warn("The disk of the {} is no longer watched: the thread was interrupted", this.node);
 			Thread.currentThread().interrupt();
 		}
 	}
@@ -91,9 +95,11 @@ public final class DiskWatch implements AutoCloseable {
 			return;
 		}
 		long left = this.reserve.left();
-		if (left < this.reserve.lowWater()) {
-			this.suspended = true;
+		if (this.suspending || left < this.reserve.lowWater()) {
+			this.suspending = true;
 			suspend(left);
+			this.suspending = false;
+			this.suspended = true;
 		}
 	}
 
@@ -147,6 +153,7 @@ public final class DiskWatch implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
+		this.task.close();
 		this.closed.countDown();
 	}
 
@@ -156,7 +163,7 @@ public final class DiskWatch implements AutoCloseable {
 	public interface Guarded {
 
 		/**
-		 * Stop the node in an orderly way, unless it is closed.
+		 * Stop the node in an orderly way, unless it is stopped or closed.
 		 * @param why a description of the problem and its remedy
 		 */
 		void suspend(String why);

@@ -12,6 +12,8 @@ import com.sun.jna.Pointer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import io.github.dqlite4j.client.internal.BackgroundTask;
+
 /**
  * Fetches the warnings and errors of a node of the engine, and logs them.
  */
@@ -35,6 +37,8 @@ final class EngineNotices implements AutoCloseable {
 		return thread;
 	});
 
+	private final BackgroundTask task = new BackgroundTask("dqlite-notices");
+
 	private boolean closed;
 
 	EngineNotices(EngineExtensions engine, Pointer node) {
@@ -46,7 +50,7 @@ final class EngineNotices implements AutoCloseable {
 	 * Log the notices as they come, until this is closed.
 	 */
 	void follow() {
-		this.executor.scheduleWithFixedDelay(this::log, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+		this.executor.scheduleWithFixedDelay(this.task.scheduled(this::log), 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
 	}
 
 	/**
@@ -84,6 +88,7 @@ final class EngineNotices implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
+		this.task.close();
 		this.executor.shutdown();
 		this.lock.lock();
 		try {

@@ -10,6 +10,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.directory.NodeIdentity;
@@ -63,6 +64,8 @@ public final class NodeAgent implements AutoCloseable {
 
 	private final Condition stop = this.lock.newCondition();
 
+	private final BackgroundTask task;
+
 	private final Thread thread;
 
 	private boolean stopping;
@@ -100,8 +103,8 @@ public final class NodeAgent implements AutoCloseable {
 		this.takeover = takeover;
 		this.keeper = keeper;
 		this.interval = interval;
-		this.thread = new Thread(this::run, "dqlite-node-" + NodeAddress.parse(identity.address()).port());
-		this.thread.setDaemon(true);
+		this.task = new BackgroundTask("dqlite-node-" + NodeAddress.parse(identity.address()).port());
+		this.thread = this.task.thread(this::run);
 	}
 
 	public void start() {
@@ -110,6 +113,8 @@ public final class NodeAgent implements AutoCloseable {
 	}
 
 	private void run() {
+		// a failed round may have left an answer unread
+		closeSession();
 		Duration pause = Duration.ZERO;
 		while (!awaitStop(pause)) {
 			try {
@@ -118,12 +123,6 @@ public final class NodeAgent implements AutoCloseable {
 			catch (IOException ex) {
 				logger.debug("The dqlite node at {} could not check its cluster and will try again: {}",
 						this.identity.address(), ex.getMessage());
-				closeSession();
-				pause = PAUSE_AFTER_FAILURE;
-			}
-			catch (RuntimeException ex) {
-				logger.error("The dqlite node at {} could not check its cluster and will try again",
-						this.identity.address(), ex);
 				closeSession();
 				pause = PAUSE_AFTER_FAILURE;
 			}
@@ -142,6 +141,7 @@ public final class NodeAgent implements AutoCloseable {
 		}
 		catch (InterruptedException ex) {
 			// close() interrupts a change that takes too long
+			Thread.currentThread().interrupt();
 			return true;
 		}
 		finally {
@@ -261,6 +261,7 @@ public final class NodeAgent implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
+		this.task.close();
 		this.lock.lock();
 		try {
 			this.stopping = true;

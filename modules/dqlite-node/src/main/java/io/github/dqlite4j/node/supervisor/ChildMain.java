@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
+import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.tls.RenewableSslContext;
 import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.node.DqliteNode;
@@ -78,15 +79,16 @@ public final class ChildMain {
 		}
 		Runtime.getRuntime().addShutdownHook(new Thread(this::awaitStopped, "dqlite-node-exit"));
 		ChildSettings settings = ChildSettings.of(start, this::send);
-		Thread reader = new Thread(() -> readMessages(settings), "dqlite-node-input");
-		reader.setDaemon(true);
-		reader.start();
+		new BackgroundTask("dqlite-node-input").thread(() -> readMessages(settings)).start();
 		try (DqliteNode node = settings.builder().start()) {
 			this.node = node;
 			reportArchive(node);
 			send(Message.of(Message.Kind.READY, Long.toUnsignedString(node.id()), node.address(),
 					node.dataDirectory().toString(), node.engineVersion()));
-			reportUntilStopRequested(node);
+			Runnable report = new BackgroundTask("dqlite-node-report").scheduled(() -> report(node));
+			while (!this.stopRequested.await(REPORT_MILLIS, TimeUnit.MILLISECONDS)) {
+				report.run();
+			}
 			return 0;
 		}
 		catch (NodeStartException ex) {
@@ -100,20 +102,10 @@ public final class ChildMain {
 		}
 	}
 
-	/**
-	 * Report the {@linkplain DqliteNode#problem() problem} of the node whenever it
-	 * changes.
-	 */
-	private void reportUntilStopRequested(DqliteNode node) throws InterruptedException {
-		String reported = "";
-		while (!this.stopRequested.await(REPORT_MILLIS, TimeUnit.MILLISECONDS)) {
-			reportArchive(node);
-			String problem = Objects.requireNonNullElse(node.problem(), "");
-			if (!problem.equals(reported)) {
-				reported = problem;
-				send(Message.of(Message.Kind.PROBLEM, problem));
-			}
-		}
+	private void report(DqliteNode node) {
+		reportArchive(node);
+		send(Message.of(Message.Kind.PROBLEM, Objects.requireNonNullElse(node.problem(), "")));
+		send(new Message(Message.Kind.DEAD_THREADS, BackgroundTask.deaths()));
 	}
 
 	private void reportArchive(DqliteNode node) {

@@ -3,7 +3,6 @@ package io.github.dqlite4j.node.supervisor;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
+import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.node.archive.ArchiveStatus;
 import io.github.dqlite4j.node.archive.ArchiveStore;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +58,17 @@ final class ChildProcess {
 
 	private final Deque<String> lastLines = new ConcurrentLinkedDeque<>();
 
+	private final BackgroundTask reading;
+
+	private final BackgroundTask storeCalls = new BackgroundTask("dqlite-archive-store");
+
+	/** Stands for the threads in the process. */
+	private final BackgroundTask threads = new BackgroundTask("dqlite-node-process");
+
 	private final Thread reader;
+
+	/** A line that the reader lacked the memory for. The node may await its answer. */
+	private @Nullable String unhandled;
 
 	private volatile @Nullable String problem;
 
@@ -69,8 +79,8 @@ final class ChildProcess {
 	private ChildProcess(Process process, @Nullable ArchiveStore store) {
 		this.store = store;
 		this.process = process;
-		this.reader = new Thread(this::read, "dqlite-node-output-" + process.pid());
-		this.reader.setDaemon(true);
+		this.reading = new BackgroundTask("dqlite-node-output-" + process.pid());
+		this.reader = this.reading.thread(this::read);
 		this.reader.start();
 	}
 
@@ -106,20 +116,43 @@ final class ChildProcess {
 		ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
 		Map<String, String> environment = builder.environment();
 		FOREIGN_OPTIONS.forEach(environment::remove);
-		ChildProcess child = new ChildProcess(builder.start(), settings.archive().store());
-		child.send(settings.message());
-		return child;
+		Process process = builder.start();
+		try {
+			ChildProcess child = new ChildProcess(process, settings.archive().store());
+			child.send(settings.message());
+			return child;
+		}
+		catch (RuntimeException | Error ex) {
+			process.destroyForcibly();
+			throw ex;
+		}
 	}
 
 	private void read() {
-		try (BufferedReader output = this.process.inputReader(StandardCharsets.UTF_8)) {
-			output.lines().forEach(this::take);
+		// the same reader at each call, which must stay open after a failed round
+		BufferedReader output = this.process.inputReader(StandardCharsets.UTF_8);
+		try {
+			String line = (this.unhandled != null) ? this.unhandled : output.readLine();
+			this.unhandled = null;
+			while (line != null) {
+				takeOrKeep(line);
+				line = output.readLine();
+			}
+			output.close();
 		}
-		catch (IOException | UncheckedIOException ex) {
+		catch (IOException ex) {
 			logger.debug("The output of the dqlite node process {} can't be read", pid(), ex);
 		}
-		finally {
-			this.answer.completeExceptionally(new IOException("its process ended"));
+		this.answer.completeExceptionally(new IOException("its process ended"));
+	}
+
+	private void takeOrKeep(String line) {
+		try {
+			take(line);
+		}
+		catch (OutOfMemoryError ex) {
+			this.unhandled = line;
+			throw ex;
 		}
 	}
 
@@ -143,13 +176,22 @@ final class ChildProcess {
 					Long.parseLong(message.field(2)), message.field(3).isEmpty() ? null : message.field(3));
 		}
 		else if (message.kind() == Message.Kind.STORE_CALL) {
-			Thread call = new Thread(() -> send(ParentStore.serve(Objects.requireNonNull(this.store), message)),
-					"dqlite-archive-store");
-			call.setDaemon(true);
-			call.start();
+			serve(message);
+		}
+		else if (message.kind() == Message.Kind.DEAD_THREADS) {
+			this.threads.report(message.fields());
 		}
 		else {
 			this.answer.complete(message);
+		}
+	}
+
+	private void serve(Message call) {
+		try {
+			this.storeCalls.thread(() -> send(ParentStore.serve(Objects.requireNonNull(this.store), call))).start();
+		}
+		catch (OutOfMemoryError ex) {
+			send(ParentStore.failure(call, ex));
 		}
 	}
 
@@ -199,6 +241,7 @@ final class ChildProcess {
 		this.process.waitFor();
 		// the last lines of its output may still be on the way
 		this.reader.join(TimeUnit.SECONDS.toMillis(1));
+		closeTasks();
 	}
 
 	/**
@@ -216,6 +259,13 @@ final class ChildProcess {
 	 */
 	void kill() {
 		this.process.destroyForcibly();
+		closeTasks();
+	}
+
+	private void closeTasks() {
+		this.reading.close();
+		this.storeCalls.close();
+		this.threads.close();
 	}
 
 	/**

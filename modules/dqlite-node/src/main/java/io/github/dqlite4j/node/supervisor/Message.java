@@ -94,6 +94,9 @@ record Message(Kind kind, List<String> fields) {
 		/** From the node: why it is suspended, or an empty text if it is running. */
 		PROBLEM,
 
+		/** From the node: one field for each of its background threads that has died. */
+		DEAD_THREADS,
+
 		/**
 		 * To the application: the fields of the status of the archive.
 		 */

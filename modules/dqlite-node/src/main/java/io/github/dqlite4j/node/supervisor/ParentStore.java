@@ -61,11 +61,18 @@ final class ParentStore implements ArchiveStore {
 			}
 			return Message.of(Message.Kind.STORE_ANSWER, call.field(0), Outcome.DONE.name(), "");
 		}
-		catch (IOException | RuntimeException | LinkageError ex) {
-			Outcome outcome = (ex instanceof NoSuchFileException) ? Outcome.MISSING : Outcome.FAILED;
-			return Message.of(Message.Kind.STORE_ANSWER, call.field(0), outcome.name(),
-					(ex.getClass() == IOException.class) ? String.valueOf(ex.getMessage()) : ex.toString());
+		catch (IOException | RuntimeException | Error ex) {
+			return failure(call, ex);
 		}
+	}
+
+	/**
+	 * Return the answer to a failed call. Without one, the node would wait forever.
+	 */
+	static Message failure(Message call, Throwable ex) {
+		Outcome outcome = (ex instanceof NoSuchFileException) ? Outcome.MISSING : Outcome.FAILED;
+		return Message.of(Message.Kind.STORE_ANSWER, call.field(0), outcome.name(),
+				(ex.getClass() == IOException.class) ? String.valueOf(ex.getMessage()) : ex.toString());
 	}
 
 	void take(Message answer) {

@@ -11,6 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.github.dqlite4j.client.internal.BackgroundTask;
+import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.tls.KeyMaterial;
 import io.github.dqlite4j.client.tls.RenewableSslContext;
 import io.github.dqlite4j.client.tls.TlsException;
@@ -53,6 +55,10 @@ public final class SupervisedNode implements RunningNode {
 
 	private final ReentrantLock lock = new ReentrantLock();
 
+	private final Backoff backoff = new Backoff();
+
+	private final BackgroundTask task = new BackgroundTask("dqlite-node-supervisor");
+
 	private final Thread watch;
 
 	private final RenewableSslContext.Renewal renewal = this::renew;
@@ -72,8 +78,7 @@ public final class SupervisedNode implements RunningNode {
 		this.address = ready.field(1);
 		this.dataDirectory = Path.of(ready.field(2));
 		this.engineVersion = ready.field(3);
-		this.watch = new Thread(this::watch, "dqlite-node-supervisor");
-		this.watch.setDaemon(true);
+		this.watch = this.task.thread(this::watch);
 		RenewableSslContext tls = launcher.tls();
 		if (tls != null) {
 			tls.addListener(this.renewal);
@@ -161,7 +166,6 @@ public final class SupervisedNode implements RunningNode {
 	}
 
 	private void watch() {
-		Backoff backoff = new Backoff();
 		try {
 			while (true) {
 				ChildProcess ended = this.child;
@@ -170,19 +174,18 @@ public final class SupervisedNode implements RunningNode {
 					return;
 				}
 				this.serves = false;
-				Duration wait = backoff.after(ended.age());
+				Duration wait = this.backoff.after(ended.age());
 				this.problem = "The process " + ended.pid() + " of the dqlite node at " + this.address + " ended "
 						+ ended.end();
 				logger.error("{}{}The application continues, and the node is restarted in {} ms. If this happens"
 						+ " repeatedly, look for the cause in its output. Signal 6 or 11 means that the"
 						+ " engine has crashed.", this.problem, System.lineSeparator(), wait.toMillis());
-				if (!restart(backoff, wait)) {
+				if (!restart(wait)) {
 					return;
 				}
 			}
 		}
 		catch (InterruptedException ex) {
-			logger.warn("The process of {} is no longer watched: the thread was interrupted", this);
 			Thread.currentThread().interrupt();
 		}
 	}
@@ -192,7 +195,7 @@ public final class SupervisedNode implements RunningNode {
 	 * @param first how long to wait before the first attempt
 	 * @return {@code false} if the node was closed instead
 	 */
-	private boolean restart(Backoff backoff, Duration first) throws InterruptedException {
+	private boolean restart(Duration first) throws InterruptedException {
 		Duration wait = first;
 		while (!this.closing.await(wait.toMillis(), TimeUnit.MILLISECONDS)) {
 			try {
@@ -202,7 +205,7 @@ public final class SupervisedNode implements RunningNode {
 				return true;
 			}
 			catch (NodeStartException ex) {
-				wait = backoff.after(Duration.ZERO);
+				wait = this.backoff.after(Duration.ZERO);
 				this.problem = ex.getMessage();
 				logger.error("The dqlite node at {} can't be restarted. {} The next attempt is in {} ms.", this.address,
 						ex.getMessage(), wait.toMillis(), ex);
@@ -215,9 +218,9 @@ public final class SupervisedNode implements RunningNode {
 		this.lock.lock();
 		try {
 			this.child = next;
+			this.serves = true;
 			this.databases.forEach((database) -> next.send(Message.of(Message.Kind.DATABASE, database)));
 			sendCertificates(next);
-			this.serves = true;
 			logger.info("The dqlite node at {} was restarted in process {}. Number of restarts so far: {}",
 					this.address, next.pid(), this.restarts.incrementAndGet());
 			if (this.closed) {
@@ -257,6 +260,7 @@ public final class SupervisedNode implements RunningNode {
 				return;
 			}
 			this.closed = true;
+			this.task.close();
 			RenewableSslContext tls = this.launcher.tls();
 			if (tls != null) {
 				tls.removeListener(this.renewal);
@@ -268,8 +272,10 @@ public final class SupervisedNode implements RunningNode {
 			this.lock.unlock();
 		}
 		try {
+			Deadline deadline = Deadline.within(STOP_TIMEOUT);
 			this.watch.join(STOP_TIMEOUT.toMillis());
-			if (!this.child.awaitEnd(Duration.ofMillis(1))) {
+			// the watch may have died before the process
+			if (!this.child.awaitEnd(Duration.ofMillis(deadline.remainingMillis() + 1))) {
 				logger.warn("{} has not stopped within {} s and is killed. This does not damage its data", this,
 						STOP_TIMEOUT.toSeconds());
 			}

@@ -16,6 +16,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.client.backup.BackupResult;
+import io.github.dqlite4j.client.internal.BackgroundTask;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,8 @@ import org.springframework.context.SmartLifecycle;
 public final class ScheduledBackup implements SmartLifecycle {
 
 	private static final Logger logger = LoggerFactory.getLogger(ScheduledBackup.class);
+
+	private static final String THREAD = "dqlite-backup";
 
 	/**
 	 * How long an instance leaves a backup to the one with the leader.
@@ -75,6 +78,8 @@ public final class ScheduledBackup implements SmartLifecycle {
 	 */
 	private volatile Instant overdueAt = Instant.MAX;
 
+	private volatile BackgroundTask task = new BackgroundTask(THREAD);
+
 	private volatile @Nullable ScheduledExecutorService executor;
 
 	private Instant lookedAt = Instant.MIN;
@@ -119,16 +124,17 @@ public final class ScheduledBackup implements SmartLifecycle {
 			return;
 		}
 		ScheduledExecutorService running = Executors.newSingleThreadScheduledExecutor((task) -> {
-			Thread thread = new Thread(task, "dqlite-backup");
+			Thread thread = new Thread(task, THREAD);
 			thread.setDaemon(true);
 			return thread;
 		});
+		this.task = new BackgroundTask(THREAD);
 		this.executor = running;
-		running.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.SECONDS);
+		running.scheduleWithFixedDelay(this.task.scheduled(this::tick), 1, 1, TimeUnit.SECONDS);
 	}
 
 	/**
-	 * Take the backups that are due. Never throws, because that would end the schedule.
+	 * Take the backups that are due.
 	 */
 	void tick() {
 		Instant now = this.clock.instant();
@@ -326,6 +332,7 @@ public final class ScheduledBackup implements SmartLifecycle {
 
 	@Override
 	public void stop() {
+		this.task.close();
 		ScheduledExecutorService running = this.executor;
 		this.executor = null;
 		if (running != null) {

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
+import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.internal.ClusterCondition;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
@@ -37,6 +38,8 @@ public final class ClusterMonitor implements SmartLifecycle {
 
 	private static final Logger logger = LoggerFactory.getLogger(ClusterMonitor.class);
 
+	private static final String THREAD = "dqlite-cluster-monitor";
+
 	private final ObjectProvider<ClusterObserver> observer;
 
 	private final ApplicationEventPublisher publisher;
@@ -50,6 +53,8 @@ public final class ClusterMonitor implements SmartLifecycle {
 	private final List<Consumer<ProbeResult>> probeListeners = new CopyOnWriteArrayList<>();
 
 	private final AtomicLong leaderChanges = new AtomicLong();
+
+	private volatile BackgroundTask task = new BackgroundTask(THREAD);
 
 	private volatile @Nullable ScheduledExecutorService executor;
 
@@ -81,19 +86,20 @@ public final class ClusterMonitor implements SmartLifecycle {
 		ClusterObserver cluster = this.observer.getObject();
 		this.view = ClusterView.unknown(cluster.options().database().value());
 		ScheduledExecutorService started = Executors.newSingleThreadScheduledExecutor((task) -> {
-			Thread thread = new Thread(task, "dqlite-cluster-monitor");
+			Thread thread = new Thread(task, THREAD);
 			thread.setDaemon(true);
 			return thread;
 		});
 		MemberProbe members = new MemberProbe(cluster,
 				(result) -> this.probeListeners.forEach((listener) -> listener.accept(result)));
 		this.probe = members;
+		this.task = new BackgroundTask(THREAD);
 		this.executor = started;
 		cluster.addLeaderListener(this.leaderListener);
-		started.scheduleWithFixedDelay(() -> guarded(() -> look(cluster)), 0, this.interval.toMillis(),
-				TimeUnit.MILLISECONDS);
-		started.scheduleWithFixedDelay(() -> members.ask(current().members()), 0, this.interval.toMillis(),
-				TimeUnit.MILLISECONDS);
+		started.scheduleWithFixedDelay(this.task.scheduled(() -> guarded(() -> look(cluster))), 0,
+				this.interval.toMillis(), TimeUnit.MILLISECONDS);
+		started.scheduleWithFixedDelay(this.task.scheduled(() -> members.ask(current().members())), 0,
+				this.interval.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
 	/**
@@ -170,9 +176,6 @@ public final class ClusterMonitor implements SmartLifecycle {
 		}
 	}
 
-	/**
-	 * An exception would cancel the scheduled task.
-	 */
 	private static void guarded(Runnable task) {
 		try {
 			task.run();
@@ -233,6 +236,7 @@ public final class ClusterMonitor implements SmartLifecycle {
 
 	@Override
 	public void stop() {
+		this.task.close();
 		ScheduledExecutorService running = this.executor;
 		this.executor = null;
 		if (running != null) {

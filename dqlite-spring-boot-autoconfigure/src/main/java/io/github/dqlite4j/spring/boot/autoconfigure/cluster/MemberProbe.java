@@ -85,6 +85,11 @@ final class MemberProbe implements AutoCloseable {
 		catch (RejectedExecutionException ex) {
 			logger.debug("The cluster monitor has stopped", ex);
 		}
+		catch (OutOfMemoryError ex) {
+			// no thread has begun the round, so none will end it
+			this.asking.set(false);
+			throw ex;
+		}
 	}
 
 	private void round(List<NodeInfo> members) {

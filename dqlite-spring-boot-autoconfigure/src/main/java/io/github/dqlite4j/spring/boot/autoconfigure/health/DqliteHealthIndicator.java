@@ -3,8 +3,10 @@ package io.github.dqlite4j.spring.boot.autoconfigure.health;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
+import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.internal.ClusterCondition;
 import io.github.dqlite4j.client.internal.NodeReport.Raft;
 import io.github.dqlite4j.client.tls.internal.CertificateExpiry;
@@ -64,6 +66,11 @@ final class DqliteHealthIndicator extends AbstractHealthIndicator {
 			builder.status(WARNING)
 				.withDetail("access", "The node still accepts plain text. Remove the word plain from its secret"
 						+ " once all nodes and clients connect with the secret.");
+		}
+		List<String> deaths = BackgroundTask.deaths();
+		if (!deaths.isEmpty()) {
+			// not DOWN: one cause may hit all instances, which can still serve
+			builder.status(WARNING).withDetail("threads", deaths);
 		}
 		this.monitor.ifAvailable((members) -> describe(members.condition(), builder));
 		boolean stopped = own != null && hasStopped(cluster, own, builder);

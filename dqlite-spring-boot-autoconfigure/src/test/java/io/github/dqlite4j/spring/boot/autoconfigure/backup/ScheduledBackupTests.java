@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.client.backup.BackupResult;
 import io.github.dqlite4j.client.backup.internal.BackupSeal;
 import io.github.dqlite4j.client.backup.internal.BranchArchive;
+import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.testing.Awaiting;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -26,6 +28,8 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link ScheduledBackup}.
@@ -39,6 +43,24 @@ class ScheduledBackupTests {
 
 	@TempDir
 	private Path directory;
+
+	@Test
+	void scheduleSurvivesLackOfMemoryAndItsDeathIsListed() {
+		Clock failing = mock(Clock.class);
+		given(failing.instant()).willReturn(Instant.EPOCH)
+			.willThrow(new OutOfMemoryError(), new NoClassDefFoundError("Missing"));
+		ScheduledBackup backup = new ScheduledBackup(BackupSchedule.parse("0 0 3 * * *"),
+				new BackupDirectory(this.directory), 1, this.source, failing, false);
+		backup.start();
+		try {
+			Awaiting.until("the task has died", () -> !BackgroundTask.deaths().isEmpty());
+			assertThat(BackgroundTask.deaths()).singleElement().asString().contains("dqlite-backup", "Missing");
+		}
+		finally {
+			backup.stop();
+		}
+		assertThat(BackgroundTask.deaths()).isEmpty();
+	}
 
 	@Test
 	void takesABackupNamedAfterTheTimeInUtc() throws IOException {

@@ -120,6 +120,7 @@ public final class Archiver {
 	private boolean watch() throws IOException {
 		this.commits.poll();
 		Work current = (this.work != null) ? this.work : begin();
+		current.chores.forEach(Chore::start);
 		current.updateSpool(this.commits.committed());
 		this.commits.forget(archived());
 		noteLag(current, this.settings.interval().multipliedBy(BEHIND_INTERVALS));
@@ -162,7 +163,6 @@ public final class Archiver {
 						new Chore("base", history.store(), () -> keeper.run(this.hasStopped)),
 						new Chore("notice", history.store(), notice)));
 		this.work = started;
-		started.chores.forEach(Chore::start);
 		logger.info("Archiving to {} as the history {}", history.store(), history.id());
 		return started;
 	}
@@ -211,7 +211,7 @@ public final class Archiver {
 			this.watching.stop(THREAD_TIMEOUT);
 			watch();
 		}
-		catch (IOException | UncheckedIOException ex) {
+		catch (IOException | UncheckedIOException | OutOfMemoryError ex) {
 			logger.warn("The archive {} may lack the last commits: {}", this.settings.store(), ex.getMessage());
 		}
 		try {

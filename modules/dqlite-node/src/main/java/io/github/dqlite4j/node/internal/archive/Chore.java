@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
+import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.node.archive.ArchiveStore;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,8 @@ final class Chore {
 
 	private final Step step;
 
+	private final BackgroundTask task;
+
 	private final Thread thread;
 
 	private final CountDownLatch stopping = new CountDownLatch(1);
@@ -40,11 +43,17 @@ final class Chore {
 	Chore(String name, ArchiveStore store, Step step) {
 		this.store = store;
 		this.step = step;
-		this.thread = Archiver.daemon(name, this::repeat);
+		this.task = new BackgroundTask("dqlite-archive-" + name);
+		this.thread = this.task.thread(this::repeat);
 	}
 
+	/**
+	 * Start the thread, unless an earlier call has succeeded.
+	 */
 	void start() {
-		this.thread.start();
+		if (this.thread.getState() == Thread.State.NEW) {
+			this.thread.start();
+		}
 	}
 
 	private void repeat() {
@@ -56,11 +65,6 @@ final class Chore {
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-		}
-		finally {
-			if (this.stopping.getCount() > 0) {
-				this.problem = "The thread " + this.thread.getName() + " has ended. Restart the node.";
-			}
 		}
 	}
 
@@ -91,6 +95,9 @@ final class Chore {
 	}
 
 	@Nullable String problem() {
+		if (this.thread.getState() == Thread.State.TERMINATED && this.stopping.getCount() > 0) {
+			return "The thread " + this.thread.getName() + " has ended. Restart the node.";
+		}
 		return this.problem;
 	}
 
@@ -99,6 +106,7 @@ final class Chore {
 	 * @param patience after which the step is interrupted
 	 */
 	void stop(Duration patience) {
+		this.task.close();
 		this.stopping.countDown();
 		try {
 			TimeUnit.NANOSECONDS.timedJoin(this.thread, patience.toNanos());

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.raft.RaftDirectory;
@@ -59,6 +60,8 @@ public final class IndexUpgrade implements AutoCloseable {
 	private final Transport transport;
 
 	private final CheckedVersion checked;
+
+	private final BackgroundTask task = new BackgroundTask("dqlite-index-check");
 
 	private final ReentrantLock lock = new ReentrantLock();
 
@@ -153,9 +156,7 @@ public final class IndexUpgrade implements AutoCloseable {
 
 	private void begin() {
 		if (this.state == State.NOT_DUE) {
-			Thread thread = new Thread(this::run, "dqlite-index-check");
-			thread.setDaemon(true);
-			thread.start();
+			this.task.thread(this::run).start();
 		}
 		this.state = State.AWAITING_ELECTION;
 	}
@@ -195,6 +196,7 @@ public final class IndexUpgrade implements AutoCloseable {
 			return !this.closed;
 		}
 		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
 			return false;
 		}
 		finally {
@@ -290,6 +292,7 @@ public final class IndexUpgrade implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
+		this.task.close();
 		this.lock.lock();
 		try {
 			this.closed = true;
