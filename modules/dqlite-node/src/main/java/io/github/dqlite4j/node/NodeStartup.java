@@ -178,10 +178,15 @@ final class NodeStartup {
 		List<NodeAddress> join = parse(this.settings.list(NodeKey.JOIN));
 		NodeIdentity stored = this.directory.readIdentity();
 		AddressSelection selection = new AddressSelection(this.directory, stored, configured);
+		LoopbackName loopback = null;
 		try (PortReservation port = selection.reserve()) {
 			AdvertisedAddress address = selection.select(port);
 			transport.check(address.address());
 			List<NodeAddress> peers = join.stream().filter((peer) -> !address.isSameAs(peer)).distinct().toList();
+			loopback = LoopbackName.of(address, this.settings.text(NodeKey.BIND));
+			if (loopback != null) {
+				loopback.check(peers, this.rejoin == null && (stored == null || stored.state() == State.CREATED));
+			}
 			if (this.rejoin != null) {
 				peers = this.rejoin.run(peers, transport);
 				stored = this.directory.readIdentity();
@@ -202,6 +207,9 @@ final class NodeStartup {
 					node.close();
 				}
 			}
+		}
+		catch (NodeStartException ex) {
+			throw (loopback != null) ? loopback.explain(ex, join) : ex;
 		}
 	}
 
