@@ -34,6 +34,12 @@ public interface LibC extends Library {
 
 	int setsockopt(int socket, int level, int option, Pointer value, int length);
 
+	int getsockname(int socket, byte[] address, int[] length);
+
+	int getpeername(int socket, byte[] address, int[] length);
+
+	int poll(Pointer descriptors, long count, int timeout);
+
 	int shutdown(int socket, int how);
 
 	int close(int descriptor);

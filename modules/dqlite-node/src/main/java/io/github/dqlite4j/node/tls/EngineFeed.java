@@ -105,6 +105,11 @@ final class EngineFeed {
 			// the next write reports it
 			close();
 		}
+		catch (OutOfMemoryError ex) {
+			close();
+			this.engine.close();
+			throw ex;
+		}
 		finally {
 			this.lock.unlock();
 		}

@@ -55,6 +55,13 @@ final class Handshakes {
 	}
 
 	/**
+	 * Stop counting a connection, because it is closed or the engine has it.
+	 */
+	void release(Socket socket) {
+		this.pending.remove(socket);
+	}
+
+	/**
 	 * Read what a rejected client still sends. Closing a socket with unread data could
 	 * discard the alert before the client receives it.
 	 */
@@ -97,7 +104,6 @@ final class Handshakes {
 			throw (ex instanceof TlsException) ? ex : TlsException.explain(ex);
 		}
 		finally {
-			this.pending.remove(socket);
 			if (end != null) {
 				end.cancel(false);
 			}

@@ -103,12 +103,12 @@ public final class NativeSocket implements Closeable {
 			if (library.connect(descriptor, address, (int) address.size()) != 0) {
 				throw failure("nothing listens on the local socket @" + name);
 			}
+			return new NativeSocket(descriptor);
 		}
-		catch (SocketException ex) {
+		catch (SocketException | OutOfMemoryError ex) {
 			library.close(descriptor);
 			throw ex;
 		}
-		return new NativeSocket(descriptor);
 	}
 
 	private static Memory address(String name) {
@@ -130,7 +130,14 @@ public final class NativeSocket implements Closeable {
 		if (LibC.INSTANCE.socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, descriptors) != 0) {
 			throw failure("a pair of local sockets could not be created");
 		}
-		return new Pair(new NativeSocket(descriptors[0]), descriptors[1]);
+		try {
+			return new Pair(new NativeSocket(descriptors[0]), descriptors[1]);
+		}
+		catch (OutOfMemoryError ex) {
+			LibC.INSTANCE.close(descriptors[0]);
+			LibC.INSTANCE.close(descriptors[1]);
+			throw ex;
+		}
 	}
 
 	private static SocketException failure(String what) {
@@ -182,6 +189,24 @@ public final class NativeSocket implements Closeable {
 				throw failure("Writing to the local socket failed");
 			}
 			return Math.max(count, 0);
+		}
+		finally {
+			leave();
+		}
+	}
+
+	/**
+	 * Return whether the other side has closed the socket, even if data is left to read.
+	 */
+	boolean hasHungUp() {
+		if (!enter()) {
+			return true;
+		}
+		// a pollfd that asks for no event still gets POLLHUP and POLLERR
+		try (Memory request = new Memory(Long.BYTES)) {
+			request.clear();
+			request.setInt(0, this.descriptor);
+			return this.library.poll(request, 1, 0) > 0;
 		}
 		finally {
 			leave();

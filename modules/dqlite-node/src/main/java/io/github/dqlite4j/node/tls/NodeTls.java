@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 
@@ -27,6 +28,12 @@ public final class NodeTls implements Closeable {
 
 	private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(5);
 
+	/**
+	 * The first handshake loads the classes of TLS, which takes long with a small share
+	 * of a core. An unusable certificate fails without waiting for this.
+	 */
+	private static final Duration SELF_CHECK_TIMEOUT = Duration.ofMinutes(2);
+
 	private static final int MAX_HANDSHAKES = 128;
 
 	private final TlsOptions options;
@@ -39,7 +46,11 @@ public final class NodeTls implements Closeable {
 
 	private final TlsDialer dialer;
 
-	private final Handshakes handshakes;
+	private final Duration handshakeTimeout;
+
+	private volatile int maxHandshakes;
+
+	private volatile Duration keepalive = Duration.ZERO;
 
 	/**
 	 * Create the TLS of a node. Reads no files and starts no threads yet.
@@ -62,7 +73,18 @@ public final class NodeTls implements Closeable {
 		this.client = new ClientTls((outgoing != null) ? outgoing : options);
 		this.server = new ServerTls(options);
 		this.dialer = new TlsDialer(this.client, this.links);
-		this.handshakes = new Handshakes(this.server, this.links, handshakeTimeout, maxHandshakes);
+		this.handshakeTimeout = handshakeTimeout;
+		this.maxHandshakes = maxHandshakes;
+	}
+
+	/**
+	 * Set the limits for clients, before {@link #listen}.
+	 * @param handshakes how many concurrent handshakes the process has room for
+	 * @param keepalive how long the machine of a client may be silent, 0 for no limit
+	 */
+	public void limitClients(int handshakes, Duration keepalive) {
+		this.maxHandshakes = Math.min(this.maxHandshakes, handshakes);
+		this.keepalive = keepalive;
 	}
 
 	/**
@@ -83,7 +105,7 @@ public final class NodeTls implements Closeable {
 	public void check(String host) throws IOException {
 		this.client.prepare();
 		this.server.prepare();
-		new TlsSelfCheck(this.client, this.server, this.links).run(host);
+		new TlsSelfCheck(this.client, this.server, this.links).run(host, SELF_CHECK_TIMEOUT);
 	}
 
 	/**
@@ -95,10 +117,12 @@ public final class NodeTls implements Closeable {
 	 */
 	public void listen(InetSocketAddress address, String engine, Readers readers) throws IOException {
 		ReaderGate gate = new ReaderGate(readers);
-		this.links.every(ReaderGate.CHECK_INTERVAL, gate::check);
-		// the links close the listener
-		new TlsListener(address, engine, this.handshakes, gate, this.links);
-		this.links.every(Duration.ofDays(1), () -> CertificateExpiry.warning(this.options).ifPresent(logger::warn));
+		this.links.every(ReaderGate.CHECK_INTERVAL, "dqlite-tls-readers", gate::check);
+		this.links.every(Duration.ofSeconds(1), "dqlite-tls-links", this.links::checkEngine);
+		Handshakes handshakes = new Handshakes(this.server, this.links, this.handshakeTimeout, this.maxHandshakes);
+		new TlsListener(new ServerSocket(), engine, handshakes, gate, this.links, this.keepalive).listen(address);
+		this.links.every(Duration.ofDays(1), "dqlite-tls-expiry",
+				() -> CertificateExpiry.warning(this.options).ifPresent(logger::warn));
 	}
 
 	/**

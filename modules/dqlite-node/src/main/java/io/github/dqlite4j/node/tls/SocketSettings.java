@@ -1,39 +1,144 @@
 package io.github.dqlite4j.node.tls;
 
+import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.net.SocketOption;
-import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Objects;
 
+import com.sun.jna.Memory;
+import io.github.dqlite4j.node.engine.LibC;
 import jdk.net.ExtendedSocketOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Socket options for connections with nodes and clients. Small messages are sent
- * immediately, and a lost peer is noticed within seconds even if the connection is idle.
+ * immediately, and a lost peer is noticed after the same time with and without TLS.
  */
-final class SocketSettings {
+public final class SocketSettings {
 
-	private static final int IDLE_SECONDS = 5;
+	private static final Logger logger = LoggerFactory.getLogger(SocketSettings.class);
 
-	private static final int INTERVAL_SECONDS = 3;
+	/**
+	 * How long a link to a node is idle before each keepalive probe.
+	 */
+	private static final int PEER_PROBE_SECONDS = 2;
 
-	private static final int PROBES = 3;
+	private static final int PROBES = 4;
+
+	private static final int INTERVALS_OF_KEEPALIVE = 6;
+
+	/**
+	 * How long data for a node may stay unacknowledged. Linux sends no probes meanwhile,
+	 * and after a long interruption the next retransmission could be minutes away.
+	 */
+	private static final int UNANSWERED_MILLIS = 10_000;
+
+	private static final int SOL_SOCKET = 1;
+
+	private static final int SO_KEEPALIVE = 9;
+
+	private static final int IPPROTO_TCP = 6;
+
+	private static final int TCP_NODELAY = 1;
+
+	private static final int TCP_KEEPIDLE = 4;
+
+	private static final int TCP_KEEPINTVL = 5;
+
+	private static final int TCP_KEEPCNT = 6;
+
+	private static final int TCP_USER_TIMEOUT = 18;
+
+	private static final int AF_INET = 2;
+
+	private static final int AF_INET6 = 10;
+
+	private static final int SOCKADDR_IN6_SIZE = 28;
 
 	private SocketSettings() {
 	}
 
-	static void apply(Socket socket) throws IOException {
+	/**
+	 * Set the options that the engine gives a plain connection that it accepts
+	 * ({@code client_machine.c}).
+	 * @param keepalive the silence after which the connection ends, or 0 for no limit
+	 */
+	static void apply(Socket socket, Duration keepalive) throws IOException {
 		socket.setTcpNoDelay(true);
-		socket.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
-		set(socket, ExtendedSocketOptions.TCP_KEEPIDLE, IDLE_SECONDS);
-		set(socket, ExtendedSocketOptions.TCP_KEEPINTERVAL, INTERVAL_SECONDS);
-		set(socket, ExtendedSocketOptions.TCP_KEEPCOUNT, PROBES);
+		if (!keepalive.isZero()) {
+			int seconds = (int) keepalive.toSeconds();
+			int interval = Math.max(seconds / INTERVALS_OF_KEEPALIVE, 1);
+			socket.setKeepAlive(true);
+			set(socket, ExtendedSocketOptions.TCP_KEEPIDLE, Math.max(seconds - PROBES * interval, 1));
+			set(socket, ExtendedSocketOptions.TCP_KEEPINTERVAL, interval);
+			set(socket, ExtendedSocketOptions.TCP_KEEPCOUNT, PROBES);
+		}
 	}
 
 	private static void set(Socket socket, SocketOption<Integer> option, int value) throws IOException {
 		if (socket.supportedOptions().contains(option)) {
 			socket.setOption(option, value);
 		}
+	}
+
+	/**
+	 * Set the options of a link on which the engine sends to another node.
+	 * @param descriptor the connected socket
+	 */
+	public static void applyToPeer(int descriptor) {
+		set(descriptor, IPPROTO_TCP, TCP_NODELAY, 1);
+		set(descriptor, SOL_SOCKET, SO_KEEPALIVE, 1);
+		set(descriptor, IPPROTO_TCP, TCP_KEEPIDLE, PEER_PROBE_SECONDS);
+		set(descriptor, IPPROTO_TCP, TCP_KEEPINTVL, PEER_PROBE_SECONDS);
+		set(descriptor, IPPROTO_TCP, TCP_KEEPCNT, PROBES);
+		set(descriptor, IPPROTO_TCP, TCP_USER_TIMEOUT, UNANSWERED_MILLIS);
+	}
+
+	private static void set(int descriptor, int level, int option, int value) {
+		try (Memory memory = new Memory(Integer.BYTES)) {
+			memory.setInt(0, value);
+			LibC.INSTANCE.setsockopt(descriptor, level, option, memory, Integer.BYTES);
+		}
+	}
+
+	/**
+	 * Java has no {@code TCP_USER_TIMEOUT}, and does not tell the descriptor of a socket.
+	 * So this looks for the descriptor of the process that has the same two ends.
+	 */
+	static void applyToPeer(Socket socket) throws IOException {
+		byte[] address = new byte[SOCKADDR_IN6_SIZE];
+		for (String name : Objects.requireNonNullElse(new File("/proc/self/fd").list(), new String[0])) {
+			int descriptor = Integer.parseInt(name);
+			if (LibC.INSTANCE.getsockname(descriptor, address, new int[] { address.length }) == 0
+					&& matches(address, socket.getLocalSocketAddress())
+					&& LibC.INSTANCE.getpeername(descriptor, address, new int[] { address.length }) == 0
+					&& matches(address, socket.getRemoteSocketAddress())) {
+				applyToPeer(descriptor);
+				return;
+			}
+		}
+		logger.debug("{} has no TCP_USER_TIMEOUT: it was reset, or goes through a SOCKS proxy", socket);
+	}
+
+	/**
+	 * A {@code sockaddr} begins with its family and port. For IPv6, four more bytes come
+	 * before the host.
+	 */
+	private static boolean matches(byte[] address, SocketAddress expected) throws IOException {
+		int family = ByteBuffer.wrap(address).order(ByteOrder.nativeOrder()).getShort();
+		int port = ByteBuffer.wrap(address).getChar(Short.BYTES);
+		byte[] host = (family == AF_INET) ? Arrays.copyOfRange(address, 4, 8) : Arrays.copyOfRange(address, 8, 24);
+		return (family == AF_INET || family == AF_INET6)
+				&& new InetSocketAddress(InetAddress.getByAddress(host), port).equals(expected);
 	}
 
 }

@@ -22,6 +22,8 @@ import io.github.dqlite4j.client.tls.TlsException;
  */
 final class TlsDialer {
 
+	private static final Duration KEEPALIVE = Duration.ofSeconds(14);
+
 	private final ClientTls tls;
 
 	private final TlsLinks links;
@@ -58,12 +60,13 @@ final class TlsDialer {
 				Duration.ofMillis(Math.max(1, deadline.remainingMillis())));
 		boolean connected = false;
 		try {
-			SocketSettings.apply(socket);
+			SocketSettings.apply(socket, KEEPALIVE);
 			socket.connect(new InetSocketAddress(host, node.port()));
 			SSLSocket secured = this.tls.secure(socket, node.host(), node.port());
 			secured.startHandshake();
+			TlsChannel channel = new TlsChannel(socket, secured);
 			connected = true;
-			return new TlsChannel(socket, secured);
+			return channel;
 		}
 		catch (IOException ex) {
 			if (deadline.isOver() && !(ex instanceof SocketTimeoutException)) {
@@ -94,10 +97,12 @@ final class TlsDialer {
 	int dial(NodeAddress node, List<InetAddress> hosts, Duration timeout) throws IOException {
 		TlsChannel channel = connect(node, hosts, timeout);
 		NativeSocket.Pair pair = null;
+		TlsLink link = null;
 		boolean linked = false;
 		try {
+			SocketSettings.applyToPeer(channel.socket());
 			pair = NativeSocket.pair();
-			TlsLink link = new TlsLink("the node at " + node, channel, pair.own(), this.links);
+			link = new TlsLink("the node at " + node, channel, pair.own(), this.links);
 			this.links.remember(link);
 			this.links.start(link::decrypt, "dqlite-tls-from-" + node);
 			this.links.start(link::encrypt, "dqlite-tls-to-" + node);
@@ -106,7 +111,7 @@ final class TlsDialer {
 		}
 		finally {
 			if (!linked) {
-				channel.close();
+				this.links.discard((link != null) ? link : channel);
 				if (pair != null) {
 					pair.discard();
 				}

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.dqlite4j.client.tls.TlsException;
@@ -42,6 +43,14 @@ final class TlsLink implements Closeable {
 
 	private final AtomicInteger directions = new AtomicInteger(2);
 
+	private final AtomicBoolean lingers = new AtomicBoolean();
+
+	private final AtomicBoolean ending = new AtomicBoolean();
+
+	private volatile boolean sending;
+
+	private volatile boolean closed;
+
 	private volatile @Nullable ScheduledFuture<?> end;
 
 	TlsLink(String peer, TlsChannel remote, NativeSocket local, TlsLinks links) {
@@ -65,8 +74,43 @@ final class TlsLink implements Closeable {
 	void encrypt() {
 		carry(() -> {
 			OutputStream out = this.remote.tls().getOutputStream();
-			copy(this.local.input(), (bytes, length) -> out.write(bytes, 0, length));
+			copy(this.local.input(), (bytes, length) -> {
+				this.sending = true;
+				out.write(bytes, 0, length);
+				this.sending = false;
+			});
+			linger();
 		}, this.remote.tls()::shutdownOutput);
+	}
+
+	/**
+	 * A thread that waits for a peer that takes no data does not see the engine close the
+	 * connection, so another one must look.
+	 */
+	void checkEngine() {
+		if (this.sending && this.local.hasHungUp()) {
+			linger();
+		}
+	}
+
+	/**
+	 * Give the peer some time to read the last response of the engine.
+	 */
+	private void linger() {
+		if (this.lingers.compareAndSet(false, true)) {
+			this.links.linger(this);
+			closeSoon();
+		}
+	}
+
+	private void closeSoon() {
+		if (this.ending.compareAndSet(false, true)) {
+			this.end = this.links.closeAfter(this, HALF_LIFE);
+		}
+		if (this.closed) {
+			// the timer would keep the buffers of a link that was closed meanwhile
+			close();
+		}
 	}
 
 	private void carry(Action copy, Action end) {
@@ -74,6 +118,7 @@ final class TlsLink implements Closeable {
 		try {
 			copy.run();
 			end.run();
+			closeSoon();
 			ended = true;
 		}
 		catch (IOException ex) {
@@ -89,9 +134,6 @@ final class TlsLink implements Closeable {
 			if (this.directions.decrementAndGet() == 0 || !ended) {
 				close();
 			}
-			else {
-				this.end = this.links.closeAfter(this, HALF_LIFE);
-			}
 		}
 	}
 
@@ -104,6 +146,7 @@ final class TlsLink implements Closeable {
 
 	@Override
 	public void close() {
+		this.closed = true;
 		this.links.forget(this);
 		ScheduledFuture<?> pending = this.end;
 		if (pending != null) {

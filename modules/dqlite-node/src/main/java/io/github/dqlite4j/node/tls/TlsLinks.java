@@ -3,13 +3,17 @@ package io.github.dqlite4j.node.tls;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
+import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.net.Deadline;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -25,17 +29,30 @@ final class TlsLinks implements Closeable {
 
 	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
+	private static final int MAX_LINGERING = 16;
+
 	private final TlsFailureLog failures = new TlsFailureLog();
 
 	private final Set<Closeable> connections = ConcurrentHashMap.newKeySet();
 
 	private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 
+	private final Queue<TlsLink> lingering = new ConcurrentLinkedQueue<>();
+
+	private final Queue<BackgroundTask> tasks = new ConcurrentLinkedQueue<>();
+
+	private final Consumer<Thread> starter;
+
 	private final ScheduledThreadPoolExecutor timer;
 
 	private volatile boolean closed;
 
 	TlsLinks() {
+		this(Thread::start);
+	}
+
+	TlsLinks(Consumer<Thread> starter) {
+		this.starter = starter;
 		// one thread may wait for the list of readers
 		this.timer = new ScheduledThreadPoolExecutor(2, (task) -> daemon(task, "dqlite-tls-timer"));
 		this.timer.setRemoveOnCancelPolicy(true);
@@ -68,6 +85,46 @@ final class TlsLinks implements Closeable {
 
 	void forget(Closeable connection) {
 		this.connections.remove(connection);
+		this.lingering.remove(connection);
+	}
+
+	void discard(Closeable connection) {
+		forget(connection);
+		closeQuietly(connection);
+	}
+
+	/**
+	 * Record a link that the engine has closed, and no longer counts. If too many of them
+	 * wait for their peers, the oldest is closed.
+	 */
+	void linger(TlsLink link) {
+		this.lingering.add(link);
+		TlsLink oldest = (this.lingering.size() > MAX_LINGERING) ? this.lingering.poll() : null;
+		if (oldest != null) {
+			oldest.close();
+		}
+	}
+
+	void checkEngine() {
+		for (Closeable connection : this.connections) {
+			if (connection instanceof TlsLink link) {
+				link.checkEngine();
+			}
+		}
+	}
+
+	/**
+	 * Start a thread for a loop that must go on until this object is closed.
+	 */
+	void startLoop(Runnable loop, String name) {
+		BackgroundTask task = background(name);
+		start(() -> task.run(loop), name);
+	}
+
+	private BackgroundTask background(String name) {
+		BackgroundTask task = new BackgroundTask(name);
+		this.tasks.add(task);
+		return task;
 	}
 
 	/**
@@ -80,6 +137,10 @@ final class TlsLinks implements Closeable {
 			try {
 				task.run();
 			}
+			catch (OutOfMemoryError ex) {
+				this.failures.report("a client or node", new IOException("this process lacks memory or threads: "
+						+ ex.getMessage() + ". Raise its limits, or lower the node's max-connections", ex));
+			}
 			finally {
 				this.threads.remove(Thread.currentThread());
 			}
@@ -87,7 +148,7 @@ final class TlsLinks implements Closeable {
 		this.threads.add(thread);
 		boolean started = false;
 		try {
-			thread.start();
+			this.starter.accept(thread);
 			started = true;
 		}
 		finally {
@@ -117,9 +178,10 @@ final class TlsLinks implements Closeable {
 	/**
 	 * Run a task now, and at an interval until this object is closed.
 	 */
-	void every(Duration interval, Runnable task) {
+	void every(Duration interval, String name, Runnable task) {
 		task.run();
-		this.timer.scheduleWithFixedDelay(task, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
+		this.timer.scheduleWithFixedDelay(background(name).scheduled(task), interval.toMillis(), interval.toMillis(),
+				TimeUnit.MILLISECONDS);
 	}
 
 	private static void closeQuietly(Closeable connection) {
@@ -137,6 +199,7 @@ final class TlsLinks implements Closeable {
 	@Override
 	public void close() {
 		this.closed = true;
+		this.tasks.forEach(BackgroundTask::close);
 		this.timer.shutdownNow();
 		this.connections.forEach(TlsLinks::closeQuietly);
 		this.connections.clear();

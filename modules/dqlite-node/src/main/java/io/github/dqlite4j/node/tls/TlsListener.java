@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 
@@ -34,28 +35,37 @@ final class TlsListener implements Closeable {
 
 	private final TlsLinks links;
 
+	private final Duration keepalive;
+
 	/**
-	 * Start to listen.
-	 * @param address the address
+	 * Create a listener.
+	 * @param server an unbound socket
 	 * @param engine the local socket on which the engine listens
 	 * @param handshakes performs the handshakes
 	 * @param readers admits the clients that have a token
 	 * @param links the connections of the node
-	 * @throws IOException if it is not possible to listen on the address
+	 * @param keepalive how long the machine of a client may be silent
 	 */
-	TlsListener(InetSocketAddress address, String engine, Handshakes handshakes, ReaderGate readers, TlsLinks links)
-			throws IOException {
+	TlsListener(ServerSocket server, String engine, Handshakes handshakes, ReaderGate readers, TlsLinks links,
+			Duration keepalive) {
+		this.server = server;
 		this.engine = engine;
 		this.handshakes = handshakes;
 		this.readers = readers;
 		this.links = links;
-		this.server = new ServerSocket();
+		this.keepalive = keepalive;
+	}
+
+	/**
+	 * Accept connections until the links are closed.
+	 */
+	void listen(InetSocketAddress address) throws IOException {
 		boolean listening = false;
 		try {
 			this.server.setReuseAddress(true);
 			this.server.bind(address, BACKLOG);
-			links.remember(this);
-			links.start(this::accept, "dqlite-tls-" + this.server.getLocalPort());
+			this.links.remember(this);
+			this.links.startLoop(this::accept, "dqlite-tls-" + this.server.getLocalPort());
 			listening = true;
 		}
 		finally {
@@ -73,8 +83,7 @@ final class TlsListener implements Closeable {
 			catch (IOException ex) {
 				if (!this.server.isClosed()) {
 					// probably too many open files, some of which may be closed soon
-					logger.warn("The dqlite node at {} could not accept a connection and will try again", this.server,
-							ex);
+					this.links.failures().report("a new client of port " + this.server.getLocalPort(), ex);
 					LockSupport.parkNanos(PAUSE_NANOS);
 				}
 			}
@@ -84,7 +93,7 @@ final class TlsListener implements Closeable {
 	private void admit(Socket socket) throws IOException {
 		boolean served = false;
 		try {
-			SocketSettings.apply(socket);
+			SocketSettings.apply(socket, this.keepalive);
 			this.links.remember(socket);
 			this.handshakes.admit(socket);
 			this.links.start(() -> serve(socket), "dqlite-tls-from-" + socket.getPort());
@@ -92,21 +101,27 @@ final class TlsListener implements Closeable {
 		}
 		finally {
 			if (!served) {
-				this.links.forget(socket);
-				socket.close();
+				close(socket);
 			}
 		}
 	}
 
 	private void serve(Socket socket) {
-		String peer = "the client at " + socket.getInetAddress().getHostAddress();
-		boolean linked = false;
+		String peer = "a client";
+		NativeSocket local = null;
+		TlsLink link = null;
+		boolean served = false;
 		try {
+			peer = "the client at " + socket.getInetAddress().getHostAddress();
 			TlsChannel channel = this.handshakes.run(socket);
-			TlsLink link = new TlsLink(peer, channel, connectEngine(channel), this.links);
+			local = NativeSocket.connect(this.engine, nameOf(socket));
+			if (channel.reader() != null) {
+				this.readers.admit(channel.reader(), channel, local);
+			}
+			this.handshakes.release(socket);
+			link = new TlsLink(peer, channel, local, this.links);
 			this.links.remember(link);
 			this.links.start(link::encrypt, "dqlite-tls-to-" + socket.getPort());
-			linked = true;
 			this.links.forget(socket);
 			if (channel.reader() != null) {
 				this.readers.serve(channel.reader(), link);
@@ -114,6 +129,7 @@ final class TlsListener implements Closeable {
 			else {
 				link.decrypt();
 			}
+			served = true;
 		}
 		catch (TlsException ex) {
 			this.links.failures().report(peer, ex);
@@ -122,23 +138,12 @@ final class TlsListener implements Closeable {
 			logger.debug("No connection with {}: {}", peer, ex.getMessage());
 		}
 		finally {
-			if (!linked) {
+			if (!served) {
 				close(socket);
+				if (local != null) {
+					this.links.discard((link != null) ? link : local);
+				}
 			}
-		}
-	}
-
-	private NativeSocket connectEngine(TlsChannel client) throws IOException {
-		NativeSocket local = NativeSocket.connect(this.engine, nameOf(client.socket()));
-		try {
-			if (client.reader() != null) {
-				this.readers.admit(client.reader(), client, local);
-			}
-			return local;
-		}
-		catch (IOException | RuntimeException ex) {
-			local.close();
-			throw ex;
 		}
 	}
 
@@ -155,13 +160,8 @@ final class TlsListener implements Closeable {
 	}
 
 	private void close(Socket socket) {
-		this.links.forget(socket);
-		try {
-			socket.close();
-		}
-		catch (IOException ex) {
-			logger.debug("A connection can't be closed", ex);
-		}
+		this.handshakes.release(socket);
+		this.links.discard(socket);
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -21,8 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class TlsSelfCheck {
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
 	private final ClientTls client;
 
 	private final ServerTls server;
@@ -35,27 +34,36 @@ final class TlsSelfCheck {
 		this.links = links;
 	}
 
-	void run(String host) throws IOException {
+	void run(String host, Duration timeout) throws IOException {
+		long start = System.nanoTime();
 		CompletableFuture<@Nullable IOException> served = new CompletableFuture<>();
 		try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			Socket dialled = new Socket(listener.getInetAddress(), listener.getLocalPort());
-			this.links.closeAfter(dialled, TIMEOUT);
+			this.links.closeAfter(dialled, timeout);
 			Socket accepted = listener.accept();
 			this.links.start(() -> served.complete(serve(accepted)), "dqlite-tls-check");
 			IOException clientFailure = dial(dialled, host);
-			IOException serverFailure = served.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+			IOException serverFailure = served.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
 			IOException failure = decisive(clientFailure, serverFailure);
 			if (failure != null) {
-				throw failure;
+				throw (System.nanoTime() - start >= timeout.toNanos()) ? late(timeout) : failure;
 			}
 		}
-		catch (TimeoutException | ExecutionException ex) {
+		catch (TimeoutException ex) {
+			throw late(timeout);
+		}
+		catch (ExecutionException ex) {
 			throw new IOException("the TLS handshake of the node with itself did not complete", ex);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 			throw new IOException("interrupted during the TLS handshake of the node with itself", ex);
 		}
+	}
+
+	private static SocketTimeoutException late(Duration timeout) {
+		return new SocketTimeoutException(
+				"the TLS handshake of the node with itself took longer than " + timeout.toSeconds() + " s");
 	}
 
 	/**

@@ -103,8 +103,8 @@ public final class PeerDialer implements EngineLibrary.ConnectFunction {
 			logger.debug("Cannot connect to the dqlite node at {}: {}", text, ex.getMessage());
 			return NO_CONNECTION;
 		}
-		catch (RuntimeException | LinkageError ex) {
-			// must not propagate to the C code
+		catch (RuntimeException | Error ex) {
+			// JNA would return 0 to the engine, which means success
 			logger.warn("Cannot connect to the dqlite node at {}", text, ex);
 			return NO_CONNECTION;
 		}

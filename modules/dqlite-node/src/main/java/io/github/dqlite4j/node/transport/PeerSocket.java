@@ -5,6 +5,7 @@ import com.sun.jna.Native;
 import com.sun.jna.NativeLong;
 import com.sun.jna.Pointer;
 import io.github.dqlite4j.node.engine.LibC;
+import io.github.dqlite4j.node.tls.SocketSettings;
 
 /**
  * A socket of the C library to another node. The engine only writes to it, so it notices
@@ -16,42 +17,13 @@ final class PeerSocket {
 
 	private static final int CONNECT_SECONDS = 2;
 
-	/**
-	 * How long a connection is idle before the kernel probes the other side.
-	 */
-	private static final int IDLE_SECONDS = 2;
-
-	private static final int INTERVAL_SECONDS = 2;
-
-	private static final int PROBES = 4;
-
-	/**
-	 * How long sent data may stay unacknowledged. After a long network interruption, the
-	 * next TCP retransmission could be minutes away.
-	 */
-	private static final int UNANSWERED_MILLIS = 10_000;
-
 	private static final int SOCK_STREAM = 1;
 
 	private static final int SOCK_CLOEXEC = 02000000;
 
 	private static final int SOL_SOCKET = 1;
 
-	private static final int SO_KEEPALIVE = 9;
-
 	private static final int SO_SNDTIMEO = 21;
-
-	private static final int IPPROTO_TCP = 6;
-
-	private static final int TCP_NODELAY = 1;
-
-	private static final int TCP_KEEPIDLE = 4;
-
-	private static final int TCP_KEEPINTVL = 5;
-
-	private static final int TCP_KEEPCNT = 6;
-
-	private static final int TCP_USER_TIMEOUT = 18;
 
 	private final LibC libc;
 
@@ -76,29 +48,25 @@ final class PeerSocket {
 		if (descriptor < 0) {
 			return -1;
 		}
-		PeerSocket socket = new PeerSocket(libc, descriptor);
-		// also limits the time to connect
-		socket.setSendTimeout(CONNECT_SECONDS);
-		if (libc.connect(descriptor, address, length) != 0) {
-			int error = Native.getLastError();
-			libc.close(descriptor);
-			Native.setLastError(error);
-			return -1;
+		boolean connected = false;
+		try {
+			PeerSocket socket = new PeerSocket(libc, descriptor);
+			// also limits the time to connect
+			socket.setSendTimeout(CONNECT_SECONDS);
+			if (libc.connect(descriptor, address, length) != 0) {
+				return -1;
+			}
+			socket.setSendTimeout(0);
+			SocketSettings.applyToPeer(descriptor);
+			connected = true;
+			return descriptor;
 		}
-		socket.setSendTimeout(0);
-		socket.set(IPPROTO_TCP, TCP_NODELAY, 1);
-		socket.set(SOL_SOCKET, SO_KEEPALIVE, 1);
-		socket.set(IPPROTO_TCP, TCP_KEEPIDLE, IDLE_SECONDS);
-		socket.set(IPPROTO_TCP, TCP_KEEPINTVL, INTERVAL_SECONDS);
-		socket.set(IPPROTO_TCP, TCP_KEEPCNT, PROBES);
-		socket.set(IPPROTO_TCP, TCP_USER_TIMEOUT, UNANSWERED_MILLIS);
-		return descriptor;
-	}
-
-	private void set(int level, int option, int value) {
-		try (Memory memory = new Memory(Integer.BYTES)) {
-			memory.setInt(0, value);
-			this.libc.setsockopt(this.descriptor, level, option, memory, Integer.BYTES);
+		finally {
+			if (!connected) {
+				int error = Native.getLastError();
+				libc.close(descriptor);
+				Native.setLastError(error);
+			}
 		}
 	}
 

@@ -2,6 +2,7 @@ package io.github.dqlite4j.node.transport;
 
 import java.io.IOException;
 import java.net.BindException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 
@@ -66,6 +67,11 @@ public final class TlsTransport implements Transport {
 		try {
 			this.tls.check(address.host());
 		}
+		catch (SocketTimeoutException ex) {
+			throw new NodeStartException(Reason.TLS_NOT_USABLE,
+					"The dqlite node at " + address + " cannot start: " + ex.getMessage() + ".",
+					"Give the process more CPU time, and start it again.", ex);
+		}
 		catch (IOException ex) {
 			throw new NodeStartException(Reason.TLS_NOT_USABLE,
 					"The dqlite node at " + address + " cannot use TLS with nodes of the same configuration: "
@@ -90,6 +96,11 @@ public final class TlsTransport implements Transport {
 	@Override
 	public EngineAddress engineAddress(TcpAddress bind) {
 		return this.engine;
+	}
+
+	@Override
+	public void limitClients(int handshakes, Duration keepalive) {
+		this.tls.limitClients(handshakes, keepalive);
 	}
 
 	@Override

@@ -49,6 +49,15 @@ public interface Transport extends AutoCloseable {
 	EngineAddress engineAddress(TcpAddress bind);
 
 	/**
+	 * Set the limits for the sockets that the engine does not accept by itself, before
+	 * {@link #open}.
+	 * @param handshakes how many concurrent handshakes the process has room for
+	 * @param keepalive how long the machine of a client may be silent, 0 for no limit
+	 */
+	default void limitClients(int handshakes, Duration keepalive) {
+	}
+
+	/**
 	 * Let others connect to the engine, which is already listening.
 	 * @param bind the address on which they reach it
 	 * @throws NodeStartException if it is not possible to listen on this address
