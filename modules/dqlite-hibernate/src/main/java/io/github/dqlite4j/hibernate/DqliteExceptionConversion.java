@@ -41,9 +41,11 @@ final class DqliteExceptionConversion implements SQLExceptionConversionDelegate 
 			case "40001" -> new LockAcquisitionException(message, sqlException, sql);
 			// the only exceptions of Hibernate that Spring regards as transient are those
 			// of locks and timeouts, and a timeout does not end the transaction
-			case "08001" -> (sqlException instanceof SQLTransientConnectionException)
-					? new LockAcquisitionException(message, sqlException, sql)
-					: new JDBCConnectionException(message, sqlException, sql);
+			case "08001",
+					"53300" ->
+				(sqlException instanceof SQLTransientConnectionException)
+						? new LockAcquisitionException(message, sqlException, sql)
+						: new JDBCConnectionException(message, sqlException, sql);
 			case "57014" -> new QueryTimeoutException(message, sqlException, sql);
 			default -> state.startsWith("08") ? new JDBCConnectionException(message, sqlException, sql) : null;
 		};

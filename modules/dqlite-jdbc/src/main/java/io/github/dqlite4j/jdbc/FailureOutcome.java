@@ -16,8 +16,8 @@ public enum FailureOutcome {
 	ROLLED_BACK,
 
 	/**
-	 * Not applied, because no leader was found or the connection was lost before a write.
-	 * Repeat it on a new connection.
+	 * Not applied, because no leader was found, it had too many connections, or the
+	 * connection was lost before a write. Repeat it on a new connection.
 	 */
 	DISCONNECTED,
 
@@ -41,7 +41,7 @@ public enum FailureOutcome {
 	public static FailureOutcome of(SQLException failure) {
 		return switch (String.valueOf(failure.getSQLState())) {
 			case "40001" -> ROLLED_BACK;
-			case "08006" -> DISCONNECTED;
+			case "08006", "53300" -> DISCONNECTED;
 			case "08001" -> isPermanent(failure) ? REJECTED : DISCONNECTED;
 			case "08007" -> IN_DOUBT;
 			// a statement in a transaction that has failed before

@@ -129,10 +129,16 @@ public enum NodeKey {
 					+ " backups as DATABASE=FILE,... It has no effect on a node that has data or joins a cluster."),
 
 	MEMORY("memory",
-			ValueType.size((bytes) -> bytes == 0 || bytes >= MemoryBudget.SMALLEST,
-					"The memory must be 0 or at least 32 MB"),
-			null, "Memory that the node may use outside the Java heap, 0 for no limit. The data may take a quarter to a"
-					+ " third of it. Default: the memory of the container or machine, less what the JVM needs.");
+			ValueType.size(
+					(bytes) -> bytes == 0 || bytes >= MemoryBudget.SMALLEST, "The memory must be 0 or at least 32 MB"),
+			null,
+			"Memory that the node may use outside the Java heap, 0 for no limit. The data may take a quarter to a"
+					+ " third of it. Default: the memory of the container or machine, less what the JVM needs."),
+
+	MAX_CONNECTIONS("max-connections",
+			ValueType.count((count) -> count >= 0, "The maximum number of connections must not be negative"), null,
+			"Number of connections that clients may have open, 0 for no limit. Default: as many as the memory and the"
+					+ " process's limits of open files and threads allow.");
 
 	private final String key;
 

@@ -17,6 +17,7 @@ import io.github.dqlite4j.node.internal.memory.Hosting;
 import io.github.dqlite4j.node.internal.memory.MemoryBudget;
 import io.github.dqlite4j.node.transport.EngineAddress;
 import io.github.dqlite4j.node.transport.PeerDialer;
+import io.github.dqlite4j.node.transport.TlsTransport;
 import io.github.dqlite4j.node.transport.Transport;
 
 /**
@@ -72,6 +73,7 @@ final class NodeLauncher {
 				node.setBusyTimeout(BUSY_TIMEOUT);
 				node.refuseDamagedFiles();
 				setLimits(node);
+				limitConnections(node);
 				setCluster(node, directory, identity);
 				node.setFailureDomain(this.settings.failureDomainNumber());
 				node.connectBy(new PeerDialer(this.transport.dialer()));
@@ -125,6 +127,14 @@ final class NodeLauncher {
 
 	private void setSize(NativeNode node, NodeKey key, long byDefault) throws NativeException {
 		node.setLimit(key.key(), this.settings.isFixed(key) ? this.settings.number(key) : byDefault);
+	}
+
+	private void limitConnections(NativeNode node) {
+		ConnectionBudget budget = ConnectionBudget.read(Path.of("/"), this.settings.memory().connections());
+		node.setMaxConnections(
+				this.settings.isFixed(NodeKey.MAX_CONNECTIONS) ? this.settings.count(NodeKey.MAX_CONNECTIONS)
+						: budget.maxConnections(this.transport instanceof TlsTransport));
+		this.transport.limitClients(budget.handshakes(), this.settings.time(NodeKey.KEEPALIVE));
 	}
 
 	private void bind(NativeNode node, EngineAddress listen) throws NodeStartException {

@@ -72,6 +72,10 @@ public final class SqlExceptions {
 
 	private static final int CANNOT_OPEN = 14;
 
+	private static final int CONNECTION_LIMIT = 25870;
+
+	private static final String TOO_MANY_CONNECTIONS = "53300";
+
 	private static final String RESTART = "40001";
 
 	private static final String TIMEOUT = "57014";
@@ -270,6 +274,9 @@ public final class SqlExceptions {
 	public static SQLException cannotConnect(IOException cause) {
 		if (cause.getCause() instanceof EngineException refusal && refusal.code() == CANNOT_OPEN) {
 			return new SQLNonTransientConnectionException(cause.getMessage(), NO_DATABASE, cause);
+		}
+		if (cause.getCause() instanceof EngineException refusal && refusal.code() == CONNECTION_LIMIT) {
+			return new SQLTransientConnectionException(cause.getMessage(), TOO_MANY_CONNECTIONS, CONNECTION_LIMIT);
 		}
 		if (cause instanceof TlsException || cause instanceof NoLeaderException ex && ex.isPermanent()) {
 			return new SQLNonTransientConnectionException(cause.getMessage(), CANNOT_CONNECT, cause);

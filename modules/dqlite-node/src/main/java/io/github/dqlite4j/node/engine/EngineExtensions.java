@@ -20,6 +20,8 @@ interface EngineExtensions extends Library {
 
 	int dqlite_node_set_limit(Pointer node, String name, long value);
 
+	void dqlite_node_set_max_connections(Pointer node, long most);
+
 	void dqlite_node_set_cluster(Pointer node, long value, long recoveredFrom);
 
 	int dqlite_node_take_notice(Pointer node, byte[] text, long size);

@@ -167,6 +167,23 @@ public final class NativeNode implements AutoCloseable {
 	}
 
 	/**
+	 * Limit the connections of clients. Other builds of the engine ignore this.
+	 * @param most their number, or 0 for no limit
+	 */
+	public void setMaxConnections(int most) {
+		EngineExtensions extensions = this.engine.extensions();
+		try {
+			if (extensions != null) {
+				extensions.dqlite_node_set_max_connections(this.node, most);
+				logger.debug("The dqlite node has max-connections={}", most);
+			}
+		}
+		catch (UnsatisfiedLinkError ex) {
+			logger.warn("The engine {} is that of an earlier release. It has no max-connections", this.engine);
+		}
+	}
+
+	/**
 	 * Set the cluster that the node tells its clients. It then refuses the nodes of other
 	 * clusters. Any thread may call this at any time.
 	 * @param cluster the identity, or {@code null} for none

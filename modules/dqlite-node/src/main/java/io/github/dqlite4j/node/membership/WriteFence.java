@@ -58,7 +58,7 @@ public final class WriteFence implements AutoCloseable {
 			try {
 				NodeSession session = new NodeSession(leader, timeout);
 				this.sessions.add(session);
-				session.ask(Request.open(database), Response.Empty.class);
+				session.open(database);
 				begin(session, deadline);
 				awaitPendingCommits(session);
 				awaitLog(leader, database, timeout);
@@ -111,7 +111,7 @@ public final class WriteFence implements AutoCloseable {
 
 	private static void awaitLog(NodeEndpoint leader, DatabaseName database, Duration timeout) throws IOException {
 		try (NodeSession session = new NodeSession(leader, timeout)) {
-			session.ask(Request.open(database), Response.Empty.class);
+			session.open(database);
 			session.ask(Request.query("SELECT count(*) FROM sqlite_master", Parameters.NONE), RowBatch.class);
 		}
 	}

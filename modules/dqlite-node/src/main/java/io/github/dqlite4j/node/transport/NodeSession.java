@@ -9,6 +9,7 @@ import java.util.List;
 
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.client.tls.TlsException;
+import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.protocol.FrameReader;
 import io.github.dqlite4j.protocol.FrameWriter;
 import io.github.dqlite4j.protocol.Parameters;
@@ -23,6 +24,11 @@ import io.github.dqlite4j.protocol.RowBatch;
 public final class NodeSession implements Closeable {
 
 	private static final int MAX_MESSAGE = 1024 * 1024;
+
+	/**
+	 * The name by which {@code connection_limit.c} knows a member.
+	 */
+	private static final String MEMBER_NAME = "dqlite node";
 
 	private final NodeEndpoint endpoint;
 
@@ -65,6 +71,18 @@ public final class NodeSession implements Closeable {
 			throw TlsException.explain(ex);
 		}
 		return expect(type, request, response);
+	}
+
+	/**
+	 * Open a database for the node's own work, which {@code max-connections} does not
+	 * refuse.
+	 * @param database the database
+	 * @throws IOException if the node rejects the request or does not answer in time
+	 */
+	public void open(DatabaseName database) throws IOException {
+		// other engines reject the introduction and go on
+		ask(Request.introduce(MEMBER_NAME, false), Response.class);
+		ask(Request.open(database), Response.Empty.class);
 	}
 
 	/**

@@ -19,7 +19,6 @@ import io.github.dqlite4j.node.transport.NodeSession;
 import io.github.dqlite4j.node.transport.Transport;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.protocol.Parameters;
-import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -238,7 +237,7 @@ public final class IndexUpgrade implements AutoCloseable {
 		boolean sound = true;
 		for (DatabaseName database : databases) {
 			try (NodeSession opened = connect(endpoint)) {
-				opened.ask(Request.open(database), Response.Empty.class);
+				opened.open(database);
 				List<String> version = opened.texts("SELECT sqlite_version()", Parameters.NONE);
 				if (!this.checked.isOwn(version.get(0))) {
 					return Outcome.OTHER_SQLITE;

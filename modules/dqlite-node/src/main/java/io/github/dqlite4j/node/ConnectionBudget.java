@@ -1,0 +1,118 @@
+package io.github.dqlite4j.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Derives the default of {@code max-connections} from the limits of the process.
+ * Connections may take half of its free descriptors, of its threads and of its heap. The
+ * other half is for the node's files, the members, operators and the application.
+ *
+ * @param descriptors how many more files and sockets the process may open
+ * @param threads how many threads it may have
+ * @param heap the largest size of its heap
+ * @param memory the bytes outside the heap that are meant for connections
+ */
+record ConnectionBudget(long descriptors, long threads, long heap, long memory) {
+
+	private static final Logger logger = LoggerFactory.getLogger(ConnectionBudget.class);
+
+	private static final long KILOBYTE = 1024;
+
+	/**
+	 * Both costs include the descriptor of a client in the same process.
+	 */
+	private static final Cost PLAIN = new Cost(2, 1, 0, 320 * KILOBYTE);
+
+	private static final Cost ENCRYPTED = new Cost(4, 2, 96 * KILOBYTE, 512 * KILOBYTE);
+
+	/**
+	 * Three default pools must fit with room to spare, however small the memory is.
+	 */
+	private static final int FEWEST_BY_MEMORY = 80;
+
+	private static final int FEWEST = 8;
+
+	private static final int PART_FOR_HANDSHAKES = 16;
+
+	private static final long UNLIMITED = Integer.MAX_VALUE;
+
+	/**
+	 * Read the limits of this process.
+	 * @param root the directory that contains {@code proc} and {@code sys}
+	 */
+	static ConnectionBudget read(Path root, long memory) {
+		List<String> limits = lines(root.resolve("proc/self/limits"));
+		String[] open = root.resolve("proc/self/fd").toFile().list();
+		return new ConnectionBudget(numberAfter("Max open files", limits) - ((open != null) ? open.length : 0),
+				Math.min(numberAfter("Max processes", limits), cgroupThreads(root)), Runtime.getRuntime().maxMemory(),
+				memory);
+	}
+
+	/**
+	 * Return the lowest {@code pids.max} of the process's cgroup and its parents. The
+	 * cgroup is listed as {@code 0::/path} in version 2, and {@code 5:pids:/path} in 1.
+	 */
+	private static long cgroupThreads(Path root) {
+		long lowest = UNLIMITED;
+		for (String line : lines(root.resolve("proc/self/cgroup"))) {
+			if (line.matches("\\d+:(pids)?:/\\p{Print}*")) {
+				String[] fields = line.split(":", 3);
+				Path top = root.resolve("sys/fs/cgroup").resolve(fields[1]);
+				Path group = top.resolve(fields[2].substring(1));
+				while (group != null && group.startsWith(top)) {
+					lowest = Math.min(lowest, numberAfter("", lines(group.resolve("pids.max"))));
+					group = group.getParent();
+				}
+			}
+		}
+		return lowest;
+	}
+
+	private static long numberAfter(String label, List<String> lines) {
+		return lines.stream()
+			.filter((line) -> line.startsWith(label))
+			.map((line) -> line.substring(label.length()).strip().split(" ", 2)[0])
+			.filter((word) -> word.matches("\\d{1,9}"))
+			.mapToLong(Long::parseLong)
+			.findFirst()
+			.orElse(UNLIMITED);
+	}
+
+	private static List<String> lines(Path file) {
+		try {
+			return Files.readAllLines(file);
+		}
+		catch (IOException ex) {
+			logger.trace("{} sets no limit", file, ex);
+			return List.of();
+		}
+	}
+
+	int maxConnections(boolean encrypted) {
+		Cost cost = encrypted ? ENCRYPTED : PLAIN;
+		long bySystem = Math.min(this.descriptors / cost.descriptors(), this.threads / cost.threads()) / 2;
+		long byMemory = Math.min(this.memory / cost.memory(), this.heap / 2 / Math.max(cost.heap(), 1));
+		return (int) Math.max(Math.min(bySystem, Math.max(byMemory, FEWEST_BY_MEMORY)), FEWEST);
+	}
+
+	/**
+	 * Return how many clients may be in their TLS handshake, before the engine counts
+	 * them.
+	 */
+	int handshakes() {
+		return (int) Math.max(Math.min(this.descriptors, this.threads) / PART_FOR_HANDSHAKES, FEWEST);
+	}
+
+	/**
+	 * What one connection takes.
+	 */
+	private record Cost(int descriptors, int threads, long heap, long memory) {
+	}
+
+}

@@ -1,0 +1,46 @@
+package io.github.dqlite4j.node;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ConnectionBudgetTests {
+
+	@ParameterizedTest
+	@CsvSource({ "1000000, 1000000, 128, 19, 80, 80", "1000000, 1000000, 2048, 732, 2342, 1464",
+			"240, 1000000, 2048, 732, 60, 30", "1000000, 200, 2048, 732, 100, 50",
+			"1000000, 1000000, 128, 732, 2342, 682" })
+	void followsTheScarcestResource(long descriptors, long threads, long heap, long memory, int plain, int encrypted) {
+		ConnectionBudget budget = new ConnectionBudget(descriptors, threads, heap << 20, memory << 20);
+		assertThat(budget.maxConnections(false)).isEqualTo(plain);
+		assertThat(budget.maxConnections(true)).isEqualTo(encrypted);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0::/, pids.max, 300, 300", "0::/pod/app, pod/pids.max, 300, 300",
+			"5:pids:/docker/a, pids/pids.max, 300, 300", "0::/, pids.max, max, 900",
+			"0::/app, other/pids.max, 1, 900" })
+	void readsTheLimitsOfProcessAndCgroup(String cgroup, String file, String limit, long threads, @TempDir Path root)
+			throws IOException {
+		write(root.resolve("proc/self/limits"),
+				"Max processes   900   unlimited   processes\nMax open files   256   512   files");
+		write(root.resolve("proc/self/fd/0"), "");
+		write(root.resolve("proc/self/cgroup"), cgroup);
+		write(root.resolve("sys/fs/cgroup").resolve(file), limit);
+		ConnectionBudget budget = ConnectionBudget.read(root, 0);
+		assertThat(budget.descriptors()).isEqualTo(255);
+		assertThat(budget.threads()).isEqualTo(threads);
+	}
+
+	private static void write(Path file, String text) throws IOException {
+		Files.createDirectories(file.getParent());
+		Files.writeString(file, text + "\n");
+	}
+
+}
