@@ -51,28 +51,46 @@ final class Beginning {
 	 * savepoints. With the write permit, this takes the write lock.
 	 */
 	void send(Deadline deadline) throws SQLException {
-		send(true, deadline);
-	}
-
-	/**
-	 * Like {@link #send(Deadline)}.
-	 * @param reads whether something is read before the next write; if not, that write
-	 * can take the lock
-	 */
-	void send(boolean reads, Deadline deadline) throws SQLException {
 		if (this.transaction.needsBegin()) {
-			sendWithoutSavepoints(reads, deadline);
+			sendWithoutSavepoints(deadline);
 			sendSavepoints(deadline);
 		}
 	}
 
-	void sendWithoutSavepoints(boolean reads, Deadline deadline) throws SQLException {
+	/**
+	 * Return whether the next write can begin the transaction, and take the lock itself.
+	 */
+	boolean isLeftToWrite() {
+		return this.transaction.needsBegin() && !this.transaction.hasEarlySavepoints();
+	}
+
+	/**
+	 * Begin without the lock, and run a first write that returns rows. These are two
+	 * round trips, but one exchange: if the leader changes while the write waits for the
+	 * lock, both are repeated on the next one.
+	 */
+	<T> T sendWith(String sql, Parameters parameters, Deadline deadline, Exchange<T> write) throws SQLException {
+		try {
+			return this.retry.run(sql, parameters, false, deadline, (session) -> {
+				if (!session.isInTransaction()) {
+					session.begin(this.transaction.recording().isStarted() ? Recording.START_SQL : LOCK,
+							this.sessions.exchangeDeadline(deadline));
+				}
+				return write.run(session);
+			});
+		}
+		finally {
+			this.transaction.releaseUnlessBegun();
+		}
+	}
+
+	void sendWithoutSavepoints(Deadline deadline) throws SQLException {
 		if (!this.transaction.needsBegin()) {
 			return;
 		}
 		try {
 			this.retry.run(false, deadline, (session) -> {
-				begin(session, reads, this.sessions.exchangeDeadline(deadline));
+				begin(session, this.sessions.exchangeDeadline(deadline));
 				return true;
 			});
 		}
@@ -90,11 +108,11 @@ final class Beginning {
 		}
 	}
 
-	private void begin(Session session, boolean reads, Deadline deadline) throws IOException, EngineException {
+	private void begin(Session session, Deadline deadline) throws IOException, EngineException {
 		if (!this.transaction.recording().isStarted()) {
 			session.begin(this.transaction.hasPermit() ? LOCK : "BEGIN", deadline);
 		}
-		else if (this.transaction.hasPermit() && reads) {
+		else if (this.transaction.hasPermit()) {
 			lockAfterSavepoint(session, deadline);
 		}
 		else {

@@ -69,7 +69,7 @@ final class PlacedActions implements TransactionActions {
 		if (action == null || !this.transaction.hasPermit()) {
 			return;
 		}
-		beginning.sendWithoutSavepoints(true, deadline);
+		beginning.sendWithoutSavepoints(deadline);
 		this.waiting = null;
 		run(action);
 		beginning.sendSavepoints(deadline);

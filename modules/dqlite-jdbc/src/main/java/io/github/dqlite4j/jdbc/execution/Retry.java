@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <li>outside a transaction, an exchange that was not executed or writes nothing is
  * repeated on the next leader;
  * <li>a write or COMMIT with an unknown outcome is never repeated;
- * <li>a transaction is lost with its session;
+ * <li>a transaction is lost with its session, except in the exchange that begins it;
  * <li>what the node has ended on purpose is never repeated;
  * <li>a statement that {@linkplain FatalStatements ends nodes} is not sent again.
  * </ul>
@@ -100,6 +100,9 @@ final class Retry {
 			}
 			catch (IllegalArgumentException ex) {
 				this.fatal.undecided();
+				if (session != null) {
+					this.transaction.updateFrom(session);
+				}
 				throw SqlExceptions.data(ex.getMessage(), "22021");
 			}
 			failIfFatal(commits, failure, deadline);
@@ -177,13 +180,7 @@ final class Retry {
 		FailureKind kind = FailureKind.of(failure);
 		try {
 			if (!kind.endsSession()) {
-				if (session != null) {
-					this.transaction.updateFrom(session);
-				}
-				long start = System.nanoTime();
-				boolean again = kind == FailureKind.BUSY && backoff.awaitLock(busy.earlier(deadline));
-				this.sessions.lockWaitEnded(start);
-				return again;
+				return awaitLock(kind, session, busy.earlier(deadline), backoff);
 			}
 			this.sessions.discard();
 			boolean repeatable = !inside && kind != FailureKind.MALFORMED_RESPONSE && !kind.isDeliberate()
@@ -196,6 +193,26 @@ final class Retry {
 					? SqlExceptions.connectionLost(
 							"The thread was interrupted while it waited for a leader; nothing was executed", ex)
 					: SqlExceptions.timedOut("The thread was interrupted while it waited for the write lock", ex);
+		}
+	}
+
+	/**
+	 * A transaction does not count as begun while its first statement is repeated for the
+	 * lock. It has done nothing, so it can still move to another leader.
+	 */
+	private boolean awaitLock(FailureKind kind, @Nullable Session session, Deadline until, Backoff backoff)
+			throws InterruptedException {
+		long start = System.nanoTime();
+		boolean again = false;
+		try {
+			again = kind == FailureKind.BUSY && backoff.awaitLock(until);
+			return again;
+		}
+		finally {
+			this.sessions.lockWaitEnded(start);
+			if (!again && session != null) {
+				this.transaction.updateFrom(session);
+			}
 		}
 	}
 

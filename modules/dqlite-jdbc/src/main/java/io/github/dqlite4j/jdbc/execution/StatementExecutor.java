@@ -217,9 +217,14 @@ public final class StatementExecutor {
 				: session.query(sql, parameters, deadlines);
 		RowStream rows;
 		if (this.transaction.isActive()) {
-			this.beginning.send(star, deadline);
+			// a star reads the schema first, which needs the lock
+			boolean bringsBegin = !star && this.beginning.isLeftToWrite();
+			if (!bringsBegin) {
+				this.beginning.send(deadline);
+			}
 			this.recording.add(statement, sql, parameters);
-			rows = this.retry.run(sql, parameters, false, deadline, exchange);
+			rows = bringsBegin ? this.beginning.sendWith(sql, parameters, deadline, exchange)
+					: this.retry.run(sql, parameters, false, deadline, exchange);
 			this.recording.told(rows);
 		}
 		else {
@@ -257,8 +262,7 @@ public final class StatementExecutor {
 			changed(statement);
 			return result;
 		}
-		boolean bringsBegin = this.transaction.needsBegin() && statement.kind().countsRows()
-				&& !this.transaction.hasEarlySavepoints();
+		boolean bringsBegin = statement.kind().countsRows() && this.beginning.isLeftToWrite();
 		if (!bringsBegin) {
 			this.beginning.send(deadline);
 		}
