@@ -19,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Nodes;
@@ -167,6 +168,70 @@ class FatalStatementTests {
 			assertThat(this.ended).hasSize(kills);
 			this.ended.get(kills - 1).awaitEnd();
 			this.ended.get(kills - 1).restart();
+		}
+	}
+
+	@Test
+	void twoKillsInARowDoNotStopOtherValuesOfATextThatHasWorked() throws Exception {
+		startCluster();
+		change("sound");
+		assertThat(failureOf(() -> change("fatal 1")).getSQLState()).isEqualTo("40001");
+		assertThat(failureOf(() -> change("fatal 2")).getSQLState()).isEqualTo("40001");
+		restartTwoEndedNodes();
+		change("other");
+		assertThat(Sql.rows(this.url, "SELECT a FROM t")).endsWith("other");
+	}
+
+	@Test
+	void statementThatHasWorkedWithTheSameValuesIsRefusedAfterTheThirdNode() throws Exception {
+		startCluster();
+		change("usual");
+		// only in a request, and not in the rows that the nodes send each other
+		this.fatalWords = List.of("INSERT INTO t (a)");
+		assertThat(failureOf(() -> change("usual")).getSQLState()).isEqualTo("40001");
+		assertThat(failureOf(() -> change("usual")).getSQLState()).isEqualTo("40001");
+		restartTwoEndedNodes();
+		assertThat(failureOf(() -> change("usual")).getMessage()).contains("probably ended 3 nodes");
+		assertThat(failureOf(() -> change("other")).getSQLState()).isEqualTo("58000");
+		assertThat(this.ended).hasSize(3);
+	}
+
+	@Test
+	void batchThatEndsNodesIsRefusedAlthoughOthersAreAnswered() throws Exception {
+		startCluster();
+		assertThat(failureOf(() -> insertBatch("fatal")).getSQLState()).isEqualTo("40001");
+		insertBatch("sound");
+		assertThat(failureOf(() -> insertBatch("fatal")).getSQLState()).isEqualTo("58000");
+		restartTwoEndedNodes();
+		insertBatch("other");
+	}
+
+	@Test
+	void queryThatEndsNodesAfterItsFirstRowsIsRefusedAfterTheSecond() throws Exception {
+		ClusterProcesses cluster = this.nodes.cluster();
+		try (Connection connection = DriverManager.getConnection(cluster.url("app") + "?leaderTimeout=4m");
+				Statement statement = connection.createStatement()) {
+			for (String state : List.of("08006", "58000")) {
+				ResultSet rows = statement.executeQuery(
+						"WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n) SELECT zeroblob(100000) FROM n");
+				cluster.leader().kill();
+				assertThat(failureOf(() -> {
+					while (rows.next()) {
+						rows.getRow();
+					}
+				}).getSQLState()).isEqualTo(state);
+			}
+		}
+	}
+
+	private void insertBatch(String last) throws SQLException {
+		try (Connection connection = DriverManager.getConnection(this.url);
+				PreparedStatement insert = connection.prepareStatement("INSERT INTO t (a) VALUES (?)")) {
+			for (String value : List.of("first", "second", last)) {
+				insert.setString(1, value);
+				insert.addBatch();
+			}
+			insert.executeBatch();
 		}
 	}
 

@@ -79,11 +79,20 @@ public final class SuspectStatements {
 	}
 
 	/**
+	 * Return the nodes that were lost during a statement, or {@code null} if it is no
+	 * suspect.
+	 */
+	public @Nullable Losses losses(String key) {
+		Losses losses = this.suspects.get(key);
+		return (losses != null && !isForgotten(losses)) ? losses : null;
+	}
+
+	/**
 	 * Return the number of nodes that were lost during a statement.
 	 */
 	public int nodesLost(String key) {
-		Losses losses = this.suspects.get(key);
-		return (losses != null && !isForgotten(losses)) ? losses.nodes() : 0;
+		Losses losses = losses(key);
+		return (losses != null) ? losses.nodes() + losses.excused() : 0;
 	}
 
 	/**
@@ -100,36 +109,42 @@ public final class SuspectStatements {
 
 	/**
 	 * Record that a suspect is about to be sent.
-	 * @param nodesLost the number of nodes by key, should this one be lost too
 	 */
-	public void trying(Map<String, Integer> nodesLost) {
-		change(() -> nodesLost.forEach((key, nodes) -> this.onTrial.put(key, new Losses(nodes, this.clock.instant()))));
+	public void trying(List<Trial> trials, String node) {
+		change(() -> trials.forEach((trial) -> this.onTrial.put(trial.key(), trial.lost(node, this.clock.instant()))));
 	}
 
 	/**
-	 * Record that a node was lost. Those who report the same number mean the same node.
-	 * @param nodesLost the number of nodes by key, including this one
+	 * Record that a node was lost. It counts once, however many connections have tried a
+	 * suspect on it. If one of them had an answer, it counts as the first.
+	 * @param keys the keys of the statement
+	 * @param trials those of them that were suspects when it was sent
+	 * @param node the node, if it is known
 	 */
-	public void lost(Map<String, Integer> nodesLost) {
-		change(() -> nodesLost.forEach((key, nodes) -> {
-			this.onTrial.remove(key);
-			if (nodes > nodesLost(key)) {
-				this.suspects.put(key, new Losses(nodes, this.clock.instant()));
+	public void lost(List<String> keys, List<Trial> trials, @Nullable String node) {
+		change(() -> {
+			Instant now = this.clock.instant();
+			for (Trial trial : trials) {
+				this.onTrial.remove(trial.key());
+				this.suspects.replace(trial.key(), trial.before(), trial.lost(node, now));
 			}
-		}));
+			keys.stream()
+				.filter((key) -> losses(key) == null)
+				.forEach((key) -> this.suspects.put(key, new Losses(1, 0, now, node)));
+		});
 	}
 
 	/**
 	 * Record that a node has survived a suspect.
 	 * @param answered whether it has run the statement to its end, which clears it
 	 */
-	public void survived(Set<String> keys, boolean answered) {
-		change(() -> {
-			this.onTrial.keySet().removeAll(keys);
+	public void survived(List<Trial> trials, boolean answered) {
+		change(() -> trials.forEach((trial) -> {
+			this.onTrial.remove(trial.key());
 			if (answered) {
-				this.suspects.keySet().removeAll(keys);
+				this.suspects.remove(trial.key());
 			}
-		});
+		}));
 	}
 
 	/**
@@ -143,7 +158,9 @@ public final class SuspectStatements {
 					String[] parts = line.split(" ");
 					// the clock may have been set back since
 					Instant last = Collections.min(List.of(Instant.parse(parts[2]), this.clock.instant()));
-					this.suspects.put(parts[0], new Losses(Integer.parseInt(parts[1]), last));
+					int nodes = Integer.parseInt(parts[1]);
+					// a single loss is only written once another was excused
+					this.suspects.put(parts[0], new Losses(nodes, (nodes == 1) ? 1 : 0, last, null));
 				}
 			}
 			catch (IOException | IndexOutOfBoundsException | NumberFormatException | DateTimeParseException ex) {
@@ -155,10 +172,16 @@ public final class SuspectStatements {
 	}
 
 	/**
-	 * Stop writing to the directory of a node.
+	 * Stop writing to the directory of a node. The node has stopped in order, so the
+	 * suspects that still run have not ended it.
 	 */
 	public void leave(Path directory) {
-		change(() -> this.files.remove(directory.resolve(FILE)));
+		Path file = directory.resolve(FILE);
+		change(() -> {
+			if (this.files.remove(file)) {
+				write(file, lines(this.suspects));
+			}
+		});
 	}
 
 	private boolean isForgotten(Losses losses) {
@@ -172,18 +195,23 @@ public final class SuspectStatements {
 			this.suspects.values().removeIf(this::isForgotten);
 			Map<String, Losses> all = new HashMap<>(this.suspects);
 			all.putAll(this.onTrial);
-			List<String> lines = new ArrayList<>();
-			all.forEach((key, losses) -> {
-				if (losses.nodes() > 1) {
-					lines.add(key + " " + losses.nodes() + " " + losses.last());
-				}
-			});
-			Collections.sort(lines);
+			List<String> lines = lines(all);
 			this.files.forEach((file) -> write(file, lines));
 		}
 		finally {
 			this.lock.unlock();
 		}
+	}
+
+	private static List<String> lines(Map<String, Losses> suspects) {
+		List<String> lines = new ArrayList<>();
+		suspects.forEach((key, losses) -> {
+			if (losses.nodes() + losses.excused() > 1) {
+				lines.add(key + " " + losses.nodes() + " " + losses.last());
+			}
+		});
+		Collections.sort(lines);
+		return lines;
 	}
 
 	/**
@@ -205,7 +233,33 @@ public final class SuspectStatements {
 		}
 	}
 
-	private record Losses(int nodes, Instant last) {
+	/**
+	 * The nodes that were lost during a statement since its last answer.
+	 *
+	 * @param nodes how many count against it
+	 * @param excused how many more were put down to other causes
+	 * @param last when the last one was lost
+	 * @param lastNode that node, if it is known
+	 */
+	public record Losses(int nodes, int excused, Instant last, @Nullable String lastNode) {
+	}
+
+	/**
+	 * An execution of a suspect.
+	 *
+	 * @param key its key
+	 * @param before its losses when it was sent
+	 * @param excuses how many losses may be excused in all, unless it was refused before
+	 */
+	public record Trial(String key, Losses before, int excuses) {
+
+		private Losses lost(@Nullable String node, Instant time) {
+			int nodes = this.before.nodes();
+			int excused = this.before.excused();
+			return (nodes == 1 && excused < this.excuses) ? new Losses(nodes, excused + 1, time, node)
+					: new Losses(nodes + 1, excused, time, node);
+		}
+
 	}
 
 }

@@ -6,9 +6,10 @@ import java.security.MessageDigest;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -16,8 +17,11 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.Session;
+import io.github.dqlite4j.client.internal.AnsweredStatements;
 import io.github.dqlite4j.client.internal.Sha256;
 import io.github.dqlite4j.client.internal.SuspectStatements;
+import io.github.dqlite4j.client.internal.SuspectStatements.Losses;
+import io.github.dqlite4j.client.internal.SuspectStatements.Trial;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
@@ -36,6 +40,12 @@ import org.slf4j.LoggerFactory;
  * <p>
  * A statement is suspected with its values, and with any values. An answer to it with
  * other values only clears the latter.
+ * <p>
+ * The statements that an application needs most are the likeliest to be running when two
+ * nodes are killed. So one more loss is excused for what has had answers. If
+ * {@code INSERT INTO t VALUES (?)} has worked with 1, and two nodes are lost while it
+ * runs with 2, only the value 2 is refused. A third node in a row gets all values
+ * refused.
  */
 final class FatalStatements {
 
@@ -49,13 +59,22 @@ final class FatalStatements {
 	 */
 	private static final long SPREAD_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-	private static final int MOST_KEYS = 200;
+	/**
+	 * Enough for a rolling restart in which each of five voters is the leader in turn.
+	 */
+	private static final int EXCUSED_RESTARTS = 5;
+
+	private static final int MOST_KEYS = 500;
 
 	private static final int LONGEST_KEPT = 20_000;
 
 	private static final int LONGEST_NAME = 1000;
 
 	private final SessionHolder sessions;
+
+	private final String cluster;
+
+	private final AnsweredStatements answered;
 
 	private final Map<String, String> keys = new HashMap<>();
 
@@ -64,14 +83,14 @@ final class FatalStatements {
 	 */
 	private @Nullable String sql;
 
-	private Parameters parameters = Parameters.NONE;
+	private List<Parameters> parameters = List.of();
 
 	private @Nullable NodeAddress node;
 
 	/**
-	 * If it is a suspect: its keys, each with its number of nodes should this one end.
+	 * One for each key by which it is a suspect.
 	 */
-	private Map<String, Integer> trial = Map.of();
+	private List<Trial> trials = List.of();
 
 	private @Nullable RowStream arriving;
 
@@ -83,25 +102,36 @@ final class FatalStatements {
 
 	FatalStatements(SessionHolder sessions) {
 		this.sessions = sessions;
+		this.cluster = sessions.cluster()
+			.options()
+			.nodes()
+			.stream()
+			.map(NodeAddress::toString)
+			.sorted()
+			.toList()
+			.toString();
+		this.answered = AnsweredStatements.of(this.cluster);
 	}
 
 	/**
-	 * Return whether a node was lost during a statement with this text.
+	 * Return whether a statement is a suspect with these values, or with any.
 	 */
 	boolean isSuspect(String sql, Parameters parameters) {
-		return !suspects.isEmpty() && suspects.hasKeyThatBegins(key(sql, parameters));
+		return !trials(sql, List.of(parameters)).isEmpty();
 	}
 
 	/**
 	 * Return the exception for a statement that must not be sent, or {@code null}.
 	 */
-	@Nullable SQLException refusal(@Nullable String sql, Parameters parameters) {
-		if (sql == null || !isSuspect(sql, parameters)) {
+	@Nullable SQLException refusal(@Nullable String sql, List<Parameters> parameters) {
+		List<Trial> next = (sql != null) ? trials(sql, parameters) : List.of();
+		if (sql == null || next.isEmpty()) {
 			this.clearedOn = this.sessions.current();
 			return null;
 		}
 		this.clearedOn = null;
-		for (String key : nextLoss(sql, parameters).keySet()) {
+		for (Trial trial : next) {
+			String key = trial.key();
 			Instant until = suspects.refusedUntil(key);
 			if (until != null) {
 				return SqlExceptions.endsNodes(explain(sql, parameters, suspects.nodesLost(key), until), null);
@@ -115,19 +145,19 @@ final class FatalStatements {
 	 * node must show that it lives.
 	 * @param sql its statement, or {@code null} if it only begins or ends a transaction
 	 */
-	void sending(@Nullable String sql, Parameters parameters, Session session, Deadline deadline)
+	void sending(@Nullable String sql, List<Parameters> parameters, Session session, Deadline deadline)
 			throws UnsentException, EngineException {
-		if (sql != null && session != this.clearedOn && isSuspect(sql, parameters)) {
-			beginTrial(nextLoss(sql, parameters), session, deadline);
+		if (sql != null && session != this.clearedOn) {
+			beginTrial(trials(sql, parameters), session, deadline);
 		}
 		this.sql = sql;
 		this.parameters = parameters;
 		this.node = session.node();
 	}
 
-	private void beginTrial(Map<String, Integer> next, Session session, Deadline deadline)
+	private void beginTrial(List<Trial> next, Session session, Deadline deadline)
 			throws UnsentException, EngineException {
-		if (Collections.max(next.values()) > 1) {
+		if (!next.isEmpty()) {
 			LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(SPREAD_NANOS));
 			try {
 				session.isLeader(this.sessions.exchangeDeadline(deadline));
@@ -135,8 +165,8 @@ final class FatalStatements {
 			catch (IOException ex) {
 				throw UnsentException.behind(session.node(), ex);
 			}
-			suspects.trying(next);
-			this.trial = next;
+			suspects.trying(next, session.node().toString());
+			this.trials = next;
 		}
 	}
 
@@ -149,16 +179,23 @@ final class FatalStatements {
 			rowsRead();
 		}
 		else {
-			forget(true);
+			succeeded();
 		}
+	}
+
+	/**
+	 * Note that the node has answered with an error.
+	 */
+	void rejected() {
+		forget(true);
 	}
 
 	/**
 	 * Note that more rows may have arrived.
 	 */
 	void rowsRead() {
-		if (!this.trial.isEmpty() && this.arriving != null && this.arriving.isReceived()) {
-			forget(true);
+		if (this.arriving != null && !this.arriving.isArriving()) {
+			succeeded();
 		}
 	}
 
@@ -176,20 +213,22 @@ final class FatalStatements {
 	 */
 	@Nullable SQLException lost(Exception failure) {
 		String sent = this.sql;
-		Parameters values = this.parameters;
+		List<Parameters> values = this.parameters;
 		NodeAddress address = this.node;
-		Map<String, Integer> losses = this.trial;
-		if (sent == null || address == null || !losses.isEmpty() && this.sessions.cluster().answers(address)) {
+		List<Trial> failed = this.trials;
+		if (sent == null || address == null || !failed.isEmpty() && this.sessions.cluster().answers(address)) {
 			forget(false);
 			return null;
 		}
-		this.trial = Map.of();
+		if (this.arriving != null) {
+			failed = failed.stream().map((trial) -> allowForRestarts(trial, address)).toList();
+		}
+		this.trials = List.of();
 		forget(false);
-		if (losses.isEmpty()) {
-			suspect(sent, values);
+		suspects.lost(keys(sent, values), failed, address.toString());
+		if (failed.isEmpty()) {
 			return null;
 		}
-		suspects.lost(losses);
 		SQLException refusal = refusal(sent, values);
 		if (refusal == null) {
 			return null;
@@ -200,37 +239,69 @@ final class FatalStatements {
 	}
 
 	/**
+	 * A node that stops in order cuts off a result that is read slowly. The reader first
+	 * gets the rows in the buffers of the connection, and by then the node is gone as if
+	 * it had crashed. But a rolling restart brings each node back before it stops the
+	 * next.
+	 */
+	private Trial allowForRestarts(Trial trial, NodeAddress lost) {
+		String previous = trial.before().lastNode();
+		boolean stillDown = previous != null && !previous.equals(lost.toString())
+				&& !this.sessions.cluster().answers(NodeAddress.parse(previous));
+		return stillDown ? trial : new Trial(trial.key(), trial.before(), EXCUSED_RESTARTS);
+	}
+
+	/**
 	 * Note that a node was lost while a statement ran that was no suspect.
 	 */
 	void suspect(String sql, Parameters parameters) {
-		Map<String, Integer> first = nextLoss(sql, parameters);
-		first.replaceAll((key, nodes) -> 1);
-		suspects.lost(first);
+		suspects.lost(keys(sql, List.of(parameters)), List.of(), null);
+	}
+
+	private void succeeded() {
+		if (this.sql != null && this.sql.length() <= LONGEST_KEPT) {
+			this.answered.add(key(this.sql, this.parameters), this.sql, this.parameters);
+		}
+		forget(true);
 	}
 
 	private void forget(boolean answered) {
-		if (!this.trial.isEmpty()) {
-			suspects.survived(this.trial.keySet(), answered);
-			this.trial = Map.of();
+		if (!this.trials.isEmpty()) {
+			suspects.survived(this.trials, answered);
+			this.trials = List.of();
 		}
 		this.sql = null;
-		this.parameters = Parameters.NONE;
+		this.parameters = List.of();
 		this.arriving = null;
 	}
 
-	private Map<String, Integer> nextLoss(String sql, Parameters parameters) {
-		String withAnyValues = key(sql, parameters);
-		String withThese = withAnyValues + ":" + digest(sql, parameters);
-		return new HashMap<>(Map.of(withAnyValues, suspects.nodesLost(withAnyValues) + 1, withThese,
-				suspects.nodesLost(withThese) + 1));
+	private List<Trial> trials(String sql, List<Parameters> parameters) {
+		if (suspects.isEmpty() || !suspects.hasKeyThatBegins(key(sql, parameters))) {
+			return List.of();
+		}
+		String text = key(sql, parameters);
+		List<Trial> found = new ArrayList<>();
+		for (String key : keys(sql, parameters)) {
+			Losses losses = suspects.losses(key);
+			if (losses != null) {
+				boolean hasWorked = key.equals(text) ? this.answered.contains(text)
+						: this.answered.contains(text, sql, parameters);
+				found.add(new Trial(key, losses, hasWorked ? 1 : 0));
+			}
+		}
+		return found;
 	}
 
-	private String key(String sql, Parameters parameters) {
+	private List<String> keys(String sql, List<Parameters> parameters) {
+		String withAnyValues = key(sql, parameters);
+		return List.of(withAnyValues, withAnyValues + ":" + digest(sql, parameters));
+	}
+
+	private String key(String sql, List<Parameters> parameters) {
 		String subject = subject(sql, parameters);
 		String key = this.keys.get(subject);
 		if (key == null) {
-			key = digest(this.sessions.cluster().options().nodes().stream().map(NodeAddress::toString).sorted().toList()
-					+ SqlTokens.withoutValues(subject), Parameters.NONE);
+			key = digest(this.cluster + SqlTokens.withoutValues(subject), List.of());
 			if (this.keys.size() >= MOST_KEYS) {
 				this.keys.clear();
 			}
@@ -245,12 +316,13 @@ final class FatalStatements {
 	 * The driver asks for the columns of all results with one text, whose parameter is
 	 * the query. One query must not get the others refused.
 	 */
-	private static String subject(String sql, Parameters parameters) {
-		return (parameters.count() == 1 && parameters.value(0) instanceof String query
-				&& sql.contains("dqlite_columns(?1)")) ? "the columns of: " + query : sql;
+	private static String subject(String sql, List<Parameters> parameters) {
+		return (parameters.size() == 1 && parameters.get(0).count() == 1
+				&& parameters.get(0).value(0) instanceof String query && sql.contains("dqlite_columns(?1)"))
+						? "the columns of: " + query : sql;
 	}
 
-	private static String explain(String sql, Parameters parameters, int nodes, Instant until) {
+	private static String explain(String sql, List<Parameters> parameters, int nodes, Instant until) {
 		String name = SqlTokens.withoutValues(subject(sql, parameters));
 		return "A statement has probably ended " + nodes + " nodes, which were lost one after the other while they ran"
 				+ " it. It is not sent to another node before " + until.truncatedTo(ChronoUnit.SECONDS)
@@ -258,14 +330,16 @@ final class FatalStatements {
 				+ ((name.length() > LONGEST_NAME) ? name.substring(0, LONGEST_NAME) + "…" : name);
 	}
 
-	private static String digest(String text, Parameters parameters) {
+	private static String digest(String text, List<Parameters> executions) {
 		MessageDigest digest = Sha256.newDigest();
 		digest.update(text.getBytes(StandardCharsets.UTF_8));
-		for (int i = 0; i < parameters.count(); i++) {
-			Object value = parameters.value(i);
-			digest.update((byte) 0);
-			digest.update(
-					(value instanceof byte[] bytes) ? bytes : String.valueOf(value).getBytes(StandardCharsets.UTF_8));
+		for (Parameters parameters : executions) {
+			for (int i = 0; i < parameters.count(); i++) {
+				Object value = parameters.value(i);
+				digest.update((byte) 0);
+				digest.update((value instanceof byte[] bytes) ? bytes
+						: String.valueOf(value).getBytes(StandardCharsets.UTF_8));
+			}
 		}
 		return HexFormat.of().formatHex(digest.digest(), 0, 16);
 	}

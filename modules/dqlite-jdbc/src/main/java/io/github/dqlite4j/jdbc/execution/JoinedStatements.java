@@ -93,7 +93,7 @@ final class JoinedStatements {
 		if (this.transaction.hasEarlySavepoints()) {
 			this.beginning.send(deadline);
 		}
-		List<Response.Result> results = send(sent, deadline);
+		List<Response.Result> results = send(sent, values, deadline);
 		for (int i = 0; i < results.size(); i++) {
 			this.recording.add(statements.get(i), sent.get(i).sql(), sent.get(i).parameters());
 			this.recording.told(results.get(i));
@@ -103,11 +103,12 @@ final class JoinedStatements {
 		return results;
 	}
 
-	private List<Response.Result> send(List<Write> writes, Deadline deadline) throws SQLException {
+	private List<Response.Result> send(List<Write> writes, List<Parameters> values, Deadline deadline)
+			throws SQLException {
 		// if their node ends, they are suspected together
 		String all = writes.stream().map(Write::sql).distinct().collect(Collectors.joining("; "));
 		try {
-			return this.retry.run(all, Parameters.NONE, false, deadline, (session) -> {
+			return this.retry.run(all, values, false, deadline, (session) -> {
 				if (!session.hasFunctions()) {
 					// a new leader with an engine that does not check the schema
 					return List.of();

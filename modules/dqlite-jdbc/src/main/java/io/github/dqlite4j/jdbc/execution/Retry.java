@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.execution;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.client.Session;
@@ -72,6 +73,14 @@ final class Retry {
 	 */
 	<T> T run(@Nullable String sql, Parameters parameters, boolean commits, Deadline deadline, Exchange<T> exchange)
 			throws SQLException {
+		return run(sql, List.of(parameters), commits, deadline, exchange);
+	}
+
+	/**
+	 * Run an exchange with several executions, each with its own values.
+	 */
+	<T> T run(@Nullable String sql, List<Parameters> parameters, boolean commits, Deadline deadline,
+			Exchange<T> exchange) throws SQLException {
 		Backoff backoff = null;
 		Session waitingOn = null;
 		Deadline busy = Deadline.NEVER;
@@ -141,7 +150,7 @@ final class Retry {
 			this.fatal.undecided();
 		}
 		else {
-			this.fatal.answered(null);
+			this.fatal.rejected();
 		}
 	}
 

@@ -355,7 +355,7 @@ public final class StatementExecutor {
 		prepareContext(statement, deadline);
 		this.beginning.send(deadline);
 		String sql = text(statement);
-		List<Response> outcomes = this.retry.run(sql, Parameters.NONE, false, deadline, (session) -> {
+		List<Response> outcomes = this.retry.run(sql, batch, false, deadline, (session) -> {
 			try {
 				return session.executeBatch(sql, batch, this.sessions.exchangeDeadline(deadline));
 			}

@@ -7,9 +7,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.Map;
-import java.util.Set;
+import java.util.List;
 
+import io.github.dqlite4j.client.internal.SuspectStatements.Trial;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,14 +21,16 @@ class SuspectStatementsTests {
 
 	private static final Instant START = Instant.parse("2026-03-01T12:00:00Z");
 
+	private static final String NODE = "127.0.0.1:9001";
+
 	@TempDir
 	private Path directory;
 
 	@Test
 	void processThatEndsWithItsNodeRefusesTheSuspectAfterItsRestart() {
 		SuspectStatements first = processAt(START);
-		first.lost(Map.of("a", 1));
-		first.trying(Map.of("a", 2));
+		lose(first, 0);
+		first.trying(trial(first, 0), NODE);
 		assertThat(first.refusedUntil("a")).isNull();
 		assertThat(processAt(START.plusSeconds(20)).refusedUntil("a")).isEqualTo(START.plusSeconds(600));
 	}
@@ -36,9 +38,9 @@ class SuspectStatementsTests {
 	@Test
 	void answerLeavesNothingBehind() {
 		SuspectStatements first = processAt(START);
-		first.lost(Map.of("a", 1));
-		first.trying(Map.of("a", 2));
-		first.survived(Set.of("a"), true);
+		lose(first, 0);
+		first.trying(trial(first, 0), NODE);
+		first.survived(trial(first, 0), true);
 		assertThat(first.isEmpty()).isTrue();
 		assertThat(this.directory).isEmptyDirectory();
 	}
@@ -46,7 +48,10 @@ class SuspectStatementsTests {
 	@ParameterizedTest
 	@CsvSource({ "2, PT10M", "3, PT1H", "4, PT6H", "5, P1D", "9, P1D" })
 	void refusalGrowsWithEachNode(int nodes, Duration refusal) {
-		processAt(START).lost(Map.of("a", nodes));
+		SuspectStatements first = processAt(START);
+		for (int i = 0; i < nodes; i++) {
+			lose(first, 0);
+		}
 		Instant end = START.plus(refusal);
 		assertThat(processAt(end.minusSeconds(1)).refusedUntil("a")).isEqualTo(end);
 		assertThat(processAt(end).refusedUntil("a")).isNull();
@@ -70,6 +75,57 @@ class SuspectStatementsTests {
 		assertThat(suspects.refusedUntil("a")).isEqualTo(START.plus(Duration.ofMinutes(10)));
 		assertThat(suspects.refusedUntil("b")).isEqualTo(START.plus(Duration.ofMinutes(10)));
 		assertThat(suspects.refusedUntil("c")).isNull();
+	}
+
+	@Test
+	void nodeThatStopsInOrderDoesNotBlameARunningSuspect() {
+		SuspectStatements first = processAt(START);
+		lose(first, 0);
+		first.trying(trial(first, 0), NODE);
+		first.leave(this.directory);
+		assertThat(processAt(START).isEmpty()).isTrue();
+	}
+
+	@Test
+	void excuseIsUsedUpAlsoIfTheProcessEndsWithItsNode() {
+		SuspectStatements first = processAt(START);
+		lose(first, 1);
+		first.trying(trial(first, 1), NODE);
+		SuspectStatements second = processAt(START);
+		assertThat(second.refusedUntil("a")).isNull();
+		lose(second, 1);
+		assertThat(second.refusedUntil("a")).isEqualTo(START.plusSeconds(600));
+	}
+
+	@Test
+	void nodeCountsOnceForAllItsConnections() {
+		SuspectStatements suspects = processAt(START);
+		lose(suspects, 1);
+		List<Trial> trial = trial(suspects, 1);
+		for (int i = 0; i < 16; i++) {
+			suspects.lost(List.of("a"), trial, NODE);
+		}
+		assertThat(suspects.nodesLost("a")).isEqualTo(2);
+		assertThat(suspects.refusedUntil("a")).isNull();
+	}
+
+	@Test
+	void answerOnAnotherConnectionMakesALossTheFirst() {
+		SuspectStatements suspects = processAt(START);
+		lose(suspects, 0);
+		List<Trial> trial = trial(suspects, 0);
+		suspects.survived(trial, true);
+		suspects.lost(List.of("a"), trial, NODE);
+		assertThat(suspects.nodesLost("a")).isOne();
+	}
+
+	private static void lose(SuspectStatements suspects, int excuses) {
+		suspects.lost(List.of("a"), trial(suspects, excuses), NODE);
+	}
+
+	private static List<Trial> trial(SuspectStatements suspects, int excuses) {
+		SuspectStatements.Losses losses = suspects.losses("a");
+		return (losses != null) ? List.of(new Trial("a", losses, excuses)) : List.of();
 	}
 
 	private SuspectStatements processAt(Instant time) {
