@@ -58,33 +58,62 @@ elif [ "$release" = 619ad047 ]; then
 	write snapshots stopped app
 	write snapshots versions versions
 	write development development app ticks versions
-else
+elif [ "$release" = bc6fa852 ]; then
 	write snapshots stopped app bounded-sequences definitions
 	write snapshots versions versions merged backup-versions
 	write development development app bounded-sequences definitions ticks versions
+else
+	write snapshots stopped app bounded-sequences definitions schemas-and-arrays
+	write snapshots versions versions merged altered backup-versions
+	write development development app bounded-sequences definitions schemas-and-arrays ticks versions
 fi
 cp -R fixtures/stopped fixtures/killed
 write snapshots stopped ticks backup
 write snapshots killed ticks kill
 
-java -XX:TieredStopAtLevel=1 -jar "$sample" --server.address=127.0.0.1 --server.port=0 \
-	--spring.datasource.dqlite.node.data-dir=fixtures/sample >sample.log 2>&1 &
-running=$!
-seconds=0
-until port=$(sed -n 's/.*Tomcat started on port \([0-9]*\).*/\1/p' sample.log) && [ -n "$port" ]; do
-	seconds=$((seconds + 1))
-	if [ $seconds -gt 300 ] || ! kill -0 "$running"; then
-		cat sample.log >&2
-		exit 1
-	fi
-	sleep 1
-done
+# start TEXT JAR ARGUMENT...: starts a server, and sets $port to the number that it prints after the text
+start() {
+	text=$1
+	shift
+	: >server.log
+	java -XX:TieredStopAtLevel=1 -jar "$@" >server.log 2>&1 &
+	running=$!
+	seconds=0
+	until port=$(sed -n "s/.*$text\([0-9]*\).*/\1/p" server.log | head -n 1) && [ -n "$port" ]; do
+		seconds=$((seconds + 1))
+		if [ $seconds -gt 300 ] || ! kill -0 "$running"; then
+			cat server.log >&2
+			exit 1
+		fi
+		sleep 1
+	done
+}
+
+# start_sample FIXTURE ARGUMENT...
+start_sample() {
+	directory=fixtures/$1
+	shift
+	start 'Tomcat started on port ' "$sample" --server.address=127.0.0.1 --server.port=0 \
+		"--spring.datasource.dqlite.node.data-dir=$directory" "$@"
+}
+
+stop() {
+	kill "$running"
+	wait "$running" || true
+	running=
+}
+
+dqlite() {
+	java -XX:TieredStopAtLevel=1 -jar "$tool" "$@" -n "127.0.0.1:$port"
+}
 
 # api METHOD PATH [BODY]
 api() {
 	curl -fsS --noproxy '*' -o /dev/null -X "$1" -H 'Content-Type: application/json' ${3:+-d "$3"} \
 		"http://127.0.0.1:$port/api/$2"
 }
+
+start_sample sample
 # each release reads the fields that it knows
 job='"title": "Tester", "startDate": "2024-02-29"'
 api POST employees '{"name": "Zo\u00eb van Dam", "firstName": "Zo\u00eb", "lastName": "van Dam", '"$job}"
@@ -98,9 +127,32 @@ else
 	api POST versions/branches '{"name": "plans"}'
 	api POST 'teams?branch=plans' '{"name": "Planned"}'
 fi
-kill "$running"
-wait "$running" || true
-running=
+stop
+
+write_with_a_secret() {
+	# the same as Fixtures.SECRET
+	export DQLITE_SECRET=dqsec1_000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f91267e8a
+	mkdir fixtures/readers fixtures/archive
+	cp -R fixtures/stopped fixtures/readers/node
+	start 'Started dqlite node .*127.0.0.1:' "$tool" server --data-dir fixtures/readers/node --disk-reserve 0 \
+		--archive "file:$PWD/fixtures/archive" --archive-interval 100ms
+	dqlite reader ann >fixtures/readers/ann.token
+	dqlite reader bob >fixtures/readers/withdrawn.token
+	dqlite reader bob --withdraw
+	dqlite sql -d later -c 'CREATE TABLE t (id INT); INSERT INTO t VALUES (7)'
+	stop
+
+	start_sample sample-cluster --spring.profiles.active=cluster --sample.instances= \
+		"--spring.datasource.dqlite.node.address=127.0.0.1:$port" "--spring.datasource.dqlite.node.join=127.0.0.1:$port"
+	for number in 1 2 3; do
+		api PUT "heartbeats/123e4567-e89b-12d3-a456-426614174000/$number"
+	done
+	stop
+}
+case $release in
+	42fc9f2 | 619ad047 | bc6fa852) ;;
+	*) write_with_a_secret ;;
+esac
 
 mkdir -p "$target"
 find fixtures -name '*reserve*' -delete

@@ -9,7 +9,6 @@ import java.util.Map;
 import javax.sql.DataSource;
 
 import com.jayway.jsonpath.JsonPath;
-import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.testing.Fixtures;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.web.servlet.client.RestTestClient;
@@ -37,9 +37,7 @@ class ReleasedDirectoryTests {
 		try (ConfigurableApplicationContext context = SpringApplication.run(SampleApplication.class,
 				"--server.address=127.0.0.1", "--server.port=0",
 				"--spring.datasource.dqlite.node.data-dir=" + directory)) {
-			ApiClient api = new ApiClient(RestTestClient.bindToServer()
-				.baseUrl("http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port"))
-				.build());
+			ApiClient api = api(context);
 			boolean first = release.equals(Fixtures.FIRST_RELEASE);
 			assertEmployees(api, first);
 			assertTeams(api);
@@ -54,19 +52,31 @@ class ReleasedDirectoryTests {
 
 	@Test
 	void instanceOfTheClusterStartsWithItsHeartbeats(@TempDir Path directory) throws Exception {
-		Fixtures.unpack("sample-3", "sample", directory);
+		Fixtures.unpack(Fixtures.FOURTH_RELEASE, "sample-cluster", directory);
 		String node = FreePort.address();
 		try (ConfigurableApplicationContext context = SpringApplication.run(SampleApplication.class,
-				"--spring.profiles.active=cluster", "--server.port=0", "--sample.instances=",
-				"--DQLITE_SECRET=" + ClusterSecret.generate().text(), "--spring.datasource.dqlite.node.address=" + node,
-				"--spring.datasource.dqlite.node.join=" + node,
+				"--spring.profiles.active=cluster", "--server.address=127.0.0.1", "--server.port=0",
+				"--sample.instances=http://127.0.0.1:8081", "--DQLITE_SECRET=" + Fixtures.SECRET,
+				"--spring.datasource.dqlite.node.address=" + node, "--spring.datasource.dqlite.node.join=" + node,
 				"--spring.datasource.dqlite.node.data-dir=" + directory);
 				Connection connection = context.getBean(DataSource.class).getConnection()) {
 			assertThat(Sql.rows(connection, "SELECT number FROM heartbeat ORDER BY number")).containsExactly("1", "2",
 					"3");
 			assertThat(Sql.number(connection, "SELECT count(*) FROM employee")).isEqualTo(12);
 			assertThat(Sql.rows(connection, "SELECT * FROM dolt_status")).isEmpty();
+			ApiClient api = api(context);
+			String writer = "/api/heartbeats/123e4567-e89b-12d3-a456-426614174000";
+			api.putBody(writer + "/3", Map.of()).expectBody().jsonPath("$.alreadyStored").isEqualTo(true);
+			assertThat(read(api, writer + "?upTo=2", "$..stored")).containsExactly(2);
+			assertThat(read(api, "/actuator/info", "$.instances"))
+				.containsExactly(Map.of("url", "http://127.0.0.1:8081", "node", node));
 		}
+	}
+
+	private static ApiClient api(ConfigurableApplicationContext context) {
+		return new ApiClient(RestTestClient.bindToServer()
+			.baseUrl("http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port"))
+			.build());
 	}
 
 	private static void assertEmployees(ApiClient api, boolean first) {

@@ -17,12 +17,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ReleasedMigrationsTests {
 
 	@ParameterizedTest
-	@CsvSource({ "V1__create_tables.sql, 2091587924", "V2__add_people.sql, -2059991121",
-			"V3__split_names.sql, -56830127" })
+	@CsvSource({ "migration/V1__create_tables.sql, 2091587924", "migration/V2__add_people.sql, -2059991121",
+			"migration/V3__split_names.sql, -56830127", "cluster/V3_1__create_heartbeat.sql, 56365949" })
 	void releasedMigrationIsUnchanged(String name, int checksum) throws IOException {
 		// as Flyway computes it: without the ends of lines
 		CRC32 crc = new CRC32();
-		new ClassPathResource("db/migration/" + name).getContentAsString(StandardCharsets.UTF_8)
+		new ClassPathResource("db/" + name).getContentAsString(StandardCharsets.UTF_8)
 			.lines()
 			.forEach((line) -> crc.update(line.getBytes(StandardCharsets.UTF_8)));
 		assertThat((int) crc.getValue()).as("%s was released: undo the edit, and add a migration", name)

@@ -19,7 +19,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that the routes, fields and parameters of all releases work. Each release adds
- * its own here, and none is ever removed.
+ * its own here, and none is ever removed. {@link ReleasedDirectoryTests} has those of the
+ * profile {@code cluster}.
  */
 @ApiTest
 class ReleasedRoutesTests {

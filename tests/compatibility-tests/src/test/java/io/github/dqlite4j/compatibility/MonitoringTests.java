@@ -6,10 +6,12 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
+import io.github.dqlite4j.testing.TestCertificates;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.search.RequiredSearch;
 import org.junit.jupiter.api.AfterAll;
@@ -17,14 +19,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -43,11 +46,18 @@ class MonitoringTests {
 	static Path directory;
 
 	@BeforeAll
-	static void start() {
+	static void start() throws Exception {
+		TestCertificates certificates = new TestCertificates(directory).authority("ca")
+			.issue("node", "ca", "ip:127.0.0.1");
 		application = SpringApplication.run(Application.class, "--server.address=127.0.0.1", "--server.port=0",
 				"--server.shutdown=immediate", "--spring.main.banner-mode=off", "--logging.level.root=warn",
 				"--management.endpoints.web.exposure.include=*", "--management.endpoint.health.show-details=always",
 				"--spring.datasource.dqlite.versions.enabled=true",
+				"--spring.ssl.bundle.pem.node.keystore.certificate=file:" + certificates.cert("node"),
+				"--spring.ssl.bundle.pem.node.keystore.private-key=file:" + certificates.key("node"),
+				"--spring.ssl.bundle.pem.node.truststore.certificate=file:" + certificates.cert("ca"),
+				"--spring.datasource.dqlite.node.ssl.bundle=node",
+				"--spring.datasource.dqlite.node.archive=file:" + Files.createDirectory(directory.resolve("archive")),
 				"--spring.datasource.dqlite.node.data-dir=" + directory.resolve("data"),
 				"--spring.datasource.dqlite.backup.directory=" + directory.resolve("backups"),
 				"--spring.datasource.dqlite.backup.schedule=* * * * * *");

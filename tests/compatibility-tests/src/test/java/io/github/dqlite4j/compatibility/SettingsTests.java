@@ -98,7 +98,8 @@ class SettingsTests {
 		String address = FreePort.address();
 		Map<String, String> values = Map.of("{address}", address, "{cert}", certificates.cert("node").toString(),
 				"{key}", certificates.key("node").toString(), "{authority}", certificates.cert("ca").toString(),
-				"{library}", copyOfTheEngine(directory).toString());
+				"{library}", copyOfTheEngine(directory).toString(), "{archive}",
+				"file:" + Files.createDirectory(directory.resolve("archive")));
 		List<String> arguments = new ArrayList<>();
 		for (String line : Released.lines("node-flags.txt")) {
 			String[] flag = line.split(" ");

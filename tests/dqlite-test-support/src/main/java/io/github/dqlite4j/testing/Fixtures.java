@@ -30,7 +30,18 @@ public final class Fixtures {
 	 */
 	public static final String THIRD_RELEASE = "bc6fa852";
 
-	private static final List<String> RELEASES = List.of(FIRST_RELEASE, SECOND_RELEASE, THIRD_RELEASE);
+	/**
+	 * The fourth release. It added the identity of a cluster, secrets, readers, the
+	 * archive, checksums in backups, arrays and schemas.
+	 */
+	public static final String FOURTH_RELEASE = "d49a5745";
+
+	/**
+	 * The secret of the fixtures {@code readers} and {@code sample-cluster}.
+	 */
+	public static final String SECRET = "dqsec1_000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f91267e8a";
+
+	private static final List<String> RELEASES = List.of(FIRST_RELEASE, SECOND_RELEASE, THIRD_RELEASE, FOURTH_RELEASE);
 
 	private Fixtures() {
 	}

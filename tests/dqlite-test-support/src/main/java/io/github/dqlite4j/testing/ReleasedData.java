@@ -40,21 +40,19 @@ public final class ReleasedData {
 	 * @throws SQLException if a statement fails
 	 */
 	public static void verifyApp(String release, String url) throws SQLException {
-		verifyApp(url);
+		verifyCommonTables(url);
 		if (!release.equals(Fixtures.SECOND_RELEASE)) {
 			verifyBoundedSequences(url);
 		}
 		if (Fixtures.since(Fixtures.THIRD_RELEASE).contains(release)) {
 			verifyDefinitions(url);
 		}
+		if (Fixtures.since(Fixtures.FOURTH_RELEASE).contains(release)) {
+			verifySchemasAndArrays(url);
+		}
 	}
 
-	/**
-	 * Verify what the database {@code app} has in every fixture. This changes it.
-	 * @param url the URL of the database
-	 * @throws SQLException if a statement fails
-	 */
-	public static void verifyApp(String url) throws SQLException {
+	private static void verifyCommonTables(String url) throws SQLException {
 		verifyReadings(url);
 		try (Connection connection = DriverManager.getConnection(url)) {
 			verifyTypes(connection);
@@ -125,6 +123,20 @@ public final class ReleasedData {
 			expect(connection, "SELECT n FROM poster WHERE changed IS NOT NULL AND edited IS NOT NULL", "2");
 			Sql.execute(connection, "DROP INDEX by_name ON poster", "DROP VIEW fruit", "DROP TABLE poster",
 					"DROP FUNCTION touch", "DROP TYPE print_size", "CREATE SEQUENCE poster_n_seq");
+		}
+	}
+
+	private static void verifySchemasAndArrays(String url) throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url)) {
+			expect(connection, "SELECT id FROM depot.parcel WHERE 'b' = ANY (tags)", "1");
+			expect(connection, "SELECT * FROM first_tag ORDER BY id", "1|a", "2|c");
+			expect(connection, "SELECT id FROM depot.parcel WHERE worth > 9.5", "1");
+			expect(connection, "SELECT count(*) FROM pg_extension WHERE extname = 'pgcrypto'", "1");
+			expectFailure(connection, "SELECT * FROM public.parcel", "42P01");
+			expectFailure(connection, "DELETE FROM depot.parcel", "P0001");
+			expectFailure(connection, "INSERT INTO depot.parcel (id, code) VALUES (3, 'x')", "23505");
+			Sql.execute(connection, "ALTER TABLE depot.parcel DROP CONSTRAINT one_code",
+					"INSERT INTO depot.parcel (id, code) VALUES (3, 'x')");
 		}
 	}
 

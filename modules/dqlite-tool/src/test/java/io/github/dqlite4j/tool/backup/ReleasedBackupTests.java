@@ -89,7 +89,7 @@ class ReleasedBackupTests {
 
 	@Test
 	void restoresFormat4WithItsChecksum() throws Exception {
-		Path file = Fixtures.unpack("format-4", "backup", this.directory).resolve("shop.db");
+		Path file = Fixtures.unpack(Fixtures.FOURTH_RELEASE, "backup", this.directory).resolve("shop.db");
 		Tool restore = Tool.run("restore", "--url", node.url("format4"), file.toString(), "--json").ok();
 		assertThat(restore.json().get("checksum_verified").asBoolean()).isTrue();
 		verifyShop(new VersionedContent(node.url("format4")));

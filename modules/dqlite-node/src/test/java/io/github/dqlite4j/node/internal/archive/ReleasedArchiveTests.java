@@ -3,6 +3,7 @@ package io.github.dqlite4j.node.internal.archive;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.testing.Fixtures;
@@ -26,6 +27,22 @@ class ReleasedArchiveTests {
 
 	@TempDir
 	private Path directory;
+
+	@ParameterizedTest
+	@MethodSource
+	void restoresTheArchiveOfARelease(String release) throws Exception {
+		TestArchive test = new TestArchive(this.directory);
+		Fixtures.unpack(release, "archive", test.root);
+		assertThat(test.verify()).isEmpty();
+		try (DqliteNode node = test.seeded(test.replay(Moment.LATEST)).start()) {
+			ReleasedData.verifyApp(release, url(node, "app"));
+			assertThat(Sql.rows(url(node, "later"), "SELECT id FROM t")).containsExactly("7");
+		}
+	}
+
+	static List<String> restoresTheArchiveOfARelease() {
+		return Fixtures.since(Fixtures.FOURTH_RELEASE);
+	}
 
 	/**
 	 * The fixture has two bases, a gap, a copy, and entries with and without a time.
