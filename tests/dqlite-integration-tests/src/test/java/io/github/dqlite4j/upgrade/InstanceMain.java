@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.node.NodeKey;
 
 /**
  * An instance of an application, with a node and writers. It also runs on the classes of
@@ -37,21 +39,30 @@ public final class InstanceMain {
 	/**
 	 * Run the instance until SIGTERM.
 	 * @param args {@code --data-dir}, {@code --address} and {@code --join}, each with its
-	 * value
+	 * value. For the recommended configuration, {@code --secret} and {@code --archive}
+	 * follow.
 	 */
 	public static void main(String[] args) throws Exception {
 		Path directory = Path.of(args[1]);
-		DqliteNode node = DqliteNode.builder(directory)
+		boolean recommended = args.length > 6;
+		DqliteNode.Builder builder = DqliteNode.builder(directory)
 			.address(args[3])
 			.join(List.of(args[5].split(",")))
 			.networkLatency(Duration.ofMillis(100))
-			.stopAtExit(false)
-			.start();
+			.stopAtExit(false);
+		if (recommended) {
+			builder.tls(ClusterSecret.parse(args[7]).forNode(null)).setting(NodeKey.ARCHIVE, args[9]);
+		}
+		DqliteNode node = builder.start();
 		DATABASES.forEach(node::holdBackWritersOf);
 		List<Writer> writers = new ArrayList<>();
 		for (String database : DATABASES) {
 			HikariDataSource pool = new HikariDataSource();
 			pool.setJdbcUrl("jdbc:dqlite://" + node.address() + "/" + database);
+			if (recommended) {
+				pool.setPassword(args[7]);
+				pool.addDataSourceProperty("strict", "true");
+			}
 			createSchema(pool);
 			for (int i = 0; i < WRITERS; i++) {
 				writers.add(new Writer(pool, Path.of(directory + "-" + database + i + Writer.RECORD)));

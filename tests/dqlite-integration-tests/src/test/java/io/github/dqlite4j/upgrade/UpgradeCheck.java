@@ -11,6 +11,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -24,13 +25,22 @@ import com.sun.jna.Platform;
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.ClientTls;
+import io.github.dqlite4j.client.tls.ClusterSecret;
+import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.node.NodeKey;
+import io.github.dqlite4j.node.archive.ArchiveStore;
+import io.github.dqlite4j.node.internal.archive.Archive;
+import io.github.dqlite4j.node.internal.archive.History;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.Fixtures;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.LeashedMain;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.RawClient;
 import io.github.dqlite4j.testing.Sql;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -42,6 +52,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 /**
  * Replaces instances of the previous version by this one while they write. The class name
@@ -60,11 +71,21 @@ class UpgradeCheck {
 	static final String THIS_VERSION = System.getProperty("java.class.path");
 
 	/**
+	 * Whether {@code PREVIOUS} names a release without secrets, archives and the log of
+	 * alterations.
+	 */
+	static final boolean BEFORE_FOURTH_RELEASE = Stream
+		.of(Fixtures.FIRST_RELEASE, Fixtures.SECOND_RELEASE, Fixtures.THIRD_RELEASE)
+		.anyMatch((release) -> System.getProperty("dqlite.test.previous", "").contains("/releases/" + release));
+
+	/**
 	 * The exit status after SIGTERM.
 	 */
 	private static final int TERMINATED = 143;
 
 	private final List<NodeProcess> instances = new ArrayList<>();
+
+	private @Nullable ClusterSecret secret;
 
 	/**
 	 * Contains the records and logs.
@@ -114,7 +135,56 @@ class UpgradeCheck {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void supportsARollingUpgrade(boolean leaderFirst) throws Exception {
-		ClusterAdministration cluster = start(3);
+		upgradeAll(start(3), leaderFirst);
+	}
+
+	/**
+	 * With {@code strict}, a secret and an archive, to which leaders of both versions
+	 * write.
+	 */
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void upgradesTheRecommendedConfiguration(boolean leaderFirst) throws Exception {
+		assumeFalse(BEFORE_FOURTH_RELEASE, "the previous release has no secrets");
+		this.secret = ClusterSecret.generate();
+		String url = "file:" + Files.createDirectory(this.directory.resolve("archive"));
+		ClusterAdministration cluster = start(3, "--secret", this.secret.text(), "--archive", url);
+		Archive archive = new Archive(ArchiveStore.open(url, Map.of()));
+		awaitArchivedCommit(archive);
+		Map<String, Integer> rows = upgradeAll(cluster, leaderFirst);
+		awaitArchivedCommit(archive);
+		end();
+		assertThat(archive.histories()).extracting(History::gaps).containsExactly(0);
+		try (DqliteNode restored = DqliteNode.builder(this.directory.resolve("restored"))
+			.diskReserve(0)
+			.tls(this.secret.forNode(null))
+			.setting(NodeKey.ARCHIVE, url)
+			.setting(NodeKey.RESTORE, "latest")
+			.start()) {
+			assertThat(rows(restored.address())).isEqualTo(rows);
+		}
+	}
+
+	/**
+	 * Commit, and wait until the archive has that and so all earlier commits.
+	 */
+	private void awaitArchivedCommit(Archive archive) throws SQLException {
+		Instant before = Instant.now();
+		try (Connection connection = connect(this.instances.get(0).address(), "marks")) {
+			Sql.execute(connection, "CREATE TABLE mark" + before.toEpochMilli() + " (id INT)");
+		}
+		Awaiting.until("the commit is archived",
+				() -> archive.histories()
+					.stream()
+					.flatMap((history) -> history.spans().stream())
+					.anyMatch((span) -> span.to().isAfter(before)));
+	}
+
+	/**
+	 * Upgrade one instance after the other, and check the rows of each.
+	 * @return the number of rows by write
+	 */
+	private Map<String, Integer> upgradeAll(ClusterAdministration cluster, boolean leaderFirst) throws Exception {
 		String leader = cluster.leader().toString();
 		List<NodeProcess> order = new ArrayList<>(this.instances);
 		order.sort(Comparator.comparing((instance) -> instance.address().equals(leader)));
@@ -133,6 +203,7 @@ class UpgradeCheck {
 			makeLeader(cluster, member);
 			assertThat(rows(member.address())).as("rows at " + member).isEqualTo(rows);
 		}
+		return rows;
 	}
 
 	/**
@@ -197,7 +268,7 @@ class UpgradeCheck {
 		}
 	}
 
-	private ClusterAdministration start(int number) throws IOException {
+	private ClusterAdministration start(int number, String... options) throws IOException {
 		List<String> addresses = new ArrayList<>();
 		for (int i = 0; i < number; i++) {
 			addresses.add(FreePort.address());
@@ -205,11 +276,20 @@ class UpgradeCheck {
 		NodeProcess.Program previous = new NodeProcess.Program(List.of(), PREVIOUS_VERSION,
 				List.of(InstanceMain.class.getName()));
 		for (String address : addresses) {
+			List<String> arguments = new ArrayList<>(
+					List.of("--address", address, "--join", String.join(",", addresses)));
+			arguments.addAll(List.of(options));
 			this.instances.add(NodeProcess.launch(previous, this.directory.resolve("instance" + this.instances.size()),
-					List.of("--address", address, "--join", String.join(",", addresses))));
+					arguments));
 		}
 		this.instances.forEach(NodeProcess::awaitReady);
-		return new ClusterAdministration(addresses.stream().map(NodeAddress::parse).toList(), Duration.ofSeconds(30));
+		return new ClusterAdministration(addresses.stream().map(NodeAddress::parse).toList(), Duration.ofSeconds(30),
+				(this.secret != null) ? new ClientTls(this.secret.forClient(null)) : null);
+	}
+
+	private Connection connect(String address, String database) throws SQLException {
+		return DriverManager.getConnection("jdbc:dqlite://" + address + "/" + database, null,
+				(this.secret != null) ? this.secret.text() : null);
 	}
 
 	private static void upgrade(NodeProcess instance) {
@@ -250,10 +330,10 @@ class UpgradeCheck {
 	 * Read all databases.
 	 * @return the number of valid rows by write
 	 */
-	private static Map<String, Integer> rows(String address) throws SQLException {
+	private Map<String, Integer> rows(String address) throws SQLException {
 		Map<String, Integer> rows = new HashMap<>();
 		for (String database : InstanceMain.DATABASES) {
-			try (Connection connection = DriverManager.getConnection("jdbc:dqlite://" + address + "/" + database);
+			try (Connection connection = connect(address, database);
 					Statement statement = connection.createStatement()) {
 				ResultSet entries = statement.executeQuery(
 						"SELECT attempt, sum(content = " + Writer.CONTENT + ") FROM entries GROUP BY attempt");

@@ -81,7 +81,13 @@ class VersionsUpgradeCheck {
 			takeSteps(STEPS / 4);
 			this.drivers = List.of(previous, new DqliteDriver());
 			takeSteps(STEPS);
-			migrate(previous, new DqliteDriver());
+			if (UpgradeCheck.BEFORE_FOURTH_RELEASE) {
+				migrateWithoutALog(previous, new DqliteDriver());
+			}
+			else {
+				migrate("fee", previous, new DqliteDriver());
+				migrate("toll", new DqliteDriver(), previous);
+			}
 			node.stop();
 			node.restartOn(UpgradeCheck.THIS_VERSION);
 			takeSteps(STEPS);
@@ -89,10 +95,26 @@ class VersionsUpgradeCheck {
 	}
 
 	/**
-	 * The previous driver neither writes nor tidies the log of alterations, and must go
-	 * on working beside it.
+	 * One driver changes a type on a branch. The other merges it, and converts a new row
+	 * by the log of alterations.
 	 */
-	private void migrate(Driver previous, Driver present) throws SQLException {
+	private void migrate(String table, Driver altering, Driver merging) throws SQLException {
+		String commit = "; CALL dolt_commit('-Am', 'Prices')";
+		String branch = table + "-cents";
+		run(merging, MAIN, "CREATE TABLE " + table + " (id INT PRIMARY KEY, price NUMERIC(10,2))");
+		run(merging, MAIN, "INSERT INTO " + table + " VALUES (1, 1.5)" + commit);
+		run(merging, MAIN, "CALL dolt_branch('" + branch + "')");
+		run(merging, MAIN, "INSERT INTO " + table + " VALUES (2, 2.75)" + commit);
+		run(altering, branch, "ALTER TABLE " + table + " ALTER price TYPE BIGINT USING price * 100" + commit);
+		run(merging, MAIN, "CALL dolt_merge('" + branch + "')");
+		assertThat(prices(altering, MAIN, table)).isEqualTo(Map.of(1, 150, 2, 275));
+	}
+
+	/**
+	 * A driver before d49a5745 neither writes nor tidies the log of alterations, and must
+	 * go on working beside it.
+	 */
+	private void migrateWithoutALog(Driver previous, Driver present) throws SQLException {
 		String cents = "ALTER TABLE fee ALTER price TYPE BIGINT USING price * 100";
 		String commit = "CALL dolt_commit('-Am', 'Fees')";
 		run(previous, MAIN,
