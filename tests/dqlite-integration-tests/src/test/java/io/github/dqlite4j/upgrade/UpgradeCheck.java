@@ -302,10 +302,11 @@ class UpgradeCheck {
 	 * Wait for more writes of each writer.
 	 */
 	private void awaitProgress(int writes) throws IOException {
+		Map<Path, Long> goals = new HashMap<>();
 		for (Path file : records()) {
-			long enough = acknowledged(file) + writes;
-			Awaiting.until(file + " continues", () -> acknowledged(file) >= enough);
+			goals.put(file, acknowledged(file) + writes);
 		}
+		goals.forEach((file, goal) -> Awaiting.until(file + " continues", () -> acknowledged(file) >= goal));
 	}
 
 	private static long acknowledged(Path file) throws IOException {
