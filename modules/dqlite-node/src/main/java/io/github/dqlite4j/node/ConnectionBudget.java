@@ -25,11 +25,12 @@ record ConnectionBudget(long descriptors, long threads, long heap, long memory) 
 	private static final long KILOBYTE = 1024;
 
 	/**
-	 * Both costs include the descriptor of a client in the same process.
+	 * Both costs were measured with 30 tables. They include the descriptor of a client in
+	 * the same process, but not the page cache.
 	 */
-	private static final Cost PLAIN = new Cost(2, 1, 0, 320 * KILOBYTE);
+	private static final Cost PLAIN = new Cost(2, 1, 0, 200 * KILOBYTE);
 
-	private static final Cost ENCRYPTED = new Cost(4, 2, 96 * KILOBYTE, 512 * KILOBYTE);
+	private static final Cost ENCRYPTED = new Cost(4, 2, 80 * KILOBYTE, 450 * KILOBYTE);
 
 	/**
 	 * Three default pools must fit with room to spare, however small the memory is.
@@ -37,6 +38,13 @@ record ConnectionBudget(long descriptors, long threads, long heap, long memory) 
 	private static final int FEWEST_BY_MEMORY = 80;
 
 	private static final int FEWEST = 8;
+
+	/**
+	 * What {@code page_cache.c} allows each connection, as a part of their memory.
+	 */
+	private static final int PART_FOR_PAGE_CACHE = 128;
+
+	private static final long LARGEST_PAGE_CACHE = 2000 * KILOBYTE;
 
 	private static final int PART_FOR_HANDSHAKES = 16;
 
@@ -97,7 +105,9 @@ record ConnectionBudget(long descriptors, long threads, long heap, long memory) 
 	int maxConnections(boolean encrypted) {
 		Cost cost = encrypted ? ENCRYPTED : PLAIN;
 		long bySystem = Math.min(this.descriptors / cost.descriptors(), this.threads / cost.threads()) / 2;
-		long byMemory = Math.min(this.memory / cost.memory(), this.heap / 2 / Math.max(cost.heap(), 1));
+		// a page cache only grows with what is read, so it counts as half full
+		long pageCache = Math.min(this.memory / PART_FOR_PAGE_CACHE, LARGEST_PAGE_CACHE) / 2;
+		long byMemory = Math.min(this.memory / (cost.memory() + pageCache), this.heap / 2 / Math.max(cost.heap(), 1));
 		return (int) Math.max(Math.min(bySystem, Math.max(byMemory, FEWEST_BY_MEMORY)), FEWEST);
 	}
 

@@ -13,9 +13,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ConnectionBudgetTests {
 
 	@ParameterizedTest
-	@CsvSource({ "1000000, 1000000, 128, 19, 80, 80", "1000000, 1000000, 2048, 732, 2342, 1464",
+	@CsvSource({ "1000000, 1000000, 128, 19, 80, 80", "1000000, 1000000, 2048, 732, 624, 516",
 			"240, 1000000, 2048, 732, 60, 30", "1000000, 200, 2048, 732, 100, 50",
-			"1000000, 1000000, 128, 732, 2342, 682" })
+			"1000000, 1000000, 128, 4000, 3413, 819" })
 	void followsTheScarcestResource(long descriptors, long threads, long heap, long memory, int plain, int encrypted) {
 		ConnectionBudget budget = new ConnectionBudget(descriptors, threads, heap << 20, memory << 20);
 		assertThat(budget.maxConnections(false)).isEqualTo(plain);
