@@ -6,6 +6,8 @@
 #   local      lays it out as resources in TARGET/classes. If this machine can't build it, the resource missing.txt says why.
 #   release    the same from the pinned sources for both architectures, or fails. TARGET/engine-source gets all sources.
 #   sanitized  puts a build with AddressSanitizer and UBSan, and the libraries of these, into TARGET/sanitized
+#
+# With DQLITE_ENGINE_ARCHITECTURES=own, a local build leaves out the other architecture.
 here=$(cd "$(dirname "$0")" && pwd)
 kind=$1
 target=$2
@@ -43,12 +45,27 @@ has find || missing "This machine lacks find. Install the package findutils."
 enter_cache
 
 built="$cache/engine-$kind-$({ content_digest "$here" && echo "${CC:-}"; } | digest | cut -c 1-12)"
+# A build that wants both architectures must never find an engine that lacks one.
+[ "$kind" != local ] || wants_other_architecture || [ -d "$built" ] || built="$built-$own"
+
+# Warnings are errors, and differ between the architectures: char is unsigned on ARM64. So our code is checked for the one that is
+# left out, which takes seconds.
+# shellcheck disable=SC2086
+check_other_architecture() (
+	architecture=$other
+	cd "$work/dqlite"
+	for file in src/*.c src/lib/*.c src/client/*.c src/raft/*.c src/dqlite4j/*.c; do
+		cmp -s "$file" "../dqlite-unedited/$file" ||
+			cc_with_flags -fsyntax-only $warnings -include ../tag.h -DHAVE_LINUX_AIO_ABI_H -DLZ4_AVAILABLE -DLZ4_ENABLED -DRAFT_API= \
+				-I. -Isrc -Iinclude -isystem ../libraries/include "$file" || fail "$file does not compile for $other."
+	done
+)
 
 build() {
 	say "building the engine, once on this machine; it takes a few minutes"
 	empty_output
 	architectures=$own
-	if [ "$kind" != sanitized ] && has "$other-cc"; then
+	if wants_other_architecture && has "$other-cc"; then
 		architectures="$own $other"
 	elif [ "$kind" = release ]; then
 		fail "A release needs the library for $other too, and this machine has no compiler for it. Release on Debian."
@@ -59,6 +76,8 @@ build() {
 			cp "$("$own-cc" -print-file-name=$library)" "$work/result"
 		done
 		mv "$work/result/$(folder_of "$own")/libdqlite.so.0" "$work/result"
+	elif ! wants_other_architecture && has "$other-cc"; then
+		check_other_architecture
 	fi
 	# It is moved into place as a whole: where it is, everything is.
 	mv "$work/result" "$built"
@@ -91,5 +110,5 @@ if [ ! -d "$output" ] || [ "$(content_digest "$output")" != "$(content_digest "$
 	cp -R "$built/." "$output"
 fi
 [ "$kind" != release ] || complete_release
-[ "$kind" = sanitized ] || [ -d "$output/$(folder_of "$other")" ] || say "no library for $other, because there was no $other-linux-gnu-gcc"
+! wants_other_architecture || [ -d "$output/$(folder_of "$other")" ] || say "no library for $other, because there was no $other-linux-gnu-gcc"
 say "$kind build of $(cat "$output/versions.txt")"

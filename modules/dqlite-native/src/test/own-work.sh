@@ -18,7 +18,7 @@ take_from_cache() {
 	find_tools
 	find_sources false
 	architectures=$own
-	! has "$other-cc" || architectures="$own $other"
+	! wants_other_architecture || ! has "$other-cc" || architectures="$own $other"
 	build_libraries
 	architectures=$own
 

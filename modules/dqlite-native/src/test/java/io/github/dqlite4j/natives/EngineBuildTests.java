@@ -19,6 +19,8 @@ class EngineBuildTests {
 
 	private static final String MISSING = "target/classes/io/github/dqlite4j/native/missing.txt";
 
+	private static final String OWN = "DQLITE_ENGINE_ARCHITECTURES=own ";
+
 	private Machine machine;
 
 	@BeforeEach
@@ -110,6 +112,48 @@ class EngineBuildTests {
 		Result result = this.machine.run(build("release"));
 		assertThat(result.status()).isOne();
 		assertThat(result.output()).contains("A release needs the library for");
+	}
+
+	@Test
+	void otherArchitectureIsOnlyLeftOutOfALocalBuildThatAsksForIt() throws Exception {
+		provideCrossCompiler("exit 0");
+		assertThat(architecturesAfter(OWN + build("local"))).hasSize(1);
+		assertThat(architecturesAfter(build("local"))).hasSize(2);
+		assertThat(architecturesAfter(OWN + build("release"))).hasSize(2);
+		Result result = this.machine.run("DQLITE_ENGINE_ARCHITECTURES=arm " + build("local"));
+		assertThat(result.status()).isOne();
+		assertThat(result.output()).contains("is arm, and must be all or own");
+	}
+
+	@Test
+	void editMustCompileForTheArchitectureThatIsLeftOut() throws Exception {
+		provideCrossCompiler("case $* in *src/a.c) exit 1 ;; esac");
+		Result result = this.machine.run(OWN + build("local"));
+		assertThat(result.status()).isOne();
+		assertThat(result.output()).contains("src/a.c does not compile for");
+	}
+
+	/**
+	 * The tiny sources can't be compiled, so the steps that would do that write a text.
+	 */
+	private void provideCrossCompiler(String script) throws Exception {
+		provideAllSources();
+		this.machine.install("aarch64-linux-gnu-gcc", script);
+		this.machine.install("x86_64-linux-gnu-gcc", script);
+		this.machine.prepare("""
+				cat >>build/compile.sh <<'END'
+				build_libraries() { :; }
+				compile_dqlite() {
+					mkdir -p "$work/objects/$architecture"
+					echo library >"$work/objects/$architecture/libdqlite.so.0"
+				}
+				END
+				""");
+	}
+
+	private String[] architecturesAfter(String command) throws Exception {
+		this.machine.prepare(command);
+		return this.machine.file(MISSING).getParent().toFile().list((parent, name) -> name.startsWith("linux-"));
 	}
 
 	private void provideAllSources() throws Exception {

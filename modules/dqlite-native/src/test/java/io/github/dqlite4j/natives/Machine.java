@@ -25,6 +25,7 @@ final class Machine {
 			mkdir -p bin web mirror/pool/main/d/dqlite local made/dqlite-1/src made/debian/patches
 			cd made
 			printf 'one\\ntwo\\n' >dqlite-1/src/a.c
+			touch debian/copyright
 			echo fix >debian/patches/series
 			printf -- '--- a/src/a.c\\n+++ b/src/a.c\\n@@ -1,2 +1,2 @@\\n one\\n-two\\n+fixed\\n' >debian/patches/fix
 			tar czf dqlite_1.orig.tar.gz dqlite-1
@@ -49,6 +50,7 @@ final class Machine {
 		this.directory = directory;
 		this.environment.put("SCRIPTS", Path.of("src", "build").toAbsolutePath().toString());
 		this.environment.put("CC", "true");
+		this.environment.put("DQLITE_ENGINE_ARCHITECTURES", "");
 		this.environment.put("DQLITE_DEBIAN_MIRROR", "file:" + directory.resolve("mirror"));
 		this.environment.put("DQLITE_ENGINE_SOURCES", directory.resolve("local").toString());
 		prepare(SETUP);
