@@ -4,6 +4,8 @@
 . build/local-repository.sh
 jobs=$PWD/target/jobs
 slots=${JOBS:-$(nproc)}
+# further options for each call of Maven
+properties=()
 
 # Call this after the build.
 begin_jobs() {
@@ -43,7 +45,7 @@ counts() {
 
 # in_module ARTIFACT ARGUMENT ...: runs Maven on one module, with the jars of the others
 in_module() {
-	mvn --batch-mode "-Dmaven.repo.local=$jobs/repository" -pl ":$1" "${@:2}"
+	mvn --batch-mode "-Dmaven.repo.local=$jobs/repository" -pl ":$1" "${@:2}" "${properties[@]}"
 }
 
 # tests ARTIFACT[@EXECUTION] OPTION ...: runs the compiled tests of a module, and fails if there is none
