@@ -2,6 +2,7 @@ package io.github.dqlite4j.client.leader;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -280,6 +281,10 @@ public final class LeaderSearch {
 	}
 
 	private static String describe(Exception ex) {
+		if (ex instanceof UnknownHostException) {
+			// its message is often just the name
+			return "unknown host " + ex.getMessage();
+		}
 		return (ex.getMessage() != null) ? ex.getMessage() : ex.toString();
 	}
 
