@@ -17,6 +17,7 @@ import java.util.logging.Logger;
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.OptionKey;
+import io.github.dqlite4j.client.internal.ConnectionGate;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,12 @@ public final class DqliteDriver implements Driver {
 	 * @param loginTimeout the seconds, or 0 to rely on the leader timeout
 	 */
 	static Connection connect(ConnectionOptions options, int loginTimeout) throws SQLException {
+		try {
+			ConnectionGate.pass(options.nodes().get(0).toString());
+		}
+		catch (IOException ex) {
+			throw SqlExceptions.cannotConnect(ex);
+		}
 		Duration limit = Duration.ofSeconds(loginTimeout);
 		if (loginTimeout <= 0 || limit.compareTo(options.leaderTimeout()) >= 0) {
 			return DqliteConnection.connect(options);

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 
 import javax.sql.DataSource;
 
+import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.jdbc.DqliteDriver;
@@ -16,6 +17,7 @@ import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.spring.boot.autoconfigure.BundleTls.Use;
 import io.github.dqlite4j.spring.boot.autoconfigure.DatabaseSelection.Kind;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.NewNodeCheck;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.QuorumWait;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.R2dbcUrl;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.TypedValuesBindHandler;
 
@@ -40,6 +42,7 @@ import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.boot.jdbc.autoconfigure.JndiDataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.XADataSourceAutoConfiguration;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -168,10 +171,15 @@ public final class DqliteDataSourceAutoConfiguration {
 	static class EmbeddedNodeConfiguration {
 
 		@Bean
+		QuorumWait dqliteQuorumWait(ConfigurableApplicationContext context, DqliteProperties properties) {
+			return new QuorumWait(context, properties.getNode().getQuorumTimeout());
+		}
+
+		@Bean
 		@Lazy
 		EmbeddedNode dqliteEmbeddedNode(DqliteProperties properties, ObjectProvider<SslBundles> sslBundles,
 				Environment environment, StrayPropertiesCheck strays, ObjectProvider<NewNodeCheck> checks,
-				ConfigurableListableBeanFactory beans) throws NodeStartException {
+				ConfigurableListableBeanFactory beans, QuorumWait quorum) throws NodeStartException {
 			CompiledSelection.require(environment, Kind.CONFIGURED_NODE, Kind.DEFAULT_NODE);
 			ConnectionOptionsFactory options = new ConnectionOptionsFactory(properties);
 			options.validateForEmbeddedNode();
@@ -195,6 +203,7 @@ public final class DqliteDataSourceAutoConfiguration {
 				.withSecret(node.secret());
 			node.holdBackWritersOf(connections.database().value());
 			node.keepInCluster(connections);
+			quorum.guard(Cluster.shared(connections));
 			return node;
 		}
 

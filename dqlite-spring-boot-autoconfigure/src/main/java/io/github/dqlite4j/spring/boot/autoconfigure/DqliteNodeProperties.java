@@ -48,6 +48,13 @@ public class DqliteNodeProperties {
 	private Duration joinTimeout = Duration.ofMinutes(1);
 
 	/**
+	 * Maximum time that a starting application waits for the cluster of its node to have
+	 * a leader, as after a power cut. Only applies if the start uses the database. 0
+	 * turns the wait off.
+	 */
+	private Duration quorumTimeout = Duration.ofHours(1);
+
+	/**
 	 * Data directory of the node. Created when missing. Every node needs its own.
 	 */
 	// not a Path, because Spring would look it up on the class path first
@@ -250,6 +257,14 @@ public class DqliteNodeProperties {
 
 	public void setJoinTimeout(Duration joinTimeout) {
 		this.joinTimeout = joinTimeout;
+	}
+
+	public Duration getQuorumTimeout() {
+		return this.quorumTimeout;
+	}
+
+	public void setQuorumTimeout(Duration quorumTimeout) {
+		this.quorumTimeout = quorumTimeout;
 	}
 
 	public String getDataDir() {

@@ -21,8 +21,15 @@ record StartedNode(RunningNode node, NodeStatus status, NodeStore archive) {
 	}
 
 	void stop() {
+		// Spring interrupts a start on SIGTERM, which must not cut the stop short
+		boolean interrupted = Thread.interrupted();
 		try (this.archive) {
 			this.node.close();
+		}
+		finally {
+			if (interrupted) {
+				Thread.currentThread().interrupt();
+			}
 		}
 	}
 

@@ -42,7 +42,8 @@ final class ChildProcess {
 	private static final List<String> FOREIGN_OPTIONS = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS",
 			"_JAVA_OPTIONS");
 
-	private static final List<String> PASSED_PROPERTIES = List.of("dqlite.library.", "jna.", "java.io.tmpdir");
+	private static final List<String> PASSED_PROPERTIES = List.of("dqlite.library.", "jna.", "java.io.tmpdir",
+			"jdk.net.hosts.file");
 
 	private static final int FIRST_WITH_NATIVE_ACCESS = 22;
 

@@ -12,6 +12,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.QuorumWait;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -64,8 +65,8 @@ public final class DqliteBackupAutoConfiguration {
 
 	@Bean
 	static LostClusterCheck dqliteLostClusterCheck(ObjectProvider<DqliteProperties> properties,
-			ConfigurableEnvironment environment) {
-		return new LostClusterCheck(properties, isTemporary(environment));
+			ObjectProvider<QuorumWait> quorum, ConfigurableEnvironment environment) {
+		return new LostClusterCheck(properties, quorum, isTemporary(environment));
 	}
 
 	/**

@@ -13,6 +13,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.NewNodeCheck;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.QuorumWait;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,9 +27,10 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
  * that was recovered, upgraded or restored has tables, and passes.
  *
  * @param properties the properties
+ * @param quorum the wait for the cluster, if the application has a node
  * @param temporary whether the cluster only lives for a test
  */
-record LostClusterCheck(ObjectProvider<DqliteProperties> properties,
+record LostClusterCheck(ObjectProvider<DqliteProperties> properties, ObjectProvider<QuorumWait> quorum,
 		boolean temporary) implements BeanPostProcessor, NewNodeCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(LostClusterCheck.class);
@@ -76,7 +78,15 @@ record LostClusterCheck(ObjectProvider<DqliteProperties> properties,
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		if (bean instanceof DqliteConnectionDetails details) {
-			check((directory) -> checkCluster(directory, Cluster.shared(details.getConnectionOptions())));
+			Runnable check = () -> check(
+					(directory) -> checkCluster(directory, Cluster.shared(details.getConnectionOptions())));
+			QuorumWait wait = this.quorum.getIfAvailable();
+			if (wait != null) {
+				wait.beforeFirstConnection(check);
+			}
+			else {
+				check.run();
+			}
 		}
 		return bean;
 	}

@@ -26,7 +26,8 @@ class NoLeaderFailureAnalyzer extends AbstractFailureAnalyzer<NoLeaderException>
 				spring.datasource.dqlite.node.join are correct
 				    - no firewall blocks the connections from this machine
 
-				If the nodes need more time to start, increase spring.datasource.dqlite.leader-timeout.""", cause);
+				If the nodes need more time to start, increase spring.datasource.dqlite.leader-timeout, or \
+				spring.datasource.dqlite.node.quorum-timeout if this application has an embedded node.""", cause);
 	}
 
 }
