@@ -11,6 +11,7 @@ import javax.net.ssl.SSLContext;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.jdbc.internal.session.Writers;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,17 @@ public final class DqliteDataSource implements DataSource, DqliteWrapper {
 	 */
 	public DqliteDataSource(ConnectionOptions options) {
 		this.options = options;
+	}
+
+	/**
+	 * Return whether a transaction of the current thread holds the write lock of any
+	 * database, or has stepped aside for an inner one. Such a thread must not wait for a
+	 * pool whose connections may all be waiting for that lock: give it a connection from
+	 * a second pool. The Spring Boot starter does so by itself.
+	 * @return whether other writers may be waiting for the current thread
+	 */
+	public static boolean currentThreadHoldsWriteLock() {
+		return Writers.holdsLock(Thread.currentThread());
 	}
 
 	/**

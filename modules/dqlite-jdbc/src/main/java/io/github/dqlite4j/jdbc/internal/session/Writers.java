@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.session;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -14,9 +15,36 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Writers<T> {
 
+	/**
+	 * How many transactions of a thread have a permit or are aside, for all URLs.
+	 */
+	private static final Map<Thread, Integer> holders = new ConcurrentHashMap<>();
+
 	private final Map<Thread, T> permitted = new ConcurrentHashMap<>();
 
 	private final Map<Thread, List<T>> suspended = new ConcurrentHashMap<>();
+
+	/**
+	 * Return whether writers of any database may be waiting for a transaction of a
+	 * thread.
+	 */
+	public static boolean holdsLock(Thread thread) {
+		return holders.containsKey(thread);
+	}
+
+	/**
+	 * Count a thread as a holder, until the returned action first runs.
+	 */
+	private static Runnable hold(Thread thread, Runnable ending) {
+		holders.merge(thread, 1, Integer::sum);
+		AtomicBoolean ended = new AtomicBoolean();
+		return () -> {
+			ending.run();
+			if (!ended.getAndSet(true)) {
+				holders.computeIfPresent(thread, (key, count) -> (count > 1) ? count - 1 : null);
+			}
+		};
+	}
 
 	/**
 	 * Return the transaction of the current thread that has the write permit.
@@ -39,7 +67,7 @@ public final class Writers<T> {
 	public Runnable permit(T transaction) {
 		Thread thread = Thread.currentThread();
 		this.permitted.put(thread, transaction);
-		return () -> this.permitted.remove(thread, transaction);
+		return hold(thread, () -> this.permitted.remove(thread, transaction));
 	}
 
 	/**
@@ -50,10 +78,10 @@ public final class Writers<T> {
 		Thread thread = Thread.currentThread();
 		this.suspended.merge(thread, List.of(transaction),
 				(ones, one) -> Stream.concat(ones.stream(), one.stream()).toList());
-		return () -> this.suspended.computeIfPresent(thread, (key, ones) -> {
+		return hold(thread, () -> this.suspended.computeIfPresent(thread, (key, ones) -> {
 			List<T> others = ones.stream().filter((one) -> one != transaction).toList();
 			return others.isEmpty() ? null : others;
-		});
+		}));
 	}
 
 }
