@@ -4,7 +4,9 @@ import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
+import io.github.dqlite4j.spring.boot.autoconfigure.pool.internal.SparePools;
 import io.micrometer.core.instrument.binder.MeterBinder;
+
 import org.springframework.aop.Advisor;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.beans.factory.ObjectProvider;
@@ -32,8 +34,14 @@ public final class DqliteClusterAutoConfiguration {
 	 * For all pools with dqlite connections, including those that an application defines.
 	 */
 	@Bean
-	static FormerLeaderEviction dqliteFormerLeaderEviction(ObjectProvider<DqliteConnectionDetails> connectionDetails) {
-		return new FormerLeaderEviction(connectionDetails);
+	static FormerLeaderEviction dqliteFormerLeaderEviction(ObjectProvider<DqliteConnectionDetails> connectionDetails,
+			ObjectProvider<SparePools> spares) {
+		return new FormerLeaderEviction(connectionDetails, spares.getIfAvailable());
+	}
+
+	@Bean
+	static SparePools dqliteSparePools() {
+		return new SparePools();
 	}
 
 	@Configuration(proxyBeanMethods = false)

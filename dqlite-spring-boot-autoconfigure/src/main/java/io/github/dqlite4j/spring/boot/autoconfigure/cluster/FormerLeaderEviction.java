@@ -16,9 +16,11 @@ import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.spring.boot.autoconfigure.pool.ConnectionPool;
 import io.github.dqlite4j.spring.boot.autoconfigure.pool.ConnectionPools;
+import io.github.dqlite4j.spring.boot.autoconfigure.pool.internal.SparePools;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
@@ -38,6 +40,8 @@ final class FormerLeaderEviction implements DestructionAwareBeanPostProcessor, D
 
 	private final ObjectProvider<DqliteConnectionDetails> connectionDetails;
 
+	private final @Nullable SparePools spares;
+
 	/**
 	 * Also keeps the clusters alive, which the driver only references weakly.
 	 */
@@ -50,8 +54,9 @@ final class FormerLeaderEviction implements DestructionAwareBeanPostProcessor, D
 	private final ExecutorService executor = new ThreadPoolExecutor(0, 1, IDLE_SECONDS, TimeUnit.SECONDS,
 			new LinkedBlockingQueue<>(), FormerLeaderEviction::thread, new ThreadPoolExecutor.DiscardPolicy());
 
-	FormerLeaderEviction(ObjectProvider<DqliteConnectionDetails> connectionDetails) {
+	FormerLeaderEviction(ObjectProvider<DqliteConnectionDetails> connectionDetails, @Nullable SparePools spares) {
 		this.connectionDetails = connectionDetails;
+		this.spares = spares;
 	}
 
 	private static Thread thread(Runnable task) {
@@ -170,6 +175,9 @@ final class FormerLeaderEviction implements DestructionAwareBeanPostProcessor, D
 			logger.debug("The pool {} replaces its connections because the leader is now {}", this.name, found);
 			try {
 				this.pool.evict();
+				if (FormerLeaderEviction.this.spares != null) {
+					FormerLeaderEviction.this.spares.evict(this.pool);
+				}
 			}
 			catch (RuntimeException ex) {
 				logger

@@ -1,5 +1,9 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.pool;
 
+import java.sql.SQLException;
+
+import javax.sql.DataSource;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,5 +44,51 @@ public interface ConnectionPool {
 	 * are returned. May wait for the network.
 	 */
 	void evict();
+
+	/**
+	 * A pool with a limited number of connections, for which borrowers may have to wait.
+	 */
+	interface Bounded extends ConnectionPool {
+
+		/**
+		 * Return the pool itself.
+		 * @return its data source
+		 */
+		DataSource pool();
+
+		/**
+		 * Return whether the application has extended the class of the pool.
+		 * @return whether a copy may behave differently
+		 */
+		boolean isSubclassed();
+
+		/**
+		 * Return whether new connections run SQL of the application.
+		 * @return whether opening a connection may need the write lock
+		 */
+		boolean hasInitSql();
+
+		/**
+		 * Create a pool with the same settings, but without meters or MBeans. Unless it
+		 * has init SQL, it only connects on demand.
+		 * @return the new pool, which the caller closes
+		 * @throws SQLException if this pool can't start
+		 */
+		Bounded copy() throws SQLException;
+
+		/**
+		 * Fill those fields of a proxy of the pool that libraries read by reflection.
+		 * @param proxy an instance of a generated subclass
+		 */
+		default void shareState(Object proxy) {
+		}
+
+		/**
+		 * Close the pool and its connections.
+		 * @throws SQLException if that fails
+		 */
+		void close() throws SQLException;
+
+	}
 
 }

@@ -1,12 +1,17 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.pool;
 
 import java.sql.Driver;
+import java.sql.SQLException;
 
 import io.github.dqlite4j.jdbc.DqliteDriver;
 import org.apache.commons.dbcp2.BasicDataSource;
+import org.apache.commons.dbcp2.ConnectionFactory;
 import org.apache.commons.dbcp2.PoolableConnection;
+import org.apache.commons.dbcp2.PoolableConnectionFactory;
 import org.apache.commons.pool2.impl.GenericObjectPool;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.BeanUtils;
 
 /**
  * A pool of Apache Commons DBCP 2. It validates each connection when it is borrowed.
@@ -14,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param pool the pool
  */
-record DbcpConnectionPool(BasicDataSource pool) implements ConnectionPool {
+record DbcpConnectionPool(BasicDataSource pool) implements ConnectionPool.Bounded {
 
 	static @Nullable ConnectionPool of(Object bean) {
 		return (bean instanceof BasicDataSource pool) ? new DbcpConnectionPool(pool) : null;
@@ -56,6 +61,49 @@ record DbcpConnectionPool(BasicDataSource pool) implements ConnectionPool {
 		if (connections != null) {
 			connections.clear();
 		}
+	}
+
+	@Override
+	public boolean isSubclassed() {
+		return this.pool.getClass() != BasicDataSource.class;
+	}
+
+	@Override
+	public boolean hasInitSql() {
+		return !this.pool.getConnectionInitSqls().isEmpty();
+	}
+
+	@Override
+	public void close() throws SQLException {
+		this.pool.close();
+	}
+
+	/**
+	 * The connection properties have no getter, so both pools share the factory that has
+	 * them.
+	 */
+	@Override
+	public Bounded copy() throws SQLException {
+		if (this.pool.getConnectionPool() == null) {
+			this.pool.start();
+		}
+		PoolableConnectionFactory factory = (PoolableConnectionFactory) this.pool.getConnectionPool().getFactory();
+		BasicDataSource copy = new BasicDataSource() {
+
+			@Override
+			protected ConnectionFactory createConnectionFactory() {
+				return factory.getConnectionFactory();
+			}
+
+		};
+		BeanUtils.copyProperties(this.pool, copy, "connectionPool", "jmxName", "loginTimeout", "logWriter",
+				"abandonedLogWriter");
+		copy.setConnectionInitSqls(this.pool.getConnectionInitSqls());
+		if (!hasInitSql()) {
+			copy.setInitialSize(0);
+			copy.setMinIdle(0);
+		}
+		return new DbcpConnectionPool(copy);
 	}
 
 }

@@ -1,7 +1,9 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.pool;
 
+import java.lang.reflect.Field;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Set;
 
 import com.zaxxer.hikari.HikariDataSource;
@@ -11,14 +13,18 @@ import io.github.dqlite4j.client.internal.WritingLoan;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.ReflectionUtils;
+
 /**
  * A pool of HikariCP. It validates connections that were idle for half a second.
  *
  * @param pool the pool
  */
-record HikariConnectionPool(HikariDataSource pool) implements ConnectionPool {
+record HikariConnectionPool(HikariDataSource pool) implements ConnectionPool.Bounded {
 
 	private static final Duration WAIT_FOR_WRITERS = Duration.ofSeconds(30);
+
+	private static final @Nullable Field RUNNING_POOL = runningPoolField();
 
 	static @Nullable ConnectionPool of(Object bean) {
 		return (bean instanceof HikariDataSource pool) ? new HikariConnectionPool(pool) : null;
@@ -73,6 +79,58 @@ record HikariConnectionPool(HikariDataSource pool) implements ConnectionPool {
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
+	}
+
+	@Override
+	public boolean isSubclassed() {
+		return this.pool.getClass() != HikariDataSource.class;
+	}
+
+	@Override
+	public boolean hasInitSql() {
+		return this.pool.getConnectionInitSql() != null;
+	}
+
+	@Override
+	public void close() {
+		this.pool.close();
+	}
+
+	@Override
+	public Bounded copy() {
+		HikariDataSource copy = new HikariDataSource();
+		this.pool.copyStateTo(copy);
+		copy.setPoolName(Objects.requireNonNullElse(this.pool.getPoolName(), "HikariPool") + "-spare");
+		if (!hasInitSql()) {
+			copy.setMinimumIdle(0);
+		}
+		// without a leader, the first borrower fails as those of a running pool do
+		copy.setInitializationFailTimeout(-1);
+		copy.setRegisterMbeans(false);
+		copy.setHealthCheckRegistry(null);
+		if (copy.getMetricRegistry() != null) {
+			copy.setMetricRegistry(null);
+		}
+		else {
+			copy.setMetricsTrackerFactory(null);
+		}
+		return new HikariConnectionPool(copy);
+	}
+
+	/**
+	 * Boot reads the field {@code pool} for {@code jdbc.connections.active} and
+	 * {@code jdbc.connections.idle}.
+	 */
+	@Override
+	public void shareState(Object proxy) {
+		if (RUNNING_POOL != null && ReflectionUtils.getField(RUNNING_POOL, proxy) == null && this.pool.isRunning()) {
+			ReflectionUtils.setField(RUNNING_POOL, proxy, this.pool.getHikariPoolMXBean());
+		}
+	}
+
+	private static @Nullable Field runningPoolField() {
+		Field field = ReflectionUtils.findField(HikariDataSource.class, "pool");
+		return (field != null && field.trySetAccessible()) ? field : null;
 	}
 
 	/**

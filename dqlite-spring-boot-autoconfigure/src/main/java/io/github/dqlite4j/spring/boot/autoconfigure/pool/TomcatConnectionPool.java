@@ -3,7 +3,10 @@ package io.github.dqlite4j.spring.boot.autoconfigure.pool;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.TomcatRequestInterceptor;
 import org.apache.tomcat.jdbc.pool.DataSource;
+import org.apache.tomcat.jdbc.pool.PoolProperties;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.BeanUtils;
 import org.springframework.util.StringUtils;
 
 /**
@@ -12,7 +15,7 @@ import org.springframework.util.StringUtils;
  *
  * @param pool the pool
  */
-record TomcatConnectionPool(DataSource pool) implements ConnectionPool {
+record TomcatConnectionPool(DataSource pool) implements ConnectionPool.Bounded {
 
 	static @Nullable ConnectionPool of(Object bean) {
 		return (bean instanceof DataSource pool) ? new TomcatConnectionPool(pool) : null;
@@ -57,6 +60,35 @@ record TomcatConnectionPool(DataSource pool) implements ConnectionPool {
 		if (this.pool.getPoolSize() > 0) {
 			this.pool.purge();
 		}
+	}
+
+	@Override
+	public boolean isSubclassed() {
+		return this.pool.getClass() != DataSource.class;
+	}
+
+	@Override
+	public boolean hasInitSql() {
+		return this.pool.getInitSQL() != null;
+	}
+
+	@Override
+	public void close() {
+		this.pool.close();
+	}
+
+	@Override
+	public Bounded copy() {
+		PoolProperties copy = new PoolProperties();
+		// the name of the class would replace the validator itself
+		BeanUtils.copyProperties(this.pool.getPoolProperties(), copy, "validatorClassName");
+		copy.setName(copy.getName() + "-spare");
+		if (!hasInitSql()) {
+			copy.setInitialSize(0);
+			copy.setMinIdle(0);
+		}
+		copy.setJmxEnabled(false);
+		return new TomcatConnectionPool(new DataSource(copy));
 	}
 
 }

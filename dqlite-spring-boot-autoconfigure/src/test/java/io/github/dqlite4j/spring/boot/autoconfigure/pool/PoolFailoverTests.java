@@ -128,6 +128,24 @@ class PoolFailoverTests {
 			});
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { HIKARI, TOMCAT, DBCP })
+	void spareConnectionsToAFormerLeaderAreClosed(String type) {
+		this.contextRunner.withPropertyValues("spring.datasource.type=" + type).run((context) -> {
+			DataSource pool = context.getBean(DataSource.class);
+			Connection spare;
+			try (Connection holder = pool.getConnection()) {
+				holder.createStatement().execute("BEGIN IMMEDIATE");
+				try (Connection inner = pool.getConnection()) {
+					spare = physical(inner);
+				}
+			}
+			assertThat(isClosed(spare)).isFalse();
+			transferLeadership();
+			await("the spare connection is closed").atMost(DEADLINE).until(() -> isClosed(spare));
+		});
+	}
+
 	@Test
 	void worksForAnotherDatabase() {
 		this.contextRunner.withUserConfiguration(AuditConfiguration.class)
