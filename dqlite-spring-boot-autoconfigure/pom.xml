@@ -105,6 +105,11 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
+			<groupId>io.r2dbc</groupId>
+			<artifactId>r2dbc-pool</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.data</groupId>
 			<artifactId>spring-data-r2dbc</artifactId>
 			<optional>true</optional>
@@ -279,6 +284,7 @@
 						<!-- tested in reactive-tests; without them, these tests show that nothing else needs them -->
 						<classpathDependencyExclude>io.projectreactor:reactor-core</classpathDependencyExclude>
 						<classpathDependencyExclude>io.r2dbc:r2dbc-spi</classpathDependencyExclude>
+						<classpathDependencyExclude>io.r2dbc:r2dbc-pool</classpathDependencyExclude>
 						<classpathDependencyExclude>${excluded.streams}</classpathDependencyExclude>
 						<classpathDependencyExclude>org.springframework:spring-r2dbc</classpathDependencyExclude>
 						<classpathDependencyExclude>org.springframework.boot:spring-boot-r2dbc</classpathDependencyExclude>

@@ -6,16 +6,18 @@ import javax.sql.DataSource;
 
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.r2dbc.internal.LockHolders;
 import io.r2dbc.spi.Connection;
 import io.r2dbc.spi.ConnectionFactory;
 import io.r2dbc.spi.ConnectionFactoryMetadata;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
+import reactor.util.context.ContextView;
 
 /**
  * Opens connections, each on the thread that it keeps.
  */
-final class DqliteConnectionFactory implements ConnectionFactory {
+final class DqliteConnectionFactory implements ConnectionFactory, LockHolders {
 
 	private final FactoryOptions options;
 
@@ -34,6 +36,11 @@ final class DqliteConnectionFactory implements ConnectionFactory {
 			Worker worker = new Worker();
 			return new Call<>(worker, new Opening(worker));
 		});
+	}
+
+	@Override
+	public boolean holdsWriteLock(ContextView subscriber) {
+		return this.outer.holdsWriteLock(OuterTransactions.scope(subscriber));
 	}
 
 	@Override

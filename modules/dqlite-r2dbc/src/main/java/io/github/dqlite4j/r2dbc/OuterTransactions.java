@@ -42,6 +42,11 @@ final class OuterTransactions {
 		return found.isEmpty() ? null : found.get(0);
 	}
 
+	boolean holdsWriteLock(@Nullable Object scope) {
+		Worker outer = (scope != null) ? this.workers.get(scope) : null;
+		return outer != null && outer.holdsWriteLock();
+	}
+
 	void begun(Object scope, Worker worker) {
 		this.workers.putIfAbsent(scope, worker);
 	}

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
+import io.github.dqlite4j.jdbc.internal.session.Writers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +61,11 @@ final class Worker {
 		if (isDuringSignal(this.signals.get())) {
 			watch();
 		}
+	}
+
+	boolean holdsWriteLock() {
+		Thread current = this.thread.get();
+		return current != null && Writers.holdsLock(current);
 	}
 
 	boolean isCurrent() {

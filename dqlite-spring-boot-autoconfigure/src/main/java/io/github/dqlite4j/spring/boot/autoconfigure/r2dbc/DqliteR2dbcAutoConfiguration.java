@@ -6,11 +6,13 @@ import io.github.dqlite4j.r2dbc.DqliteConnectionFactoryProvider;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.R2dbcUrl;
+import io.r2dbc.pool.ConnectionPool;
 import io.r2dbc.spi.ConnectionFactory;
 import liquibase.integration.spring.SpringLiquibase;
 import org.flywaydb.core.Flyway;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -55,6 +57,17 @@ public final class DqliteR2dbcAutoConfiguration {
 		@Bean
 		static ExactLikeBeanPostProcessor dqliteExactLikeBeanPostProcessor() {
 			return new ExactLikeBeanPostProcessor();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(ConnectionPool.class)
+	static class PoolConfiguration {
+
+		@Bean
+		static ReactiveSparePool dqliteReactiveSparePool(ConfigurableListableBeanFactory beans) {
+			return new ReactiveSparePool(beans);
 		}
 
 	}

@@ -1,0 +1,146 @@
+package io.github.dqlite4j.spring.boot.autoconfigure.r2dbc;
+
+import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+import io.github.dqlite4j.r2dbc.internal.LockHolders;
+import io.r2dbc.pool.ConnectionPool;
+import io.r2dbc.pool.ConnectionPoolConfiguration;
+import io.r2dbc.pool.PoolingConnectionFactoryProvider;
+import io.r2dbc.spi.Connection;
+import io.r2dbc.spi.ConnectionFactoryOptions;
+import io.r2dbc.spi.Option;
+import io.r2dbc.spi.Wrapped;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.reactivestreams.Publisher;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+
+import org.springframework.aop.framework.AopConfigException;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.context.properties.PropertyMapper;
+import org.springframework.boot.r2dbc.OptionsCapableConnectionFactory;
+import org.springframework.boot.r2dbc.autoconfigure.R2dbcProperties;
+import org.springframework.core.Ordered;
+import org.springframework.core.PriorityOrdered;
+
+/**
+ * Serves a subscriber that holds the write lock from a second pool, because all
+ * connections of Boot's pool may be waiting for that lock. The bean keeps its class.
+ * <p>
+ * A pool does not reveal its configuration. So one that the application has built is left
+ * alone: a copy would silently lack its {@code postAllocate}.
+ */
+final class ReactiveSparePool implements DestructionAwareBeanPostProcessor, PriorityOrdered {
+
+	private static final Logger logger = LoggerFactory.getLogger(ReactiveSparePool.class);
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final Map<Object, ConnectionPool> spares = new ConcurrentHashMap<>();
+
+	ReactiveSparePool(ConfigurableListableBeanFactory beans) {
+		this.beans = beans;
+	}
+
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String name) {
+		if (!(bean instanceof ConnectionPool pool) || !(driver(pool) instanceof LockHolders holders)) {
+			return bean;
+		}
+		if (!isBuiltByBoot(name)) {
+			warn(name, "the settings of a pool that the application builds can't be read");
+			return bean;
+		}
+		ConnectionPool spare = emptyCopy(pool);
+		this.spares.put(bean, spare);
+		Mono<Connection> routed = Mono
+			.deferContextual((context) -> (holders.holdsWriteLock(context) ? spare : pool).create());
+		ProxyFactory proxy = new ProxyFactory(pool);
+		proxy.setProxyTargetClass(true);
+		proxy.addAdvice(
+				(MethodInterceptor) (call) -> call.getMethod().getName().equals("create") ? routed : call.proceed());
+		try {
+			return proxy.getProxy();
+		}
+		catch (AopConfigException ex) {
+			warn(name, "Spring can't make a proxy of it (" + ex.getMostSpecificCause() + ")");
+			return bean;
+		}
+	}
+
+	private static void warn(String name, String reason) {
+		logger.warn("The pool {} gets no spare pool, because {}. Under load, REQUIRES_NEW or NOT_SUPPORTED after a "
+				+ "write can stop all writers. Let Boot build the pool from spring.r2dbc.pool.*, or give it more "
+				+ "connections than its subscribers can use at once.", name, reason);
+	}
+
+	private static Object driver(Object factory) {
+		Object inner = (factory instanceof Wrapped<?> wrapper) ? wrapper.unwrap() : null;
+		return (inner != null && inner != factory) ? driver(inner) : factory;
+	}
+
+	private boolean isBuiltByBoot(String name) {
+		Method method = (this.beans.containsBeanDefinition(name)
+				&& this.beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition)
+						? definition.getResolvedFactoryMethod() : null;
+		return method != null
+				&& method.getDeclaringClass().getPackageName().equals(R2dbcProperties.class.getPackageName());
+	}
+
+	private ConnectionPool emptyCopy(ConnectionPool pool) {
+		ConnectionPoolConfiguration.Builder copy = ConnectionPoolConfiguration.builder(pool.unwrap())
+			.initialSize(0)
+			.maxSize(pool.getMetrics().orElseThrow().getMaxAllocatedSize());
+		R2dbcProperties.Pool settings = this.beans.getBean(R2dbcProperties.class).getPool();
+		PropertyMapper map = PropertyMapper.get();
+		map.from(settings.getMaxIdleTime()).to(copy::maxIdleTime);
+		map.from(settings.getMaxLifeTime()).to(copy::maxLifeTime);
+		map.from(settings.getMaxAcquireTime()).to(copy::maxAcquireTime);
+		map.from(settings.getAcquireRetry()).to(copy::acquireRetry);
+		map.from(settings.getMaxCreateConnectionTime()).to(copy::maxCreateConnectionTime);
+		map.from(settings.getMaxValidationTime()).to(copy::maxValidationTime);
+		map.from(settings.getValidationQuery()).whenHasText().to(copy::validationQuery);
+		map.from(settings.getValidationDepth()).to(copy::validationDepth);
+		OptionsCapableConnectionFactory factory = OptionsCapableConnectionFactory.unwrapFrom(pool);
+		if (factory != null) {
+			copy.postAllocate(hook(factory.getOptions(), PoolingConnectionFactoryProvider.POST_ALLOCATE));
+			copy.preRelease(hook(factory.getOptions(), PoolingConnectionFactoryProvider.PRE_RELEASE));
+		}
+		return new ConnectionPool(copy.build());
+	}
+
+	@SuppressWarnings("unchecked")
+	private static Function<Connection, Publisher<Void>> hook(ConnectionFactoryOptions options, Option<?> option) {
+		return (options.getValue(option) instanceof Function<?, ?> hook) ? (Function<Connection, Publisher<Void>>) hook
+				: (connection) -> Mono.empty();
+	}
+
+	@Override
+	public boolean requiresDestruction(Object bean) {
+		return bean instanceof ConnectionPool;
+	}
+
+	@Override
+	public void postProcessBeforeDestruction(Object bean, String name) {
+		ConnectionPool spare = this.spares.remove(bean);
+		if (spare != null) {
+			spare.dispose();
+		}
+	}
+
+	/**
+	 * Comes first, so that other wrappers see the spare connections too.
+	 */
+	@Override
+	public int getOrder() {
+		return Ordered.HIGHEST_PRECEDENCE;
+	}
+
+}
