@@ -20,6 +20,7 @@ import io.github.dqlite4j.spring.boot.autoconfigure.internal.NewNodeCheck;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.QuorumWait;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.R2dbcUrl;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.TypedValuesBindHandler;
+import io.github.dqlite4j.spring.boot.autoconfigure.pool.internal.SparePools;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -105,6 +106,11 @@ public final class DqliteDataSourceAutoConfiguration {
 	static PoolConnectionsBeanPostProcessor dqlitePoolConnectionsBeanPostProcessor(
 			ObjectProvider<DqliteConnectionDetails> connectionDetails, ConfigurableBeanFactory beans) {
 		return new PoolConnectionsBeanPostProcessor(connectionDetails, beans);
+	}
+
+	@Bean
+	static SparePools dqliteSparePools() {
+		return new SparePools();
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -39,11 +39,6 @@ public final class DqliteClusterAutoConfiguration {
 		return new FormerLeaderEviction(connectionDetails, spares.getIfAvailable());
 	}
 
-	@Bean
-	static SparePools dqliteSparePools() {
-		return new SparePools();
-	}
-
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnBean(DqliteConnectionDetails.class)
 	static class ObserverConfiguration {

@@ -9,7 +9,6 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
-import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
 import io.github.dqlite4j.testing.SharedNode;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -198,8 +197,8 @@ class SparePoolTests {
 
 	private ApplicationContextRunner runner(String... properties) {
 		ApplicationContextRunner runner = new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(DqliteDataSourceAutoConfiguration.class,
-					DataSourceAutoConfiguration.class, DqliteClusterAutoConfiguration.class))
+			.withConfiguration(
+					AutoConfigurations.of(DqliteDataSourceAutoConfiguration.class, DataSourceAutoConfiguration.class))
 			.withPropertyValues("spring.datasource.url=" + this.url, "spring.datasource.hikari.maximum-pool-size=1",
 					"spring.datasource.hikari.connection-init-sql=" + INIT, "spring.datasource.tomcat.initial-size=1",
 					"spring.datasource.tomcat.max-active=1", "spring.datasource.tomcat.init-s-q-l=" + INIT,
