@@ -85,7 +85,8 @@ bool client_statement_begins(struct exec *exec)
 static void replace_lost_transaction(struct client *client, sqlite3 *conn)
 {
 	const int code = client->last_failure;
-	const bool is_limit = code == FAILURE_STATEMENT_MEMORY || code == FAILURE_TRANSACTION_SIZE || code == FAILURE_RETURNED_TEXT;
+	const bool is_limit = code == FAILURE_STATEMENT_MEMORY || code == FAILURE_TRANSACTION_SIZE || code == FAILURE_RETURNED_TEXT ||
+			      code == FAILURE_DATA_QUOTA;
 	const bool is_shortage = (code & 0xff) == SQLITE_NOMEM || (code & 0xff) == SQLITE_FULL;
 	const bool was_to_end = text_begins_with(client->statement, "COMMIT") || text_begins_with(client->statement, "END");
 	if (client->aborted_by != 0) {
@@ -227,8 +228,11 @@ static void report_memory(struct gateway *g, struct handle *req)
 	char text[CLIENT_TEXT_SIZE];
 	snprintf(text, sizeof text,
 		 "the statement was stopped, because it and those beside it took more than %" PRId64 " MB of memory."
-		 " Let it sort or change less at a time, or raise the node's statement-memory",
-		 megabytes);
+		 " Let it sort or change less at a time, or %s%s",
+		 megabytes,
+		 g->config->limits.statement_memory_per_byte != 0 ? "raise the node's statement-memory, whose default follows its memory"
+								  : "raise the node's statement-memory",
+		 is_reader(g) ? ". Readers get at most half of it, and give way to the application" : "");
 	failure(req, FAILURE_STATEMENT_MEMORY, text);
 }
 

@@ -45,6 +45,7 @@ struct client {
 	bool in_transaction; /* after the last statement */
 	int last_failure;    /* the code of the last response, or 0 */
 	int aborted_by;      /* the failure that has rolled back its transaction, until it asks for a rollback itself */
+	bool adds_data;      /* whether its transaction has other writes than DELETE and DROP */
 	bool has_locks;
 	uint64_t locked_at;
 	struct {
@@ -52,6 +53,11 @@ struct client {
 		uint64_t at_start;   /* the size of the write-ahead log when its read began */
 		uint64_t at_warning; /* or 0 */
 	} backlog;
+
+	struct {
+		uint64_t size; /* of the current request if it is too large, or 0 */
+		uint64_t unread;
+	} skipped;
 
 	struct {
 		int code; /* 0 unless the node has ended the connection */

@@ -3,14 +3,18 @@
 #include "../db.h"
 #include "../protocol.h"
 #include "../request.h"
+#include "../server.h"
 #include "../translate.h"
 #include "../vfs.h"
+#include "data_quota.h"
 #include "entry_time.h"
 #include "follower.h"
+#include "page_counts.h"
 #include "responses.h"
 
 struct pending_copy {
 	struct gateway *gateway;
+	uint64_t growth;
 	struct raft_apply apply;
 };
 
@@ -29,6 +33,7 @@ static void copy_done(struct raft_apply *apply, int status)
 	struct gateway *g = copy->gateway;
 	struct handle *req = g->req;
 	g->req = NULL;
+	data_quota_release(g, copy->growth);
 	raft_free(copy);
 	if (g->close_cb != NULL) {
 		/* The client has gone, and closing its connection has waited for this request. */
@@ -36,6 +41,13 @@ static void copy_done(struct raft_apply *apply, int status)
 	} else {
 		respond(req, status);
 	}
+}
+
+static uint64_t growth_by(struct gateway *g, const struct command_copy *command)
+{
+	const uint64_t source = page_counts_size_of(&node_of(g)->vfs, command->source);
+	const uint64_t target = page_counts_size_of(&node_of(g)->vfs, command->target);
+	return source > target ? source - target : 0;
 }
 
 static int replicate(struct gateway *g, struct handle *req, const struct command_copy *command)
@@ -54,12 +66,19 @@ static int replicate(struct gateway *g, struct handle *req, const struct command
 		raft_free(copy);
 		return rv;
 	}
+	copy->growth = growth_by(g, command);
+	if (!data_quota_reserve(g, req, copy->growth)) {
+		raft_free(copy);
+		raft_free(entry.base);
+		return 0;
+	}
 	copy->gateway = g;
 	copy->apply.data = copy;
 	g->req = req;
 	rv = raft_apply(g->raft, &copy->apply, &entry, 1, copy_done);
 	if (rv != 0) {
 		g->req = NULL;
+		data_quota_release(g, copy->growth);
 		raft_free(copy);
 		raft_free(entry.base);
 		respond(req, rv);

@@ -54,6 +54,11 @@ uint64_t lease_stamp(void)
 	return STAMP | lease_now();
 }
 
+bool lease_is_stamped(const struct raft_append_entries *message)
+{
+	return (message->prev_log_index & STAMP) != 0 && message->prev_log_index != PULSE_INDEX;
+}
+
 static void send_pulses(struct raft *r, bool only_if_idle)
 {
 	r->lease.asked_at = lease_now();
@@ -119,7 +124,7 @@ bool lease_covers(struct raft *r, uint64_t time)
 
 void lease_on_append(struct raft *r, const struct raft_append_entries *message, struct raft_append_entries_result *answer)
 {
-	if ((message->prev_log_index & STAMP) != 0 && message->prev_log_index != PULSE_INDEX) {
+	if (lease_is_stamped(message)) {
 		r->lease.stamp.value = message->prev_log_index;
 		r->lease.stamp.term = message->term;
 		r->lease.stamp.arrived_at = lease_now();

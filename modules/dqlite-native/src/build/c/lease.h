@@ -57,6 +57,9 @@ void lease_on_transfer(struct raft *r);
 /* Returns the index for a leader's pulse that is sent after this call. */
 uint64_t lease_stamp(void);
 
+/* Whether a message is a pulse with such an index. */
+bool lease_is_stamped(const struct raft_append_entries *message);
+
 /* Sends a pulse to each voter that is connected. */
 void lease_renew(struct raft *r);
 

@@ -7,7 +7,9 @@
 #include "../request.h"
 #include "../server.h"
 #include "../utils.h"
+#include "data_quota.h"
 #include "file_state.h"
+#include "page_counts.h"
 #include "responses.h"
 #include "statement_text.h"
 
@@ -133,6 +135,23 @@ static void add_lags(struct table *table, struct raft *raft)
 	}
 }
 
+static void add_sizes(struct table *table, struct dqlite_node *node)
+{
+	add_value(table, "data_bytes", 0, page_counts_update(&node->vfs).data);
+	add_value(table, "data_quota_bytes", 0, data_quota(&node->raft));
+	queue *item;
+	QUEUE_FOREACH(item, &node->registry.dbs)
+	{
+		const char *database = QUEUE_DATA(item, struct db, queue)->filename;
+		const uint64_t bytes = page_counts_free_in(&node->vfs, database);
+		if (bytes > 0) {
+			char name[CLIENT_TEXT_SIZE];
+			snprintf(name, sizeof name, "free_bytes:%s", database);
+			add_value(table, name, 0, bytes);
+		}
+	}
+}
+
 int handle_status(struct gateway *g, struct handle *req)
 {
 	static const char *const columns[] = { "name", "node", "value" };
@@ -152,6 +171,7 @@ int handle_status(struct gateway *g, struct handle *req)
 	add_value(&table, "lock_holds", 0, locks->holds);
 	add_value(&table, "lock_hold_us", 0, locks->hold_ns / 1000);
 	add_value(&table, "abandonments", 0, locks->abandonments);
+	add_sizes(&table, node_of(g));
 	if (raft_state(raft) == RAFT_LEADER) {
 		add_lags(&table, raft);
 	}

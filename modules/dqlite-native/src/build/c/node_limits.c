@@ -11,9 +11,11 @@ int dqlite_node_set_limit(dqlite_node *node, const char *name, uint64_t value)
 		const char *name;
 		uint64_t *value;
 	} known[] = {
+		{ "workspace", &limits->workspace },
 		{ "statement-memory", &limits->statement_memory },
 		{ "statement-memory-per-byte", &limits->statement_memory_per_byte },
 		{ "transaction-size", &limits->transaction_size },
+		{ "transaction-size-is-default", &limits->transaction_size_is_default },
 		{ "log-size", &limits->log_size },
 		{ "idle-transaction-timeout", &limits->idle_transaction_timeout },
 		{ "reader-backlog", &limits->reader_backlog },

@@ -9,9 +9,11 @@
 
 /* Sizes are in bytes and times in milliseconds. 0 lifts a limit, and all are 0 until they are set. */
 struct node_limits {
+	uint64_t workspace; /* see workspace.h */
 	uint64_t statement_memory;
-	uint64_t statement_memory_per_byte; /* what statement_memory grows by for each byte of the database */
+	uint64_t statement_memory_per_byte; /* what statement_memory grows by for each byte of the database; 0 if it was set */
 	uint64_t transaction_size;
+	uint64_t transaction_size_is_default; /* whether a small workspace lowers it */
 	uint64_t log_size;
 	uint64_t idle_transaction_timeout;
 	uint64_t reader_backlog;
@@ -37,6 +39,7 @@ enum {
 	FAILURE_STATEMENT_MEMORY = 13 | 101 << 8,
 	FAILURE_TRANSACTION_SIZE = 13 | 102 << 8,
 	FAILURE_RETURNED_TEXT = 13 | 103 << 8,
+	FAILURE_DATA_QUOTA = 13 | 110 << 8,
 };
 
 /* Sets a limit by the name of its setting, before the node starts. Returns DQLITE_MISUSE for an unknown name. */

@@ -6,7 +6,9 @@
 #include "../server.h"
 #include "../utils.h"
 #include "file_state.h"
+#include "freed_pages.h"
 #include "hang_up.h"
+#include "page_cache.h"
 
 enum {
 	INTERVAL_MILLISECONDS = 100,
@@ -111,6 +113,10 @@ static void watch_client(struct conn *c, struct file_state file, uint64_t now)
 		}
 	} else if (g->req != NULL && has_hung_up(c->transport.stream)) {
 		client_end(g, FAILURE_CANCELLED, "the statement was cancelled, and its transaction is rolled back");
+	} else if (is_reader(g) && memory_account_is_in_the_way(&g->client.run.memory, &g->config->memory_budget)) {
+		const char *why = "was ended, because it held memory that the application needed (statement-memory)";
+		warn(g, "open read", why);
+		client_end(g, FAILURE_OLD_READER, "the read %s. Repeat it, and let it sort less", why);
 	} else if (end_if_lost(c, now)) {
 		return;
 	} else if (g->leader->db->active_leader == g->leader || reservation_is_held(g->leader)) {
@@ -151,13 +157,6 @@ static void watch_raft(struct dqlite_node *node, uint64_t now)
 	}
 }
 
-static void limit_memory(struct config *config, uint64_t largest_database)
-{
-	const struct node_limits *limits = &config->limits;
-	atomic_store(&config->memory_budget.limit,
-		     (int64_t)(limits->statement_memory + limits->statement_memory_per_byte * largest_database));
-}
-
 static void look(uv_timer_t *timer)
 {
 	struct dqlite_node *node = CONTAINER_OF(timer, struct dqlite_node, watch.timer);
@@ -185,7 +184,8 @@ static void look(uv_timer_t *timer)
 		shared_commit_proceed_soon(&db->commit);
 		read_pause_decide(db, now);
 	}
-	limit_memory(&node->config, largest_database);
+	node->config.workspace.largest_database = largest_database;
+	workspace_divide(node);
 	watch_raft(node, now);
 }
 
@@ -195,7 +195,10 @@ void node_watch_start(struct dqlite_node *node)
 	uint16_t thousands;
 	sqlite3_randomness(sizeof thousands, &thousands);
 	node->watch = (struct node_watch){ .connections = thousands % 1000u * 1000u, .progress_at = uv_now(&node->loop) };
-	limit_memory(&node->config, 0);
+	member_memory_start(&node->raft, node->config.limits.workspace);
+	page_cache_fit(node->config.limits.workspace);
+	freed_pages_fit(node->config.limits.workspace);
+	workspace_divide(node);
 	uv_timer_init(&node->loop, &node->watch.timer);
 	uv_timer_start(&node->watch.timer, look, INTERVAL_MILLISECONDS, INTERVAL_MILLISECONDS);
 }

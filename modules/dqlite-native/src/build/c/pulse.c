@@ -44,7 +44,9 @@ int pulse_send(struct raft *r, const struct raft_server *follower)
 		.type = RAFT_IO_APPEND_ENTRIES,
 		.server_id = follower->id,
 		.server_address = follower->address,
-		.append_entries = { .term = r->current_term, .prev_log_index = PULSE_INDEX },
+		.append_entries = { .term = r->current_term,
+				    .prev_log_term = member_memory_announce(r),
+				    .prev_log_index = PULSE_INDEX },
 	};
 	return submit(r, &message);
 }

@@ -3,6 +3,7 @@
 #include "../raft.h"
 #include "../raft/log.h"
 #include "../server.h"
+#include "freed_pages.h"
 
 /* Before the log has grown by this much, a snapshot costs more than it saves. */
 static uint64_t least_growth(const struct raft *r)
@@ -30,6 +31,7 @@ bool snapshot_pace_is_due(const struct raft *r)
 
 void snapshot_pace_restart(struct snapshot_pace *pace, const struct raft_snapshot *snapshot)
 {
+	freed_pages_add(pace->pending);
 	*pace = (struct snapshot_pace){ .applied = pace->applied - pace->pending };
 	for (unsigned i = 0; i < snapshot->n_bufs; i++) {
 		pace->size += snapshot->bufs[i].len;

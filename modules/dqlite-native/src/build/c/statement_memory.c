@@ -4,6 +4,8 @@
 #include <stddef.h>
 #include <stdlib.h>
 
+#include "freed_pages.h"
+
 enum {
 	/* An account is compared with the budget whenever it has changed by this much. */
 	STEP = 256 * 1024,
@@ -23,14 +25,33 @@ static _Thread_local struct memory_account *current;
 static void book(struct memory_account *account, int64_t amount)
 {
 	atomic_fetch_add(&account->budget->used, amount - account->booked);
+	if (account->user == MEMORY_OF_READER) {
+		atomic_fetch_add(&account->budget->used_by_readers, amount - account->booked);
+	}
 	account->booked = amount;
+	account->most_booked = amount > account->most_booked ? amount : account->most_booked;
+}
+
+static bool is_over(int64_t limit, int64_t together, int64_t own)
+{
+	return limit > 0 && together > limit && own >= limit / SMALL_PART;
+}
+
+bool memory_account_is_in_the_way(const struct memory_account *account, struct memory_budget *budget)
+{
+	const int64_t used = atomic_load(&budget->used);
+	return used > atomic_load(&budget->used_by_readers) &&
+	       is_over(atomic_load(&budget->limits[MEMORY_OF_QUERY]), used, __atomic_load_n(&account->booked, __ATOMIC_RELAXED));
 }
 
 static void check(struct memory_account *account)
 {
 	book(account, account->used);
-	const int64_t limit = atomic_load(&account->budget->limit);
-	if (limit > 0 && atomic_load(&account->budget->used) > limit && account->used >= limit / SMALL_PART) {
+	struct memory_budget *budget = account->budget;
+	const int64_t limit = atomic_load(&budget->limits[account->user]);
+	const int64_t of_readers = atomic_load(&budget->used_by_readers);
+	const int64_t together = account->user == MEMORY_OF_READER ? of_readers : atomic_load(&budget->used) - of_readers;
+	if (is_over(limit, together, account->used)) {
 		account->exceeded_limit = limit;
 		sqlite3_interrupt(account->conn);
 	}
@@ -111,6 +132,9 @@ void memory_account_settle(struct memory_account *account)
 {
 	if (account->booked != 0) {
 		book(account, 0);
+	}
+	if (account->most_booked > 0) {
+		freed_pages_add((uint64_t)account->most_booked);
 	}
 	*account = (struct memory_account){ 0 };
 }

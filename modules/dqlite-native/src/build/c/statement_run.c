@@ -77,6 +77,7 @@ void statement_run_enter(struct gateway *g, enum run_place place)
 	run->start = uv_hrtime();
 	run->turn_start = run->start;
 	run->memory.budget = &g->config->memory_budget;
+	run->memory.user = is_reader(g) ? MEMORY_OF_READER : run->holds_write_lock ? MEMORY_OF_WRITER : MEMORY_OF_QUERY;
 	run->memory.conn = g->leader->conn;
 	run->memory.compiles = false;
 	memory_account_use(place == ON_THREAD ? &run->memory : NULL);

@@ -17,7 +17,7 @@ void temporary_tables_limit(struct gateway *g)
 		g->client.temporary_megabytes = 0;
 		return;
 	}
-	const int64_t megabytes = (atomic_load(&g->config->memory_budget.limit) + MEGABYTE - 1) / MEGABYTE;
+	const int64_t megabytes = (atomic_load(&g->config->memory_budget.limits[MEMORY_OF_WRITER]) + MEGABYTE - 1) / MEGABYTE;
 	if (megabytes != g->client.temporary_megabytes) {
 		char pragma[64];
 		snprintf(pragma, sizeof pragma, "PRAGMA temp.max_page_count = %" PRId64, megabytes * (MEGABYTE / PAGE));

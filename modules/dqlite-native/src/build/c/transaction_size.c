@@ -18,6 +18,10 @@ static const uint64_t LARGEST = (uint64_t)2000 * MEGABYTE;
 static uint64_t limit_of(const struct config *config)
 {
 	const uint64_t setting = config->limits.transaction_size;
+	const uint64_t by_memory = atomic_load(&config->workspace.transaction_limit);
+	if (by_memory != 0 && by_memory < setting) {
+		return by_memory;
+	}
 	return setting == 0 || setting > LARGEST ? LARGEST : setting;
 }
 
@@ -33,13 +37,14 @@ bool transaction_size_report(struct gateway *g, struct handle *req, int status)
 	}
 	const uint64_t limit = limit_of(g->config);
 	const bool in_megabytes = limit % MEGABYTE == 0;
-	char text[320];
+	const bool follows_memory = limit != LARGEST && limit != g->config->limits.transaction_size;
+	char text[400];
 	snprintf(text, sizeof text,
 		 "the transaction changes more than %" PRIu64 " %s of the database, %s. Change the rows in several"
 		 " transactions%s. VACUUM changes the whole database, and CREATE INDEX the whole index",
 		 in_megabytes ? limit / MEGABYTE : limit, in_megabytes ? "MB" : "bytes",
 		 limit == LARGEST ? "the most that transaction-size can allow" : "the limit transaction-size of the node",
-		 limit == LARGEST ? "" : ", or raise the limit");
+		 limit == LARGEST ? "" : follows_memory ? ", or give all nodes more memory, which the limit follows" : ", or raise the limit");
 	failure(req, FAILURE_TRANSACTION_SIZE, text);
 	return true;
 }

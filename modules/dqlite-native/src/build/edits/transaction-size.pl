@@ -5,9 +5,9 @@
 needs 'watched-clients';
 include 'src/vfs.c', 'node_limits.h';
 include 'src/vfs.c', 'transaction_size.h';
-change 'src/vfs.c', qr/Underlying database file\. \*\/\n\K/, "\tunsigned most_new_frames;\n";
-change 'src/vfs.c', qr/&vfsWalFileMethods,\n\t\t\t\},\n\K/, "\t\t\t.most_new_frames = transaction_size_in_pages(v->config),\n";
-change 'src/vfs.c', qr/(?=\tif \(tx_index > f->database->wal\.n_tx\) \{)/, "\tif (tx_index > f->most_new_frames) {\n\t\treturn FAILURE_TRANSACTION_SIZE;\n\t}\n";
+change 'src/vfs.c', qr/Underlying database file\. \*\/\n\K/, "\tstruct vfs *vfs;\n";
+change 'src/vfs.c', qr/&vfsWalFileMethods,\n\t\t\t\},\n\K/, "\t\t\t.vfs = v,\n";
+change 'src/vfs.c', qr/(?=\tif \(tx_index > f->database->wal\.n_tx\) \{)/, "\tif (tx_index > transaction_size_in_pages(f->vfs->config)) {\n\t\treturn FAILURE_TRANSACTION_SIZE;\n\t}\n";
 include 'src/gateway.c', 'transaction_size.h';
 change 'src/gateway.c', qr/\tPRE\(raft_rc != 0\);\n\K/, "\tif (transaction_size_report(g, req, raft_rc)) {\n\t\treturn;\n\t}\n";
 1;

@@ -116,6 +116,8 @@ final class NodeLauncher {
 		node.setLimit(NodeKey.SHARED_COMMIT.key(), this.settings.flag(NodeKey.SHARED_COMMIT) ? 1 : 0);
 		MemoryBudget memory = this.settings.memory();
 		node.setLimit(NodeKey.TRANSACTION_SIZE.key(), this.settings.number(NodeKey.TRANSACTION_SIZE));
+		node.setLimitIfKnown("workspace", memory.workspace());
+		node.setLimitIfKnown("transaction-size-is-default", this.settings.isFixed(NodeKey.TRANSACTION_SIZE) ? 0 : 1);
 		setSize(node, NodeKey.LOG_SIZE, memory.logSize());
 		setSize(node, NodeKey.READER_BACKLOG, memory.readerBacklog());
 		for (NodeKey time : List.of(NodeKey.IDLE_TRANSACTION_TIMEOUT, NodeKey.KEEPALIVE)) {

@@ -7,6 +7,7 @@ import java.util.Map;
 
 import io.github.dqlite4j.protocol.ProtocolException;
 import io.github.dqlite4j.protocol.RowBatch;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a node reports about its log and its write locks.
@@ -18,15 +19,18 @@ import io.github.dqlite4j.protocol.RowBatch;
  * lacks, by their IDs
  * @param committed the index of the last entry that it knows to be committed
  * @param applied the index of the last entry that it has applied
+ * @param data the size of its data, or {@code null} if its engine does not tell
  */
-public record NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, Long> lag, long committed,
-		long applied) {
+public record NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, Long> lag, long committed, long applied,
+		@Nullable DataUsage data) {
+
+	private static final String FREE_BYTES = "free_bytes:";
 
 	/**
 	 * Create the report of a node that does not tell how far it has come.
 	 */
 	public NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, Long> lag) {
-		this(raft, stalled, locks, lag, 0, 0);
+		this(raft, stalled, locks, lag, 0, 0, null);
 	}
 
 	/**
@@ -50,7 +54,20 @@ public record NodeReport(Raft raft, Duration stalled, LockUse locks, Map<Long, L
 		LockUse locks = new LockUse(value(own, "lock_waits"), micros(own, "lock_wait_us"), value(own, "lock_timeouts"),
 				value(own, "lock_holds"), micros(own, "lock_hold_us"));
 		return new NodeReport(Raft.ofCode(value(own, "raft_state")), Duration.ofMillis(value(own, "stalled_ms")), locks,
-				Map.copyOf(lag), value(own, "commit_index"), value(own, "applied_index"));
+				Map.copyOf(lag), value(own, "commit_index"), value(own, "applied_index"), data(own));
+	}
+
+	private static @Nullable DataUsage data(Map<String, Long> values) throws ProtocolException {
+		if (!values.containsKey("data_bytes")) {
+			return null;
+		}
+		Map<String, Long> free = new HashMap<>();
+		values.forEach((name, bytes) -> {
+			if (name.startsWith(FREE_BYTES)) {
+				free.put(name.substring(FREE_BYTES.length()), bytes);
+			}
+		});
+		return new DataUsage(value(values, "data_bytes"), value(values, "data_quota_bytes"), Map.copyOf(free));
 	}
 
 	private static Duration micros(Map<String, Long> values, String name) throws ProtocolException {

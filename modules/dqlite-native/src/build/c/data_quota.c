@@ -1,0 +1,80 @@
+#include "data_quota.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+#include "../gateway.h"
+#include "../server.h"
+#include "page_counts.h"
+#include "responses.h"
+#include "statement_text.h"
+
+enum {
+	PART_OF_WORKSPACE = 3,
+	/* A DELETE can need new pages, as for a trigger that keeps the old rows. It may pass the quota by this part. */
+	PART_FOR_DELETES = 8,
+};
+
+uint64_t data_quota(struct raft *r)
+{
+	return member_memory_smallest(r) / PART_OF_WORKSPACE;
+}
+
+static bool may_add_data(const struct exec *exec, const char *sql)
+{
+	return !sqlite3_stmt_readonly(exec->stmt) && !text_begins_with(sql, "BEGIN") && !text_begins_with(sql, "DELETE") &&
+	       !text_begins_with(sql, "DROP");
+}
+
+void data_quota_before(struct exec *exec)
+{
+	struct gateway *g = exec->data;
+	struct client *client = &g->client;
+	if (!client->run.holds_write_lock) {
+		return;
+	}
+	const uint64_t quota = data_quota(g->raft);
+	if (quota != 0 && sqlite3_txn_state(g->leader->conn, "main") != SQLITE_TXN_WRITE) {
+		page_counts_update(&node_of(g)->vfs);
+		client->adds_data = false;
+	}
+	client->adds_data = client->adds_data || may_add_data(exec, client->statement);
+	const uint64_t reserved = g->config->reserved_for_copies < quota ? g->config->reserved_for_copies : 0;
+	page_counts_set_ceiling(client->file, quota - reserved + (client->adds_data ? 0 : quota / PART_FOR_DELETES));
+}
+
+static void refuse(struct gateway *g, struct handle *req, const char *what)
+{
+	char text[CLIENT_TEXT_SIZE];
+	snprintf(text, sizeof text,
+		 "the database is full: %s would take the data from %.1f MB to more than its quota of %.1f MB, which follows the memory"
+		 " of the smallest node. Delete rows, tables or branches, or give all nodes more memory (the node's setting memory)."
+		 " VACUUM passes the free space of one database on to the others",
+		 what, (double)page_counts_update(&node_of(g)->vfs).data / (1 << 20), (double)data_quota(g->raft) / (1 << 20));
+	failure(req, FAILURE_DATA_QUOTA, text);
+}
+
+bool data_quota_report(struct gateway *g, struct handle *req, int status)
+{
+	if (status != RAFT_ERROR || sqlite3_extended_errcode(g->leader->conn) != FAILURE_DATA_QUOTA) {
+		return false;
+	}
+	refuse(g, req, "the transaction");
+	return true;
+}
+
+bool data_quota_reserve(struct gateway *g, struct handle *req, uint64_t bytes)
+{
+	const uint64_t quota = data_quota(g->raft);
+	if (quota != 0 && bytes > 0 && page_counts_update(&node_of(g)->vfs).data + g->config->reserved_for_copies + bytes > quota) {
+		refuse(g, req, "the copy");
+		return false;
+	}
+	g->config->reserved_for_copies += bytes;
+	return true;
+}
+
+void data_quota_release(struct gateway *g, uint64_t bytes)
+{
+	g->config->reserved_for_copies -= bytes;
+}

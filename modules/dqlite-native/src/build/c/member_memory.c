@@ -1,0 +1,54 @@
+#include "member_memory.h"
+
+#include "../raft.h"
+#include "../raft/progress.h"
+
+/* Bits 8 to 31 of the features. The lower ones are left to dqlite, and leases have the upper half. */
+enum { SHIFT = 8, UNLIMITED = 0xffffff };
+
+static uint64_t smaller_known(uint64_t a, uint64_t b)
+{
+	return a != 0 && (b == 0 || a < b) ? a : b;
+}
+
+void member_memory_start(struct raft *r, uint64_t workspace)
+{
+	r->member_memory = (struct member_memory){ .own = smaller_known(workspace >> 20, UNLIMITED) };
+}
+
+uint64_t member_memory_announce(struct raft *r)
+{
+	uint64_t smallest = r->member_memory.own;
+	for (unsigned i = 0; i < r->configuration.n; i++) {
+		const struct raft_server *server = &r->configuration.servers[i];
+		const uint64_t reported = r->leader_state.progress[i].workspace;
+		if (server->id != r->id && server->role != RAFT_SPARE) {
+			smallest = smaller_known(smallest, reported != 0 ? reported : r->member_memory.smallest);
+		}
+	}
+	r->member_memory.smallest = smallest;
+	return smallest;
+}
+
+uint64_t member_memory_smallest(struct raft *r)
+{
+	const uint64_t megabytes =
+	    r->state == RAFT_LEADER ? member_memory_announce(r) : smaller_known(r->member_memory.own, r->member_memory.smallest);
+	return megabytes == UNLIMITED ? 0 : megabytes << 20;
+}
+
+void member_memory_on_append(struct raft *r, const struct raft_append_entries *message, struct raft_append_entries_result *answer)
+{
+	if (lease_is_stamped(message)) {
+		r->member_memory.smallest = message->prev_log_term;
+	}
+	answer->features |= r->member_memory.own << SHIFT;
+}
+
+void member_memory_on_answer(struct raft *r, unsigned i, const struct raft_append_entries_result *answer)
+{
+	const uint64_t reported = answer->features >> SHIFT & UNLIMITED;
+	if (reported != 0) {
+		r->leader_state.progress[i].workspace = reported;
+	}
+}

@@ -1,0 +1,40 @@
+#ifndef DQLITE4J_MEMBER_MEMORY_H
+#define DQLITE4J_MEMBER_MEMORY_H
+
+/*
+ * Tells the leader the smallest workspace among the members that hold the data. A follower can't refuse what is committed, so the
+ * leader must do it for them.
+ *
+ * A follower puts its own size into the features of its answers. The leader puts the smallest size into its pulses, in place of the
+ * term of the previous entry, which a pulse does not have. So the next leader still leaves room for a small member that is down.
+ * Other builds read neither field.
+ */
+
+#include <stdint.h>
+
+struct raft;
+struct raft_append_entries;
+struct raft_append_entries_result;
+
+/* In megabytes, 0 if unknown */
+struct member_memory {
+	uint64_t own;
+	uint64_t smallest;
+};
+
+/* Sets the node's own workspace in bytes, 0 for no limit. */
+void member_memory_start(struct raft *r, uint64_t workspace);
+
+/* The smallest workspace in bytes, or 0 if no member has a limit */
+uint64_t member_memory_smallest(struct raft *r);
+
+/* The value for a leader's pulse */
+uint64_t member_memory_announce(struct raft *r);
+
+/* On a follower: reads a message of the current leader, and completes the answer. */
+void member_memory_on_append(struct raft *r, const struct raft_append_entries *message, struct raft_append_entries_result *answer);
+
+/* On the leader: reads an answer of the follower at place `i` of the configuration. */
+void member_memory_on_answer(struct raft *r, unsigned i, const struct raft_append_entries_result *answer);
+
+#endif

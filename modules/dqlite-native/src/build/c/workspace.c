@@ -1,0 +1,82 @@
+#include "workspace.h"
+
+#include "../conn.h"
+#include "../raft/progress.h"
+#include "../server.h"
+#include "client_buffers.h"
+#include "page_counts.h"
+
+enum {
+	MEGABYTE = 1 << 20,
+	/* This part counts as spare even if the data is far above its quota, so that it can be read and deleted. */
+	LEAST_SPARE_PART = 8,
+	/* How often a commit holds each of its pages: in the entry, and in the WAL or the buffer for the disk */
+	COPIES_IN_COMMIT = 2,
+};
+
+static uint64_t smaller(uint64_t a, uint64_t b)
+{
+	return a < b ? a : b;
+}
+
+static uint64_t whole_megabytes(uint64_t bytes)
+{
+	return (bytes + MEGABYTE - 1) / MEGABYTE * MEGABYTE;
+}
+
+static uint64_t spare_of(uint64_t workspace, uint64_t taken)
+{
+	return workspace - smaller(taken, workspace - workspace / LEAST_SPARE_PART);
+}
+
+uint64_t workspace_in_transit(struct dqlite_node *node)
+{
+	struct raft *raft = &node->raft;
+	uint64_t bytes = 0;
+	for (unsigned i = 0; raft->state == RAFT_LEADER && i < raft->configuration.n; i++) {
+		bytes += progressState(raft, i) == PROGRESS__SNAPSHOT ? raft->snapshot.pace.size : 0;
+	}
+	queue *item;
+	QUEUE_FOREACH(item, &node->conns)
+	{
+		bytes += client_buffers_size(QUEUE_DATA(item, struct conn, queue));
+	}
+	return bytes;
+}
+
+bool workspace_has_spare(struct dqlite_node *node, uint64_t bytes)
+{
+	const uint64_t workspace = node->config.limits.workspace;
+	return workspace == 0 || bytes <= spare_of(workspace, page_counts_update(&node->vfs).data + workspace_in_transit(node));
+}
+
+void workspace_divide(struct dqlite_node *node)
+{
+	struct config *config = &node->config;
+	const struct node_limits *limits = &config->limits;
+	const struct page_counts pages = page_counts_update(&node->vfs);
+	const uint64_t taken = pages.data + workspace_in_transit(node);
+
+	const uint64_t most = limits->statement_memory + limits->statement_memory_per_byte * config->workspace.largest_database;
+	uint64_t writes = most;
+	uint64_t queries = most;
+	uint64_t readers = most / 2;
+	if (limits->workspace != 0 && limits->statement_memory_per_byte != 0) {
+		/* The last third is for the headers that malloc adds to short rows, and for the WAL. */
+		writes = smaller(most, whole_megabytes(spare_of(limits->workspace, taken) / 3 * 2));
+		const uint64_t beside_writers = spare_of(limits->workspace, taken + pages.wal + COPIES_IN_COMMIT * pages.uncommitted);
+		queries = smaller(most, whole_megabytes(beside_writers / 3 * 2));
+		readers = smaller(readers, whole_megabytes(beside_writers / 6));
+	}
+	atomic_store(&config->memory_budget.limits[MEMORY_OF_WRITER], (int64_t)writes);
+	atomic_store(&config->memory_budget.limits[MEMORY_OF_QUERY], (int64_t)queries);
+	atomic_store(&config->memory_budget.limits[MEMORY_OF_READER], (int64_t)readers);
+
+	/* Every member must apply the transaction. */
+	uint64_t spare = spare_of(member_memory_smallest(&node->raft), pages.data);
+	if (limits->workspace != 0) {
+		spare = smaller(spare, spare_of(limits->workspace, taken));
+	}
+	atomic_store(&config->workspace.transaction_limit,
+		     limits->transaction_size_is_default != 0 ? whole_megabytes(spare / COPIES_IN_COMMIT) : 0);
+}

@@ -1,0 +1,35 @@
+#ifndef DQLITE4J_WORKSPACE_H
+#define DQLITE4J_WORKSPACE_H
+
+/*
+ * Divides the part of a node's memory budget that is not for its log and connections.
+ *
+ * The data may take a third. What it leaves is spare, and limits statements, transactions and copies of the data. With 120 MB and
+ * a full database of 40 MB, 80 MB are spare. That is enough for a transaction that changes every page, whose commit holds each
+ * page twice, or for a backup beside a snapshot that is being sent. A smaller database leaves more for each of them.
+ *
+ * Only the thread of Raft calls these functions.
+ */
+
+#include <stdatomic.h>
+#include <stdbool.h>
+#include <stdint.h>
+
+struct dqlite_node;
+
+/* In bytes, as of the last call of workspace_divide */
+struct workspace {
+	uint64_t largest_database;              /* of those that are open */
+	atomic_uint_fast64_t transaction_limit; /* 0 unless it follows the memory */
+};
+
+/* Sets the limits of statements and transactions by what is spare now. */
+void workspace_divide(struct dqlite_node *node);
+
+/* The bytes that requests, backups and snapshots take while they are on their way */
+uint64_t workspace_in_transit(struct dqlite_node *node);
+
+/* Whether so many more bytes are spare. */
+bool workspace_has_spare(struct dqlite_node *node, uint64_t bytes);
+
+#endif

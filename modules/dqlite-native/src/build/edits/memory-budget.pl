@@ -1,0 +1,37 @@
+# The limits of statements, transactions, requests and backups follow the memory of the smallest member.
+#
+# Before, they were the same in any container, and each connection kept the memory of its largest request and response.
+needs 'leases';
+needs 'transaction-size';
+include 'src/config.h', 'workspace.h';
+change 'src/config.h', qr/(?=\tstruct memory_budget memory_budget;)/, "\tstruct workspace workspace;\n";
+
+# The memory of the other members
+include 'src/raft.h', 'member_memory.h';
+change 'src/raft.h', qr/\tstruct lease lease;\n\K/, "\tstruct member_memory member_memory;\n";
+change 'src/raft/raft.c', qr/\tr->lease = .*\n\K/, "\tr->member_memory = (struct member_memory){ 0 };\n";
+change 'src/raft/progress.h', qr/\tstruct lease_grant grant;\n\K/, "\tuint64_t workspace; /* in megabytes, 0 if unknown */\n";
+change 'src/raft/progress.c', qr/\tp->features = 0;\n\K/, "\tp->workspace = 0;\n";
+change 'src/raft/replication.c', qr/\tprogressSetFeatures\(r, i, result->features\);\n\K/, "\tmember_memory_on_answer(r, i, result);\n";
+change 'src/raft/recv_append_entries.c', qr/\tr->election_timer_start = .*\n\K/, "\tmember_memory_on_append(r, args, result);\n";
+
+# A follower holds a large entry twice, like the leader, and not a third time in its message.
+include 'src/raft/replication.c', 'large_buffers.h';
+change 'src/raft/replication.c', qr/(?=\t\t\trv = logAppend\(r->log, copy\.term)/, "\t\t\tlarge_buffer_discard(entry->buf.base, entry->buf.len);\n";
+
+# Requests and responses
+include "src/$_.c", 'client_buffers.h' for qw(conn gateway);
+change 'src/conn.c', qr/(?=\t\/\* Start reading the next request)/, "\tclient_buffers_shrink(c);\n";
+change 'src/conn.c', qr/init_read\(c, &buf, \Kc->request\.words \* 8/, 'client_buffers_next_part(c, c->request.words * 8)';
+change 'src/conn.c', qr/(?=^static void read_request_cb\()/m, "static int read_request(struct conn *c);\n";
+change 'src/conn.c', qr/(?=\tcursor->p = buffer__cursor\(&c->read, 0\);)/, <<'C';
+	if (c->gateway.client.skipped.unread > 0) {
+		if (read_request(c) != 0) {
+			conn__stop(c);
+		}
+		return;
+	}
+C
+change 'src/gateway.c', qr/\treq->cb = cb;\n\K/, "\tif (client_buffers_refuse_request(g, req)) {\n\t\treturn 0;\n\t}\n";
+change 'src/gateway.c', qr/\tSTART_V0\(dump, files\);\n\K/, "\tif (client_buffers_refuse_dump(g, req, request.filename)) {\n\t\treturn 0;\n\t}\n";
+1;

@@ -1,0 +1,195 @@
+package io.github.dqlite4j.engine;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.DataUsage;
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.protocol.DatabaseName;
+import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.Nodes;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+import static io.github.dqlite4j.engine.Orders.assertRefused;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Tests for the edit {@code data-quota}.
+ */
+class DataQuotaTests {
+
+	private static final long QUOTA = 8 << 20;
+
+	private static final String FULL = "the database is full";
+
+	private static final DatabaseName APP = new DatabaseName("app");
+
+	@RegisterExtension
+	final Nodes nodes = new Nodes();
+
+	@Test
+	void warnsThenRefusesAndResumesAfterEachWayOfDeleting() throws Exception {
+		NodeProcess node = small();
+		try (Connection connection = connect(node, "app")) {
+			Orders.create(connection);
+			while (usage(node).problem(APP) == null) {
+				Orders.add(connection, 1);
+			}
+			assertThat(usage(node).used()).isBetween(QUOTA * 4 / 5, QUOTA * 9 / 10);
+			for (String deletion : List.of("DELETE FROM orders WHERE id % 10 > 0", "DELETE FROM orders")) {
+				long rows = Orders.count(connection) + Orders.fill(connection);
+				assertRefused("quota of 8.0 MB", () -> Sql.execute(connection, Orders.ADD + " RETURNING id"));
+				assertThat(Orders.count(connection)).isEqualTo(rows);
+				assertThat(usage(node).size()).isBetween(QUOTA * 9 / 10, QUOTA);
+				connection.setAutoCommit(false);
+				Sql.execute(connection, "UPDATE orders SET note = upper(note)", deletion);
+				connection.commit();
+				connection.setAutoCommit(true);
+				assertThat(usage(node).problem(APP)).isNull();
+			}
+			assertThat(Orders.fill(connection)).isPositive();
+			Sql.execute(connection, "VACUUM", "DROP TABLE orders");
+			assertThat(usage(node).room(APP)).isGreaterThan(QUOTA * 9 / 10);
+		}
+	}
+
+	@Test
+	void refusedTransactionsLeaveNothingAndOthersEverything() throws Exception {
+		NodeProcess node = small();
+		Random random = new Random(Long.getLong("dqlite.test.seed", 1));
+		long rows = 0;
+		int refusals = 0;
+		try (Connection connection = connect(node, "app")) {
+			Orders.create(connection);
+			connection.setAutoCommit(false);
+			for (int step = 0; step < Integer.getInteger("dqlite.test.cases", 40); step++) {
+				long deleted = (random.nextInt(4) == 0) ? random.nextLong(rows + 1) : 0;
+				int batches = random.nextInt(15);
+				try {
+					Sql.execute(connection,
+							"DELETE FROM orders WHERE id IN (SELECT id FROM orders ORDER BY id LIMIT " + deleted + ")");
+					Orders.add(connection, batches);
+					connection.commit();
+					rows += batches * Orders.BATCH - deleted;
+				}
+				catch (SQLException ex) {
+					assertThat(ex.getMessage()).contains(FULL);
+					connection.rollback();
+					refusals++;
+				}
+				assertThat(Orders.count(connection)).isEqualTo(rows);
+				assertThat(usage(node).size()).isLessThanOrEqualTo(QUOTA);
+			}
+			assertThat(refusals).isPositive();
+			assertThat(Sql.rows(connection, "PRAGMA integrity_check")).containsExactly("ok");
+		}
+	}
+
+	@Test
+	void databasesAndTheirOpenTransactionsShareTheQuota() throws Exception {
+		NodeProcess node = small();
+		DatabaseName copy = new DatabaseName("copy");
+		try (Connection first = connect(node, "app"); Connection second = connect(node, "other")) {
+			Orders.create(first);
+			Orders.create(second);
+			first.setAutoCommit(false);
+			Orders.add(first, 25);
+			assertThat(Orders.fill(second)).isLessThan(15 * Orders.BATCH);
+			first.rollback();
+			first.setAutoCommit(true);
+			Orders.add(first, 15);
+			assertThatThrownBy(() -> administration(node).copy(APP, copy)).hasMessageContaining(FULL);
+			Sql.execute(second, "DELETE FROM orders", "VACUUM");
+			administration(node).copy(APP, copy);
+			assertThat(usage(node).size()).isBetween(QUOTA / 2, QUOTA);
+		}
+	}
+
+	@Test
+	void deleteMayNeedNewPages() throws Exception {
+		try (Connection connection = connect(small(), "app")) {
+			Orders.create(connection);
+			Sql.execute(connection, "CREATE TABLE bin (note TEXT)",
+					"CREATE TRIGGER keep AFTER DELETE ON orders BEGIN INSERT INTO bin VALUES (old.note); END");
+			Orders.fill(connection);
+			Sql.execute(connection, "DELETE FROM orders WHERE id % 5 = 0 AND id <= 30000");
+			assertThat(Sql.number(connection, "SELECT count(*) FROM bin")).isEqualTo(6000);
+			assertRefused(FULL, () -> Orders.add(connection, 1));
+		}
+	}
+
+	@Test
+	void databaseAboveTheQuotaOpensAndShrinks(@TempDir Path parent) throws Exception {
+		try (NodeProcess node = NodeProcess.launch(parent.resolve("node"), "--memory", "0").awaitReady();
+				Connection connection = connect(node, "app")) {
+			Orders.create(connection);
+			Orders.add(connection, 55);
+		}
+		try (NodeProcess node = NodeProcess.launch(parent.resolve("node"), "--memory", "32MB").awaitReady();
+				Connection connection = connect(node, "app")) {
+			assertThat(Orders.count(connection)).isEqualTo(55 * Orders.BATCH);
+			assertThat(usage(node).problem(APP)).contains("allows 8.0 MB");
+			assertRefused(FULL, () -> Orders.add(connection, 1));
+			Sql.execute(connection, "DELETE FROM orders WHERE id <= 40000", "DELETE FROM orders WHERE id <= 80000");
+			Orders.add(connection, 1);
+			Sql.execute(connection, "VACUUM");
+			assertThat(usage(node).size()).isLessThan(QUOTA);
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void smallestMemberCountsAlsoWhenItWasTheLeaderAndIsDown() throws Exception {
+		NodeProcess small = small();
+		List<NodeProcess> large = new ArrayList<>();
+		for (int i = 0; i < 2; i++) {
+			large.add(this.nodes.launch("--memory", "64MB", "--join", small.address()).awaitReady());
+		}
+		for (NodeProcess node : large) {
+			Awaiting.until("a voter knows the quota", () -> usage(node).quota() == QUOTA);
+		}
+		small.kill();
+		try (Connection connection = connect(large.get(0), "app")) {
+			Orders.create(connection);
+			Orders.fill(connection);
+			assertThat(usage(large.get(0)).size()).isLessThanOrEqualTo(QUOTA);
+			try (NodeProcess enlarged = NodeProcess.launch(small.directory(), "--address", small.address(), "--latency",
+					"50", "--memory", "48MB")) {
+				enlarged.awaitReady();
+				for (NodeProcess node : large) {
+					Awaiting.until("the quota grows", () -> usage(node).quota() == QUOTA * 3 / 2);
+				}
+				assertThat(Orders.fill(connection)).isPositive();
+			}
+		}
+	}
+
+	private NodeProcess small() {
+		return this.nodes.launch("--memory", "32MB").awaitReady();
+	}
+
+	private static Connection connect(NodeProcess node, String database) throws SQLException {
+		return DriverManager.getConnection("jdbc:dqlite://" + node.address() + "/" + database);
+	}
+
+	private static ClusterAdministration administration(NodeProcess node) {
+		return new ClusterAdministration(NodeAddress.parseList(node.address()), Awaiting.DEADLINE);
+	}
+
+	private static DataUsage usage(NodeProcess node) throws Exception {
+		return administration(node).status(NodeAddress.parse(node.address())).orElseThrow().data();
+	}
+
+}
