@@ -1,19 +1,25 @@
 package io.github.dqlite4j.node;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import com.sun.management.OperatingSystemMXBean;
+import io.github.dqlite4j.client.internal.DataUsage;
+import io.github.dqlite4j.client.internal.NodeReport;
+import io.github.dqlite4j.node.internal.memory.Hosting;
+import io.github.dqlite4j.node.raft.RaftDirectory;
+import io.github.dqlite4j.node.transport.NodeClient;
+import io.github.dqlite4j.protocol.Request;
+import io.github.dqlite4j.protocol.RowBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The size of a node's databases compared with the available memory. The engine keeps all
- * databases in memory, and needs about three times their size during a start or while
- * another node joins.
+ * The size of a node's databases compared with the available memory, for a node without a
+ * quota. The engine keeps all databases in memory, and needs about three times their size
+ * during a start or while another node joins.
  *
  * @param databases the size of all databases in bytes, as of the last snapshot; 0 if
  * there is none
@@ -37,14 +43,52 @@ public record NodeMemory(long databases, long machine) {
 	 * @throws IOException if the directory can't be read
 	 */
 	public static NodeMemory of(Path dataDirectory) throws IOException {
+		return new NodeMemory(largestSnapshot(dataDirectory, NodeMemory::contentSize), Hosting.containerMemory());
+	}
+
+	/**
+	 * Return the disk space of a node's largest snapshot, which is compressed.
+	 * @param dataDirectory its data directory
+	 * @return bytes; 0 if there is none
+	 * @throws IOException if the directory can't be read
+	 */
+	public static long snapshotOnDisk(Path dataDirectory) throws IOException {
+		return largestSnapshot(dataDirectory, (file) -> file.toFile().length());
+	}
+
+	private static long largestSnapshot(Path dataDirectory, ToLongFunction<Path> size) throws IOException {
 		try (Stream<Path> files = Files.list(dataDirectory)) {
-			long databases = files.filter((file) -> SNAPSHOT.matcher(file.getFileName().toString()).matches())
-				.mapToLong((file) -> file.toFile().length())
+			return files.filter((file) -> SNAPSHOT.matcher(file.getFileName().toString()).matches())
+				.mapToLong(size)
 				.max()
 				.orElse(0);
-			return new NodeMemory(databases,
-					ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize());
 		}
+	}
+
+	private static long contentSize(Path snapshot) {
+		try {
+			return RaftDirectory.snapshotContentSize(snapshot);
+		}
+		catch (IOException ex) {
+			// the node has just deleted it
+			return 0;
+		}
+	}
+
+	/**
+	 * Return whether a running node's data is near its quota, or without a quota, too
+	 * large for its memory.
+	 */
+	static @Nullable String problem(NodeClient node, Path dataDirectory) throws IOException {
+		DataUsage data;
+		try {
+			data = NodeReport.read(node.ask(Request.status(), RowBatch.class)).data();
+		}
+		catch (IOException ex) {
+			// other engines have no status
+			data = null;
+		}
+		return (data != null && data.quota() != 0) ? data.problem(null) : of(dataDirectory).problem();
 	}
 
 	/**

@@ -291,7 +291,8 @@ final class NodeStartup {
 		cluster.replicate(identity.id(), own);
 		RoleKeeper roles = new RoleKeeper(identity.id(), this.settings.rolePolicy(),
 				new NodeClient(own, ASSIGN_TIMEOUT), transport);
-		NodeAgent agent = new NodeAgent(identity, own, () -> NodeMemory.of(this.directory.path()).problem(), membership,
+		NodeAgent agent = new NodeAgent(identity, own,
+				() -> NodeMemory.problem(new NodeClient(own, ANSWER_TIMEOUT), this.directory.path()), membership,
 				takeover, roles, this.settings.time(NodeKey.ROLES_INTERVAL));
 		boolean serves = false;
 		try {

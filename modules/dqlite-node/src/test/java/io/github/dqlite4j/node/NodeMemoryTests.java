@@ -3,6 +3,8 @@ package io.github.dqlite4j.node;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
+import io.github.dqlite4j.testing.Awaiting;
+import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +20,16 @@ class NodeMemoryTests {
 		assertThat(new NodeMemory(2L << 30, 8L << 30).problem()).isNull();
 		assertThat(new NodeMemory(3L << 30, 8L << 30).problem()).contains("3072 MiB of 8192 MiB", "more memory",
 				"VACUUM");
+	}
+
+	@Test
+	void countsACompressedSnapshotWithItsContent() throws Exception {
+		try (DqliteNode node = DqliteNode.builder(this.directory).setting(NodeKey.LOG_SIZE, "1MB").start()) {
+			Sql.execute("jdbc:dqlite://" + node.address() + "/app", "CREATE TABLE t AS SELECT zeroblob(5000000) AS v");
+			Awaiting.until("a snapshot is written", () -> NodeMemory.snapshotOnDisk(this.directory) > 0);
+			assertThat(NodeMemory.snapshotOnDisk(this.directory)).isLessThan(1_000_000);
+			assertThat(NodeMemory.of(this.directory).databases()).isBetween(5_000_000L, 5_100_000L);
+		}
 	}
 
 	@Test

@@ -41,6 +41,8 @@ final class Lz4Input extends InputStream {
 
 	private final int flags;
 
+	private final long contentSize;
+
 	private final XxHash checksum = new XxHash();
 
 	private final byte[] block;
@@ -80,8 +82,14 @@ final class Lz4Input extends InputStream {
 		if (header[length] != (byte) (hash.value() >> 8)) {
 			throw new FormatException("the checksum of its header is wrong");
 		}
+		this.contentSize = has(HAS_CONTENT_SIZE) ? ByteBuffer.wrap(header).order(ByteOrder.LITTLE_ENDIAN).getLong(2)
+				: 0;
 		this.block = new byte[1 << (8 + 2 * (header[1] >> 4 & 7))];
 		this.output = new byte[WINDOW + this.block.length];
+	}
+
+	long contentSize() {
+		return this.contentSize;
 	}
 
 	private boolean has(int flag) {

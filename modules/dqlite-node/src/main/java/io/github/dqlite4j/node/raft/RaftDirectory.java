@@ -133,6 +133,13 @@ public final class RaftDirectory {
 	}
 
 	/**
+	 * Return the size of the databases in a snapshot, without reading them.
+	 */
+	public static long snapshotContentSize(Path file) throws IOException {
+		return SnapshotReader.contentSize(file);
+	}
+
+	/**
 	 * Pass on each database of a snapshot.
 	 * @throws FormatException if it is damaged, which may only show at its end
 	 */

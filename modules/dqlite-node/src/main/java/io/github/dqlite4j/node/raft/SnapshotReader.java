@@ -49,6 +49,15 @@ final class SnapshotReader {
 	}
 
 	/**
+	 * Return the size of a snapshot's content, which a compressed one has in its header.
+	 */
+	static long contentSize(Path file) throws IOException {
+		try (InputStream stored = new BufferedInputStream(Files.newInputStream(file))) {
+			return isCompressed(stored) ? new Lz4Input(stored).contentSize() : Files.size(file);
+		}
+	}
+
+	/**
 	 * Read a whole snapshot. Only a compressed one has a checksum.
 	 * @throws IOException if it is damaged
 	 */

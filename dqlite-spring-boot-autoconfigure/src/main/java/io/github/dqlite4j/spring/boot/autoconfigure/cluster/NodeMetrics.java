@@ -50,7 +50,7 @@ final class NodeMetrics implements MeterBinder {
 			.strongReference(true)
 			.register(registry);
 		Gauge.builder("dqlite.node.snapshot.size", this, NodeMetrics::snapshotSize)
-			.description("Size of the databases in the largest snapshot; 0 if there is none")
+			.description("Size of the largest snapshot on disk; 0 if there is none")
 			.baseUnit(BaseUnits.BYTES)
 			.strongReference(true)
 			.register(registry);
@@ -97,7 +97,7 @@ final class NodeMetrics implements MeterBinder {
 
 	private double snapshotSize() {
 		try {
-			return NodeMemory.of(this.node.dataDirectory()).databases();
+			return NodeMemory.snapshotOnDisk(this.node.dataDirectory());
 		}
 		catch (IOException ex) {
 			return unknown("snapshot in " + this.node.dataDirectory(), ex);

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 import io.github.dqlite4j.client.internal.ClusterCondition;
+import io.github.dqlite4j.client.internal.DataUsage;
+import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.protocol.NodeInfo;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +28,11 @@ record ProbeResult(List<NodeInfo> responding, LockTotals locks, @Nullable Progre
 	 * @param stalled for how long entries have waited without any being applied
 	 * @param lockAge for how long the write lock of the application's database has been
 	 * held; zero if it is free
+	 * @param data the size of the data, or {@code null} if the engine does not tell
+	 * @param database the application's database
 	 */
-	record Progress(Map<String, Long> lag, Duration stalled, Duration lockAge) {
+	record Progress(Map<String, Long> lag, Duration stalled, Duration lockAge, @Nullable DataUsage data,
+			DatabaseName database) {
 
 	}
 

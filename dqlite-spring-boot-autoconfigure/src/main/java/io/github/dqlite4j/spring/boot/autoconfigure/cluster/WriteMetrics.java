@@ -4,21 +4,26 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.ToDoubleBiFunction;
 
+import io.github.dqlite4j.client.internal.DataUsage;
 import io.github.dqlite4j.client.internal.NodeReport.LockUse;
+import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ProbeResult.Progress;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.TimeGauge;
+import io.micrometer.core.instrument.binder.BaseUnits;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Metrics of the write lock and of replication, from the {@link ClusterMonitor}. Reading
- * them sends no requests.
+ * Metrics of the write lock, of replication and of the room for writes, from the
+ * {@link ClusterMonitor}. Reading them sends no requests.
  */
 final class WriteMetrics implements MeterBinder {
 
@@ -34,6 +39,12 @@ final class WriteMetrics implements MeterBinder {
 				Progress::stalled);
 		time(registry, "dqlite.cluster.lock.age", "Time for which the present writer has held the write lock",
 				Progress::lockAge);
+		size(registry, "dqlite.cluster.data.size", "Size of the pages that all databases use",
+				(data, database) -> data.used());
+		size(registry, "dqlite.cluster.data.quota", "Size that the memory of the smallest node allows",
+				(data, database) -> (data.quota() != 0) ? data.quota() : Double.NaN);
+		size(registry, "dqlite.cluster.data.room", "Size by which the application's database can still grow",
+				(data, database) -> (data.quota() != 0) ? data.room(database) : Double.NaN);
 		MultiGauge lag = MultiGauge.builder("dqlite.cluster.members.lag")
 			.description("Number of entries of the leader's log that a member lacks")
 			.register(registry);
@@ -54,6 +65,15 @@ final class WriteMetrics implements MeterBinder {
 			Progress progress = progress(cluster);
 			return (progress != null) ? value.apply(progress).toMillis() : Double.NaN;
 		}).description(description).register(registry);
+	}
+
+	private void size(MeterRegistry registry, String name, String description,
+			ToDoubleBiFunction<DataUsage, DatabaseName> value) {
+		Gauge.builder(name, this.monitor, (cluster) -> {
+			Progress progress = progress(cluster);
+			return (progress != null && progress.data() != null)
+					? value.applyAsDouble(progress.data(), progress.database()) : Double.NaN;
+		}).description(description).baseUnit(BaseUnits.BYTES).register(registry);
 	}
 
 	private MultiGauge.Row<ClusterMonitor> lagOf(String member) {

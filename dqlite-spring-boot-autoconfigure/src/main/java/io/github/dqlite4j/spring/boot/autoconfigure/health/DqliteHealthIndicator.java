@@ -5,17 +5,22 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.internal.ClusterCondition;
+import io.github.dqlite4j.client.internal.DataUsage;
+import io.github.dqlite4j.client.internal.LeaderReport;
 import io.github.dqlite4j.client.internal.NodeReport.Raft;
 import io.github.dqlite4j.client.tls.internal.CertificateExpiry;
 import io.github.dqlite4j.node.NodeMemory;
+import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.NodeStatus;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterMonitor;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterState;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
@@ -55,10 +60,6 @@ final class DqliteHealthIndicator extends AbstractHealthIndicator {
 		builder.withDetail("database", cluster.options().database().value());
 		this.node.ifAvailable((own) -> builder.withDetail("node", own.describe()));
 		LocalNode own = this.local.getIfAvailable();
-		String problem = (own != null) ? NodeMemory.of(own.dataDirectory()).problem() : null;
-		if (problem != null) {
-			builder.withDetail("memory", problem);
-		}
 		builder.up();
 		CertificateExpiry.warning(cluster.options().tls())
 			.ifPresent((warning) -> builder.status(WARNING).withDetail("certificate", warning));
@@ -77,8 +78,32 @@ final class DqliteHealthIndicator extends AbstractHealthIndicator {
 		ClusterState state = cluster.observe();
 		builder.withDetail("leader", state.leader().toString()).withDetail("nodes", state.members().size());
 		if (!stopped) {
-			cluster.leaderReport(TIMEOUT)
-				.ifPresent((leader) -> CommitCheck.judge(leader, cluster.options().database(), builder));
+			DatabaseName database = cluster.options().database();
+			Optional<LeaderReport> report = cluster.leaderReport(TIMEOUT);
+			checkMemory(report.map((leader) -> leader.status().data()).orElse(null), database, own, builder);
+			report.ifPresent((leader) -> CommitCheck.judge(leader, database, builder));
+		}
+	}
+
+	/**
+	 * A full database is only a warning: its instances must stay in service to read and
+	 * delete.
+	 */
+	private static void checkMemory(@Nullable DataUsage data, DatabaseName database, @Nullable LocalNode own,
+			Health.Builder builder) throws IOException {
+		String problem = null;
+		if (data != null) {
+			builder.withDetail("dataSize", data.used());
+		}
+		if (data != null && data.quota() != 0) {
+			builder.withDetail("dataQuota", data.quota()).withDetail("dataRoom", data.room(database));
+			problem = data.problem(database);
+		}
+		else if (own != null) {
+			problem = NodeMemory.of(own.dataDirectory()).problem();
+		}
+		if (problem != null) {
+			builder.status(WARNING).withDetail("memory", problem);
 		}
 	}
 

@@ -7,11 +7,14 @@ import javax.sql.DataSource;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.backup.DqliteBackupAutoConfiguration;
+import io.github.dqlite4j.spring.boot.autoconfigure.health.DqliteHealthContributorAutoConfiguration;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration;
@@ -65,6 +68,32 @@ class MetricsTests {
 					.isZero();
 				assertThat(meters.get("dqlite.backup.runs").tag("outcome", "failure").functionCounter().count())
 					.isZero();
+			});
+	}
+
+	@Test
+	void healthAndMetersFollowTheRoomForData(@TempDir Path directory) {
+		this.contextRunner.withConfiguration(AutoConfigurations.of(DqliteHealthContributorAutoConfiguration.class))
+			.withPropertyValues("spring.datasource.dqlite.node.data-dir=" + directory,
+					"spring.datasource.dqlite.node.memory=32MB", "spring.datasource.dqlite.monitor-interval=100ms")
+			.run((context) -> {
+				MeterRegistry meters = context.getBean(MeterRegistry.class);
+				HealthIndicator health = context.getBean(HealthIndicator.class);
+				JdbcTemplate jdbc = new JdbcTemplate(context.getBean(DataSource.class));
+				jdbc.execute("CREATE TABLE note (text TEXT)");
+				for (int i = 0; i < 7; i++) {
+					jdbc.update("INSERT INTO note VALUES (?)", "x".repeat((int) MEBIBYTE));
+				}
+				await().atMost(DEADLINE).ignoreExceptions().untilAsserted(() -> {
+					assertThat(gauge(meters, "dqlite.cluster.data.size") / MEBIBYTE).isBetween(7.0, 7.2);
+					assertThat(gauge(meters, "dqlite.cluster.data.room") / MEBIBYTE).isBetween(0.8, 1.0);
+					assertThat(gauge(meters, "dqlite.cluster.data.quota") / MEBIBYTE).isEqualTo(8);
+					assertThat(health.health().getStatus().getCode()).isEqualTo("WARNING");
+					assertThat(health.health().getDetails()).containsKeys("memory", "dataSize", "dataRoom")
+						.containsEntry("dataQuota", 8L << 20);
+				});
+				jdbc.execute("DELETE FROM note");
+				await().atMost(DEADLINE).until(() -> health.health().getStatus().getCode().equals("UP"));
 			});
 	}
 
