@@ -104,7 +104,7 @@ spec:
               # includes the whole database
               memory: 512Mi
             limits:
-              # above what one statement may take (--statement-memory), so that it fails and not the pod
+              # the node's limits and the quota for its data follow from this
               memory: 2Gi
           securityContext:
             allowPrivilegeEscalation: false

@@ -19,11 +19,15 @@ import io.github.dqlite4j.node.transport.EngineAddress;
 import io.github.dqlite4j.node.transport.PeerDialer;
 import io.github.dqlite4j.node.transport.TlsTransport;
 import io.github.dqlite4j.node.transport.Transport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Creates and starts nodes of the engine. Cleans up if the start fails.
  */
 final class NodeLauncher {
+
+	private static final Logger logger = LoggerFactory.getLogger(NodeLauncher.class);
 
 	/**
 	 * How long the engine lets a write wait for its turn. Drivers with a longer timeout
@@ -115,6 +119,10 @@ final class NodeLauncher {
 		node.setLimit("processors", Runtime.getRuntime().availableProcessors());
 		node.setLimit(NodeKey.SHARED_COMMIT.key(), this.settings.flag(NodeKey.SHARED_COMMIT) ? 1 : 0);
 		MemoryBudget memory = this.settings.memory();
+		if (memory.bytes() != 0) {
+			logger.info("The dqlite node in {} has a memory budget of {}", this.settings.dataDirectory(),
+					this.settings.get(NodeKey.MEMORY));
+		}
 		node.setLimit(NodeKey.TRANSACTION_SIZE.key(), this.settings.number(NodeKey.TRANSACTION_SIZE));
 		node.setLimitIfKnown("workspace", memory.workspace());
 		node.setLimitIfKnown("transaction-size-is-default", this.settings.isFixed(NodeKey.TRANSACTION_SIZE) ? 0 : 1);
