@@ -97,3 +97,13 @@ int rows_append(sqlite3_stmt *stmt, struct buffer *buffer, int columns, bool dec
 	}
 	return SQLITE_OK;
 }
+
+void rows_fail(sqlite3_stmt *stmt, int code, const char *message)
+{
+	sqlite3 *conn = sqlite3_db_handle(stmt);
+	/* A reset alone would commit a write. */
+	sqlite3_interrupt(conn);
+	sqlite3_step(stmt);
+	sqlite3_reset(stmt);
+	sqlite3_set_errmsg(conn, code, message);
+}

@@ -17,4 +17,7 @@ int rows_append(sqlite3_stmt *stmt, struct buffer *buffer, int columns, bool dec
 /* The engine's function that chooses the code of a value. The edit makes it visible. */
 int value_type(sqlite3_stmt *stmt, int i);
 
+/* Ends a statement that has a row ready with an error. A write is rolled back, with its transaction. */
+void rows_fail(sqlite3_stmt *stmt, int code, const char *message);
+
 #endif

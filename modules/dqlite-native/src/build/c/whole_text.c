@@ -5,6 +5,7 @@
 
 #include "../protocol.h"
 #include "node_limits.h"
+#include "rows.h"
 
 /* The driver takes the SQLState from the beginning. The development node has the same words. */
 #define REFUSAL \
@@ -13,15 +14,10 @@
 
 static int refuse(sqlite3_stmt *stmt, int column)
 {
-	sqlite3 *conn = sqlite3_db_handle(stmt);
 	const bool writes = !sqlite3_stmt_readonly(stmt);
-	/* A reset alone would commit a write. */
-	sqlite3_interrupt(conn);
-	sqlite3_step(stmt);
-	sqlite3_reset(stmt);
 	char message[sizeof REFUSAL + 64];
 	sqlite3_snprintf(sizeof message, message, REFUSAL, column + 1, writes ? ". The write was rolled back, with its transaction" : "");
-	sqlite3_set_errmsg(conn, writes ? FAILURE_RETURNED_TEXT : SQLITE_ERROR, message);
+	rows_fail(stmt, writes ? FAILURE_RETURNED_TEXT : SQLITE_ERROR, message);
 	return SQLITE_ERROR;
 }
 

@@ -1,0 +1,62 @@
+#ifndef DQLITE4J_SHORTAGE_H
+#define DQLITE4J_SHORTAGE_H
+
+/*
+ * What the engine does when the system refuses memory or a file descriptor.
+ *
+ * Raft can't undo half of a step, such as a log file that is cut but not renamed, but it is safe under any pause. So the node's
+ * own work waits and tries again. Only what a client or another node has asked for fails, since that may never fit.
+ */
+
+#include <stdbool.h>
+#include <stddef.h>
+
+struct dqlite_node;
+struct handle;
+struct raft;
+
+enum shortage_policy {
+	SHORTAGE_FAILS,       /* outside of a running node */
+	SHORTAGE_FAILS_LARGE, /* allocations of more than a page fail, and everything else waits */
+	SHORTAGE_HOLDS_LOG,   /* waits, and the node takes no commits meanwhile */
+	SHORTAGE_HOLDS_NODE,  /* waits on the thread of Raft, so the node is silent meanwhile */
+};
+
+/* Beside the codes of Raft: the entry was neither stored nor sent. */
+enum { RAFT_SHORTAGE = 153 };
+
+/* Sets the policy of this thread until the end of the enclosing block. */
+#define SHORTAGE_POLICY(policy) \
+	__attribute__((cleanup(shortage_restore_policy))) const enum shortage_policy outer_policy = shortage_set_policy(policy)
+
+enum shortage_policy shortage_set_policy(enum shortage_policy next);
+void shortage_restore_policy(const enum shortage_policy *outer);
+
+/* Runs the loop of a node, with spare descriptors, and with warnings in its log. */
+int shortage_run_loop(struct dqlite_node *node);
+
+/* After a call has failed with this errno: if it means a shortage, frees a spare descriptor or pauses, and says to try again. */
+bool shortage_retries(int error);
+
+/* Like the functions of the C library, under the policy of this thread */
+void *shortage_malloc(size_t size);
+void *shortage_calloc(size_t count, size_t size);
+void *shortage_realloc(void *memory, size_t size);
+void *shortage_aligned_alloc(size_t alignment, size_t size);
+
+/* For the buffer of a connection. Only adding much at once can fail: the engine takes room for short responses for granted. */
+void *shortage_grow_buffer(void *memory, size_t size, size_t added);
+
+/* Whether work on the files of a log waits at the moment, in any node of this process */
+bool shortage_holds_log(void);
+
+/* Whether the node should leave leading to another voter */
+bool shortage_keeps_from_leading(const struct raft *r);
+
+/* Keeps libuv from spinning after accept has failed with this errno. */
+void shortage_on_failed_accept(struct dqlite_node *node, int error);
+
+/* Answers a request that was not executed because of a shortage. */
+void shortage_report(struct handle *request);
+
+#endif
