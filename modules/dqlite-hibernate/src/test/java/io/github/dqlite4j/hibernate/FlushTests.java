@@ -18,6 +18,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
+import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.OpenConnection;
+import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.hibernate.FlushModel.Apple;
 import io.github.dqlite4j.hibernate.FlushModel.Berry;
 import io.github.dqlite4j.hibernate.FlushModel.Note;
@@ -77,6 +80,63 @@ class FlushTests {
 				roundTrips.add(relay.links().stream().mapToInt((link) -> link.count.get()).sum());
 			});
 			assertThat(roundTrips).as("flush and commit, once the statements are prepared").contains(2);
+		}
+	}
+
+	@Test
+	void joinsAnUpdateAgainAfterItHasLostItsNode(TestDatabase database) throws Exception {
+		String node = database.url().split("/")[2];
+		try (Relay<Turns> relay = new Relay<>(new InetSocketAddress("127.0.0.1", 0), () -> Relay.socketAddress(node),
+				Turns::new);
+				SessionFactory factory = FlushModel.create(database, Map.of("hibernate.connection.url",
+						database.url(true).replace(node, relay.address()) + "&allowedNodes="))) {
+			factory.inTransaction((session) -> plant(session, 0));
+			assertThatExceptionOfType(PersistenceException.class).isThrownBy(() -> factory.inTransaction((session) -> {
+				session.persist(new Note());
+				session.find(Apple.class, 0).name = "lost";
+				relay.cut((link) -> true);
+			}));
+			List<Integer> roundTrips = new ArrayList<>();
+			IntStream.range(0, 8).forEach((round) -> {
+				factory.inTransaction((session) -> {
+					FlushModel.fruits(0).forEach((fruit) -> session.find(fruit.getClass(), 0).name = "new" + round);
+					relay.links().forEach((link) -> link.count.set(0));
+				});
+				roundTrips.add(relay.links().stream().mapToInt((link) -> link.count.get()).sum());
+			});
+			assertThat(roundTrips).contains(2);
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void firstFlushAndIdentityInsertContinueAfterAHandover(@TempDir Path directory) throws Exception {
+		try (DqliteNode leader = DqliteNode.builder(directory.resolve("a")).address(FreePort.address()).start();
+				DqliteNode next = DqliteNode.builder(directory.resolve("b"))
+					.address(FreePort.address())
+					.join(List.of(leader.address()))
+					.start();
+				TestDatabase database = new TestDatabase("jdbc:dqlite://" + leader.address() + "," + next.address()
+						+ "/app?busyTimeout=4m&leaderTimeout=4m")) {
+			SessionFactory factory = FlushModel.create(database,
+					Map.of("hibernate.connection.url", database.url(true)));
+			// the stop waits for the holder, so the writers are told once that it is busy
+			leader.holdBackWritersOf("app");
+			Connection holder = lock(database);
+			List<FutureTask<Boolean>> writers = List.of(
+					new FutureTask<>(() -> factory.inTransaction((session) -> session.persist(new Note())), true),
+					new FutureTask<>(() -> factory.inTransaction((session) -> plant(session, 1)), true));
+			writers.forEach((writer) -> new Thread(writer).start());
+			ClusterAdministration cluster = new ClusterAdministration(NodeAddress.parseList(leader.address()),
+					Awaiting.DEADLINE);
+			Awaiting.until("the writes wait for the lock",
+					() -> cluster.connections().stream().filter(OpenConnection::waitsForLock).count() == 2);
+			(cluster.leader().toString().equals(leader.address()) ? leader : next).close();
+			holder.abort(Runnable::run);
+			for (FutureTask<Boolean> writer : writers) {
+				writer.get();
+			}
+			assertThat(database.query("select id from Note union all select id from Apple")).containsExactly("1", "1");
 		}
 	}
 
