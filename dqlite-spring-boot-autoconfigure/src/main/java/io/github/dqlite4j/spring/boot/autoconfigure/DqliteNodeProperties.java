@@ -125,6 +125,13 @@ public class DqliteNodeProperties {
 	private @Nullable DataSize memory;
 
 	/**
+	 * Number of connections that the clients of all instances may have open together.
+	 * When not set, as many as the memory and the process's limits of open files and
+	 * threads allow. Zero lifts the limit.
+	 */
+	private @Nullable Integer maxConnections;
+
+	/**
 	 * Memory that the running statements may take together. A statement that needs more
 	 * fails. When not set, 512MB plus twice the size of the database, or less if memory
 	 * is small. Zero lifts the limit.
@@ -345,6 +352,14 @@ public class DqliteNodeProperties {
 
 	public void setDiskReserve(DataSize diskReserve) {
 		this.diskReserve = diskReserve;
+	}
+
+	public @Nullable Integer getMaxConnections() {
+		return this.maxConnections;
+	}
+
+	public void setMaxConnections(@Nullable Integer maxConnections) {
+		this.maxConnections = maxConnections;
 	}
 
 	public @Nullable DataSize getMemory() {

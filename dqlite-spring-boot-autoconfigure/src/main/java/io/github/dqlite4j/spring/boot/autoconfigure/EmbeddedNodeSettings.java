@@ -82,7 +82,7 @@ record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeI
 			case ROLES_INTERVAL -> properties.getRolesInterval();
 			case DISK_RESERVE -> properties.getDiskReserve();
 			case LIBRARY -> properties.getLibrary();
-			case MAX_CONNECTIONS -> null;
+			case MAX_CONNECTIONS -> properties.getMaxConnections();
 			case MEMORY -> properties.getMemory();
 			case STATEMENT_MEMORY -> properties.getStatementMemory();
 			case TRANSACTION_SIZE -> properties.ifSet(key.key(), properties.getTransactionSize());
