@@ -43,8 +43,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * Tests that a lack of threads, memory or descriptors only costs the connection that
  * meets it.
  */
-@Timeout(120)
-class TlsFailureTests {
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class TlsShortageTests {
 
 	private static final String ENGINE = "test-" + UUID.randomUUID();
 
