@@ -1,6 +1,5 @@
 #include "large_messages.h"
 
-#include "../raft/log.h"
 #include "../raft/progress.h"
 #include "peer_link.h"
 #include "pulse.h"
@@ -8,16 +7,11 @@
 /* A follower has some election timeouts, and the time of a slow disk, to confirm what has left the leader. */
 enum { LARGE_MESSAGE = 1 << 20, TIMEOUTS = 5, SLOW_DISK_BYTES_PER_MILLISECOND = 50 * 1000 };
 
-static uv_stream_t *link_to(struct raft *r, unsigned i)
-{
-	return peer_link(r->io, r->configuration.servers[i].id, r->configuration.servers[i].address);
-}
-
-static bool probe_must_wait(struct raft *r, unsigned i, raft_index first_index, uint64_t size)
+static bool probe_must_wait(struct raft *r, unsigned i, raft_index first_index, unsigned count, uint64_t size)
 {
 	struct large_probe *probe = &r->leader_state.progress[i].large_probe;
 	const raft_time now = r->io->time(r->io);
-	if (!peer_link_is_idle(link_to(r, i))) {
+	if (!peer_link_is_idle(peer_link_to_member(r, i))) {
 		probe->sent_at = now;
 		return true;
 	}
@@ -25,7 +19,7 @@ static bool probe_must_wait(struct raft *r, unsigned i, raft_index first_index, 
 	    now - probe->sent_at < TIMEOUTS * r->election_timeout + size / SLOW_DISK_BYTES_PER_MILLISECOND) {
 		return true;
 	}
-	*probe = (struct large_probe){ .first_index = first_index, .next_index = logLastIndex(r->log) + 1, .sent_at = now };
+	*probe = (struct large_probe){ .first_index = first_index, .next_index = first_index + count, .sent_at = now };
 	return false;
 }
 
@@ -37,11 +31,11 @@ bool large_message_must_wait(struct raft *r, unsigned i, const struct raft_appen
 	}
 	if (size < LARGE_MESSAGE) {
 		/* A repetition with each heartbeat would fill a slow link faster than it empties. */
-		const uv_stream_t *link = link_to(r, i);
+		const uv_stream_t *link = peer_link_to_member(r, i);
 		return size > 0 && progressState(r, i) == PROGRESS__PROBE && link != NULL && !peer_link_is_idle(link);
 	}
 	if (progressState(r, i) == PROGRESS__PROBE) {
-		if (probe_must_wait(r, i, message->prev_log_index + 1, size)) {
+		if (probe_must_wait(r, i, message->prev_log_index + 1, message->n_entries, size)) {
 			return true;
 		}
 		/* The parts of a message only count as heartbeats for a follower that knows its leader. */
@@ -60,7 +54,7 @@ void large_message_skip_probe(struct raft *r, unsigned i)
 
 void large_message_extend_snapshot(struct raft *r, unsigned i)
 {
-	const uv_stream_t *link = link_to(r, i);
+	const uv_stream_t *link = peer_link_to_member(r, i);
 	if (link != NULL && !peer_link_is_idle(link)) {
 		progressUpdateSnapshotLastSend(r, i);
 	}

@@ -7,17 +7,24 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
-import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.ClusterSecret;
+import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
@@ -40,28 +47,44 @@ final class SlowLinkCluster implements AutoCloseable {
 
 	private volatile long bytesPerSecond = Long.MAX_VALUE;
 
-	private Supplier<Relay.Link> links = SlowLink::new;
+	private IntFunction<Relay.Link> links = SlowLink::new;
+
+	private volatile IntPredicate isLimited = (node) -> true;
+
+	private NodeProcess.Program program = NodeProcess.Program.NODE;
+
+	private final Properties credentials = new Properties();
 
 	/**
 	 * Let all links go through a gate instead. Call this before the start.
 	 */
 	SlowLinkCluster behind(EntryGate gate) {
-		this.links = () -> gate;
+		this.links = (node) -> gate;
 		return this;
+	}
+
+	/**
+	 * Encrypt all links. Call this before the start.
+	 */
+	void useSecret() {
+		String secret = ClusterSecret.generate().text();
+		this.program = this.program.wrappedBy(List.of("env", "DQLITE_SECRET=" + secret));
+		this.credentials.setProperty("password", secret);
 	}
 
 	void start(Path directory, String... settings) throws IOException {
 		for (int i = 0; i < 3; i++) {
+			int number = i;
 			String bind = FreePort.address();
 			Relay<Relay.Link> relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"), () -> Relay.socketAddress(bind),
-					this.links);
+					() -> this.links.apply(number));
 			this.relays.add(relay);
 			List<String> arguments = new ArrayList<>(List.of(settings));
 			arguments.addAll(List.of("--address", relay.address(), "--bind", bind));
 			if (i > 0) {
 				arguments.addAll(List.of("--join", this.relays.get(0).address()));
 			}
-			this.nodes.add(NodeProcess.launch(NodeProcess.Program.NODE, directory.resolve("node" + i), arguments));
+			this.nodes.add(NodeProcess.launch(this.program, directory.resolve("node" + i), arguments));
 		}
 		this.nodes.forEach(NodeProcess::awaitReady);
 		Awaiting.until("all nodes vote",
@@ -74,8 +97,17 @@ final class SlowLinkCluster implements AutoCloseable {
 			.collect(Collectors.joining(",", "jdbc:dqlite://", "/" + database + "?readTimeout=4m"));
 	}
 
+	Connection connect() throws SQLException {
+		return DriverManager.getConnection(url("app"), this.credentials);
+	}
+
 	void limitLinksTo(long bytesPerSecond) {
 		this.bytesPerSecond = bytesPerSecond;
+	}
+
+	void limitLinksOf(NodeProcess node, long bytesPerSecond) {
+		this.isLimited = (number) -> this.nodes.get(number) == node;
+		limitLinksTo(bytesPerSecond);
 	}
 
 	long bytesReceived() {
@@ -124,9 +156,8 @@ final class SlowLinkCluster implements AutoCloseable {
 		return this.nodes.stream().map(NodeProcess::log).collect(Collectors.joining("\n"));
 	}
 
-	private ClusterAdministration administration() {
-		return new ClusterAdministration(
-				this.relays.stream().map((relay) -> NodeAddress.parse(relay.address())).toList(),
+	ClusterAdministration administration() {
+		return new ClusterAdministration(new Cluster(DqliteUrl.parse(url("app"), this.credentials)),
 				Duration.ofSeconds(30));
 	}
 
@@ -140,13 +171,21 @@ final class SlowLinkCluster implements AutoCloseable {
 
 	private final class SlowLink implements Relay.Link {
 
+		private final int number;
+
+		SlowLink(int number) {
+			this.number = number;
+		}
+
 		@Override
 		public void forwardRequests(InputStream client, OutputStream node) throws IOException {
 			byte[] bytes = new byte[64 * 1024];
 			for (int count = client.read(bytes); count > 0; count = client.read(bytes)) {
 				node.write(bytes, 0, count);
 				SlowLinkCluster.this.received.addAndGet(count);
-				LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(count) / SlowLinkCluster.this.bytesPerSecond);
+				if (SlowLinkCluster.this.isLimited.test(this.number)) {
+					LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(count) / SlowLinkCluster.this.bytesPerSecond);
+				}
 			}
 		}
 
