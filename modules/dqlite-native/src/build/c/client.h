@@ -11,6 +11,7 @@
 #include "reader.h"
 #include "schema_mark.h"
 #include "statement_run.h"
+#include "write_pause.h"
 
 struct conn;
 struct dqlite_node;
@@ -38,6 +39,7 @@ struct client {
 	char statement[CLIENT_STATEMENT_SIZE]; /* the beginning of the current or last one */
 	struct statement_run run;
 	struct schema_mark mark;
+	struct write_pause write_pause;
 	int64_t temporary_megabytes; /* the limit that its temporary tables have been given, or 0 */
 	uint64_t active_at; /* when a statement began, or a response was sent or taken */
 	uint64_t waiting_since_ns; /* for the write lock, or 0 */

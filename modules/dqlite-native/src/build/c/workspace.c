@@ -29,13 +29,18 @@ static uint64_t spare_of(uint64_t workspace, uint64_t taken)
 	return workspace - smaller(taken, workspace - workspace / LEAST_SPARE_PART);
 }
 
-uint64_t workspace_in_transit(struct dqlite_node *node)
+static uint64_t snapshots_in_transit(struct raft *raft)
 {
-	struct raft *raft = &node->raft;
 	uint64_t bytes = 0;
 	for (unsigned i = 0; raft->state == RAFT_LEADER && i < raft->configuration.n; i++) {
 		bytes += progressState(raft, i) == PROGRESS__SNAPSHOT ? raft->snapshot.pace.size : 0;
 	}
+	return bytes;
+}
+
+uint64_t workspace_in_transit(struct dqlite_node *node)
+{
+	uint64_t bytes = snapshots_in_transit(&node->raft);
 	queue *item;
 	QUEUE_FOREACH(item, &node->conns)
 	{
@@ -48,6 +53,11 @@ bool workspace_has_spare(struct dqlite_node *node, uint64_t bytes)
 {
 	const uint64_t workspace = node->config.limits.workspace;
 	return workspace == 0 || bytes <= spare_of(workspace, page_counts_update(&node->vfs).data + workspace_in_transit(node));
+}
+
+bool workspace_admits_snapshot(struct raft *r)
+{
+	return member_memory_smallest(r) == 0 || snapshots_in_transit(r) == 0 || workspace_has_spare(r->data, r->snapshot.pace.size);
 }
 
 void workspace_divide(struct dqlite_node *node)

@@ -16,6 +16,7 @@
 #include <stdint.h>
 
 struct dqlite_node;
+struct raft;
 
 /* In bytes, as of the last call of workspace_divide */
 struct workspace {
@@ -31,5 +32,8 @@ uint64_t workspace_in_transit(struct dqlite_node *node);
 
 /* Whether so many more bytes are spare. */
 bool workspace_has_spare(struct dqlite_node *node, uint64_t bytes);
+
+/* Whether the leader may load its snapshot for one more follower. The first one never waits. */
+bool workspace_admits_snapshot(struct raft *r);
 
 #endif

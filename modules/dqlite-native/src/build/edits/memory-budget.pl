@@ -15,9 +15,25 @@ change 'src/raft/progress.c', qr/\tp->features = 0;\n\K/, "\tp->workspace = 0;\n
 change 'src/raft/replication.c', qr/\tprogressSetFeatures\(r, i, result->features\);\n\K/, "\tmember_memory_on_answer(r, i, result);\n";
 change 'src/raft/recv_append_entries.c', qr/\tr->election_timer_start = .*\n\K/, "\tmember_memory_on_append(r, args, result);\n";
 
-# A follower holds a large entry twice, like the leader, and not a third time in its message.
+# A commit holds its pages twice. The leader frees them once they are in the entry, and a follower frees their message.
+include 'src/leader.c', 'freed_pages.h';
+change 'src/leader.c', qr/(?=\trv = raft_apply\(leader->raft, &req->apply)/, <<'C';
+	for (unsigned i = 0; i < transaction->n_pages; i++) {
+		sqlite3_free(transaction->pages[i]);
+		transaction->pages[i] = NULL;
+		freed_pages_return(i + 1);
+		pulse_after(db->config->vfs.page_size);
+	}
+C
+change 'src/leader.c', qr/i < transaction\.n_pages\K(?=;)/, ' && transaction.pages[i] != NULL';
 include 'src/raft/replication.c', 'large_buffers.h';
 change 'src/raft/replication.c', qr/(?=\t\t\trv = logAppend\(r->log, copy\.term)/, "\t\t\tlarge_buffer_discard(entry->buf.base, entry->buf.len);\n";
+
+include 'src/raft/replication.c', 'workspace.h';
+change 'src/raft/replication.c', qr/if \(progressGetRecentRecv\(r, i\)\K/, ' && workspace_admits_snapshot(r)';
+
+# Writers wait for a snapshot that frees much of the log.
+change 'src/leader.c', qr/^\t\tcase EXEC_RUN_BARRIER:\n\K/m, "\t\t\tif (write_pause_holds_back(req, exec_tick)) {\n\t\t\t\tsuspend;\n\t\t\t}\n";
 
 # Requests and responses
 include "src/$_.c", 'client_buffers.h' for qw(conn gateway);

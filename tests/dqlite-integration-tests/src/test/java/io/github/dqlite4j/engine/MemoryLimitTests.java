@@ -1,5 +1,7 @@
 package io.github.dqlite4j.engine;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -9,8 +11,12 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.DatabaseDump;
 import io.github.dqlite4j.client.internal.ReaderId;
+import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.tls.ClusterSecret;
+import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.testing.Awaiting;
@@ -25,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static io.github.dqlite4j.engine.Orders.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
  * Tests for the edit {@code memory-budget}.
@@ -89,6 +96,43 @@ class MemoryLimitTests {
 			for (Connection connection : pool) {
 				connection.close();
 			}
+		}
+	}
+
+	@Test
+	@Tag("cost")
+	void largeTransactionsInARowStayWithinTheBudget() throws Exception {
+		NodeProcess node = this.nodes.launch("--memory", "160MB");
+		try (Connection connection = withOrders(node)) {
+			long before = ResidentMemory.of(node).now();
+			Sql.execute(connection, "INSERT INTO orders (note) SELECT hex(randomblob(9500)) FROM orders");
+			for (int i = 0; i < 4; i++) {
+				Sql.execute(connection, "UPDATE orders SET note = lower(note)", "UPDATE orders SET note = upper(note)");
+			}
+			assertThat(ResidentMemory.of(node).peak() - before).isLessThan(150 << 20);
+		}
+	}
+
+	@Test
+	void backupIsRefusedWhileOthersTakeTheMemory() throws Exception {
+		NodeProcess node = this.nodes.launch("--memory", "160MB");
+		try (Connection connection = withOrders(node)) {
+			Sql.execute(connection, "INSERT INTO orders (note) SELECT hex(zeroblob(9500)) FROM orders");
+		}
+		Cluster cluster = new Cluster(DqliteUrl.parse("jdbc:dqlite://" + node.address() + "/app"));
+		dumpAtOnce(cluster, 2);
+		assertThatIOException().isThrownBy(() -> dumpAtOnce(cluster, 3))
+			.withMessageContaining("no memory for a backup");
+	}
+
+	private static void dumpAtOnce(Cluster cluster, int count) throws IOException {
+		try (DatabaseDump dump = DatabaseDump.open(cluster, false, Deadline.after(Awaiting.DEADLINE))) {
+			dump.copy(cluster.options().database(), (name, length) -> {
+				if (count > 1 && length > 0) {
+					dumpAtOnce(cluster, count - 1);
+				}
+				return OutputStream.nullOutputStream();
+			});
 		}
 	}
 

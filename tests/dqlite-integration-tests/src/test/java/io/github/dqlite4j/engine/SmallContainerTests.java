@@ -119,7 +119,7 @@ class SmallContainerTests {
 		Path data = this.directory.resolve("node");
 		List<String> flags = List.of("--address", this.addresses);
 		try (NodeProcess node = NodeProcess
-			.launch(this.roomy, data, List.of("--address", this.addresses, "--log-size", "16MB"))
+			.launch(this.roomy, data, List.of("--address", this.addresses, "--log-size", "8MB"))
 			.awaitReady(); Connection connection = connect()) {
 			Orders.create(connection);
 			Orders.add(connection, 100);
