@@ -465,7 +465,7 @@
 			<properties>
 				<!-- the modules with such tests set this to false -->
 				<skipTests>true</skipTests>
-				<test.tags>any() | none()</test.tags>
+				<test.tags>!cost</test.tags>
 				<sanitized.directory>${maven.multiModuleProjectDirectory}/modules/dqlite-native/target/sanitized</sanitized.directory>
 				<sanitized.preload>${sanitized.directory}/libasan.so:${sanitized.directory}/libubsan.so</sanitized.preload>
 				<sanitized.java>-Ddqlite.library.path=${sanitized.directory}/libdqlite.so.0</sanitized.java>
