@@ -16,6 +16,8 @@ import java.util.HexFormat;
 import java.util.List;
 
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.ClientTls;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends raw requests to a node, without the checks of the driver. It shares no code with
@@ -33,13 +35,19 @@ public final class RawClient implements AutoCloseable {
 
 	private static final long MORE = 0xeeeeeeeeeeeeeeeeL;
 
-	private final Socket socket = new Socket();
+	private final Socket socket;
 
 	private int mark;
 
 	public RawClient(String address) throws IOException {
+		this(address, null);
+	}
+
+	public RawClient(String address, @Nullable ClientTls tls) throws IOException {
 		NodeAddress node = NodeAddress.parse(address);
-		this.socket.connect(new InetSocketAddress(node.host(), node.port()), TIMEOUT_MILLIS);
+		Socket plain = new Socket();
+		plain.connect(new InetSocketAddress(node.host(), node.port()), TIMEOUT_MILLIS);
+		this.socket = (tls != null) ? tls.secure(plain, node.host(), node.port()) : plain;
 		this.socket.setTcpNoDelay(true);
 		this.socket.setSoTimeout(TIMEOUT_MILLIS);
 		this.socket.getOutputStream().write(words(1));

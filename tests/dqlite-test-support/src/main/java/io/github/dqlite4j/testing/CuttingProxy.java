@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 
 /**
@@ -31,6 +33,8 @@ public final class CuttingProxy implements AutoCloseable {
 	private volatile LongPredicate losesRequestsOf = (peer) -> false;
 
 	private volatile LongPredicate losesResponsesTo = (peer) -> false;
+
+	private volatile IntPredicate losesPort = (port) -> false;
 
 	/**
 	 * Start a proxy on a free port.
@@ -89,6 +93,14 @@ public final class CuttingProxy implements AutoCloseable {
 	}
 
 	/**
+	 * Drop the data of connections by their source port, which also works with TLS.
+	 * @param ports selects the ports
+	 */
+	public void cutPorts(IntPredicate ports) {
+		this.losesPort = ports;
+	}
+
+	/**
 	 * Wait until a connection that is still open has lost data.
 	 */
 	public void awaitLoss() {
@@ -100,6 +112,7 @@ public final class CuttingProxy implements AutoCloseable {
 	 */
 	public void heal() {
 		cutFrom((peer) -> false);
+		cutPorts((port) -> false);
 		this.relay.cut((link) -> link.hasLostData);
 	}
 
@@ -116,6 +129,14 @@ public final class CuttingProxy implements AutoCloseable {
 		private volatile long peer = NO_NODE;
 
 		private volatile boolean hasLostData;
+
+		private volatile int port;
+
+		@Override
+		public Socket accept(Socket client) {
+			this.port = client.getPort();
+			return client;
+		}
 
 		@Override
 		public void forwardRequests(InputStream client, OutputStream node) throws IOException {
@@ -144,9 +165,12 @@ public final class CuttingProxy implements AutoCloseable {
 		}
 
 		private boolean loses(LongPredicate rule) {
-			boolean lost = this.hasLostData || rule.test(this.peer);
-			this.hasLostData = lost;
-			return lost;
+			IntPredicate ports = CuttingProxy.this.losesPort;
+			// the test of a port may be slow, and the proxy be healed meanwhile
+			if (rule.test(this.peer) || (ports.test(this.port) && ports == CuttingProxy.this.losesPort)) {
+				this.hasLostData = true;
+			}
+			return this.hasLostData;
 		}
 
 	}

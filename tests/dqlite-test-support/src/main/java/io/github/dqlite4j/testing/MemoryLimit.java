@@ -23,7 +23,7 @@ public final class MemoryLimit {
 	 */
 	public static final boolean ENFORCED = System.getenv("ASAN_OPTIONS") == null;
 
-	private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+	private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
 	private final ProcessHandle process;
 

@@ -25,7 +25,7 @@ public final class NodeProcess implements AutoCloseable {
 
 	private Program program;
 
-	private JavaProcess process;
+	private volatile JavaProcess process;
 
 	private String address = "";
 
@@ -62,7 +62,8 @@ public final class NodeProcess implements AutoCloseable {
 
 	private JavaProcess launch(List<String> more) {
 		List<String> command = new ArrayList<>(List.of("-Xmx64m", "-XX:ErrorFile=" + this.log + ".crash-%p"));
-		if (System.getenv("DQLITE_SECRET") != null) {
+		if (System.getenv("DQLITE_SECRET") != null
+				|| this.program.wrapper().stream().anyMatch((word) -> word.startsWith("DQLITE_SECRET="))) {
 			// as in production: only the full compiler encrypts quickly
 			command.add("-XX:TieredStopAtLevel=4");
 		}
