@@ -54,7 +54,7 @@ public final class ChaosMain {
 					+ ": change --faults or --topologies.");
 			return WRONG_ARGUMENTS;
 		}
-		ChaosRun run = new ChaosRun(options.seed(), options.directory());
+		ChaosRun run = new ChaosRun(options.setup(), options.seed(), options.directory());
 		Results results = new Results();
 		long start = System.nanoTime();
 		AtomicReference<String> report = new AtomicReference<>("");
@@ -73,7 +73,8 @@ public final class ChaosMain {
 	}
 
 	private static boolean isDone(ChaosOptions options, Results results) {
-		return results.elapsedNanos() >= options.duration().toNanos()
+		return (options.isSoak() && !results.rounds().isEmpty())
+				|| results.elapsedNanos() >= options.duration().toNanos()
 				|| (options.transfers() > 0 && results.transfers() >= options.transfers());
 	}
 
@@ -85,7 +86,8 @@ public final class ChaosMain {
 				boolean onlyBackground = faults.equals(List.of(FaultKind.SLOW_DISK)) && options.faults().size() > 1;
 				if (!faults.isEmpty() && !onlyBackground
 						&& (topology != Topology.SMALL_DISKS || SmallDisk.isSupported(options.directory()))) {
-					scenarios.add(new Scenario(topology, size, Scenario.ALL_WORKLOADS, faults, options.round()));
+					scenarios.add(options.isSoak() ? Scenario.soak(size, faults, options.duration())
+							: new Scenario(topology, size, Scenario.ALL_WORKLOADS, faults, options.round()));
 				}
 			}
 		}

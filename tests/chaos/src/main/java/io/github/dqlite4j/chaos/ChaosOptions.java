@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.chaos.cluster.Topology;
 import io.github.dqlite4j.chaos.fault.FaultKind;
+import io.github.dqlite4j.chaos.setup.Setup;
 
 /**
  * Options of a run.
@@ -28,11 +29,15 @@ import io.github.dqlite4j.chaos.fault.FaultKind;
  * @param transfers the required number of leadership transfers. The run ends as soon as
  * it is reached, and fails if it is not reached in time. With 0 the run takes the full
  * time.
+ * @param setup the configuration of nodes and clients
  */
 record ChaosOptions(Duration duration, Duration round, long seed, Path directory, Set<FaultKind> faults,
-		Set<Topology> topologies, List<Integer> sizes, long transfers) {
+		Set<Topology> topologies, List<Integer> sizes, long transfers, Setup setup) {
 
 	private static final int SMALLEST = 3;
+
+	/** At this pace, an hour's rows fit the nodes, and its history fits the checker. */
+	private static final int SOAK_PAUSE_MILLIS = 1_000;
 
 	/**
 	 * Parse the arguments.
@@ -47,9 +52,13 @@ record ChaosOptions(Duration duration, Duration round, long seed, Path directory
 		values.put("--seed", Long.toString(seed));
 		values.put("--directory", "target/chaos");
 		values.put("--faults", names(FaultKind.values()));
-		values.put("--topologies", names(Topology.values()));
+		values.put("--topologies", names(EnumSet.complementOf(EnumSet.of(Topology.SOAK)).toArray(Topology[]::new)));
 		values.put("--nodes", "3,5");
 		values.put("--transfers", "0");
+		Stream.of("--strict", "--secret", "--archive", "--small-pools").forEach((flag) -> values.put(flag, "true"));
+		values.put("--memory", Integer.toString(Setup.RECOMMENDED.megabytes()));
+		values.put("--pause-millis", "");
+		values.put("--patience", "1");
 		Iterator<String> words = Arrays.asList(args).iterator();
 		while (words.hasNext()) {
 			String option = words.next();
@@ -65,11 +74,44 @@ record ChaosOptions(Duration duration, Duration round, long seed, Path directory
 				values.put("--faults", FaultKind.TRANSFER.name());
 			}
 		}
+		Set<Topology> topologies = constants("--topologies", values, Topology.class);
+		boolean soak = topologies.contains(Topology.SOAK);
+		if (soak && topologies.size() > 1) {
+			throw new IllegalArgumentException("SOAK takes the whole time: use it alone in --topologies.");
+		}
+		values.replace("--pause-millis", "",
+				Integer.toString(soak ? SOAK_PAUSE_MILLIS : Setup.RECOMMENDED.pauseMillis()));
 		return new ChaosOptions(Duration.ofMinutes(number("--minutes", values)),
 				Duration.ofSeconds(number("--round-seconds", values)), number("--seed", values),
-				Path.of(values.get("--directory")), constants("--faults", values, FaultKind.class),
-				constants("--topologies", values, Topology.class), sizes("--nodes", values.get("--nodes")),
-				number("--transfers", values));
+				Path.of(values.get("--directory")), constants("--faults", values, FaultKind.class), topologies,
+				sizes("--nodes", values.get("--nodes")), number("--transfers", values), setup(values));
+	}
+
+	boolean isSoak() {
+		return this.topologies.contains(Topology.SOAK);
+	}
+
+	private static Setup setup(Map<String, String> values) {
+		return new Setup(flag("--strict", values), flag("--secret", values) ? Setup.RECOMMENDED.secret() : null,
+				flag("--archive", values), atLeast(0, "--memory", values), flag("--small-pools", values),
+				atLeast(1, "--pause-millis", values), atLeast(1, "--patience", values));
+	}
+
+	private static boolean flag(String option, Map<String, String> values) {
+		String value = values.get(option);
+		if (!List.of("true", "false").contains(value)) {
+			throw new IllegalArgumentException("The value of " + option + " is '" + value + "': use true or false.");
+		}
+		return Boolean.parseBoolean(value);
+	}
+
+	private static int atLeast(int least, String option, Map<String, String> values) {
+		long value = number(option, values);
+		if (value < least || value > Integer.MAX_VALUE) {
+			throw new IllegalArgumentException(
+					"The value of " + option + " is '" + value + "': use " + least + " to " + Integer.MAX_VALUE + ".");
+		}
+		return (int) value;
 	}
 
 	private static List<Integer> sizes(String option, String value) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
 
+import io.github.dqlite4j.chaos.setup.Setup;
 import io.github.dqlite4j.testing.TemporaryDirectory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +18,8 @@ final class ChaosRun {
 
 	private final long seed;
 
+	private final Setup setup;
+
 	private final Path directory;
 
 	private final Results results = new Results();
@@ -25,10 +28,12 @@ final class ChaosRun {
 
 	/**
 	 * Create a run.
+	 * @param setup the configuration of nodes and clients
 	 * @param seed the seed for all random decisions
 	 * @param directory the directory for data and logs of the nodes
 	 */
-	ChaosRun(long seed, Path directory) {
+	ChaosRun(Setup setup, long seed, Path directory) {
+		this.setup = setup;
 		this.seed = seed;
 		this.directory = directory.toAbsolutePath();
 	}
@@ -43,10 +48,10 @@ final class ChaosRun {
 	Results round(Scenario scenario) throws IOException, InterruptedException {
 		long start = System.nanoTime();
 		this.rounds++;
-		logger.info("Round {} of the run with seed {}: {}", this.rounds, this.seed, scenario);
+		logger.info("Round {} of the run with seed {}: {}, {}", this.rounds, this.seed, scenario, this.setup);
 		Path place = this.directory.resolve(ProcessHandle.current().pid() + "-round" + this.rounds);
 		Random random = new Random(this.seed + this.rounds);
-		if (new Round(scenario, random, place, this.results).run()) {
+		if (new Round(this.setup, scenario, random, place, this.results).run()) {
 			TemporaryDirectory.remove(place);
 		}
 		else {

@@ -37,6 +37,7 @@ final class Report {
 		report.faults();
 		report.outcomes();
 		report.exceptions();
+		report.usage();
 		report.violations();
 		return report.text.toString();
 	}
@@ -98,6 +99,12 @@ final class Report {
 			line("| %s | %d |", exception.getKey(), exception.getValue());
 		}
 		line("");
+	}
+
+	private void usage() {
+		line("peak of resident memory: %d MB, in a round with this usage (baseline to maximum):",
+				this.results.peakMegabytes());
+		line("%n%s", this.results.usage());
 	}
 
 	private void violations() {

@@ -38,11 +38,34 @@ final class Results {
 
 	private long withSlowDisks;
 
+	private long peakMegabytes;
+
+	private String usage = "";
+
 	void add(Scenario scenario, Incidents incidents) {
 		this.rounds.merge(scenario.cluster(), 1L, Long::sum);
 		incidents.exceptions().forEach((what, count) -> this.exceptions.merge(what, count, Long::sum));
 		this.violations.addAll(incidents.violations());
 		this.longestNanos = Math.max(this.longestNanos, incidents.longestNanos());
+	}
+
+	/**
+	 * Note what the nodes of a round have used. The report of the round with the highest
+	 * peak of memory is kept.
+	 */
+	void addUsage(long peakMegabytes, String report) {
+		if (peakMegabytes > this.peakMegabytes) {
+			this.peakMegabytes = peakMegabytes;
+			this.usage = report;
+		}
+	}
+
+	long peakMegabytes() {
+		return this.peakMegabytes;
+	}
+
+	String usage() {
+		return this.usage;
 	}
 
 	void addTime(long nanos) {

@@ -2,6 +2,7 @@ package io.github.dqlite4j.chaos;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -10,10 +11,17 @@ import java.util.concurrent.TimeUnit;
 import io.github.dqlite4j.chaos.check.Anomaly;
 import io.github.dqlite4j.chaos.check.ViolationException;
 import io.github.dqlite4j.chaos.cluster.ChaosCluster;
+import io.github.dqlite4j.chaos.cluster.Member;
+import io.github.dqlite4j.chaos.cluster.Topology;
 import io.github.dqlite4j.chaos.fault.FaultKind;
 import io.github.dqlite4j.chaos.fault.Nemesis;
+import io.github.dqlite4j.chaos.history.Outcome;
+import io.github.dqlite4j.chaos.setup.Setup;
+import io.github.dqlite4j.chaos.usage.UsageMonitor;
 import io.github.dqlite4j.chaos.workload.Incidents;
 import io.github.dqlite4j.chaos.workload.WorkloadRun;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts a new cluster, runs clients and faults for some time, and checks the histories
@@ -21,7 +29,13 @@ import io.github.dqlite4j.chaos.workload.WorkloadRun;
  */
 final class Round {
 
+	private static final Logger logger = LoggerFactory.getLogger(Round.class);
+
 	private static final int REST_MILLIS = 1_500;
+
+	private static final int VIOLATIONS_THAT_END_A_SOAK = 10;
+
+	private final Setup setup;
 
 	private final Scenario scenario;
 
@@ -35,12 +49,14 @@ final class Round {
 
 	/**
 	 * Create a round.
+	 * @param setup the configuration of nodes and clients
 	 * @param scenario the scenario
 	 * @param random the source of all random decisions
 	 * @param directory the directory for data and logs of the nodes
 	 * @param results collects the results
 	 */
-	Round(Scenario scenario, Random random, Path directory, Results results) {
+	Round(Setup setup, Scenario scenario, Random random, Path directory, Results results) {
+		this.setup = setup;
 		this.scenario = scenario;
 		this.random = random;
 		this.directory = directory;
@@ -53,7 +69,7 @@ final class Round {
 	 * @throws InterruptedException if this thread is interrupted
 	 */
 	boolean run() throws InterruptedException {
-		try (ChaosCluster cluster = ChaosCluster.start(this.scenario.topology(), this.scenario.size(),
+		try (ChaosCluster cluster = ChaosCluster.start(this.setup, this.scenario.topology(), this.scenario.size(),
 				this.scenario.databases(), this.scenario.faults().contains(FaultKind.SLOW_DISK),
 				this.scenario.sharedCommit(), this.directory)) {
 			run(cluster);
@@ -73,9 +89,10 @@ final class Round {
 		List<WorkloadRun> runs = new ArrayList<>();
 		try {
 			this.scenario.workloads()
-				.forEach((workload) -> runs
-					.add(new WorkloadRun(workload.get(), cluster.addresses(), this.random, this.incidents)));
-			strike(nemesis, runs);
+				.forEach((workload) -> runs.add(
+						new WorkloadRun(workload.get(), cluster.addresses(), this.random, this.incidents, this.setup)));
+			strike(cluster, nemesis, runs);
+			runs.forEach(WorkloadRun::stop);
 			for (WorkloadRun run : runs) {
 				run.verify();
 			}
@@ -89,19 +106,50 @@ final class Round {
 		}
 	}
 
-	private void strike(Nemesis nemesis, List<WorkloadRun> runs) throws IOException, InterruptedException {
+	private void strike(ChaosCluster cluster, Nemesis nemesis, List<WorkloadRun> runs)
+			throws IOException, InterruptedException {
 		long start = System.nanoTime();
-		try {
+		Duration left = this.scenario.duration();
+		UsageMonitor usage = new UsageMonitor();
+		try (usage) {
+			usage.start(cluster::pids);
 			do {
+				if (left.compareTo(this.scenario.spared()) < 0) {
+					nemesis.spareProcesses();
+				}
 				awaitService(runs);
 				TimeUnit.MILLISECONDS.sleep(this.random.nextInt(REST_MILLIS));
-				nemesis.strike();
+				strikeOnce(cluster, nemesis);
+				left = this.scenario.duration().minusNanos(System.nanoTime() - start);
+				logger.info("Progress: {} s left, {} acknowledged, {} violations; {}", Math.max(0, left.toSeconds()),
+						runs.stream().mapToLong((run) -> run.outcomes().getOrDefault(Outcome.OK, 0L)).sum(),
+						this.incidents.violations().size(), usage.latest());
 			}
-			while (System.nanoTime() - start < this.scenario.duration().toNanos());
+			while (!left.isNegative());
 			awaitService(runs);
+			usage.leaks(this.scenario.spared()).forEach(this.incidents::violation);
 		}
 		finally {
 			this.results.addTime(System.nanoTime() - start);
+			this.results.addUsage(usage.peakMegabytes(), usage.report());
+		}
+	}
+
+	/**
+	 * A soak test has no next round, so it goes on after a fault whose check has failed.
+	 */
+	private void strikeOnce(ChaosCluster cluster, Nemesis nemesis) throws IOException, InterruptedException {
+		try {
+			nemesis.strike();
+		}
+		catch (IOException | ViolationException ex) {
+			if (this.scenario.topology() != Topology.SOAK
+					|| this.incidents.violations().size() >= VIOLATIONS_THAT_END_A_SOAK) {
+				throw ex;
+			}
+			this.incidents.violation((ex instanceof ViolationException violation) ? violation.anomaly() : Anomaly.HANG,
+					"a fault ended early", ex);
+			cluster.members().forEach(Member::revive);
 		}
 	}
 

@@ -37,6 +37,15 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 	}
 
 	/**
+	 * Return a soak test. It has fewer applications, so that their TLS handshakes after
+	 * an election don't overwhelm a busy machine.
+	 */
+	static Scenario soak(int size, List<FaultKind> faults, Duration duration) {
+		return new Scenario(Topology.SOAK, size, List.of(SetWorkload::new, BankWorkload::new,
+				() -> new AppendWorkload(2), VersionsWorkload::new, NestedWorkload::new), faults, duration);
+	}
+
+	/**
 	 * Return the faults that a topology supports.
 	 * @param topology the topology
 	 */
@@ -57,7 +66,19 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 			case SMALL_LIMITS ->
 				List.of(FaultKind.RUNAWAY, FaultKind.RUNAWAY, FaultKind.PAUSED_CLIENT, FaultKind.PAUSED_CLIENT,
 						FaultKind.KILLED_CLIENT, FaultKind.KILLED_CLIENT, FaultKind.LARGE_TRANSACTION, FaultKind.KILL);
+			case SOAK -> Stream.of(Topology.PLAIN, Topology.PROXIED, Topology.SMALL_LIMITS)
+				.flatMap((other) -> ownFaults(other).stream())
+				.distinct()
+				.toList();
 		};
+	}
+
+	/**
+	 * Return the last part of the time, in which no fault ends the process of a node. A
+	 * restart would hide what it has leaked.
+	 */
+	Duration spared() {
+		return (this.topology == Topology.SOAK) ? this.duration.multipliedBy(3).dividedBy(4) : Duration.ZERO;
 	}
 
 	/**

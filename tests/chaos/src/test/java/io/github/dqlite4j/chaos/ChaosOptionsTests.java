@@ -4,6 +4,7 @@ import java.time.Duration;
 
 import io.github.dqlite4j.chaos.cluster.Topology;
 import io.github.dqlite4j.chaos.fault.FaultKind;
+import io.github.dqlite4j.chaos.setup.Setup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +24,20 @@ class ChaosOptionsTests {
 		assertThat(options.seed()).isEqualTo(7);
 		assertThat(options.faults()).containsExactly(FaultKind.values());
 		assertThat(options.sizes()).containsExactly(3, 5);
+		assertThat(options.setup()).isEqualTo(Setup.RECOMMENDED);
+		assertThat(options.isSoak()).isFalse();
+	}
+
+	@Test
+	void recommendedSetupCanBeSwitchedOff() {
+		Setup setup = new Setup(false, null, false, 0, false, 50, 3);
+		assertThat(parse(setup.toString().split(" ")).setup()).isEqualTo(setup);
+	}
+
+	@Test
+	void soakPacesItsClients() {
+		assertThat(parse("--topologies", "SOAK").setup().pauseMillis()).isEqualTo(1_000);
+		assertThat(parse("--pause-millis", "300", "--topologies", "SOAK").setup().pauseMillis()).isEqualTo(300);
 	}
 
 	@Test
@@ -47,7 +62,8 @@ class ChaosOptionsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "--nodes 2", "--nodes 3,x", "--nodes ,", "--faults FIRE", "--faults ,",
-			"--topologies RING", "--minutes long", "--minutes", "--colour red" })
+			"--topologies RING", "--minutes long", "--minutes", "--colour red", "--topologies SOAK,PLAIN",
+			"--secret no", "--memory -1", "--pause-millis 0", "--patience 0" })
 	void reportsInvalidArguments(String arguments) {
 		assertThatIllegalArgumentException().isThrownBy(() -> parse(arguments.split(" ")))
 			.withMessageContaining(arguments.split(" ")[0]);

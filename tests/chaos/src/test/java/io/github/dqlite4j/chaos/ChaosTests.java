@@ -8,6 +8,7 @@ import java.util.Map;
 import io.github.dqlite4j.chaos.cluster.Topology;
 import io.github.dqlite4j.chaos.fault.FaultKind;
 import io.github.dqlite4j.chaos.history.Outcome;
+import io.github.dqlite4j.chaos.setup.Setup;
 import io.github.dqlite4j.chaos.workload.SetWorkload;
 import io.github.dqlite4j.node.LoadedEngine;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +34,7 @@ class ChaosTests {
 	@Test
 	void noDataIsLostDuplicatedOrIncomplete() throws Exception {
 		long seed = Long.getLong("dqlite.chaos.seed", System.currentTimeMillis());
-		ChaosRun run = new ChaosRun(seed, Path.of("target", "chaos"));
+		ChaosRun run = new ChaosRun(Setup.RECOMMENDED.onBusyMachine(), seed, Path.of("target", "chaos"));
 		run.round(scenario(Topology.PLAIN, FaultKind.KILL, FaultKind.STOP, FaultKind.TRANSFER, FaultKind.SLOW_QUERY,
 				FaultKind.KILLED_READER, FaultKind.MEMBERSHIP));
 		Results results = run.round(scenario(Topology.PROXIED, FaultKind.PARTITION, FaultKind.SLEEPING_LEADER,
@@ -52,7 +53,8 @@ class ChaosTests {
 			"SMALL_LIMITS, PAUSED_CLIENT", "SMALL_LIMITS, KILLED_CLIENT", "SMALL_LIMITS, LARGE_TRANSACTION" })
 	void survivesOneFaultOfADiskOrAnApplication(Topology topology, FaultKind fault) throws Exception {
 		long seed = Long.getLong("dqlite.chaos.seed", System.currentTimeMillis());
-		Results results = new ChaosRun(seed, Path.of("target", "chaos", fault.name()))
+		Results results = new ChaosRun(Setup.RECOMMENDED.onBusyMachine(), seed,
+				Path.of("target", "chaos", fault.name()))
 			.round(new Scenario(topology, 3, List.of(SetWorkload::new), List.of(fault), Duration.ZERO));
 		assertThat(results.violations()).as(Report.of(results, seed, LoadedEngine.version())).isEmpty();
 		assertThat(results.faults()).containsEntry(fault, 1L);

@@ -62,7 +62,10 @@ public enum Anomaly {
 	/** A node reported damage to files that no fault had damaged. */
 	FALSE_ALARM,
 
-	/** A node crashed. */
+	/** The memory, threads or file descriptors of a node did not level off. */
+	LEAK,
+
+	/** A node crashed, or was killed at its memory limit. */
 	NODE_DIED,
 
 	/** A node could not be restarted. */

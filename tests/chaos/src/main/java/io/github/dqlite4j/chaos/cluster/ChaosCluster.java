@@ -16,12 +16,14 @@ import java.util.stream.Collectors;
 
 import io.github.dqlite4j.chaos.check.Anomaly;
 import io.github.dqlite4j.chaos.check.ViolationException;
+import io.github.dqlite4j.chaos.setup.Setup;
 import io.github.dqlite4j.chaos.workload.ExceptionTable;
 import io.github.dqlite4j.chaos.workload.Work;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.node.BareNodeMain;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.protocol.NodeInfo;
@@ -43,10 +45,14 @@ public final class ChaosCluster implements AutoCloseable {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-	private static final String LATENCY_MILLIS = "30";
+	private static final Duration LATENCY = Duration.ofMillis(30);
 
-	private static final List<String> SMALL_LIMITS = List.of("--statement-memory", "128MB", "--transaction-size",
-			"80MB", "--log-size", "32MB", "--idle-transaction-timeout", "3s", "--reader-backlog", "8MB");
+	private static final List<String> SMALL_LIMITS = List.of("--idle-transaction-timeout", "3s", "--reader-backlog",
+			"8MB");
+
+	/** For nodes without a memory limit, from which smaller sizes would follow. */
+	private static final List<String> SMALL_SIZES = List.of("--statement-memory", "128MB", "--transaction-size", "80MB",
+			"--log-size", "32MB");
 
 	/** Far above {@link #PATIENCE}, so that no check has to measure a short time. */
 	private static final List<String> LATE_LIMITS = List.of("--idle-transaction-timeout", "10m", "--keepalive", "10m");
@@ -59,6 +65,8 @@ public final class ChaosCluster implements AutoCloseable {
 
 	/** A small database that only the faults write. */
 	private static final String MARKS = "marks";
+
+	private final Setup setup;
 
 	private final Path directory;
 
@@ -78,14 +86,18 @@ public final class ChaosCluster implements AutoCloseable {
 
 	private final List<SlowDisk> slowDisks = new ArrayList<>();
 
-	private final Links links = new Links();
+	/** Where the members listen, if they are behind proxies. */
+	private final List<NodeAddress> binds = new ArrayList<>();
+
+	private final Links links = new Links(this::pids);
 
 	private int launched;
 
 	private long transfers;
 
-	private ChaosCluster(Topology topology, int size, List<String> databases, SharedCommit sharedCommit,
+	private ChaosCluster(Setup setup, Topology topology, int size, List<String> databases, SharedCommit sharedCommit,
 			Path directory) {
+		this.setup = setup;
 		this.size = size;
 		this.topology = topology;
 		this.databases = databases;
@@ -95,6 +107,7 @@ public final class ChaosCluster implements AutoCloseable {
 
 	/**
 	 * Start the nodes and wait until all of them are voters.
+	 * @param setup the configuration of nodes and clients
 	 * @param topology the topology of the nodes
 	 * @param size the number of nodes
 	 * @param databases the names of the databases
@@ -103,9 +116,9 @@ public final class ChaosCluster implements AutoCloseable {
 	 * @param directory the directory for data and logs
 	 * @throws IOException if something can't be started
 	 */
-	public static ChaosCluster start(Topology topology, int size, List<String> databases, boolean slowDisks,
-			SharedCommit sharedCommit, Path directory) throws IOException {
-		ChaosCluster cluster = new ChaosCluster(topology, size, databases, sharedCommit,
+	public static ChaosCluster start(Setup setup, Topology topology, int size, List<String> databases,
+			boolean slowDisks, SharedCommit sharedCommit, Path directory) throws IOException {
+		ChaosCluster cluster = new ChaosCluster(setup, topology, size, databases, sharedCommit,
 				Files.createDirectories(directory));
 		boolean started = false;
 		try {
@@ -136,10 +149,13 @@ public final class ChaosCluster implements AutoCloseable {
 
 	private Member launch(int number) throws IOException {
 		List<String> arguments = new ArrayList<>(options(number));
-		if (this.topology == Topology.PROXIED) {
-			NodeAddress listen = new NodeAddress("127.0.0.1", FreePort.next());
-			arguments.addAll(List.of("--id", Long.toString(Links.id(number)), "--address", this.links.add(listen),
-					"--listen", listen.toString()));
+		if (this.topology == Topology.PROXIED || this.topology == Topology.SOAK) {
+			NodeAddress bind = new NodeAddress("127.0.0.1", FreePort.next());
+			this.binds.add(bind);
+			arguments.addAll(List.of("--address", this.links.add(bind)));
+		}
+		if (isBare()) {
+			arguments.addAll(List.of("--id", Long.toString(Links.id(number))));
 		}
 		else if (number > 0) {
 			arguments.addAll(List.of("--join", this.members.get(0).process().awaitReady().address()));
@@ -151,7 +167,7 @@ public final class ChaosCluster implements AutoCloseable {
 			Path library = PreloadedLibrary.compile("write-cache", Files.createDirectories(place(number)));
 			this.caches.add(new WriteCache(library, nextDirectory(number)));
 		}
-		return new Member(number, launch(number, arguments));
+		return new Member(number, launch(number, arguments), this.setup);
 	}
 
 	private NodeProcess launch(int number, List<String> arguments) {
@@ -163,11 +179,25 @@ public final class ChaosCluster implements AutoCloseable {
 		if (!this.slowDisks.isEmpty()) {
 			wrapper.addAll(this.slowDisks.get(number).wrapper());
 		}
+		ClusterSecret secret = this.setup.secret();
+		if (secret != null) {
+			wrapper.addAll(List.of("env", "DQLITE_SECRET=" + secret.text()));
+		}
+		if (!this.binds.isEmpty()) {
+			arguments.addAll(List.of(isBare() ? "--listen" : "--bind", this.binds.get(number).toString()));
+		}
 		Path data = nextDirectory(number);
 		this.launched++;
-		NodeProcess.Program program = (this.topology == Topology.PROXIED) ? BareNodeMain.PROGRAM
-				: NodeProcess.Program.NODE;
-		return NodeProcess.launch(program.wrappedBy(wrapper), data, arguments);
+		NodeProcess.Program program = isBare() ? BareNodeMain.PROGRAM : NodeProcess.Program.NODE;
+		return NodeProcess.launch(program.wrappedBy(wrapper).limitedTo(this.setup.megabytes()), data, arguments);
+	}
+
+	private boolean isBare() {
+		return this.topology == Topology.PROXIED && this.setup.secret() == null;
+	}
+
+	private boolean hasArchive() {
+		return this.setup.archive() && !isBare();
 	}
 
 	private Path nextDirectory(int number) {
@@ -175,16 +205,18 @@ public final class ChaosCluster implements AutoCloseable {
 	}
 
 	private List<String> options(int number) {
-		List<String> options = new ArrayList<>(List.of("--latency", LATENCY_MILLIS, "--database",
-				String.join(",", this.databases), "--voters", Integer.toString(this.size | 1)));
-		if (this.topology == Topology.SMALL_LIMITS) {
+		List<String> options = new ArrayList<>(
+				List.of("--latency", Long.toString(this.setup.deadline(LATENCY).toMillis()), "--database",
+						String.join(",", this.databases), "--voters", Integer.toString(this.size | 1)));
+		if (this.topology == Topology.SMALL_LIMITS || this.topology == Topology.SOAK) {
 			options.addAll(SMALL_LIMITS);
+			options.addAll((this.setup.megabytes() == 0) ? SMALL_SIZES : List.of());
 		}
 		if (this.topology == Topology.WRITE_CACHES) {
 			options.addAll(LATE_LIMITS);
 		}
-		if (this.topology != Topology.PROXIED) {
-			options.addAll(List.of("--archive", new ClusterArchive(this.directory).url()));
+		if (hasArchive()) {
+			options.addAll(List.of("--archive", new ClusterArchive(this.directory, this.setup).url()));
 		}
 		if (this.sharedCommit.isOff(number)) {
 			options.addAll(List.of("--shared-commit", "false"));
@@ -225,7 +257,7 @@ public final class ChaosCluster implements AutoCloseable {
 	public void awaitWhole() throws IOException {
 		this.members.forEach((member) -> member.process().awaitReady());
 		mark();
-		new Replicas(addresses()).awaitEqual(MARKS, PATIENCE);
+		new Replicas(addresses(), this.setup.tls()).awaitEqual(MARKS, this.setup.deadline(PATIENCE));
 		Awaiting.until("all nodes are voters again", () -> {
 			List<NodeInfo> known = administration().members();
 			return known.size() == this.size && known.stream().allMatch((node) -> node.role() == NodeRole.VOTER);
@@ -242,13 +274,14 @@ public final class ChaosCluster implements AutoCloseable {
 		Instant beforeMark = Instant.now();
 		awaitWhole();
 		for (String database : this.databases) {
-			new Replicas(addresses()).awaitEqual(database, TIMEOUT);
+			new Replicas(addresses(), this.setup.tls()).awaitEqual(database, this.setup.deadline(TIMEOUT));
 		}
 		logger.info("All members have the same pages");
-		if (this.topology != Topology.PROXIED) {
-			try (DqliteNode restored = new ClusterArchive(this.directory).restore(beforeMark)) {
+		if (hasArchive()) {
+			try (DqliteNode restored = new ClusterArchive(this.directory, this.setup).restore(beforeMark)) {
 				for (String database : this.databases) {
-					new Replicas(List.of(addresses().get(0), restored.address())).awaitEqual(database, TIMEOUT);
+					new Replicas(List.of(addresses().get(0), restored.address()), this.setup.tls()).awaitEqual(database,
+							this.setup.deadline(TIMEOUT));
 				}
 			}
 			logger.info("The archive has the same pages");
@@ -268,7 +301,22 @@ public final class ChaosCluster implements AutoCloseable {
 
 	private ClusterAdministration administration() {
 		return new ClusterAdministration(
-				this.members.stream().map((member) -> NodeAddress.parse(member.address())).toList(), TIMEOUT);
+				this.members.stream().map((member) -> NodeAddress.parse(member.address())).toList(),
+				this.setup.deadline(TIMEOUT), this.setup.tls());
+	}
+
+	/**
+	 * Return the configuration of nodes and clients.
+	 */
+	public Setup setup() {
+		return this.setup;
+	}
+
+	/**
+	 * Return the ID of each member's last process.
+	 */
+	public List<Long> pids() {
+		return this.members.stream().map((member) -> member.process().pid()).toList();
 	}
 
 	/**
@@ -412,7 +460,7 @@ public final class ChaosCluster implements AutoCloseable {
 	 * @param database its name
 	 */
 	public String url(String database) {
-		return "jdbc:dqlite://" + String.join(",", addresses()) + "/" + database + "?busyTimeout=25s";
+		return this.setup.url(addresses(), database) + "&busyTimeout=25s";
 	}
 
 	/**
@@ -448,10 +496,11 @@ public final class ChaosCluster implements AutoCloseable {
 		repeat(database, PATIENCE, work);
 	}
 
-	private void repeat(String database, Duration patience, Work<?> work) {
+	private void repeat(String database, Duration usualPatience, Work<?> work) {
+		Duration patience = this.setup.deadline(usualPatience);
 		long end = System.nanoTime() + patience.toNanos();
 		while (true) {
-			try (Connection connection = DriverManager.getConnection(url(database))) {
+			try (Connection connection = DriverManager.getConnection(url(database), "", this.setup.password())) {
 				work.run(connection);
 				return;
 			}

@@ -11,6 +11,8 @@ import java.util.Map;
 
 import io.github.dqlite4j.chaos.check.Anomaly;
 import io.github.dqlite4j.chaos.check.ViolationException;
+import io.github.dqlite4j.chaos.setup.Setup;
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.archive.ArchiveStore;
 import io.github.dqlite4j.node.directory.IdentityFile;
@@ -28,8 +30,9 @@ import org.slf4j.LoggerFactory;
  * The archive that the members of a cluster write during the faults.
  *
  * @param directory the directory of the round
+ * @param setup the configuration of the cluster
  */
-record ClusterArchive(Path directory) {
+record ClusterArchive(Path directory, Setup setup) {
 
 	private static final Logger logger = LoggerFactory.getLogger(ClusterArchive.class);
 
@@ -50,7 +53,7 @@ record ClusterArchive(Path directory) {
 	 */
 	DqliteNode restore(Instant beforeLastCommit) throws IOException {
 		Archive archive = new Archive(ArchiveStore.open(url(), Map.of()));
-		if (!Awaiting.holdsWithin(PATIENCE,
+		if (!Awaiting.holdsWithin(this.setup.deadline(PATIENCE),
 				() -> archive.histories()
 					.stream()
 					.flatMap((history) -> history.spans().stream())
@@ -68,7 +71,12 @@ record ClusterArchive(Path directory) {
 		String address = FreePort.address();
 		Seed.write(data, NodeIdentity.FOUNDER, address, replayed.databases());
 		new IdentityFile(data).write(new NodeIdentity(NodeIdentity.FOUNDER, address, false, NodeIdentity.State.MEMBER));
-		return DqliteNode.builder(data).address(address).diskReserve(0).start();
+		ClusterSecret secret = this.setup.secret();
+		return DqliteNode.builder(data)
+			.tls((secret != null) ? secret.forNode(null) : null)
+			.address(address)
+			.diskReserve(0)
+			.start();
 	}
 
 }

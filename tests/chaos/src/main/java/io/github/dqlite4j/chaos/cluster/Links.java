@@ -3,6 +3,7 @@ package io.github.dqlite4j.chaos.cluster;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.testing.CuttingProxy;
@@ -12,12 +13,17 @@ import io.github.dqlite4j.testing.CuttingProxy;
  */
 public final class Links implements AutoCloseable {
 
-	/**
-	 * The ID by which proxies identify clients.
-	 */
-	private static final long CLIENT = 0;
-
 	private final List<CuttingProxy> proxies = new ArrayList<>();
+
+	private final Supplier<List<Long>> pids;
+
+	/**
+	 * Create links without proxies.
+	 * @param pids returns the process of each member
+	 */
+	Links(Supplier<List<Long>> pids) {
+		this.pids = pids;
+	}
 
 	/**
 	 * Return the ID of a node. The first node creates the cluster with the ID 1.
@@ -43,11 +49,14 @@ public final class Links implements AutoCloseable {
 	 * @param pattern selects the links
 	 */
 	public void cut(Pattern pattern) {
+		SocketOwner owner = new SocketOwner(this.pids.get());
 		for (int i = 0; i < this.proxies.size(); i++) {
 			int member = i;
-			this.proxies.get(i)
-				.cutFrom((peer) -> (peer == CLIENT) ? pattern.isCutFromClients(member)
-						: pattern.isCut(member, (int) (peer - id(0))));
+			int to = NodeAddress.parse(this.proxies.get(i).address()).port();
+			this.proxies.get(i).cutPorts((from) -> {
+				int peer = owner.of(from, to);
+				return (peer >= 0) ? pattern.isCut(member, peer) : pattern.isCutFromClients(member);
+			});
 		}
 	}
 

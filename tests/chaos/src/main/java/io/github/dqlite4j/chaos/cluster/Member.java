@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.chaos.setup.Setup;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
@@ -15,7 +16,7 @@ import io.github.dqlite4j.testing.NodeProcess;
  */
 public final class Member {
 
-	private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(1);
+	private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
 
 	private static final int SIGKILL = 137;
 
@@ -29,7 +30,9 @@ public final class Member {
 
 	private final List<NodeCrash> crashes = new ArrayList<>();
 
-	private NodeProcess process;
+	private final Setup setup;
+
+	private volatile NodeProcess process;
 
 	/** Whether the process should be running. */
 	private boolean started = true;
@@ -37,7 +40,8 @@ public final class Member {
 	/** Whether the process was started with files that a fault had damaged. */
 	private boolean damaged;
 
-	Member(int number, NodeProcess process) {
+	Member(int number, NodeProcess process, Setup setup) {
+		this.setup = setup;
 		this.number = number;
 		this.process = process;
 	}
@@ -81,7 +85,9 @@ public final class Member {
 	}
 
 	private void ended(int expectedStatus) {
-		if (this.started && this.process.exitStatus() != expectedStatus) {
+		// the memory limit and a fault kill with the same signal
+		boolean tooLarge = this.setup.megabytes() > 0 && this.process.memoryLimit().isExceeded();
+		if (this.started && (tooLarge || this.process.exitStatus() != expectedStatus)) {
 			this.crashes.add(new NodeCrash(toString(), this.process.exitStatus(), this.process.log()));
 		}
 		this.started = false;
@@ -133,8 +139,8 @@ public final class Member {
 	 * Wait until the engine responds, unless the process has stopped.
 	 */
 	public void awaitAnswer() {
-		Awaiting.until(this + " answers",
-				() -> !this.process.isAlive() || EnginePing.isAnswered(NodeAddress.parse(address()), ANSWER_TIMEOUT));
+		Awaiting.until(this + " answers", () -> !this.process.isAlive()
+				|| EnginePing.isAnswered(NodeAddress.parse(address()), this.setup.tls(), ANSWER_TIMEOUT));
 	}
 
 	/**

@@ -18,7 +18,8 @@ public record NodeCrash(String node, int status, String log) {
 
 	/** Messages of the C library before an abort, and of the JVM after a signal. */
 	private static final Pattern REASON = Pattern.compile("Assertion .* failed|SIG[A-Z]+ \\(0x|^(free|malloc"
-			+ "|realloc|munmap_chunk)\\(\\): |^malloc_consolidate|^double free|^corrupted |stack smashing");
+			+ "|realloc|munmap_chunk)\\(\\): |^malloc_consolidate|^double free|^corrupted |stack smashing"
+			+ "|killed at \\d+ MB");
 
 	@Override
 	public String toString() {

@@ -11,10 +11,12 @@ import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.net.NodeConnection;
 import io.github.dqlite4j.client.net.NodeConnector;
+import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.protocol.FrameHead;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.RowBatch;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks one node what it has and does, whether it is the leader or not.
@@ -39,10 +41,11 @@ public final class NodeProbe implements AutoCloseable {
 	/**
 	 * Connect to a node.
 	 * @param address its address
+	 * @param tls the TLS of the cluster, if any
 	 * @throws IOException if it can't be reached
 	 */
-	public NodeProbe(String address) throws IOException {
-		this.connection = new NodeConnector(BUFFER, null, null).connect(NodeAddress.parse(address), deadline());
+	public NodeProbe(String address, @Nullable ClientTls tls) throws IOException {
+		this.connection = new NodeConnector(BUFFER, tls, null).connect(NodeAddress.parse(address), deadline());
 	}
 
 	/**

@@ -10,23 +10,33 @@ import java.util.Set;
 
 import io.github.dqlite4j.chaos.check.Anomaly;
 import io.github.dqlite4j.chaos.check.ViolationException;
+import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.testing.Awaiting;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Compares the databases of nodes, page by page.
  */
 public final class Replicas {
 
+	private static final Logger logger = LoggerFactory.getLogger(Replicas.class);
+
 	/** More than a round creates, also with those whose creation has failed. */
 	private static final int BRANCHES = 16;
 
 	private final List<String> addresses;
 
+	private final @Nullable ClientTls tls;
+
 	/**
 	 * Create a comparison.
 	 * @param addresses the addresses of the nodes
+	 * @param tls the TLS of the cluster, if any
 	 */
-	public Replicas(List<String> addresses) {
+	public Replicas(List<String> addresses, @Nullable ClientTls tls) {
+		this.tls = tls;
 		this.addresses = addresses;
 	}
 
@@ -62,13 +72,16 @@ public final class Replicas {
 			throw new ViolationException(Anomaly.DIVERGED,
 					"the members do not agree on the database " + database + ": " + fingerprints(database));
 		}
+		if (!different.contains(NodeProbe.EMPTY)) {
+			logger.info("{} has {}", database, different);
+		}
 		return !different.contains(NodeProbe.EMPTY);
 	}
 
 	private Map<String, String> fingerprints(String database) throws IOException {
 		Map<String, String> fingerprints = new LinkedHashMap<>();
 		for (String address : this.addresses) {
-			try (NodeProbe probe = new NodeProbe(address)) {
+			try (NodeProbe probe = new NodeProbe(address, this.tls)) {
 				fingerprints.put(address, probe.fingerprint(database));
 			}
 		}

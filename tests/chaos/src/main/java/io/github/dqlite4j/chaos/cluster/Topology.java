@@ -11,9 +11,8 @@ public enum Topology {
 	PLAIN("as shipped"),
 
 	/**
-	 * Nodes behind proxies, so that links can be cut. Regular nodes can't listen on
-	 * another address than the one they are known by, so these use the engine directly,
-	 * with the same settings.
+	 * Nodes behind proxies, so that links can be cut. Without a secret, they are bare
+	 * engines, which hand nothing over and write no archive.
 	 */
 	PROXIED("behind proxies"),
 
@@ -31,7 +30,13 @@ public enum Topology {
 	/**
 	 * Regular nodes with limits that clients reach within seconds.
 	 */
-	SMALL_LIMITS("with small limits");
+	SMALL_LIMITS("with small limits"),
+
+	/**
+	 * Regular nodes behind proxies and with small limits, so that one cluster can have
+	 * most kinds of faults. It runs for the whole time, in which leaks add up.
+	 */
+	SOAK("in a soak test");
 
 	private final String title;
 

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.chaos.check.Anomaly;
 import io.github.dqlite4j.chaos.check.ViolationException;
+import io.github.dqlite4j.chaos.cluster.ChaosCluster;
 import io.github.dqlite4j.chaos.history.Outcome;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.JavaProcess;
@@ -15,6 +16,9 @@ import io.github.dqlite4j.testing.JavaProcess;
  * A process of {@link JobMain}.
  */
 final class Application implements AutoCloseable {
+
+	/** The name by which a node lists its connections. */
+	static final String NAME = "job";
 
 	private static final double SHORTEST_NANOS = 1e6;
 
@@ -27,9 +31,11 @@ final class Application implements AutoCloseable {
 	/**
 	 * Start a job, and wait until it is at its gate or has failed.
 	 */
-	Application(String url, Job job, long generation) throws IOException {
+	Application(ChaosCluster cluster, Cargo cargo, Job job) throws IOException {
 		this.job = job;
-		this.process = JavaProcess.start(JobMain.class, url, job.name(), Long.toString(generation));
+		String url = cluster.url(cargo.database()) + "&applicationName=" + NAME;
+		this.process = JavaProcess.start(JobMain.class, url, job.name(), Long.toString(cargo.ticket()),
+				cluster.setup().password());
 		Awaiting.until(job + " is ready",
 				() -> !this.process.isAlive() || hasWritten(JobMain.READY) || hasWritten(JobMain.ENDED));
 	}

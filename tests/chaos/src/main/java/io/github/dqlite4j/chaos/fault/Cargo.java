@@ -18,9 +18,10 @@ import io.github.dqlite4j.testing.Sql;
 final class Cargo {
 
 	/**
-	 * With 1 KB each, more than sockets buffer, and enough for a checkpoint.
+	 * With 1 KB each, enough for a checkpoint. A node in 512 MB can still change and copy
+	 * them in one transaction.
 	 */
-	static final int ROWS = 10_000;
+	static final int ROWS = 5_000;
 
 	static final String COLUMNS = "(id INTEGER PRIMARY KEY, generation INTEGER NOT NULL, content TEXT NOT NULL)";
 

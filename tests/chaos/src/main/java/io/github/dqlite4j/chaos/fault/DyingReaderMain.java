@@ -20,13 +20,13 @@ final class DyingReaderMain {
 
 	/**
 	 * Run the application. Exits with status 0 after it has read the first row.
-	 * @param args the URL of the database, and the time to wait after the first row in
-	 * milliseconds
+	 * @param args the URL of the database, the time to wait after the first row in
+	 * milliseconds, and the password
 	 * @throws SQLException if the database can't be written or read
 	 * @throws InterruptedException if this thread is interrupted
 	 */
 	public static void main(String[] args) throws SQLException, InterruptedException {
-		try (Connection connection = DriverManager.getConnection(args[0]);
+		try (Connection connection = DriverManager.getConnection(args[0], "", args[2]);
 				Statement statement = connection.createStatement()) {
 			connection.setAutoCommit(false);
 			statement.executeUpdate("UPDATE fence SET passed = passed + 1");

@@ -65,13 +65,25 @@ public enum FaultKind {
 	/** Kills applications at random points of all kinds of statements. */
 	KILLED_CLIENT("applications killed anywhere"),
 
-	/** Changes tens of megabytes in each of several transactions. */
+	/** Changes many megabytes in each of several transactions. */
 	LARGE_TRANSACTION("large transactions");
 
 	private final String title;
 
 	FaultKind(String title) {
 		this.title = title;
+	}
+
+	/**
+	 * Return whether the fault can't do without ending the process of a node.
+	 */
+	boolean endsNodes() {
+		return switch (this) {
+			case KILL, KILL_ALL, STOP, KILLED_READER, DISK_FULL, MEMBERSHIP, DAMAGE, DAMAGED_QUORUM, POWER,
+					LOST_MACHINE ->
+				true;
+			default -> false;
+		};
 	}
 
 	@Override

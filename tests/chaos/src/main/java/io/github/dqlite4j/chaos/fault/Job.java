@@ -1,7 +1,6 @@
 package io.github.dqlite4j.chaos.fault;
 
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -69,11 +68,11 @@ enum Job {
 
 	/**
 	 * Do the job.
-	 * @param url the URL of the connection
+	 * @param connector opens more connections like it
 	 * @param generation the generation to write
 	 * @param gate called once, right before the part that is to be disturbed
 	 */
-	void run(Connection connection, String url, long generation, Runnable gate) throws SQLException {
+	void run(Connection connection, Connector connector, long generation, Runnable gate) throws SQLException {
 		String update = Cargo.update(generation);
 		switch (this) {
 			case QUERY -> readAfter(connection, update, gate, Cargo.numbers(-1) + " SELECT count(*) FROM n");
@@ -101,15 +100,17 @@ enum Job {
 			case ASIDE -> {
 				connection.setAutoCommit(false);
 				Sql.execute(connection, update + " AND id <= " + FIRST_ROWS);
-				Sql.execute(url, PASS_FENCE);
+				try (Connection inner = connector.connect()) {
+					Sql.execute(inner, PASS_FENCE);
+				}
 				execute(connection, gate, update + " AND id > " + FIRST_ROWS);
 				connection.commit();
 			}
 			case INNER -> {
 				connection.setAutoCommit(false);
 				Sql.execute(connection, PASS_FENCE);
-				try (Connection inner = DriverManager.getConnection(url)) {
-					COMMIT.run(inner, url, generation, gate);
+				try (Connection inner = connector.connect()) {
+					COMMIT.run(inner, connector, generation, gate);
 				}
 			}
 			case VACUUM -> execute(connection, gate, "VACUUM");
@@ -161,6 +162,13 @@ enum Job {
 			gate.run();
 			statement.executeBatch();
 		}
+	}
+
+	@FunctionalInterface
+	interface Connector {
+
+		Connection connect() throws SQLException;
+
 	}
 
 }

@@ -29,7 +29,8 @@ final class JobMain {
 
 	/**
 	 * Run the application.
-	 * @param args the URL of the database, the job and the generation to write
+	 * @param args the URL of the database, the job, the generation to write and the
+	 * password
 	 * @throws IOException if the input can't be read
 	 */
 	public static void main(String[] args) throws IOException {
@@ -48,8 +49,9 @@ final class JobMain {
 	}
 
 	private static String work(String[] args, PrintStream out, Semaphore gate) {
-		try (Connection connection = DriverManager.getConnection(args[0])) {
-			Job.valueOf(args[1]).run(connection, args[0], Long.parseLong(args[2]), () -> {
+		Job.Connector connector = () -> DriverManager.getConnection(args[0], "", args[3]);
+		try (Connection connection = connector.connect()) {
+			Job.valueOf(args[1]).run(connection, connector, Long.parseLong(args[2]), () -> {
 				out.println(READY);
 				gate.acquireUninterruptibly();
 			});

@@ -29,9 +29,10 @@ final class KilledClientFault implements Fault {
 		List<Job> jobs = new ArrayList<>(List.of(Job.values()));
 		Collections.shuffle(jobs, random);
 		for (Job job : jobs.subList(0, APPLICATIONS)) {
-			try (Application application = new Application(cluster.url(cargo.database()), job, cargo.ticket())) {
+			try (Application application = new Application(cluster, cargo, job)) {
 				if (job == Job.WAITING) {
-					try (RawClient holder = new RawClient(cluster.leader().address()).open(cargo.database())) {
+					try (RawClient holder = new RawClient(cluster.leader().address(), cluster.setup().tls())
+						.open(cargo.database())) {
 						holder.exec("BEGIN IMMEDIATE");
 						kill(application, random);
 						Victim.last(random, LONGEST_MILLIS);

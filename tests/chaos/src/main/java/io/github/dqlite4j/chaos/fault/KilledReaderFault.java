@@ -21,7 +21,7 @@ final class KilledReaderFault implements Fault {
 		String database = cluster.databases().get(random.nextInt(cluster.databases().size()));
 		ProcessBuilder application = new ProcessBuilder(JavaProcess.command("-Xmx64m", "-cp",
 				System.getProperty("java.class.path"), DyingReaderMain.class.getName(), cluster.url(database),
-				Integer.toString(random.nextInt(LONGEST_MILLIS))))
+				Integer.toString(random.nextInt(LONGEST_MILLIS)), cluster.setup().password()))
 			.inheritIO();
 		Awaiting.until("an application ends while it reads", () -> application.start().waitFor() == 0);
 		cluster.write(database);

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Inserts, updates, indexes and deletes tens of megabytes, each in one transaction.
+ * Inserts, updates, indexes and deletes many megabytes, each in one transaction.
  * Sometimes a node is killed meanwhile. Each must be applied whole or not at all, and
  * succeed in the end. A transaction above the limit of the nodes must be refused.
  */
@@ -25,9 +25,10 @@ final class LargeTransactionFault implements Fault {
 
 	private static final Logger logger = LoggerFactory.getLogger(LargeTransactionFault.class);
 
-	private static final int FEWEST_ROWS = 10_000;
-
 	private static final int MOST_ROWS = 40_000;
+
+	/** A transaction of 8 MB must succeed in a container of 512 MB. */
+	private static final int ROWS_PER_MEGABYTE_OF_MEMORY = 16;
 
 	private static final int TOO_MANY_ROWS = 100_000;
 
@@ -36,15 +37,24 @@ final class LargeTransactionFault implements Fault {
 	/** The number of rows, and the number of those that are updated. */
 	private static final String STATE = "SELECT count(*), count(*) FILTER (WHERE content GLOB '*1') FROM freight";
 
+	private final boolean mayKill;
+
+	LargeTransactionFault(boolean mayKill) {
+		this.mayKill = mayKill;
+	}
+
 	@Override
 	public void run(ChaosCluster cluster, Random random) throws IOException {
 		String database = cluster.databases().get(0);
-		int rows = random.nextInt(FEWEST_ROWS, MOST_ROWS);
+		int memory = cluster.setup().megabytes();
+		int most = (memory > 0) ? Math.min(MOST_ROWS, memory * ROWS_PER_MEGABYTE_OF_MEMORY) : MOST_ROWS;
+		int rows = random.nextInt(most / 4, most);
+		int tooMany = Math.max(TOO_MANY_ROWS, memory * 1024 / 4);
 		Member leader = cluster.leader();
 		cluster.repeat(database, (connection) -> execute(connection, "DROP TABLE IF EXISTS freight",
 				"CREATE TABLE freight (id INTEGER PRIMARY KEY, content TEXT NOT NULL)"));
 		CompletableFuture<Void> restart = CompletableFuture.completedFuture(null);
-		boolean kills = random.nextBoolean();
+		boolean kills = this.mayKill && random.nextBoolean();
 		if (kills) {
 			Member victim = Victim.choose(cluster, random);
 			restart = CompletableFuture.runAsync(() -> {
@@ -63,7 +73,7 @@ final class LargeTransactionFault implements Fault {
 		finally {
 			restart.join();
 		}
-		cluster.repeat(database, LargeTransactionFault::exceedLimit);
+		cluster.repeat(database, (connection) -> exceedLimit(connection, tooMany));
 		cluster.repeat(database, (connection) -> execute(connection, "DROP TABLE IF EXISTS freight", "VACUUM"));
 		logger.info("{} rows, {}, {}", rows, kills ? "with a kill" : "without a kill",
 				(cluster.leader() == leader) ? "same leader" : "another leader");
@@ -102,9 +112,9 @@ final class LargeTransactionFault implements Fault {
 		return true;
 	}
 
-	private static boolean exceedLimit(Connection connection) throws SQLException {
+	private static boolean exceedLimit(Connection connection, int rows) throws SQLException {
 		try {
-			Sql.execute(connection, insert(TOO_MANY_ROWS));
+			Sql.execute(connection, insert(rows));
 		}
 		catch (SQLException ex) {
 			if (!"53100".equals(ex.getSQLState())) {
@@ -112,7 +122,7 @@ final class LargeTransactionFault implements Fault {
 			}
 			return requireState(connection, Anomaly.FAILED_BUT_APPLIED, "after a refusal", List.of("0|0"));
 		}
-		throw new ViolationException(Anomaly.NOT_ENDED, "a transaction of " + TOO_MANY_ROWS + " KB was not refused");
+		throw new ViolationException(Anomaly.NOT_ENDED, "a transaction of " + rows + " KB was not refused");
 	}
 
 	private static boolean execute(Connection connection, String... statements) throws SQLException {

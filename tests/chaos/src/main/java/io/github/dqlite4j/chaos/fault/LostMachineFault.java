@@ -24,8 +24,6 @@ final class LostMachineFault implements Fault {
 
 	private static final Logger logger = LoggerFactory.getLogger(LostMachineFault.class);
 
-	private static final String NAME = "lost-machine";
-
 	/** At their gates, they have the write lock or have reserved it. */
 	private static final List<Job> HOLDERS = List.of(Job.COMMIT, Job.ASIDE, Job.INNER);
 
@@ -47,21 +45,20 @@ final class LostMachineFault implements Fault {
 		Job job = moment.jobs.get(random.nextInt(moment.jobs.size()));
 		Member leader = cluster.leader();
 		Member node = cluster.members().get(random.nextInt(cluster.members().size()));
-		String url = cluster.url(cargo.database()) + "&applicationName=" + NAME;
-		try (Application application = new Application(url, job, cargo.ticket())) {
+		try (Application application = new Application(cluster, cargo, job)) {
 			PowerLoss silence = switch (moment) {
 				case HOLDING -> {
-					logger.info("The application is {}", cluster.states(leader, NAME));
+					logger.info("The application is {}", cluster.states(leader, Application.NAME));
 					yield cutPower(node, application);
 				}
 				case WAITING -> {
-					RawClient holder = new RawClient(leader.address());
+					RawClient holder = new RawClient(leader.address(), cluster.setup().tls());
 					try (holder) {
 						takeWriteLock(holder, cargo);
 						application.proceed();
 						Awaiting.holdsWithin(UNTIL_IT_WAITS,
-								() -> cluster.states(leader, NAME).contains("waiting for lock"));
-						logger.info("The application is {}", cluster.states(leader, NAME));
+								() -> cluster.states(leader, Application.NAME).contains("waiting for lock"));
+						logger.info("The application is {}", cluster.states(leader, Application.NAME));
 						yield cutPower(node, application);
 					}
 				}

@@ -36,6 +36,8 @@ public final class Nemesis {
 
 	private long withSlowDisks;
 
+	private boolean mayEndNodes = true;
+
 	/**
 	 * Create a nemesis.
 	 * @param cluster the cluster
@@ -45,9 +47,18 @@ public final class Nemesis {
 	 */
 	public Nemesis(ChaosCluster cluster, List<FaultKind> kinds, Random random, Incidents incidents) {
 		this.cluster = cluster;
-		this.kinds = kinds;
+		this.kinds = new ArrayList<>(kinds);
 		this.random = random;
 		this.incidents = incidents;
+	}
+
+	/**
+	 * From now on, let the processes of all nodes live.
+	 */
+	public void spareProcesses() {
+		this.mayEndNodes = false;
+		this.kinds.removeIf(FaultKind::endsNodes);
+		this.deck.removeIf(FaultKind::endsNodes);
 	}
 
 	/**
@@ -56,6 +67,9 @@ public final class Nemesis {
 	 * @throws InterruptedException if this thread is interrupted
 	 */
 	public void strike() throws IOException, InterruptedException {
+		if (this.kinds.isEmpty()) {
+			return;
+		}
 		if (this.deck.isEmpty()) {
 			this.deck.addAll(this.kinds);
 			Collections.shuffle(this.deck, this.random);
@@ -91,7 +105,7 @@ public final class Nemesis {
 		}
 	}
 
-	private static Fault fault(FaultKind kind) {
+	private Fault fault(FaultKind kind) {
 		return switch (kind) {
 			case KILL -> new KillFault(false);
 			case KILL_ALL -> new KillFault(true);
@@ -113,7 +127,7 @@ public final class Nemesis {
 			case RUNAWAY -> new RunawayFault();
 			case PAUSED_CLIENT -> new PausedClientFault();
 			case KILLED_CLIENT -> new KilledClientFault();
-			case LARGE_TRANSACTION -> new LargeTransactionFault();
+			case LARGE_TRANSACTION -> new LargeTransactionFault(this.mayEndNodes);
 		};
 	}
 

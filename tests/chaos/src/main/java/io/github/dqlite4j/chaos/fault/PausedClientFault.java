@@ -25,7 +25,7 @@ final class PausedClientFault implements Fault {
 			Job.COMMIT, Job.VACUUM);
 
 	/** Together they are several times the backlog that a reader may have. */
-	private static final int GENERATIONS = 3;
+	private static final int GENERATIONS = 5;
 
 	private static final int LONGEST_MILLIS = 2_000;
 
@@ -40,7 +40,7 @@ final class PausedClientFault implements Fault {
 	}
 
 	private static void pauseWriter(ChaosCluster cluster, Cargo cargo) throws IOException {
-		try (Application writer = new Application(cluster.url(cargo.database()), Job.COMMIT, cargo.ticket())) {
+		try (Application writer = new Application(cluster, cargo, Job.COMMIT)) {
 			writer.process().pause();
 			cargo.check(Outcome.FAILED, "the transaction of a paused application");
 			requireFailure(writer, "a transaction that has lost the write lock");
@@ -48,7 +48,7 @@ final class PausedClientFault implements Fault {
 	}
 
 	private static void pauseReader(ChaosCluster cluster, Cargo cargo) throws IOException, InterruptedException {
-		try (Application reader = new Application(cluster.url(cargo.database()), Job.READ, cargo.ticket())) {
+		try (Application reader = new Application(cluster, cargo, Job.READ)) {
 			reader.process().pause();
 			for (int i = 0; i < GENERATIONS; i++) {
 				cluster.repeat(cargo.database(), (connection) -> {
@@ -75,7 +75,7 @@ final class PausedClientFault implements Fault {
 	private static void pauseAnywhere(ChaosCluster cluster, Cargo cargo, Random random)
 			throws IOException, InterruptedException {
 		Job job = JOBS.get(random.nextInt(JOBS.size()));
-		try (Application application = new Application(cluster.url(cargo.database()), job, cargo.ticket())) {
+		try (Application application = new Application(cluster, cargo, job)) {
 			application.proceedForAWhile(random);
 			application.process().pause();
 			Victim.last(random, LONGEST_MILLIS);

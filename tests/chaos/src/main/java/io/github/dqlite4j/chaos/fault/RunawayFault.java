@@ -44,9 +44,9 @@ final class RunawayFault implements Fault {
 	 * They take about 400 MB, so that a node without limits does not fill the machine.
 	 */
 	private static final List<String> HOGS = List.of(
-			"SELECT a.content || b.id AS " + NAME + " FROM cargo a, cargo b WHERE b.id <= 40 ORDER BY 1",
-			"SELECT length(group_concat(a.content)) AS " + NAME + " FROM cargo a, cargo b WHERE b.id <= 40",
-			"INSERT INTO cargo SELECT NULL AS " + NAME + ", -1, a.content FROM cargo a, cargo b WHERE b.id <= 40");
+			"SELECT a.content || b.id AS " + NAME + " FROM cargo a, cargo b WHERE b.id <= 80 ORDER BY 1",
+			"SELECT length(group_concat(a.content)) AS " + NAME + " FROM cargo a, cargo b WHERE b.id <= 80",
+			"INSERT INTO cargo SELECT NULL AS " + NAME + ", -1, a.content FROM cargo a, cargo b WHERE b.id <= 80");
 
 	private static final int MOST_STATEMENTS = 24;
 
@@ -99,7 +99,8 @@ final class RunawayFault implements Fault {
 	}
 
 	private static void awaitEnd(ChaosCluster cluster, List<Runaway> runaways) {
-		if (!Awaiting.holdsWithin(PATIENCE, () -> runaways.stream().filter(Runaway::end).count() == runaways.size())) {
+		if (!Awaiting.holdsWithin(cluster.setup().deadline(PATIENCE),
+				() -> runaways.stream().filter(Runaway::end).count() == runaways.size())) {
 			throw new ViolationException(Anomaly.NOT_ENDED, "clients still wait for "
 					+ runaways.stream().filter((runaway) -> !runaway.failure.isDone()).toList());
 		}
@@ -107,15 +108,15 @@ final class RunawayFault implements Fault {
 		runaways.forEach((runaway) -> ends.merge(runaway.ending + " " + runaway.state(), 1, Integer::sum));
 		logger.info("{}", ends);
 		for (Member member : cluster.members()) {
-			if (!Awaiting.holdsWithin(PATIENCE, () -> isFree(member))) {
+			if (!Awaiting.holdsWithin(cluster.setup().deadline(PATIENCE), () -> isFree(cluster, member))) {
 				throw new ViolationException(Anomaly.NOT_ENDED,
 						member + " still runs a statement whose client has given up, or does not answer");
 			}
 		}
 	}
 
-	private static boolean isFree(Member member) throws Exception {
-		try (NodeProbe probe = new NodeProbe(member.address())) {
+	private static boolean isFree(ChaosCluster cluster, Member member) throws Exception {
+		try (NodeProbe probe = new NodeProbe(member.address(), cluster.setup().tls())) {
 			return probe.activeStatements()
 				.stream()
 				.noneMatch((sql) -> sql.contains(NAME) || sql.contains("UPDATE cargo"));
@@ -147,7 +148,8 @@ final class RunawayFault implements Fault {
 			this.sql = sql;
 			this.ending = ending;
 			try {
-				this.connection = DriverManager.getConnection(cluster.url(cargo.database()) + "&readTimeout=0");
+				this.connection = DriverManager.getConnection(cluster.url(cargo.database()) + "&readTimeout=0", "",
+						cluster.setup().password());
 				this.statement = this.connection.createStatement();
 				this.statement.setQueryTimeout(timeout);
 			}

@@ -26,7 +26,7 @@ final class SlowQueryFault implements Fault {
 	public void run(ChaosCluster cluster, Random random) throws IOException, InterruptedException {
 		String database = cluster.databases().get(random.nextInt(cluster.databases().size()));
 		long transfers = cluster.transfers();
-		try (RawClient client = new RawClient(cluster.leader().address()).open(database)) {
+		try (RawClient client = new RawClient(cluster.leader().address(), cluster.setup().tls()).open(database)) {
 			if (random.nextBoolean()) {
 				client.exec("BEGIN IMMEDIATE");
 			}

@@ -12,6 +12,7 @@ import io.github.dqlite4j.chaos.check.Transaction;
 import io.github.dqlite4j.chaos.check.Violation;
 import io.github.dqlite4j.chaos.history.Operation;
 import io.github.dqlite4j.chaos.history.Outcome;
+import io.github.dqlite4j.chaos.setup.Setup;
 
 /**
  * Many clients of several applications append to lists and read them. No transaction is
@@ -21,11 +22,28 @@ public final class AppendWorkload implements Workload {
 
 	private static final int APPLICATIONS = 8;
 
-	private static final int CLIENTS = 32;
+	private static final int CLIENTS_PER_APPLICATION = 4;
+
+	private final int applications;
 
 	private final Lists lists = new Lists();
 
 	private final Queue<Outcome> outcomes = new ConcurrentLinkedQueue<>();
+
+	/**
+	 * Create the workload with eight applications.
+	 */
+	public AppendWorkload() {
+		this(APPLICATIONS);
+	}
+
+	/**
+	 * Create the workload.
+	 * @param applications the number of applications
+	 */
+	public AppendWorkload(int applications) {
+		this.applications = applications;
+	}
 
 	@Override
 	public String name() {
@@ -34,12 +52,12 @@ public final class AppendWorkload implements Workload {
 
 	@Override
 	public int applications() {
-		return APPLICATIONS;
+		return this.applications;
 	}
 
 	@Override
 	public int clients() {
-		return CLIENTS;
+		return this.applications * CLIENTS_PER_APPLICATION;
 	}
 
 	@Override
@@ -53,8 +71,8 @@ public final class AppendWorkload implements Workload {
 	}
 
 	@Override
-	public List<Loop> observers(String node) {
-		NodeReaders readers = new NodeReaders(node, name(), this.lists);
+	public List<Loop> observers(String node, Setup setup) {
+		NodeReaders readers = new NodeReaders(node, name(), this.lists, setup);
 		return List.of(readers::readOften, readers::readAfterSilence);
 	}
 

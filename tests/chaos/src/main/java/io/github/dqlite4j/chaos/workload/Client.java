@@ -7,10 +7,9 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-import javax.sql.DataSource;
-
 import io.github.dqlite4j.chaos.check.Anomaly;
 import io.github.dqlite4j.chaos.history.Outcome;
+import io.github.dqlite4j.chaos.setup.Setup;
 
 /**
  * A client with connections from a pool. It retries transactions as the documentation of
@@ -35,9 +34,11 @@ public final class Client {
 
 	private final String name;
 
-	private final DataSource pool;
+	private final Pool pool;
 
 	private final Incidents incidents;
+
+	private final Setup setup;
 
 	private final AtomicLong successes = new AtomicLong();
 
@@ -46,8 +47,10 @@ public final class Client {
 	 * @param name the name in histories
 	 * @param pool the connection pool
 	 * @param incidents records violations
+	 * @param setup the configuration of clients
 	 */
-	Client(String name, DataSource pool, Incidents incidents) {
+	Client(String name, Pool pool, Incidents incidents, Setup setup) {
+		this.setup = setup;
 		this.name = name;
 		this.pool = pool;
 		this.incidents = incidents;
@@ -86,7 +89,7 @@ public final class Client {
 		}
 		long nanos = attempt.end() - start;
 		this.incidents.duration(nanos);
-		if (nanos > LIMIT.toNanos()) {
+		if (nanos > this.setup.deadline(LIMIT).toNanos()) {
 			this.incidents.violation(Anomaly.HANG, this + " waited " + TimeUnit.NANOSECONDS.toSeconds(nanos)
 					+ " s for a transaction that ended with " + attempt);
 		}
@@ -187,7 +190,7 @@ public final class Client {
 	 * long time
 	 */
 	<T> Attempt<T> lookUp(Work<T> work) {
-		long end = System.nanoTime() + PATIENCE.toNanos();
+		long end = System.nanoTime() + this.setup.deadline(PATIENCE).toNanos();
 		while (true) {
 			Attempt<T> attempt = attempt(Mode.READ_COMMITTED, (connection) -> {
 				try (Statement statement = connection.createStatement()) {
@@ -208,7 +211,7 @@ public final class Client {
 	 */
 	void prepare(String... statements) {
 		for (String sql : statements) {
-			long end = System.nanoTime() + PATIENCE.toNanos();
+			long end = System.nanoTime() + this.setup.deadline(PATIENCE).toNanos();
 			Attempt<Integer> attempt;
 			do {
 				attempt = repeat(Mode.AUTOCOMMIT, (connection) -> {

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.chaos.check.Access.Read;
 import io.github.dqlite4j.chaos.history.Outcome;
+import io.github.dqlite4j.chaos.setup.Setup;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
@@ -36,6 +37,8 @@ final class NodeReaders {
 
 	private static final int RECONNECT_MILLIS = 200;
 
+	private static final int REFUSALS_PER_CONNECTION = 50;
+
 	private static final int BUFFER = 1024 * 1024;
 
 	private final NodeAddress node;
@@ -44,9 +47,12 @@ final class NodeReaders {
 
 	private final Lists lists;
 
+	private final Setup setup;
+
 	private volatile long answeredAt = System.nanoTime();
 
-	NodeReaders(String node, String database, Lists lists) {
+	NodeReaders(String node, String database, Lists lists, Setup setup) {
+		this.setup = setup;
 		this.node = NodeAddress.parse(node);
 		this.database = new DatabaseName(database);
 		this.lists = lists;
@@ -57,7 +63,7 @@ final class NodeReaders {
 	 */
 	void readOften(Random random) throws InterruptedException {
 		read(random, () -> {
-			TimeUnit.MILLISECONDS.sleep(random.nextInt(PAUSE_MILLIS));
+			TimeUnit.MILLISECONDS.sleep(random.nextInt(this.setup.pauseMillis()) / 2);
 			return this.lists.toRead(random);
 		});
 	}
@@ -78,10 +84,10 @@ final class NodeReaders {
 
 	private void read(Random random, NextList next) throws InterruptedException {
 		while (true) {
-			try (NodeConnection connection = new NodeConnector(BUFFER, null, null).connect(this.node, deadline())) {
-				connection.exchange(Request.open(this.database), Response.class, deadline());
-				int statement = connection
-					.exchange(Request.prepare(ListStatements.SELECT), Response.Prepared.class, deadline())
+			try (NodeConnection connection = new NodeConnector(BUFFER, this.setup.tls(), null).connect(this.node,
+					deadline())) {
+				insist(connection, Request.open(this.database), Response.class);
+				int statement = insist(connection, Request.prepare(ListStatements.SELECT), Response.Prepared.class)
 					.id();
 				for (int list = this.lists.toRead(random);; list = next.await()) {
 					Parameters id = Parameters.of((long) list);
@@ -94,6 +100,23 @@ final class NodeReaders {
 				TimeUnit.MILLISECONDS.sleep(RECONNECT_MILLIS);
 			}
 		}
+	}
+
+	/**
+	 * Repeat a request that only a leader accepts. A TLS handshake for each attempt would
+	 * be most of a follower's load.
+	 */
+	private static <R extends Response> R insist(NodeConnection connection, Request request, Class<R> type)
+			throws IOException, EngineException, InterruptedException {
+		for (int i = 1; i < REFUSALS_PER_CONNECTION; i++) {
+			try {
+				return connection.exchange(request, type, deadline());
+			}
+			catch (EngineException ex) {
+				TimeUnit.MILLISECONDS.sleep(RECONNECT_MILLIS);
+			}
+		}
+		return connection.exchange(request, type, deadline());
 	}
 
 	private void query(NodeConnection connection, int list, Request request) throws IOException, EngineException {

@@ -35,6 +35,8 @@ public final class VersionsWorkload implements Workload {
 
 	private static final int BRANCHES = 4;
 
+	private static final int PAUSE_FACTOR = 8;
+
 	private static final Author AUTHOR = new Author("chaos", "");
 
 	private final AtomicLong next = new AtomicLong();
@@ -48,7 +50,15 @@ public final class VersionsWorkload implements Workload {
 
 	@Override
 	public String urlOptions() {
-		return "?versions=true";
+		return "&versions=true";
+	}
+
+	/**
+	 * Each operation connects to a branch, and each commit takes memory for good.
+	 */
+	@Override
+	public int pauseFactor() {
+		return PAUSE_FACTOR;
 	}
 
 	@Override

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.chaos.check.Violation;
 import io.github.dqlite4j.chaos.history.Outcome;
+import io.github.dqlite4j.chaos.setup.Setup;
 
 /**
  * A workload on one database, and the check of its result. Several clients use it at the
@@ -19,7 +20,7 @@ public interface Workload {
 	String name();
 
 	/**
-	 * Return the options of the URL with their question mark.
+	 * Return the further options of the URL, each after an ampersand.
 	 */
 	default String urlOptions() {
 		return "";
@@ -36,15 +37,23 @@ public interface Workload {
 	 * Return the number of clients of all applications.
 	 */
 	default int clients() {
-		return 4;
+		return 6;
+	}
+
+	/**
+	 * Return how many times longer than usual its clients pause.
+	 */
+	default int pauseFactor() {
+		return 1;
 	}
 
 	/**
 	 * Return the clients that stay with a node instead of following the leader. They only
 	 * read, need not have service, and run until they are interrupted.
 	 * @param node the address of the node
+	 * @param setup the configuration of clients
 	 */
-	default List<Loop> observers(String node) {
+	default List<Loop> observers(String node, Setup setup) {
 		return List.of();
 	}
 

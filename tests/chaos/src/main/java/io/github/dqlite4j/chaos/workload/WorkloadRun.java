@@ -14,14 +14,13 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.chaos.check.Anomaly;
 import io.github.dqlite4j.chaos.check.Violation;
 import io.github.dqlite4j.chaos.history.Outcome;
+import io.github.dqlite4j.chaos.setup.Setup;
 
 /**
  * Runs a workload with one thread for each client and a connection pool for each
  * application.
  */
 public final class WorkloadRun implements AutoCloseable {
-
-	private static final int POOL_SIZE = 4;
 
 	private static final int PAUSE_MILLIS = 20;
 
@@ -31,7 +30,9 @@ public final class WorkloadRun implements AutoCloseable {
 
 	private final Incidents incidents;
 
-	private final List<HikariDataSource> pools;
+	private final Setup setup;
+
+	private final List<Pool> pools;
 
 	private final List<Client> clients = new ArrayList<>();
 
@@ -47,8 +48,10 @@ public final class WorkloadRun implements AutoCloseable {
 	 * @param nodes the addresses of the nodes
 	 * @param random the source of all random decisions
 	 * @param incidents records violations
+	 * @param setup the configuration of clients
 	 */
-	public WorkloadRun(Workload workload, List<String> nodes, Random random, Incidents incidents) {
+	public WorkloadRun(Workload workload, List<String> nodes, Random random, Incidents incidents, Setup setup) {
+		this.setup = setup;
 		this.workload = workload;
 		this.incidents = incidents;
 		this.pools = IntStream.range(0, workload.applications()).mapToObj((number) -> pool(nodes, number)).toList();
@@ -59,7 +62,7 @@ public final class WorkloadRun implements AutoCloseable {
 			this.threads.add(start("client " + client, (own) -> run(client, own), random));
 		}
 		for (String node : nodes) {
-			workload.observers(node)
+			workload.observers(node, setup)
 				.forEach((observer) -> this.observers.add(start("reader at " + node, observer, random)));
 		}
 	}
@@ -68,21 +71,22 @@ public final class WorkloadRun implements AutoCloseable {
 	 * Applications with different names do not share a write queue, so they compete for
 	 * the write lock like separate processes.
 	 */
-	private HikariDataSource pool(List<String> nodes, int application) {
+	private Pool pool(List<String> nodes, int application) {
 		List<String> order = new ArrayList<>(nodes);
 		Collections.rotate(order, application);
 		HikariDataSource pool = new HikariDataSource();
-		pool.setJdbcUrl(
-				"jdbc:dqlite://" + String.join(",", order) + "/" + this.workload.name() + this.workload.urlOptions());
+		pool.setJdbcUrl(this.setup.url(order, this.workload.name()) + this.workload.urlOptions());
+		pool.setPassword(this.setup.password());
 		pool.addDataSourceProperty("applicationName", "application " + application);
-		pool.setMaximumPoolSize(POOL_SIZE);
+		int threads = this.workload.clients() / this.workload.applications();
+		pool.setMaximumPoolSize(this.setup.smallPools() ? threads - 1 : threads);
 		pool.setInitializationFailTimeout(-1);
-		return pool;
+		return new Pool(pool);
 	}
 
 	private Client client(String name) {
-		HikariDataSource pool = this.pools.get(this.clients.size() % this.pools.size());
-		return new Client(this.workload.name() + " " + name, pool, this.incidents);
+		Pool pool = this.pools.get(this.clients.size() % this.pools.size());
+		return new Client(this.workload.name() + " " + name, pool, this.incidents, this.setup);
 	}
 
 	private Thread start(String name, Workload.Loop loop, Random random) {
@@ -106,7 +110,7 @@ public final class WorkloadRun implements AutoCloseable {
 	private void run(Client client, Random random) throws InterruptedException {
 		while (!this.stopped) {
 			this.workload.step(client, random);
-			TimeUnit.MILLISECONDS.sleep(random.nextInt(PAUSE_MILLIS));
+			TimeUnit.MILLISECONDS.sleep(random.nextLong(this.setup.pauseMillis()) * this.workload.pauseFactor());
 		}
 	}
 
@@ -116,11 +120,12 @@ public final class WorkloadRun implements AutoCloseable {
 	 */
 	public void awaitService() throws InterruptedException {
 		long[] before = IntStream.range(0, this.pools.size()).mapToLong(this::successes).toArray();
-		long end = System.nanoTime() + Client.PATIENCE.toNanos();
+		long end = System.nanoTime() + this.setup.deadline(Client.PATIENCE).toNanos();
 		for (int i = 0; i < before.length; i++) {
 			while (successes(i) == before[i]) {
 				if (System.nanoTime() > end) {
-					hang(i, "had no service for " + Client.PATIENCE.toSeconds() + " s although all nodes are running");
+					hang(i, "had no service for " + this.setup.deadline(Client.PATIENCE).toSeconds()
+							+ " s although all nodes are running");
 					break;
 				}
 				TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
@@ -148,13 +153,20 @@ public final class WorkloadRun implements AutoCloseable {
 	}
 
 	/**
+	 * Let the clients end after their current operations.
+	 */
+	public void stop() {
+		this.stopped = true;
+		this.observers.forEach(Thread::interrupt);
+	}
+
+	/**
 	 * Stop the clients and check the data.
 	 * @throws InterruptedException if this thread is interrupted
 	 */
 	public void verify() throws InterruptedException {
-		this.stopped = true;
-		this.observers.forEach(Thread::interrupt);
-		long end = System.nanoTime() + END.toNanos();
+		stop();
+		long end = System.nanoTime() + this.setup.deadline(END).toNanos();
 		for (int i = 0; i < this.threads.size(); i++) {
 			this.threads.get(i).join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime())));
 			if (this.threads.get(i).isAlive()) {
@@ -186,7 +198,7 @@ public final class WorkloadRun implements AutoCloseable {
 		this.stopped = true;
 		this.threads.forEach(Thread::interrupt);
 		this.observers.forEach(Thread::interrupt);
-		this.pools.forEach(HikariDataSource::close);
+		this.pools.forEach(Pool::close);
 	}
 
 }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.dqlite4j.chaos.setup.Setup;
 import io.github.dqlite4j.testing.JavaProcess;
 import io.github.dqlite4j.testing.MemoryLimit;
 import io.github.dqlite4j.testing.NodeProcess;
@@ -45,6 +46,18 @@ class MemoryLimitTests {
 			assertThat(node.memoryLimit().peak()).isGreaterThan(16 << 20);
 			assertThat(ProcessHandle.of(node.pid()).orElseThrow().info().commandLine().orElseThrow())
 				.contains("-XX:MaxRAM=512m");
+		}
+	}
+
+	@Test
+	void killByAFaultDoesNotHideTheKillAtTheLimit(@TempDir Path directory) {
+		assumeTrue(MemoryLimit.ENFORCED);
+		try (NodeProcess node = NodeProcess.launch(NodeProcess.Program.NODE.limitedTo(32), directory.resolve("node"),
+				List.of())) {
+			Member member = new Member(0, node, Setup.RECOMMENDED);
+			node.awaitEnd();
+			member.kill();
+			assertThat(member.takeCrashes()).singleElement().asString().contains("killed at", "a limit of 32 MB");
 		}
 	}
 

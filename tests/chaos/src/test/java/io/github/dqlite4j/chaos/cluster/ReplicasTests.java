@@ -22,7 +22,7 @@ class ReplicasTests {
 	void findsOneDifferentValueAndMissingDatabases(@TempDir Path directory) throws Exception {
 		try (NodeProcess one = NodeProcess.launch(directory.resolve("one"));
 				NodeProcess other = NodeProcess.launch(directory.resolve("other"))) {
-			Replicas replicas = new Replicas(List.of(one.awaitReady().address(), other.awaitReady().address()));
+			Replicas replicas = new Replicas(List.of(one.awaitReady().address(), other.awaitReady().address()), null);
 			assertDiffer(replicas, "bank");
 			execute(one, "bank", "CREATE TABLE account AS SELECT 100 AS balance");
 			execute(other, "bank", "CREATE TABLE account AS SELECT 100 AS balance");

@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.util.List;
 
+import io.github.dqlite4j.chaos.setup.Setup;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,8 +28,9 @@ class SlowLeaderTests {
 	 */
 	@Test
 	void leaderStopsWithCommitsThatItHasNotWritten(@TempDir Path directory) throws Exception {
-		try (ChaosCluster cluster = ChaosCluster.start(Topology.PROXIED, 3, List.of("test"), true, SharedCommit.ON,
-				directory)) {
+		Setup bareEngines = new Setup(true, null, false, 0, false, 1, 1);
+		try (ChaosCluster cluster = ChaosCluster.start(bareEngines, Topology.PROXIED, 3, List.of("test"), true,
+				SharedCommit.ON, directory)) {
 			Member leader;
 			try (Connection connection = DriverManager.getConnection(cluster.url("test"))) {
 				Sql.execute(connection, "CREATE TABLE item (id INTEGER)");
