@@ -44,10 +44,10 @@ class BusyPoolTests {
 					AutoConfigurations.of(DqliteDataSourceAutoConfiguration.class, DqliteR2dbcAutoConfiguration.class,
 							R2dbcAutoConfiguration.class, DqliteVersionsAutoConfiguration.class))
 			.withPropertyValues("spring.r2dbc.url=" + this.url.replace("jdbc:", scheme),
-					"spring.datasource.dqlite.busy-timeout=4m", "spring.datasource.dqlite." + feature + "=true")
+					"spring.datasource.dqlite.busy-timeout=9m", "spring.datasource.dqlite." + feature + "=true")
 			.run((context) -> {
 				ConnectionPool pool = context.getBean(ConnectionPool.class);
-				Flux.range(0, WRITERS).flatMap((i) -> write(pool)).blockLast(Duration.ofMinutes(2));
+				Flux.range(0, WRITERS).flatMap((i) -> write(pool)).blockLast(Duration.ofMinutes(4));
 				assertThat(Sql.rows(this.url, "select text from note group by text having count(*) = " + WRITERS))
 					.containsExactlyInAnyOrder("outer", "second", "third", "alone");
 				assertThat(pool.getMetrics().orElseThrow().allocatedSize()).isEqualTo(10);

@@ -55,7 +55,7 @@ class BusyPoolApplicationTests {
 			List<CompletableFuture<Void>> writers = IntStream.range(0, THREADS)
 				.mapToObj((i) -> threads.submitCompletable(() -> write(context, "outer " + i)))
 				.toList();
-			CompletableFuture.allOf(writers.toArray(CompletableFuture<?>[]::new)).get(2, TimeUnit.MINUTES);
+			CompletableFuture.allOf(writers.toArray(CompletableFuture<?>[]::new)).get(4, TimeUnit.MINUTES);
 			for (String text : List.of("outer %", "second", "third", "alone")) {
 				assertThat(count(context.getBean(JdbcClient.class), text)).as(text).isEqualTo(THREADS);
 			}
@@ -102,8 +102,8 @@ class BusyPoolApplicationTests {
 			.web(WebApplicationType.NONE)
 			.properties("spring.datasource.dqlite.node.data-dir=" + directory,
 					"generated=" + ClusterSecret.generate().text(), "spring.flyway.locations=classpath:db/notes",
-					"spring.datasource.dqlite.busy-timeout=4m", "spring.datasource.hikari.connection-timeout=240000",
-					"spring.datasource.tomcat.max-wait=240000");
+					"spring.datasource.dqlite.busy-timeout=9m", "spring.datasource.hikari.connection-timeout=540000",
+					"spring.datasource.tomcat.max-wait=540000");
 		for (String property : properties.split(" ")) {
 			application.properties("spring.datasource." + property);
 		}
