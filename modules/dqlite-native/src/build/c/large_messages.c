@@ -1,5 +1,6 @@
 #include "large_messages.h"
 
+#include "../raft/configuration.h"
 #include "../raft/progress.h"
 #include "peer_link.h"
 #include "pulse.h"
@@ -57,5 +58,13 @@ void large_message_extend_snapshot(struct raft *r, unsigned i)
 	const uv_stream_t *link = peer_link_to_member(r, i);
 	if (link != NULL && !peer_link_is_idle(link)) {
 		progressUpdateSnapshotLastSend(r, i);
+	}
+}
+
+void large_message_retry_snapshot(struct raft *r, raft_id follower)
+{
+	const unsigned i = configurationIndexOf(&r->configuration, follower);
+	if (r->state == RAFT_LEADER && i < r->configuration.n) {
+		r->leader_state.progress[i].snapshot_last_send = r->io->time(r->io) + r->election_timeout - r->install_snapshot_timeout;
 	}
 }

@@ -23,4 +23,7 @@ void large_message_skip_probe(struct raft *r, unsigned i);
 /* Starts the time that a follower has for a snapshot again, as long as the snapshot is being sent. */
 void large_message_extend_snapshot(struct raft *r, unsigned i);
 
+/* Tries again after an election timeout if the snapshot for a follower could not be read, instead of awaiting its answer. */
+void large_message_retry_snapshot(struct raft *r, raft_id follower);
+
 #endif

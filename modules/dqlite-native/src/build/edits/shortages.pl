@@ -4,6 +4,7 @@
 # of the log out of order.
 needs 'quick-rows';
 needs 'whole-texts';
+needs 'large-messages';
 needs 'late-snapshots';
 include "src/$_.c", 'shortage.h' for qw(command gateway server vfs lib/buffer),
 	map { "raft/$_" } qw(client heap tick uv_finalize uv_fs uv_list uv_os uv_prepare uv_recv uv_snapshot uv_truncate uv_work);
@@ -44,6 +45,10 @@ change 'src/query.c', qr/\t\trc = rows_append\(.*\n\K/, <<'C';
 			buffer->offset = row;
 			rows_fail(stmt, rc, "the node has no memory for a row of the result. Select smaller values");
 		}
+C
+change 'src/raft/replication.c', qr/tracef\("get snapshot %s".*\n\K/, <<'C';
+		raft_free(snapshot);
+		large_message_retry_snapshot(r, req->server_id);
 C
 
 # Descriptors
