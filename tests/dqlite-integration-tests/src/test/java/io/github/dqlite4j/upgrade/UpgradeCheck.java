@@ -149,10 +149,16 @@ class UpgradeCheck {
 		this.secret = ClusterSecret.generate();
 		String url = "file:" + Files.createDirectory(this.directory.resolve("archive"));
 		ClusterAdministration cluster = start(3, "--secret", this.secret.text(), "--archive", url);
+		// the first handshakes of this JVM can time out on a busy machine
+		Awaiting.until("the cluster answers", () -> cluster.members().size() == 3);
 		Archive archive = new Archive(ArchiveStore.open(url, Map.of()));
-		awaitArchivedCommit(archive);
+		awaitCommitAfter(Instant.now(), archive);
 		Map<String, Integer> rows = upgradeAll(cluster, leaderFirst);
-		awaitArchivedCommit(archive);
+		Instant written = Instant.now();
+		try (Connection connection = connect(cluster.leader().toString(), "app")) {
+			Sql.execute(connection, "CREATE TABLE last_commit (id INT)");
+		}
+		awaitCommitAfter(written, archive);
 		end();
 		assertThat(archive.histories()).extracting(History::gaps).containsExactly(0);
 		try (DqliteNode restored = DqliteNode.builder(this.directory.resolve("restored"))
@@ -165,19 +171,12 @@ class UpgradeCheck {
 		}
 	}
 
-	/**
-	 * Commit, and wait until the archive has that and so all earlier commits.
-	 */
-	private void awaitArchivedCommit(Archive archive) throws SQLException {
-		Instant before = Instant.now();
-		try (Connection connection = connect(this.instances.get(0).address(), "marks")) {
-			Sql.execute(connection, "CREATE TABLE mark" + before.toEpochMilli() + " (id INT)");
-		}
+	private static void awaitCommitAfter(Instant time, Archive archive) {
 		Awaiting.until("the commit is archived",
 				() -> archive.histories()
 					.stream()
 					.flatMap((history) -> history.spans().stream())
-					.anyMatch((span) -> span.to().isAfter(before)));
+					.anyMatch((span) -> span.to().isAfter(time)));
 	}
 
 	/**
