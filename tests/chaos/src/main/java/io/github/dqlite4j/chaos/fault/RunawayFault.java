@@ -63,7 +63,8 @@ final class RunawayFault implements Fault {
 		try {
 			if (random.nextInt(3) == 0) {
 				for (int i = random.nextInt(MOST_HOGS); i >= 0; i--) {
-					runaways.add(new Runaway(cluster, cargo, HOGS.get(random.nextInt(HOGS.size())), Ending.LIMIT, 0));
+					runaways.add(new Runaway(cluster, cargo, HOGS.get(random.nextInt(HOGS.size())), Ending.LIMIT, 0)
+						.start());
 				}
 			}
 			else {
@@ -82,12 +83,14 @@ final class RunawayFault implements Fault {
 		for (int i = random.nextBoolean() ? MOST_STATEMENTS : 1 + random.nextInt(MOST_STATEMENTS); i > 0; i--) {
 			runaways.add(endless(cluster, cargo, ENDLESS, random));
 		}
+		// beside running queries, so many TLS handshakes would take minutes
+		runaways.forEach(Runaway::start);
 		Victim.last(random, LONGEST_SECONDS * 1000);
 		cluster.write(cargo.database());
 		// half of the rows are changed when it gets stuck
 		String write = Cargo.update(cargo.ticket()) + " AND (id < " + Cargo.ROWS / 2 + " OR (" + ENDLESS + "))";
 		for (int i = random.nextInt(MOST_HOGS + 1); i > 0; i--) {
-			runaways.add(endless(cluster, cargo, write, random));
+			runaways.add(endless(cluster, cargo, write, random).start());
 		}
 		Victim.last(random, LONGEST_SECONDS * 1000);
 	}
@@ -156,9 +159,13 @@ final class RunawayFault implements Fault {
 			catch (SQLException ex) {
 				throw new ViolationException(Anomaly.HANG, "there is no connection beside runaway statements", ex);
 			}
+		}
+
+		Runaway start() {
 			Thread thread = new Thread(this::execute, NAME);
 			thread.setDaemon(true);
 			thread.start();
+			return this;
 		}
 
 		private void execute() {
