@@ -37,7 +37,7 @@ class SlowDiskTests {
 					.isThrownBy(() -> Sql.execute(connection, "INSERT INTO item VALUES (1)"))
 					.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("08007"));
 			}
-			try (NodeProbe probe = new NodeProbe(node.address())) {
+			try (NodeProbe probe = new NodeProbe(node.address(), null)) {
 				assertThat(probe.activeStatements()).anyMatch((sql) -> sql.startsWith("INSERT INTO item"));
 			}
 			node.kill();
