@@ -49,6 +49,7 @@ void client_opened(struct gateway *g)
 	g->client.in_transaction = false;
 	g->client.aborted_by = 0;
 	g->client.temporary_megabytes = 0;
+	g->client.temporary_bytes = 0;
 	g->client.has_locks = false;
 	g->client.backlog.is_known = false;
 	reader_opened(g);

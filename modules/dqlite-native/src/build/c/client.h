@@ -41,6 +41,7 @@ struct client {
 	struct schema_mark mark;
 	struct write_pause write_pause;
 	int64_t temporary_megabytes; /* the limit that its temporary tables have been given, or 0 */
+	uint64_t temporary_bytes;    /* what they took after the last statement */
 	uint64_t active_at; /* when a statement began, or a response was sent or taken */
 	uint64_t waiting_since_ns; /* for the write lock, or 0 */
 

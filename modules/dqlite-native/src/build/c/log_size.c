@@ -36,7 +36,7 @@ unsigned log_size_trailing(const struct raft *r, raft_index last_index, unsigned
 	return fitting(r, last_index, trailing, trailing_bytes(r));
 }
 
-/* A follower in the pipeline has been sent all entries, and the messages keep them. A spare gets nothing new. */
+/* Followers in the pipeline are left to send_window_trailing. A spare gets nothing new. */
 static bool is_catching_up(struct raft *r, unsigned i)
 {
 	const struct raft_server *server = &r->configuration.servers[i];

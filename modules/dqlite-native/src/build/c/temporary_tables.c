@@ -15,8 +15,14 @@ void temporary_tables_limit(struct gateway *g)
 	/* The setting would make SQLite open a database for them, which most connections never need. */
 	if (sqlite3_db_filename(conn, "temp") == NULL) {
 		g->client.temporary_megabytes = 0;
+		g->client.temporary_bytes = 0;
 		return;
 	}
+	/* Their pages are nowhere but in the cache. */
+	sqlite3_int64 cached = 0;
+	sqlite3_int64 unused;
+	sqlite3_db_status64(conn, SQLITE_DBSTATUS_CACHE_USED, &cached, &unused, 0);
+	g->client.temporary_bytes = (uint64_t)cached;
 	const int64_t megabytes = (atomic_load(&g->config->memory_budget.limits[MEMORY_OF_WRITER]) + MEGABYTE - 1) / MEGABYTE;
 	if (megabytes != g->client.temporary_megabytes) {
 		char pragma[64];

@@ -49,6 +49,19 @@ uint64_t workspace_in_transit(struct dqlite_node *node)
 	return bytes;
 }
 
+static uint64_t in_temporary_tables(struct dqlite_node *node)
+{
+	uint64_t bytes = 0;
+	queue *item;
+	QUEUE_FOREACH(item, &node->conns)
+	{
+		const struct gateway *g = &QUEUE_DATA(item, struct conn, queue)->gateway;
+		/* Less is the ordinary cache of a connection, which has its own share of the budget. */
+		bytes += g->leader != NULL && g->client.temporary_bytes >= MEGABYTE ? g->client.temporary_bytes : 0;
+	}
+	return bytes;
+}
+
 bool workspace_has_spare(struct dqlite_node *node, uint64_t bytes)
 {
 	const uint64_t workspace = node->config.limits.workspace;
@@ -65,7 +78,7 @@ void workspace_divide(struct dqlite_node *node)
 	struct config *config = &node->config;
 	const struct node_limits *limits = &config->limits;
 	const struct page_counts pages = page_counts_update(&node->vfs);
-	const uint64_t taken = pages.data + workspace_in_transit(node);
+	const uint64_t taken = pages.data + workspace_in_transit(node) + in_temporary_tables(node);
 
 	const uint64_t most = limits->statement_memory + limits->statement_memory_per_byte * config->workspace.largest_database;
 	uint64_t writes = most;

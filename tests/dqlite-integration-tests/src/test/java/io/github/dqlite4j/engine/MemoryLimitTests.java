@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static io.github.dqlite4j.engine.Orders.assertRefused;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * Tests for the edit {@code memory-budget}.
@@ -55,6 +56,20 @@ class MemoryLimitTests {
 		}
 		try (Connection connection = withOrders(this.nodes.launch("--memory", "32MB", "--statement-memory", "64MB"))) {
 			assertThat(Sql.number(connection, sort)).isEqualTo(70 * Orders.BATCH);
+		}
+	}
+
+	@Test
+	void temporaryTablesLeaveLessForOtherConnections() throws Exception {
+		String nineMegabytes = "CREATE TEMP TABLE report AS SELECT zeroblob(4500) AS v FROM orders";
+		NodeProcess node = this.nodes.launch("--memory", "32MB");
+		try (Connection first = withOrders(node); Connection second = connect(node); Connection third = connect(node)) {
+			Sql.execute(first, nineMegabytes);
+			Sql.execute(second, nineMegabytes + " LIMIT 1500");
+			Awaiting.until("statements get less than 9 MB",
+					() -> catchThrowable(() -> Sql.number(third, Orders.RUNAWAY)).getMessage()
+						.matches(".*more than [1-8] MB.*"));
+			assertRefused("statement-memory", () -> Sql.execute(third, nineMegabytes));
 		}
 	}
 
