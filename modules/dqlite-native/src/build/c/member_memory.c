@@ -16,8 +16,11 @@ void member_memory_start(struct raft *r, uint64_t workspace)
 	r->member_memory = (struct member_memory){ .own = smaller_known(workspace >> 20, UNLIMITED) };
 }
 
-uint64_t member_memory_announce(struct raft *r)
+void member_memory_update(struct raft *r)
 {
+	if (r->state != RAFT_LEADER) {
+		return;
+	}
 	uint64_t smallest = r->member_memory.own;
 	for (unsigned i = 0; i < r->configuration.n; i++) {
 		const struct raft_server *server = &r->configuration.servers[i];
@@ -27,13 +30,16 @@ uint64_t member_memory_announce(struct raft *r)
 		}
 	}
 	r->member_memory.smallest = smallest;
-	return smallest;
 }
 
-uint64_t member_memory_smallest(struct raft *r)
+uint64_t member_memory_announce(const struct raft *r)
 {
-	const uint64_t megabytes =
-	    r->state == RAFT_LEADER ? member_memory_announce(r) : smaller_known(r->member_memory.own, r->member_memory.smallest);
+	return smaller_known(r->member_memory.own, r->member_memory.smallest);
+}
+
+uint64_t member_memory_smallest(const struct raft *r)
+{
+	const uint64_t megabytes = member_memory_announce(r);
 	return megabytes == UNLIMITED ? 0 : megabytes << 20;
 }
 

@@ -25,11 +25,14 @@ struct member_memory {
 /* Sets the node's own workspace in bytes, 0 for no limit. */
 void member_memory_start(struct raft *r, uint64_t workspace);
 
+/* On the leader: finds the smallest member. Not from a callback of Raft, which may have freed what it knows of the followers. */
+void member_memory_update(struct raft *r);
+
 /* The smallest workspace in bytes, or 0 if no member has a limit */
-uint64_t member_memory_smallest(struct raft *r);
+uint64_t member_memory_smallest(const struct raft *r);
 
 /* The value for a leader's pulse */
-uint64_t member_memory_announce(struct raft *r);
+uint64_t member_memory_announce(const struct raft *r);
 
 /* On a follower: reads a message of the current leader, and completes the answer. */
 void member_memory_on_append(struct raft *r, const struct raft_append_entries *message, struct raft_append_entries_result *answer);

@@ -184,6 +184,7 @@ static void look(uv_timer_t *timer)
 		shared_commit_proceed_soon(&db->commit);
 		read_pause_decide(db, now);
 	}
+	member_memory_update(&node->raft);
 	node->config.workspace.largest_database = largest_database;
 	workspace_divide(node);
 	watch_raft(node, now);

@@ -8,7 +8,7 @@
  * a full database of 40 MB, 80 MB are spare. That is enough for a transaction that changes every page, whose commit holds each
  * page twice, or for a backup beside a snapshot that is being sent. A smaller database leaves more for each of them.
  *
- * Only the thread of Raft calls these functions.
+ * Only the thread of Raft calls these functions, and not while a leader steps down and fails its requests.
  */
 
 #include <stdatomic.h>
