@@ -86,7 +86,8 @@ public final class ChaosMain {
 				boolean onlyBackground = faults.equals(List.of(FaultKind.SLOW_DISK)) && options.faults().size() > 1;
 				if (!faults.isEmpty() && !onlyBackground
 						&& (topology != Topology.SMALL_DISKS || SmallDisk.isSupported(options.directory()))) {
-					scenarios.add(options.isSoak() ? Scenario.soak(size, faults, options.duration())
+					scenarios.add(options.isSoak()
+							? new Scenario(topology, size, Scenario.LIGHT_WORKLOADS, faults, options.duration())
 							: new Scenario(topology, size, Scenario.ALL_WORKLOADS, faults, options.round()));
 				}
 			}

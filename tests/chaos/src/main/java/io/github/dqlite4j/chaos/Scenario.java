@@ -31,18 +31,15 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 	static final List<Supplier<Workload>> ALL_WORKLOADS = List.of(SetWorkload::new, BankWorkload::new,
 			AppendWorkload::new, VersionsWorkload::new, NestedWorkload::new);
 
+	/**
+	 * With fewer applications, whose TLS handshakes would overwhelm a busy machine.
+	 */
+	static final List<Supplier<Workload>> LIGHT_WORKLOADS = List.of(SetWorkload::new, BankWorkload::new,
+			() -> new AppendWorkload(2), VersionsWorkload::new, NestedWorkload::new);
+
 	Scenario(Topology topology, int size, List<Supplier<Workload>> workloads, List<FaultKind> faults,
 			Duration duration) {
 		this(topology, size, workloads, faults, duration, SharedCommit.ON);
-	}
-
-	/**
-	 * Return a soak test. It has fewer applications, so that their TLS handshakes after
-	 * an election don't overwhelm a busy machine.
-	 */
-	static Scenario soak(int size, List<FaultKind> faults, Duration duration) {
-		return new Scenario(Topology.SOAK, size, List.of(SetWorkload::new, BankWorkload::new,
-				() -> new AppendWorkload(2), VersionsWorkload::new, NestedWorkload::new), faults, duration);
 	}
 
 	/**

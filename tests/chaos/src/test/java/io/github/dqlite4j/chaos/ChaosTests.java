@@ -61,7 +61,7 @@ class ChaosTests {
 	}
 
 	private static Scenario scenario(Topology topology, FaultKind... faults) {
-		return new Scenario(topology, 3, Scenario.ALL_WORKLOADS, List.of(faults), ROUND);
+		return new Scenario(topology, 3, Scenario.LIGHT_WORKLOADS, List.of(faults), ROUND);
 	}
 
 }
