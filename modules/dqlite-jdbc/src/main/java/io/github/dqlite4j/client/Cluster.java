@@ -3,6 +3,7 @@ package io.github.dqlite4j.client;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.lang.ref.WeakReference;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -103,15 +104,14 @@ public final class Cluster {
 	private Cluster(ConnectionOptions options, KnownCluster known) {
 		this.options = options;
 		this.known = known;
-		this.connector = createConnector(options);
+		this.connector = createConnector(options, options.tls());
 		this.probe = new LeaderProbe(options.connectTimeout(), this.connector, known);
 		this.lockWatch = new LockWatch(this, options.slowQueryThreshold());
 		this.leaderWatch = new LeaderWatch(this, this.probe);
 		this.groupingRules = new GroupingRules(options.groupCommit());
 	}
 
-	private static NodeConnector createConnector(ConnectionOptions options) {
-		TlsOptions tlsOptions = options.tls();
+	private static NodeConnector createConnector(ConnectionOptions options, @Nullable TlsOptions tlsOptions) {
 		ClientTls tls = (tlsOptions != null) ? new ClientTls(tlsOptions) : null;
 		AllowedNodes allowed = options.allowList();
 		return (allowed != null)
@@ -451,7 +451,8 @@ public final class Cluster {
 	}
 
 	/**
-	 * Return whether a node answers on a new connection, within a second.
+	 * Return whether a node answers on a new connection. A node that is silent for a
+	 * second but still accepts connections is only slow, and counts as answering.
 	 * @param node the node
 	 */
 	public boolean answers(NodeAddress node) {
@@ -462,6 +463,20 @@ public final class Cluster {
 		}
 		catch (IOException ex) {
 			logger.debug("Node {} does not answer: {}", node, ex.getMessage());
+			return (ex instanceof SocketTimeoutException || deadline.isOver()) && acceptsConnections(node);
+		}
+	}
+
+	/**
+	 * Connect without a TLS handshake, which needs no CPU time of the node's process.
+	 */
+	private boolean acceptsConnections(NodeAddress node) {
+		try {
+			createConnector(this.options, null).connect(node, Deadline.after(Duration.ofSeconds(1))).close();
+			return true;
+		}
+		catch (IOException ex) {
+			logger.debug("Node {} accepts no connection: {}", node, ex.getMessage());
 			return false;
 		}
 	}

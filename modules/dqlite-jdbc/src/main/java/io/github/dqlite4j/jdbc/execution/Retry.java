@@ -136,7 +136,7 @@ final class Retry {
 		// connection
 		boolean broke = kind == FailureKind.CONNECTION_LOST
 				|| kind == FailureKind.NOT_SENT && failure.getCause() != null;
-		if (broke && !isGivenUp(failure, deadline)) {
+		if (broke && !this.sessions.isClosed() && !isGivenUp(failure, deadline)) {
 			SQLException ended = this.fatal.lost(failure);
 			if (ended != null) {
 				this.sessions.discard();

@@ -539,6 +539,13 @@ public final class SessionHolder {
 	}
 
 	/**
+	 * Return whether the application has closed or aborted the connection.
+	 */
+	boolean isClosed() {
+		return this.closed;
+	}
+
+	/**
 	 * Close the idle session permanently.
 	 */
 	public void end() {
