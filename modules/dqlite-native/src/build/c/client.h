@@ -8,6 +8,7 @@
 #include <stdint.h>
 
 #include "client_machine.h"
+#include "data_quota.h"
 #include "reader.h"
 #include "schema_mark.h"
 #include "statement_run.h"
@@ -48,7 +49,7 @@ struct client {
 	bool in_transaction; /* after the last statement */
 	int last_failure;    /* the code of the last response, or 0 */
 	int aborted_by;      /* the failure that has rolled back its transaction, until it asks for a rollback itself */
-	bool adds_data;      /* whether its transaction has other writes than DELETE and DROP */
+	enum write_purpose purpose;
 	bool has_locks;
 	uint64_t locked_at;
 	struct {

@@ -9,21 +9,25 @@
 #include "responses.h"
 #include "statement_text.h"
 
-enum {
-	PART_OF_WORKSPACE = 3,
-	/* A DELETE can need new pages, as for a trigger that keeps the old rows. It may pass the quota by this part. */
-	PART_FOR_DELETES = 8,
-};
+enum { PART_OF_WORKSPACE = 3 };
 
 uint64_t data_quota(struct raft *r)
 {
 	return member_memory_smallest(r) / PART_OF_WORKSPACE;
 }
 
-static bool may_add_data(const struct exec *exec, const char *sql)
+static enum write_purpose purpose_of(const struct exec *exec, const char *sql)
 {
-	return !sqlite3_stmt_readonly(exec->stmt) && !text_begins_with(sql, "BEGIN") && !text_begins_with(sql, "DELETE") &&
-	       !text_begins_with(sql, "DROP");
+	if (sqlite3_stmt_readonly(exec->stmt)) {
+		return text_begins_with(sql, "SELECT 'dqlite_maintenance'") ? WRITES_TO_MAINTAIN : WRITES_TO_DELETE;
+	}
+	const bool adds = !text_begins_with(sql, "BEGIN") && !text_begins_with(sql, "DELETE") && !text_begins_with(sql, "DROP");
+	return adds ? WRITES_TO_ADD : WRITES_TO_DELETE;
+}
+
+static uint64_t allowance(enum write_purpose purpose, uint64_t quota)
+{
+	return purpose == WRITES_TO_MAINTAIN ? quota / 2 : purpose == WRITES_TO_DELETE ? quota / 8 : 0;
 }
 
 void data_quota_before(struct exec *exec)
@@ -36,20 +40,22 @@ void data_quota_before(struct exec *exec)
 	const uint64_t quota = data_quota(g->raft);
 	if (quota != 0 && sqlite3_txn_state(g->leader->conn, "main") != SQLITE_TXN_WRITE) {
 		page_counts_update(&node_of(g)->vfs);
-		client->adds_data = false;
+		client->purpose = WRITES_TO_DELETE;
 	}
-	client->adds_data = client->adds_data || may_add_data(exec, client->statement);
+	if (client->purpose == WRITES_TO_DELETE) {
+		client->purpose = purpose_of(exec, client->statement);
+	}
 	const uint64_t reserved = g->config->reserved_for_copies < quota ? g->config->reserved_for_copies : 0;
-	page_counts_set_ceiling(client->file, quota - reserved + (client->adds_data ? 0 : quota / PART_FOR_DELETES));
+	page_counts_set_ceiling(client->file, quota - reserved + allowance(client->purpose, quota));
 }
 
 static void refuse(struct gateway *g, struct handle *req, const char *what)
 {
 	char text[CLIENT_TEXT_SIZE];
 	snprintf(text, sizeof text,
-		 "the database is full: %s would take the data from %.1f MB to more than its quota of %.1f MB, which follows the memory"
-		 " of the smallest node. Delete rows, tables or branches, or give all nodes more memory (the node's setting memory)."
-		 " VACUUM passes the free space of one database on to the others",
+		 "the database is full: there is no room for %s. The databases take %.1f MB, and the memory of the smallest node"
+		 " allows a quota of %.1f MB. Delete rows, tables or branches, or give all nodes more memory. With versions, then call"
+		 " dolt_commit and dolt_gc. VACUUM passes the free space of one database on to the others",
 		 what, (double)page_counts_update(&node_of(g)->vfs).data / (1 << 20), (double)data_quota(g->raft) / (1 << 20));
 	failure(req, FAILURE_DATA_QUOTA, text);
 }

@@ -14,6 +14,13 @@ struct gateway;
 struct handle;
 struct raft;
 
+/* What a transaction is for, as far as its statements have shown. It decides by how much the quota may be passed. */
+enum write_purpose {
+	WRITES_TO_DELETE,   /* only DELETE and DROP, which need new pages if a trigger keeps the old rows: by an eighth */
+	WRITES_TO_ADD,      /* not at all */
+	WRITES_TO_MAINTAIN, /* a restore, or committing and pruning versions: by half, which still leaves room for one copy of the data */
+};
+
 /* In bytes, or 0 for no limit */
 uint64_t data_quota(struct raft *r);
 

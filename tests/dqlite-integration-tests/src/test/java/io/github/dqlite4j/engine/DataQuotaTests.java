@@ -131,6 +131,28 @@ class DataQuotaTests {
 	}
 
 	@Test
+	void fullDatabaseWithVersionsShrinks() throws Exception {
+		try (Connection connection = connect(small(), "app?versions=true")) {
+			Orders.create(connection);
+			Orders.add(connection, 15);
+			Sql.execute(connection, "CALL dolt_commit('-Am', 'first')");
+			long rows = Orders.count(connection) + Orders.fill(connection);
+			connection.setAutoCommit(false);
+			assertRefused(FULL, () -> {
+				Orders.add(connection, 1);
+				Sql.execute(connection, "CALL dolt_commit('-Am', 'more')");
+				connection.commit();
+			});
+			connection.rollback();
+			connection.setAutoCommit(true);
+			Sql.execute(connection, "DELETE FROM orders WHERE id <= 6000", "CALL dolt_commit('-Am', 'less')",
+					"CALL dolt_gc('2999-01-01')", "VACUUM");
+			Orders.add(connection, 2);
+			assertThat(Orders.count(connection)).isEqualTo(rows - Orders.BATCH);
+		}
+	}
+
+	@Test
 	void databaseAboveTheQuotaOpensAndShrinks(@TempDir Path parent) throws Exception {
 		try (NodeProcess node = NodeProcess.launch(parent.resolve("node"), "--memory", "0").awaitReady();
 				Connection connection = connect(node, "app")) {

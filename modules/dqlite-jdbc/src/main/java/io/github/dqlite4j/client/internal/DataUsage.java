@@ -16,6 +16,13 @@ import org.jspecify.annotations.Nullable;
 public record DataUsage(long size, long quota, Map<String, Long> free) {
 
 	/**
+	 * A statement for a transaction that has the write lock, and has added nothing yet.
+	 * It may then pass the quota by half. That is for work without which a full database
+	 * could not be shrunk or restored. Other engines just answer it.
+	 */
+	public static final String MAINTENANCE = "SELECT 'dqlite_maintenance'";
+
+	/**
 	 * The warning begins when less than this part of the quota is left.
 	 */
 	private static final int WARNING_PART = 5;

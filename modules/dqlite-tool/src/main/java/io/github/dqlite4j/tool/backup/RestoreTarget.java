@@ -14,6 +14,7 @@ import java.util.List;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.internal.DataUsage;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.FailureOutcome;
@@ -124,6 +125,9 @@ final class RestoreTarget implements Closeable {
 				execute(current, "PRAGMA foreign_keys = OFF");
 				current.setAutoCommit(false);
 				// after a write, the driver can't continue in another session
+				execute(current, "DELETE FROM " + JOURNAL + " WHERE 0");
+				// the rows of a full database may take more pages than before
+				execute(current, DataUsage.MAINTENANCE);
 				execute(current, "UPDATE " + JOURNAL + " SET step = " + next);
 				work.run(current);
 				current.commit();

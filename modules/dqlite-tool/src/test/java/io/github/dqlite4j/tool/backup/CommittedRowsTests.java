@@ -15,6 +15,7 @@ import io.github.dqlite4j.node.NodeOptions;
 import io.github.dqlite4j.node.RunningNode;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.EarlierEngineProxy;
+import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.testing.Content;
@@ -260,6 +261,23 @@ class CommittedRowsTests {
 			assertRestored(file, url);
 			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> Sql.execute(url, "REINDEX t_v"))
 				.withMessageContaining("transaction-size");
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void restoresSlightlyMoreThanTheQuota() throws Exception {
+		Path file = this.directory.resolve("full.db");
+		Content.create(file, "CREATE TABLE t (id INTEGER PRIMARY KEY, v TEXT)",
+				"INSERT INTO t WITH RECURSIVE n(i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n WHERE i < 2100)"
+						+ " SELECT i, hex(randomblob(1900)) FROM n");
+		try (NodeProcess small = NodeProcess.launch(this.directory.resolve("node"), "--memory", "32MB").awaitReady()) {
+			String url = "jdbc:dqlite://" + small.address() + "/app";
+			run("restore", url, file).ok();
+			assertThat(Sql.number(url, "SELECT count(*) FROM t")).isEqualTo(2100);
+			assertThatExceptionOfType(SQLException.class)
+				.isThrownBy(() -> Sql.execute(url, "INSERT INTO t (v) VALUES (hex(randomblob(50000)))"))
+				.withMessageContaining("the database is full");
 		}
 	}
 

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.client.internal.DataUsage;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.TableStatus;
@@ -246,6 +247,8 @@ public final class Repository {
 	 */
 	public Optional<Commit> commit(Staging staging, Draft draft) throws SQLException {
 		return this.database.atomically(() -> {
+			// deleted rows must be committed before their history can be removed
+			this.database.strings(DataUsage.MAINTENANCE);
 			Commit made = this.log.find(draft.hash());
 			if (made != null) {
 				return Optional.of(made);
@@ -405,6 +408,7 @@ public final class Repository {
 	 * Delete all points before the earliest one that the commits need.
 	 */
 	public void deleteBefore(Set<String> commits) throws SQLException {
+		this.database.strings(DataUsage.MAINTENANCE);
 		long first = this.log.lastPoint();
 		for (String hash : commits) {
 			Long point = this.log.point(hash);
