@@ -145,10 +145,13 @@ class DataQuotaTests {
 			});
 			connection.rollback();
 			connection.setAutoCommit(true);
-			Sql.execute(connection, "DELETE FROM orders WHERE id <= 6000", "CALL dolt_commit('-Am', 'less')",
-					"CALL dolt_gc('2999-01-01')", "VACUUM");
-			Orders.add(connection, 2);
-			assertThat(Orders.count(connection)).isEqualTo(rows - Orders.BATCH);
+			for (int tenths = 1; tenths <= 5; tenths++) {
+				Sql.execute(connection, "DELETE FROM orders WHERE id <= " + rows / 10 * tenths,
+						"CALL dolt_commit('-Am', 'less')", "CALL dolt_gc('2999-01-01')");
+			}
+			Sql.execute(connection, "VACUUM");
+			Orders.add(connection, 1);
+			assertThat(Orders.count(connection)).isEqualTo(rows / 2 + Orders.BATCH);
 		}
 	}
 
