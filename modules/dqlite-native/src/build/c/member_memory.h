@@ -10,6 +10,7 @@
  * Other builds read neither field.
  */
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct raft;
@@ -20,6 +21,12 @@ struct raft_append_entries_result;
 struct member_memory {
 	uint64_t own;
 	uint64_t smallest;
+};
+
+/* What a leader knows of a follower */
+struct follower_memory {
+	uint64_t workspace;  /* in megabytes, 0 if unknown */
+	uint64_t settled_at; /* the last entry after which it had nothing to apply, and wrote no snapshot */
 };
 
 /* Sets the node's own workspace in bytes, 0 for no limit. */
@@ -39,5 +46,11 @@ void member_memory_on_append(struct raft *r, const struct raft_append_entries *m
 
 /* On the leader: reads an answer of the follower at place `i` of the configuration. */
 void member_memory_on_answer(struct raft *r, unsigned i, const struct raft_append_entries_result *answer);
+
+/*
+ * Whether that follower has room for the entry after `previous`. It keeps a large entry until its next snapshot is written, so
+ * another one must wait for that.
+ */
+bool member_memory_admits(const struct raft *r, unsigned i, uint64_t previous, uint64_t bytes);
 
 #endif

@@ -29,7 +29,8 @@ bool send_window_take(struct raft *r, unsigned i, raft_index previous, raft_term
 	for (*count = 0; (entry = logGet(r->log, previous + 1 + *count)) != NULL; ++*count) {
 		const uint64_t bytes = window->bytes + entry->buf.len;
 		const uint64_t largest = entry->buf.len > window->largest_entry ? entry->buf.len : window->largest_entry;
-		if (bytes - largest > window_size(r) && previous_term == r->current_term) {
+		const bool fits = bytes - largest <= window_size(r) && member_memory_admits(r, i, previous + *count, entry->buf.len);
+		if (!fits && previous_term == r->current_term) {
 			return *count > 0 || r->io->time(r->io) - progress->last_send >= r->heartbeat_timeout;
 		}
 		*window = (struct send_window){ .bytes = bytes, .largest_entry = largest };

@@ -116,6 +116,11 @@ void memory_account_use(struct memory_account *account)
 	if (current != NULL && (current->exceeded_limit != 0 || current->was_refused)) {
 		malloc_trim(0);
 	}
+	/* Before the commit, which would otherwise come on top of what VACUUM or a sort has freed. */
+	if (current != NULL && current->most_booked > current->booked) {
+		freed_pages_add((uint64_t)(current->most_booked - current->booked));
+		current->most_booked = current->booked;
+	}
 	current = account;
 }
 

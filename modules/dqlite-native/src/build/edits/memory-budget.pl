@@ -10,8 +10,8 @@ change 'src/config.h', qr/(?=\tstruct memory_budget memory_budget;)/, "\tstruct 
 include 'src/raft.h', 'member_memory.h';
 change 'src/raft.h', qr/\tstruct lease lease;\n\K/, "\tstruct member_memory member_memory;\n";
 change 'src/raft/raft.c', qr/\tr->lease = .*\n\K/, "\tr->member_memory = (struct member_memory){ 0 };\n";
-change 'src/raft/progress.h', qr/\tstruct lease_grant grant;\n\K/, "\tuint64_t workspace; /* in megabytes, 0 if unknown */\n";
-change 'src/raft/progress.c', qr/\tp->features = 0;\n\K/, "\tp->workspace = 0;\n";
+change 'src/raft/progress.h', qr/\tstruct lease_grant grant;\n\K/, "\tstruct follower_memory memory;\n";
+change 'src/raft/progress.c', qr/\tp->features = 0;\n\K/, "\tp->memory = (struct follower_memory){ 0 };\n";
 change 'src/raft/replication.c', qr/\tprogressSetFeatures\(r, i, result->features\);\n\K/, "\tmember_memory_on_answer(r, i, result);\n";
 change 'src/raft/recv_append_entries.c', qr/\tr->election_timer_start = .*\n\K/, "\tmember_memory_on_append(r, args, result);\n";
 

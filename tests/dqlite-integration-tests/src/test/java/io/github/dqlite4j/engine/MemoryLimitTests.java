@@ -121,9 +121,10 @@ class MemoryLimitTests {
 		try (Connection connection = withOrders(node)) {
 			long before = ResidentMemory.of(node).now();
 			Sql.execute(connection, "INSERT INTO orders (note) SELECT hex(randomblob(9500)) FROM orders");
-			for (int i = 0; i < 4; i++) {
+			for (int i = 0; i < 2; i++) {
 				Sql.execute(connection, "UPDATE orders SET note = lower(note)", "UPDATE orders SET note = upper(note)");
 			}
+			Sql.execute(connection, "VACUUM", "VACUUM");
 			assertThat(ResidentMemory.of(node).peak() - before).isLessThan(150 << 20);
 		}
 	}

@@ -65,6 +65,28 @@ class SendWindowTests {
 		}
 	}
 
+	@Test
+	void largeEntryWaitsUntilASmallFollowerHasSettled() throws Exception {
+		long fourMegabytes = 4 << 8;
+		long settled = 1 << 7;
+		try (ScriptedCluster cluster = new ScriptedCluster(this.directory, 50)) {
+			ScriptedPeer follower = cluster.a;
+			cluster.follow(Entry.membership(1, cluster.self(Role.VOTER), member(follower, Role.STANDBY)));
+			follower.send(ScriptedPeer.TAKE_OVER, 2, 2, 2);
+			Message first = follower.await(Message::hasEntries);
+			follower.send(ScriptedPeer.APPENDED, first.term(), 0, first.lastIndex(), fourMegabytes);
+			follower.await((message) -> message.previous() == first.lastIndex());
+			try (RawClient client = cluster.client().open("app")) {
+				assertThat(client.exec("CREATE TABLE t AS SELECT randomblob(800000)")).isEqualTo(WatchedNode.DONE);
+			}
+			for (int i = 0; i < 20; i++) {
+				assertThat(follower.await(ScriptedPeer.APPEND).hasEntries()).isFalse();
+			}
+			follower.send(ScriptedPeer.APPENDED, first.term(), 0, first.lastIndex(), fourMegabytes | settled);
+			assertThat(follower.await(Message::hasEntries).previous()).isEqualTo(first.lastIndex());
+		}
+	}
+
 	/**
 	 * Otherwise a follower would confirm what a deposed leader has left after them.
 	 */
