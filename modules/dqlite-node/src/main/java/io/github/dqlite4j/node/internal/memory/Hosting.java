@@ -26,12 +26,12 @@ public enum Hosting {
 	/**
 	 * In the JVM of an application with Spring, Hibernate and a web server.
 	 */
-	EMBEDDED(224),
+	EMBEDDED(252),
 
 	/**
 	 * In a second JVM that such an application starts.
 	 */
-	SUPERVISED(224 + 160);
+	SUPERVISED(252 + 160);
 
 	private static final Logger logger = LoggerFactory.getLogger(Hosting.class);
 

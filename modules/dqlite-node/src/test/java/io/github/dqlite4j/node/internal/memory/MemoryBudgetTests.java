@@ -13,9 +13,9 @@ class MemoryBudgetTests {
 	 * The rows of the manual's table of sizes.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "EMBEDDED, 512, 128, 156, 39, 9", "STAND_ALONE, 512, 128, 252, 63, 15",
-			"EMBEDDED, 1024, 256, 536, 134, 33", "EMBEDDED, 2048, 512, 1296, 324, 81",
-			"EMBEDDED, 8192, 2048, 5856, 1610, 256" })
+	@CsvSource({ "EMBEDDED, 512, 128, 128, 32, 8", "STAND_ALONE, 512, 128, 252, 63, 15",
+			"EMBEDDED, 1024, 256, 508, 127, 31", "EMBEDDED, 2048, 512, 1268, 317, 79",
+			"EMBEDDED, 8192, 2048, 5828, 1601, 256" })
 	void followsTheContainerLessTheJvm(Hosting hosting, long container, long heap, long bytes, long data, long log) {
 		MemoryBudget budget = hosting.budget(container * MEGABYTE, heap * MEGABYTE);
 		assertThat(budget.bytes()).isEqualTo(bytes * MEGABYTE);
