@@ -7,6 +7,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -343,48 +344,55 @@ public final class Cluster {
 	}
 
 	NodeConnection connectToLeader(Deadline deadline) throws IOException {
-		NodeAddress last = this.leader;
-		NodeConnection connection = (last != null) ? tryConnect(last, deadline) : null;
-		return (connection != null) ? connection : search(last, deadline);
-	}
-
-	private @Nullable NodeConnection tryConnect(NodeAddress node, Deadline deadline) {
-		try {
-			NodeConnection connection = this.probe.connectIfLeader(node, HEAD_START,
-					deadline.earlier(Deadline.after(HEAD_START)));
-			found(connection);
-			return connection;
-		}
-		catch (IOException ex) {
-			logger.debug("Can't use the last leader {}: {}", node, ex.getMessage());
-			return null;
+		while (true) {
+			NodeAddress last = this.leader;
+			LeaderSearch search = new LeaderSearch(this.probe);
+			try {
+				NodeConnection connection = (last != null) ? search.askFirst(last, HEAD_START, deadline) : null;
+				connection = (connection != null) ? connection : runInTurn(search, last, deadline);
+				if (connection != null) {
+					found(connection);
+					return connection;
+				}
+			}
+			finally {
+				search.finish();
+			}
 		}
 	}
 
 	/**
-	 * Only one thread searches. The others wait for it and then try the leader that it
-	 * found.
+	 * Only one thread asks all nodes. The others wait until it finds another leader, or
+	 * the last leader answers them after all.
+	 * @return the connection, or {@code null} if there is another leader to try
 	 */
-	private NodeConnection search(@Nullable NodeAddress lost, Deadline deadline) throws IOException {
-		if (!lockForSearch(deadline)) {
-			throw new NoLeaderException(this.options.leaderTimeout().toMillis(),
-					Map.of("the search", "another thread is still searching"));
-		}
-		try {
-			NodeAddress current = this.leader;
-			if (current != null && !current.equals(lost)) {
-				NodeConnection connection = tryConnect(current, deadline);
+	private @Nullable NodeConnection runInTurn(LeaderSearch search, @Nullable NodeAddress last, Deadline deadline)
+			throws IOException {
+		do {
+			boolean locked = lockForSearch(deadline.earlier(Deadline.after(Duration.ofNanos(PAUSE_NANOS))));
+			try {
+				if (!Objects.equals(this.leader, last) && !deadline.isOver()) {
+					return null;
+				}
+				NodeConnection connection = search.pollFirst();
+				if (connection == null && locked) {
+					connection = search.run(deadline);
+					// before the next thread gets the lock
+					found(connection);
+				}
 				if (connection != null) {
 					return connection;
 				}
 			}
-			NodeConnection connection = new LeaderSearch(this.probe).run(deadline);
-			found(connection);
-			return connection;
+			finally {
+				if (locked) {
+					this.searchLock.unlock();
+				}
+			}
 		}
-		finally {
-			this.searchLock.unlock();
-		}
+		while (!deadline.isOver());
+		throw new NoLeaderException(this.options.leaderTimeout().toMillis(),
+				Map.of("the search", "another thread is still searching"));
 	}
 
 	private boolean lockForSearch(Deadline deadline) throws InterruptedIOException {

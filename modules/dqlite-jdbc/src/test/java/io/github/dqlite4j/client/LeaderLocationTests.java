@@ -14,6 +14,7 @@ import io.github.dqlite4j.client.leader.NoLeaderException;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.protocol.Parameters;
+import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.testing.FreePort;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -113,6 +114,44 @@ class LeaderLocationTests {
 		int asked = this.one.accepted();
 		cluster.openSession(Deadline.NEVER).close();
 		assertThat(this.one.accepted()).isEqualTo(asked);
+	}
+
+	@Test
+	void slowConnectionsToTheLastLeaderAreKept() throws Exception {
+		Cluster cluster = cluster(TestClusters.AMPLE, this.one.address(), this.other.address());
+		this.other.follow("");
+		cluster.leaderNamed(new Response.Leader(1, this.one.address().toString()));
+		CountDownLatch gate = new CountDownLatch(1);
+		this.one.always("LEADER", Answer.of(Reply.leader(1, this.one.address().toString())).after(gate));
+		ExecutorService executor = Executors.newCachedThreadPool();
+		try {
+			List<Future<Session>> sessions = new ArrayList<>();
+			for (int i = 0; i < 5; i++) {
+				sessions.add(executor.submit(() -> cluster.openSession(Deadline.NEVER)));
+			}
+			Await.until("the head start is over", () -> this.other.accepted() > 0);
+			gate.countDown();
+			for (Future<Session> session : sessions) {
+				session.get().close();
+			}
+			assertThat(this.one.accepted()).isEqualTo(5);
+		}
+		finally {
+			executor.shutdownNow();
+		}
+	}
+
+	@Test
+	void silentLastLeaderIsPassedOverAndItsLateConnectionIsClosed() throws IOException {
+		Cluster cluster = cluster(TestClusters.AMPLE, this.one.address(), this.other.address());
+		cluster.leaderNamed(new Response.Leader(2, this.one.address().toString()));
+		CountDownLatch gate = new CountDownLatch(1);
+		this.one.always("LEADER", Answer.of(Reply.leader(2, this.one.address().toString())).after(gate));
+		try (Session session = cluster.openSession(Deadline.NEVER)) {
+			assertThat(session.node()).isEqualTo(this.other.address());
+		}
+		gate.countDown();
+		assertConnectionsAreClosed();
 	}
 
 	@Test

@@ -87,7 +87,7 @@ public final class LeaderSearch {
 
 	private final Map<String, String> reasons = new HashMap<>();
 
-	private final long start = System.nanoTime();
+	private long start;
 
 	private volatile boolean finished;
 
@@ -116,6 +116,65 @@ public final class LeaderSearch {
 	}
 
 	/**
+	 * Ask the likely leader before the search is {@linkplain #run run}. The attempt goes
+	 * on after its head start, because a TLS handshake that is slow for lack of CPU time
+	 * would be no faster if it began again. The caller must {@link #finish()} the search.
+	 * @param node the node
+	 * @param headStart how long to wait, even if the thread is interrupted
+	 * @param deadline when to give up the attempt
+	 * @return a connection to the leader, or {@code null} if there is none yet
+	 */
+	public @Nullable NodeConnection askFirst(NodeAddress node, Duration headStart, Deadline deadline) {
+		Candidate candidate = new Candidate();
+		this.candidates.put(node, candidate);
+		askIfDue(node, candidate, deadline);
+		Deadline end = deadline.earlier(Deadline.after(headStart));
+		boolean interrupted = false;
+		try {
+			while (true) {
+				try {
+					return takeFirst(this.answers.poll(end.remainingMillis(), TimeUnit.MILLISECONDS));
+				}
+				catch (InterruptedException ex) {
+					interrupted = true;
+				}
+			}
+		}
+		finally {
+			if (interrupted) {
+				Thread.currentThread().interrupt();
+			}
+		}
+	}
+
+	/**
+	 * Return the connection that {@link #askFirst} has made after its head start, if any.
+	 */
+	public @Nullable NodeConnection pollFirst() {
+		return takeFirst(this.answers.poll());
+	}
+
+	private @Nullable NodeConnection takeFirst(@Nullable Answer answer) {
+		if (answer == null) {
+			return null;
+		}
+		if (answer.failure() != null) {
+			logger.debug("Can't use the last leader {}: {}", answer.node(), describe(answer.failure()));
+		}
+		this.candidates.remove(answer.node());
+		return answer.connection();
+	}
+
+	/**
+	 * Close the connections that were not returned, including those that are still being
+	 * made.
+	 */
+	public void finish() {
+		this.finished = true;
+		closeAnswers();
+	}
+
+	/**
 	 * Search for the leader.
 	 * @param deadline when to give up
 	 * @return a connection to the leader
@@ -124,7 +183,8 @@ public final class LeaderSearch {
 	 */
 	public NodeConnection run(Deadline deadline) throws NoLeaderException {
 		Collection<NodeAddress> nodes = this.known.nodes();
-		nodes.forEach((node) -> this.candidates.put(node, new Candidate()));
+		this.start = System.nanoTime();
+		nodes.forEach((node) -> this.candidates.putIfAbsent(node, new Candidate()));
 		try {
 			while (!deadline.isOver()) {
 				this.candidates.forEach((node, candidate) -> askIfDue(node, candidate, deadline));
@@ -151,8 +211,7 @@ public final class LeaderSearch {
 			this.reasons.put("the search", "the thread was interrupted");
 		}
 		finally {
-			this.finished = true;
-			closeAnswers();
+			finish();
 		}
 		this.candidates.forEach((node, candidate) -> {
 			if (candidate.asking) {
