@@ -6,6 +6,7 @@ import java.time.Duration;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
+import io.github.dqlite4j.spring.boot.autoconfigure.alarm.Alarm;
 import io.github.dqlite4j.spring.boot.autoconfigure.backup.DqliteBackupAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.health.DqliteHealthContributorAutoConfiguration;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -86,7 +87,7 @@ class MetricsTests {
 				}
 				await().atMost(DEADLINE).ignoreExceptions().untilAsserted(() -> {
 					assertThat(gauge(meters, "dqlite.cluster.data.size") / MEBIBYTE).isBetween(7.0, 7.2);
-					assertThat(gauge(meters, "dqlite.cluster.data.room") / MEBIBYTE).isBetween(0.8, 1.0);
+					assertThat(Alarm.named("full database").value(context) / MEBIBYTE).isBetween(0.8, 1.0);
 					assertThat(gauge(meters, "dqlite.cluster.data.quota") / MEBIBYTE).isEqualTo(8);
 					assertThat(health.health().getStatus().getCode()).isEqualTo("WARNING");
 					assertThat(health.health().getDetails()).containsKeys("memory", "dataSize", "dataRoom")
