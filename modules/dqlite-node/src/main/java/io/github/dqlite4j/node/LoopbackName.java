@@ -5,20 +5,16 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.transport.Parallel;
 import io.github.dqlite4j.node.transport.TcpAddress;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A host name that makes a node listen on loopback. Debian and Ubuntu give a machine's
@@ -49,46 +45,37 @@ record LoopbackName(NodeAddress name, TcpAddress listen) {
 	}
 
 	/**
-	 * Report the name, unless all other nodes are on this machine.
+	 * Warn of the name, unless all other nodes are on this machine. It is no error yet,
+	 * because a proxy may forward to the node.
 	 * @param peers the other nodes
-	 * @param isNew whether the node has yet to join. A member only warns, because its
-	 * application can work with the other members
-	 * @throws NodeStartException if a new node has a peer on another machine
 	 */
-	void check(List<NodeAddress> peers, boolean isNew) throws NodeStartException {
-		Set<Place> places = places(peers);
-		if (isNew && places.contains(Place.REMOTE)) {
-			throw new NodeStartException(Reason.ADDRESS_NOT_USABLE, problem(), remedy());
-		}
-		if (!places.equals(Set.of(Place.LOCAL))) {
+	void check(List<NodeAddress> peers) {
+		if (!areLocal(peers)) {
 			logger.warn("{} {}", problem(), remedy());
 		}
 	}
 
 	/**
-	 * Add the name to a failed join. The names of the peers may not have resolved at the
-	 * time of the check.
+	 * Add the name to a failed join.
 	 */
 	NodeStartException explain(NodeStartException failure, List<NodeAddress> peers) {
-		if (failure.reason() != Reason.JOIN_FAILED || places(peers).equals(Set.of(Place.LOCAL))) {
+		if (failure.reason() != Reason.JOIN_FAILED || areLocal(peers)) {
 			return failure;
 		}
 		return new NodeStartException(failure.reason(), problem() + " " + failure.problem(),
 				remedy() + " " + failure.remedy(), failure);
 	}
 
-	private static Set<Place> places(List<NodeAddress> peers) {
-		return Parallel.ask(peers, LoopbackName::place, LOOKUP_TIMEOUT)
+	private static boolean areLocal(List<NodeAddress> peers) {
+		return !peers.isEmpty() && Parallel.ask(peers, LoopbackName::isLocal, LOOKUP_TIMEOUT)
 			.values()
 			.stream()
-			.map((answer) -> Objects.requireNonNullElse(answer.value(), Place.UNKNOWN))
-			.collect(Collectors.toSet());
+			.allMatch((answer) -> Boolean.TRUE.equals(answer.value()));
 	}
 
-	private static Place place(NodeAddress peer) throws IOException {
+	private static boolean isLocal(NodeAddress peer) throws IOException {
 		InetAddress host = TcpAddress.of(peer).host();
-		return (host.isLoopbackAddress() || NetworkInterface.getByInetAddress(host) != null) ? Place.LOCAL
-				: Place.REMOTE;
+		return host.isLoopbackAddress() || NetworkInterface.getByInetAddress(host) != null;
 	}
 
 	private String problem() {
@@ -100,12 +87,6 @@ record LoopbackName(NodeAddress name, TcpAddress listen) {
 		return "Set 'bind' to 0.0.0.0:" + this.listen.port()
 				+ ", or give the name this machine's network address in /etc/hosts."
 				+ " If loopback is intended, set 'bind' to " + this.listen + ".";
-	}
-
-	private enum Place {
-
-		LOCAL, REMOTE, UNKNOWN
-
 	}
 
 }

@@ -185,7 +185,7 @@ final class NodeStartup {
 			List<NodeAddress> peers = join.stream().filter((peer) -> !address.isSameAs(peer)).distinct().toList();
 			loopback = LoopbackName.of(address, this.settings.text(NodeKey.BIND));
 			if (loopback != null) {
-				loopback.check(peers, this.rejoin == null && (stored == null || stored.state() == State.CREATED));
+				loopback.check(peers);
 			}
 			if (this.rejoin != null) {
 				peers = this.rejoin.run(peers, transport);

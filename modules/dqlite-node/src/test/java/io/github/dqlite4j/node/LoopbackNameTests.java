@@ -7,17 +7,17 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
+import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.transport.TcpAddress;
+import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.JavaProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.github.dqlite4j.client.net.NodeAddress;
-import io.github.dqlite4j.node.transport.TcpAddress;
-import io.github.dqlite4j.testing.FreePort;
-import io.github.dqlite4j.testing.JavaProcess;
-
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
@@ -32,16 +32,16 @@ class LoopbackNameTests {
 	private Path directory;
 
 	@Test
-	void onlyANewNodeIsRefusedForAPeerOnAnotherMachine() throws IOException {
+	void failedJoinOfAnotherMachineNamesTheAddress() throws IOException {
 		AdvertisedAddress address = new AdvertisedAddress(NodeAddress.parse("db1:9001"),
 				TcpAddress.bind("127.0.1.1:9001"));
 		// the check opens no connection
 		List<NodeAddress> remote = List.of(NodeAddress.parse("203.0.113.2:9001"));
 		for (String bind : Arrays.asList(null, "db1:9001")) {
 			LoopbackName name = LoopbackName.of(address, bind);
-			assertThatIOException().isThrownBy(() -> name.check(remote, true))
-				.withMessageContainingAll(PROBLEM, "'bind' to 0.0.0.0:9001");
-			assertThatNoException().isThrownBy(() -> name.check(remote, false));
+			assertThatNoException().isThrownBy(() -> name.check(remote));
+			assertThat(name.explain(new NodeStartException(Reason.JOIN_FAILED, "No answer.", "Start all."), remote))
+				.hasMessageContainingAll(PROBLEM, "'bind' to 0.0.0.0:9001");
 		}
 		assertThat(LoopbackName.of(address, "127.0.1.1:9001")).isNull();
 		assertThat(LoopbackName.of(address, "localhost:9001")).isNull();
