@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs about a minute of chaos. {@code -Ddqlite.chaos.seed} repeats the random decisions
+ * Runs a few minutes of chaos. {@code -Ddqlite.chaos.seed} repeats the random decisions
  * of another run.
  */
 @Tag("slow")
@@ -51,6 +51,7 @@ class ChaosTests {
 	@ParameterizedTest
 	@CsvSource({ "WRITE_CACHES, POWER", "WRITE_CACHES, LOST_MACHINE", "PLAIN, DAMAGED_QUORUM", "SMALL_LIMITS, RUNAWAY",
 			"SMALL_LIMITS, PAUSED_CLIENT", "SMALL_LIMITS, KILLED_CLIENT", "SMALL_LIMITS, LARGE_TRANSACTION" })
+	@Tag("cost")
 	void survivesOneFaultOfADiskOrAnApplication(Topology topology, FaultKind fault) throws Exception {
 		long seed = Long.getLong("dqlite.chaos.seed", System.currentTimeMillis());
 		Results results = new ChaosRun(Setup.RECOMMENDED.onBusyMachine(), seed,

@@ -122,6 +122,7 @@ class LargeTransactionTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "256MB", "8MB" })
 	@Tag("slow")
+	@Tag("cost")
 	void sendsWhatAFollowerHasMissedOnce(String logSize) throws Exception {
 		this.cluster.start(this.directory, "--latency", "50", "--log-size", logSize);
 		String url = this.cluster.url("app");

@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A short run of random statements, with fixed seeds and on the usual engine.
  */
 @Tag("slow")
+@Tag("cost")
 @RestoresTimeZone
 class RandomStatementTests {
 
