@@ -11,6 +11,7 @@ import io.github.dqlite4j.chaos.history.Outcome;
 import io.github.dqlite4j.chaos.setup.Setup;
 import io.github.dqlite4j.chaos.workload.SetWorkload;
 import io.github.dqlite4j.node.LoadedEngine;
+import io.github.dqlite4j.testing.MemoryLimit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +35,9 @@ class ChaosTests {
 	@Test
 	void noDataIsLostDuplicatedOrIncomplete() throws Exception {
 		long seed = Long.getLong("dqlite.chaos.seed", System.currentTimeMillis());
-		ChaosRun run = new ChaosRun(Setup.RECOMMENDED.onBusyMachine(), seed, Path.of("target", "chaos"));
+		// sanitized JVMs are too slow for TLS, of which the engine sees nothing
+		Setup setup = MemoryLimit.ENFORCED ? Setup.RECOMMENDED : new Setup(true, null, true, 512, true, 20, 1);
+		ChaosRun run = new ChaosRun(setup.onBusyMachine(), seed, Path.of("target", "chaos"));
 		run.round(scenario(Topology.PLAIN, FaultKind.KILL, FaultKind.STOP, FaultKind.TRANSFER, FaultKind.SLOW_QUERY,
 				FaultKind.KILLED_READER, FaultKind.MEMBERSHIP));
 		Results results = run.round(scenario(Topology.PROXIED, FaultKind.PARTITION, FaultKind.SLEEPING_LEADER,
