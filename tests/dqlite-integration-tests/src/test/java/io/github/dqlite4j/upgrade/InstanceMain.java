@@ -61,6 +61,8 @@ public final class InstanceMain {
 			pool.setJdbcUrl("jdbc:dqlite://" + node.address() + "/" + database);
 			if (recommended) {
 				pool.setPassword(args[7]);
+				// the first handshakes can time out on a busy machine
+				pool.setInitializationFailTimeout(120_000);
 				pool.addDataSourceProperty("strict", "true");
 			}
 			createSchema(pool);
