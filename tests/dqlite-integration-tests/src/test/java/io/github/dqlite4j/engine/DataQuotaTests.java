@@ -156,6 +156,25 @@ class DataQuotaTests {
 	}
 
 	@Test
+	void tablesWithVersionsAreDroppedFromAFullDatabase() throws Exception {
+		try (Connection connection = connect(small(), "app?versions=true")) {
+			Orders.create(connection);
+			Orders.add(connection, 8);
+			Sql.execute(connection, "CREATE TABLE earlier AS SELECT * FROM orders", "CALL dolt_commit('-Am', 'first')");
+			Orders.fill(connection);
+			Sql.execute(connection, "CALL dolt_commit('-Am', 'full')");
+			assertThatThrownBy(() -> Sql.execute(connection, "DROP TABLE orders"))
+				.hasMessageContaining("CALL dolt_rm('--cached', 'orders')");
+			Sql.execute(connection, "DROP TABLE earlier");
+			assertThat(Sql.number(connection, "SELECT count(*) FROM earlier AS OF 'HEAD'")).isEqualTo(8 * Orders.BATCH);
+			Sql.execute(connection, "CALL dolt_rm('--cached', 'orders')", "DROP TABLE orders");
+			Orders.create(connection);
+			Orders.add(connection, 1);
+			assertThat(Orders.count(connection)).isEqualTo(Orders.BATCH);
+		}
+	}
+
+	@Test
 	void databaseAboveTheQuotaOpensAndShrinks(@TempDir Path parent) throws Exception {
 		try (NodeProcess node = NodeProcess.launch(parent.resolve("node"), "--memory", "0").awaitReady();
 				Connection connection = connect(node, "app")) {

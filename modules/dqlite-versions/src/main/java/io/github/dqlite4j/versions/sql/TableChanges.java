@@ -9,10 +9,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
+import io.github.dqlite4j.client.internal.DataUsage;
 import io.github.dqlite4j.jdbc.internal.definitions.Affected;
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.versions.history.TableChange;
@@ -31,6 +34,8 @@ record TableChanges(Connection connection) {
 	private static final String ENUMS = "SELECT t.name, c.type FROM sqlite_schema t CROSS JOIN pragma_table_info(t.name) c "
 			+ "WHERE t.type = 'table' AND instr(t.sql, '%1$s') AND c.type GLOB '%1$s *'".formatted(EnumColumn.TYPE);
 
+	private static final String FULL = "53100";
+
 	static boolean concern(SqlStatement statement) {
 		List<String> words = statement.words();
 		return words.size() > 1 && switch (words.get(0)) {
@@ -43,10 +48,33 @@ record TableChanges(Connection connection) {
 
 	void run(SqlText text, Execution execution) throws SQLException {
 		Affected affected = Affected.of(execution.statement());
+		try {
+			run(text, execution, affected);
+		}
+		catch (SQLException ex) {
+			if (!text.has(0, "drop", "table") || !FULL.equals(ex.getSQLState())) {
+				throw ex;
+			}
+			String calls = affected.tables()
+				.stream()
+				.map((table) -> "CALL dolt_rm('--cached', " + Quoting.literal(table) + ")")
+				.collect(Collectors.joining("; "));
+			throw new SQLException(
+					"There is no room to keep the dropped rows in the history. To give up their history, first run "
+							+ calls + ". The cause: " + ex.getMessage(),
+					FULL, ex.getErrorCode(), ex);
+		}
+	}
+
+	private void run(SqlText text, Execution execution, Affected affected) throws SQLException {
 		try (TableChange change = new TableChange(this.connection)) {
 			Database database = new Database(this.connection);
 			AlterationLog log = ((text.has(0, "alter") || text.has(0, "drop", "table"))
 					&& Repository.isInitialized(database)) ? new AlterationLog(database) : null;
+			if (log != null && text.has(0, "drop")) {
+				// the rows move to the history before their pages are free
+				database.atomically(() -> database.strings(DataUsage.MAINTENANCE));
+			}
 			if (log != null) {
 				log.discardOutdated();
 			}
