@@ -1,6 +1,9 @@
 package io.github.dqlite4j.hibernate;
 
+import io.github.dqlite4j.hibernate.internal.IdColumnDelegate;
 import org.hibernate.dialect.identity.IdentityColumnSupportImpl;
+import org.hibernate.id.insert.GetGeneratedKeysDelegate;
+import org.hibernate.persister.entity.EntityPersister;
 
 /**
  * Declares identity columns as {@code INTEGER PRIMARY KEY AUTOINCREMENT}, an alias of
@@ -38,7 +41,12 @@ final class DqliteIdentityColumnSupport extends IdentityColumnSupportImpl {
 
 	@Override
 	public String getIdentitySelectString(String table, String column, int type) {
-		return "select last_insert_rowid()";
+		return "select " + column + " from " + table + " where _rowid_ = last_insert_rowid()";
+	}
+
+	@Override
+	public GetGeneratedKeysDelegate buildGetGeneratedKeysDelegate(EntityPersister persister) {
+		return new IdColumnDelegate(persister);
 	}
 
 }

@@ -190,11 +190,17 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	}
 
 	final DqliteResultSet open(@Nullable Translation query, RowStream rows, long limit) throws SQLException {
+		return open(query, rows, limit, null);
+	}
+
+	private DqliteResultSet open(@Nullable Translation query, RowStream rows, long limit, @Nullable String aliasOfFirst)
+			throws SQLException {
 		if (rows.isArriving()) {
 			this.streamed = rows;
 		}
 		ResultCursor cursor = this.scrollable ? new ScrollCursor(this, rows, limit)
 				: new ForwardCursor(this, rows, limit);
+		cursor.setAliasOfFirst(aliasOfFirst);
 		this.openCursors.add(cursor);
 		DqliteResultSet results = new DqliteResultSet(cursor, query);
 		results.setFetchSize(getFetchSize());
@@ -422,7 +428,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	@Override
 	public ResultSet getGeneratedKeys() throws SQLException {
 		requireOpen();
-		return open(null, this.generatedKeys.rows(), 0);
+		return open(null, this.generatedKeys.rows(), 0, GeneratedKeys.ROWID_LABEL);
 	}
 
 	final void useKeys(GeneratedKeys keys) throws SQLException {

@@ -27,6 +27,8 @@ abstract class ResultCursor {
 
 	private ValueType @Nullable [] firstTypes;
 
+	private @Nullable String aliasOfFirst;
+
 	ResultCursor(DqliteStatement statement, List<String> columnNames) {
 		this.statement = statement;
 		this.columnNames = columnNames;
@@ -121,6 +123,13 @@ abstract class ResultCursor {
 		return row;
 	}
 
+	/**
+	 * Let a further label find the first column.
+	 */
+	final void setAliasOfFirst(@Nullable String label) {
+		this.aliasOfFirst = label;
+	}
+
 	final int findColumn(String label, Supplier<List<String>> labels) throws SQLException {
 		requireOpen();
 		Map<String, Integer> columns = this.columnByLabel;
@@ -133,6 +142,9 @@ abstract class ResultCursor {
 			// programs for earlier releases ask for the text of an expression
 			for (int i = 0; shown != this.columnNames && i < shown.size(); i++) {
 				columns.putIfAbsent(this.columnNames.get(i).toLowerCase(Locale.ROOT), i + 1);
+			}
+			if (this.aliasOfFirst != null) {
+				columns.putIfAbsent(this.aliasOfFirst.toLowerCase(Locale.ROOT), 1);
 			}
 			this.columnByLabel = columns;
 		}

@@ -14,6 +14,8 @@ import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -54,9 +56,77 @@ class GeneratedKeysTests {
 	void returnsTheRowId() throws SQLException {
 		try (Statement statement = this.connection.createStatement()) {
 			statement.executeUpdate("insert into t (name) values ('a')", Statement.RETURN_GENERATED_KEYS);
-			assertThat(keys(statement)).containsExactly("GENERATED_KEY=1");
+			assertThat(keys(statement)).containsExactly("id=1");
 			statement.executeUpdate("insert or replace into main.t (name) values ('b')", new String[] { "id" });
 			assertThat(keys(statement)).containsExactly("id=2");
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			id bigserial primary key, n int                | id=2            | id=3
+			id bigserial unique, n int                     | id=2            | id=3
+			n bigint primary key, id serial                | id=2            | id=3
+			id bigserial, n int, primary key (n, id)       | id=2            | id=3
+			n bigint primary key                           | n=500           | n=600
+			n text primary key                             | n=500           | n=600
+			k int default 7, n int, primary key (k, n)     | k=7 n=500       | k=7 n=600
+			n int                                          | GENERATED_KEY=1 | GENERATED_KEY=2
+			""")
+	void keyIsTheValueOfItsColumn(String columns, String single, String ofBatch) throws SQLException {
+		Sql.execute(this.connection, "create table v (" + columns + ")", "insert into v (n) values (9)",
+				"delete from v");
+		try (PreparedStatement insert = this.connection.prepareStatement("insert into v (n) values (?)",
+				Statement.RETURN_GENERATED_KEYS)) {
+			insert.setInt(1, 500);
+			assertThat(insert.executeUpdate()).isOne();
+			assertThat(keys(insert)).containsExactly(single);
+			ResultSet key = insert.getGeneratedKeys();
+			key.next();
+			assertThat(key.getObject("generated_key")).isEqualTo(key.getObject(single.split("=")[0]));
+			for (int n = 600; n < 604; n++) {
+				insert.setInt(1, n);
+				insert.addBatch();
+			}
+			insert.executeBatch();
+			assertThat(keys(insert)).hasSize(4).startsWith(ofBatch);
+		}
+	}
+
+	@Test
+	void failedBatchDoesNotPassRowIdsOffAsKeys() throws SQLException {
+		try (PreparedStatement insert = this.connection.prepareStatement("insert into u (name) values ('a')",
+				Statement.RETURN_GENERATED_KEYS)) {
+			this.connection.setAutoCommit(false);
+			insert.addBatch();
+			insert.addBatch();
+			assertThatExceptionOfType(SQLException.class).isThrownBy(insert::executeBatch);
+			assertThat(keys(insert)).isEmpty();
+			this.connection.rollback();
+		}
+	}
+
+	@Test
+	void keyFollowsATableThatAnotherConnectionHasReplaced() throws SQLException {
+		try (PreparedStatement insert = this.connection.prepareStatement("insert into t (id) values (500)",
+				Statement.RETURN_GENERATED_KEYS)) {
+			insert.executeUpdate();
+			Sql.execute(node.connect(), "drop table t", "create table t (id bigint primary key) without rowid");
+			insert.executeUpdate();
+			assertThat(keys(insert)).containsExactly("id=500");
+		}
+	}
+
+	@Test
+	void rowIdIsStillAvailable() throws SQLException {
+		Sql.execute(this.connection, "create virtual table words using fts5(word)");
+		try (Statement statement = this.connection.createStatement()) {
+			statement.executeUpdate("/* verbatim */ insert into u (id) values ('a')", Statement.RETURN_GENERATED_KEYS);
+			assertThat(keys(statement)).containsExactly("GENERATED_KEY=1");
+			statement.executeUpdate("insert into u (id) values ('b')", new String[] { "rowid" });
+			assertThat(keys(statement)).containsExactly("rowid=2");
+			statement.executeUpdate("insert into words values ('b')", new String[] { "rowid" });
+			assertThat(keys(statement)).containsExactly("rowid=1");
 		}
 	}
 

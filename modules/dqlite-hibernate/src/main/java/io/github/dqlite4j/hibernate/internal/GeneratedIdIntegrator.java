@@ -7,7 +7,6 @@ import org.hibernate.annotations.Generated;
 import org.hibernate.boot.Metadata;
 import org.hibernate.boot.spi.BootstrapContext;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
-import org.hibernate.generator.EventType;
 import org.hibernate.generator.internal.GeneratedGeneration;
 import org.hibernate.id.insert.GetGeneratedKeysDelegate;
 import org.hibernate.integrator.spi.Integrator;
@@ -54,7 +53,7 @@ public final class GeneratedIdIntegrator implements Integrator {
 
 		@Override
 		public GetGeneratedKeysDelegate getGeneratedIdentifierDelegate(EntityPersister persister) {
-			return new GetGeneratedKeysDelegate(persister, true, EventType.INSERT);
+			return new IdColumnDelegate(persister);
 		}
 
 	}

@@ -55,6 +55,7 @@ class JdbcClientTests {
 	void generatedKeyOfOneRow() {
 		KeyHolder keys = new GeneratedKeyHolder();
 		this.jdbc.sql("INSERT INTO task (title) VALUES (:title)").param("title", "Read").update(keys);
+		assertThat(keys.getKeys()).containsOnlyKeys("id");
 		assertThat(keys.getKeyAs(Long.class))
 			.isEqualTo(this.jdbc.sql("SELECT id FROM task").query(Long.class).single());
 	}

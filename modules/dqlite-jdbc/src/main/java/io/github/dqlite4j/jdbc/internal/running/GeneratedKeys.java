@@ -11,10 +11,12 @@ import java.util.stream.Collectors;
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.metadata.CatalogQuery;
 import io.github.dqlite4j.jdbc.sql.Insertion;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -25,11 +27,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The generated keys that an application requested. The engine returns the rowid of the
- * last inserted row, which is the key of a single row if no columns are requested. Other
- * keys come from a RETURNING clause. A batch reads them by rowid after its last
- * execution, so that executions need not wait for each other.
+ * last inserted row for nothing, which serves if the key of a single row is the alias of
+ * the rowid. Other keys come from a RETURNING clause. A batch reads them by rowid after
+ * its last execution, so that executions need not wait for each other.
  */
 public final class GeneratedKeys {
+
+	/**
+	 * The label of a rowid that is no column. It also finds the first column of any keys.
+	 */
+	public static final String ROWID_LABEL = "GENERATED_KEY";
 
 	/**
 	 * Selects the alias of the rowid. Any other primary key has an index.
@@ -45,10 +52,7 @@ public final class GeneratedKeys {
 
 	private final boolean requested;
 
-	/**
-	 * The requested names. For indexes, {@link #adapt} looks them up.
-	 */
-	private List<String> columnNames;
+	private final List<String> columnNames;
 
 	/**
 	 * The requested indexes, which count the columns of the table from 1.
@@ -57,7 +61,7 @@ public final class GeneratedKeys {
 
 	private final List<@Nullable Object[]> keys = new ArrayList<>();
 
-	private List<String> names = List.of("GENERATED_KEY");
+	private List<String> names = List.of(ROWID_LABEL);
 
 	/**
 	 * Whether the statement inserts at most one row, whose rowid the engine returns.
@@ -136,38 +140,96 @@ public final class GeneratedKeys {
 	}
 
 	/**
-	 * Return some columns instead of the rowid, unless others were requested.
-	 * @param columns the columns whose values a sequence or a default generates
-	 */
-	void useByDefault(List<String> columns) {
-		if (this.requested && this.columnNames.isEmpty() && this.columnIndexes.isEmpty()) {
-			this.columnNames = columns;
-		}
-	}
-
-	/**
 	 * Return the statement to run instead, so that it returns the keys.
-	 * @param statement the original statement
-	 * @param executor reads the schema
-	 * @param deadline when to give up
-	 * @return the original statement, or one with a RETURNING clause
+	 * @return the translated statement, or one with a RETURNING clause
 	 * @throws SQLException if a requested column does not exist
 	 */
-	SqlStatement adapt(SqlStatement statement, StatementExecutor executor, Deadline deadline) throws SQLException {
+	SqlStatement adapt(Translations.Translated translated, Runner runner, Deadline deadline) throws SQLException {
+		SqlStatement statement = translated.statement();
 		Insertion insertion = this.requested ? Insertion.of(statement) : null;
+		this.singleRow = insertion != null && insertion.singleRow();
+		this.lookup = null;
 		if (insertion == null) {
 			return statement;
 		}
-		if (!this.columnIndexes.isEmpty()) {
-			this.columnNames = namesOfIndexes(insertion, executor, deadline);
+		Table table = target(translated, insertion, runner, deadline);
+		List<String> columns = this.columnIndexes.isEmpty() ? this.columnNames
+				: namesOfIndexes(insertion, runner.executor(), deadline);
+		if (columns.isEmpty()) {
+			columns = translated.translation().generation().keys();
 		}
-		this.singleRow = insertion.singleRow();
-		List<String> columns = this.columnNames;
-		if (columns.isEmpty() && !this.singleRow) {
-			columns = names(executor, deadline, ROWID, insertion.table());
+		if (columns.isEmpty() && table != null) {
+			columns = keyOf(table);
 		}
-		return columns.isEmpty() ? statement : new SqlStatement(statement.sql() + " RETURNING " + quoted(columns, ""),
+		else if (columns.isEmpty() && !this.singleRow) {
+			columns = names(runner.executor(), deadline, ROWID, insertion.table());
+		}
+		String rowid = columns.isEmpty() ? ROWID_LABEL
+				: (this.singleRow && table != null) ? asRowid(columns, table) : null;
+		label((rowid != null) ? List.of(rowid) : columns);
+		return (rowid != null) ? statement : new SqlStatement(statement.sql() + " RETURNING " + quoted(columns, ""),
 				StatementKind.RETURNING, statement.words(), null, statement.parameterCount(), Set.of());
+	}
+
+	/**
+	 * Return the table, which the translation has usually read; none for the rules of
+	 * SQLite.
+	 */
+	private static @Nullable Table target(Translations.Translated translated, Insertion insertion, Runner runner,
+			Deadline deadline) throws SQLException {
+		if (translated.statement().has(SqlStatement.Trait.VERBATIM)) {
+			return null;
+		}
+		if (translated.schemaVersion() < 0 && runner.sessions().hasFunctions()) {
+			// the node will not notice that the table has changed
+			runner.translations().checkSchema(deadline);
+		}
+		return runner.translations().table(insertion.schema(), insertion.table(), deadline);
+	}
+
+	/**
+	 * Choose the columns for an application that has named none. PostgreSQL's driver
+	 * returns all, but Spring's {@code KeyHolder.getKey()} accepts only one.
+	 */
+	private static List<String> keyOf(Table table) {
+		String alias = table.rowidAlias();
+		if (alias != null) {
+			return List.of(alias);
+		}
+		for (Table.Column column : table.columns()) {
+			String value = column.defaultValue();
+			if (value != null
+					&& SqlTokens.all(value).stream().anyMatch((token) -> token.is("NEXTVAL") || token.is("NEXT"))) {
+				return List.of(column.name());
+			}
+		}
+		return table.key(null);
+	}
+
+	/**
+	 * Return the label of the only column if its value is the rowid.
+	 */
+	private static @Nullable String asRowid(List<String> columns, Table table) {
+		if (columns.size() > 1) {
+			return null;
+		}
+		String name = columns.get(0);
+		if (name.equalsIgnoreCase(table.rowidAlias())) {
+			return table.rowidAlias();
+		}
+		// RETURNING does not know the rowid in a virtual table
+		return (name.equalsIgnoreCase("rowid") && table.columns().isEmpty()) ? name : null;
+	}
+
+	/**
+	 * The inserts of one text can have keys of different widths, of which the last
+	 * counts.
+	 */
+	private void label(List<String> labels) {
+		if (labels.size() != this.names.size()) {
+			this.keys.clear();
+		}
+		this.names = labels;
 	}
 
 	private List<String> namesOfIndexes(Insertion insertion, StatementExecutor executor, Deadline deadline)
@@ -198,20 +260,18 @@ public final class GeneratedKeys {
 	/**
 	 * Return the statement to run as a batch, so that the keys are known after
 	 * {@link #lookUp}.
-	 * @param statement the original statement
-	 * @param executor reads the schema
-	 * @param deadline when to give up
-	 * @return the original statement, or one with a RETURNING clause
+	 * @return the translated statement, or one with a RETURNING clause
 	 * @throws SQLException if a requested column does not exist
 	 */
-	SqlStatement adaptBatch(SqlStatement statement, StatementExecutor executor, Deadline deadline) throws SQLException {
-		SqlStatement adapted = adapt(statement, executor, deadline);
+	SqlStatement adaptBatch(Translations.Translated translated, Runner runner, Deadline deadline) throws SQLException {
+		SqlStatement statement = translated.statement();
+		SqlStatement adapted = adapt(translated, runner, deadline);
 		Insertion insertion = (adapted != statement && this.singleRow) ? Insertion.of(statement) : null;
-		if (insertion == null || names(executor, deadline, HAS_ROWID, insertion.table()).isEmpty()) {
+		if (insertion == null || names(runner.executor(), deadline, HAS_ROWID, insertion.table()).isEmpty()) {
 			return adapted;
 		}
 		String schema = (insertion.schema() != null) ? quoted(List.of(insertion.schema()), "") + "." : "";
-		this.lookup = "SELECT " + quoted(this.columnNames, "t.") + " FROM " + quoted(List.of(insertion.table()), schema)
+		this.lookup = "SELECT " + quoted(this.names, "t.") + " FROM " + quoted(List.of(insertion.table()), schema)
 				+ " t JOIN json_each(?) j ON t.rowid = j.value ORDER BY j.key";
 		return statement;
 	}
@@ -244,6 +304,7 @@ public final class GeneratedKeys {
 			String rowids = this.keys.stream().map((key) -> String.valueOf(key[0])).toList().toString();
 			this.keys.clear();
 			addReturned(executor, SqlStatement.ofCatalog(this.lookup, 1), Parameters.of(rowids), Deadline.NEVER);
+			this.lookup = null;
 		}
 	}
 
@@ -277,7 +338,9 @@ public final class GeneratedKeys {
 	 * Return the keys so far.
 	 */
 	public RowStream rows() {
-		return RowStream.of(RowsEncoder.encode(this.names, this.keys));
+		// a batch that has failed has only got as far as the rowids
+		int known = (this.lookup != null) ? 0 : this.keys.size();
+		return RowStream.of(RowsEncoder.encode(this.names, this.keys.subList(0, known)));
 	}
 
 }

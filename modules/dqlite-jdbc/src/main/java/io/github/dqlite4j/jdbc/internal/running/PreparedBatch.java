@@ -87,9 +87,11 @@ final class PreparedBatch {
 			values.add(this.sequences.bind(translated, arguments, deadline));
 		}
 		this.sequences.inserted(generation, null);
-		this.keys.useByDefault(generation.keys());
 		this.statement = translated.statement();
 		this.runner.slow().sending(this.statement, values.get(0));
+		// the write permit keeps the schema unchanged until the end
+		this.executor.prepareContext(this.statement, deadline);
+		this.statement = this.keys.adaptBatch(translated, this.runner, deadline);
 		return run(values, deadline);
 	}
 
@@ -138,9 +140,6 @@ final class PreparedBatch {
 	 * transaction has ended
 	 */
 	private long[] run(List<Parameters> values, Deadline deadline) throws SQLException {
-		// the write permit keeps the schema unchanged until the end
-		this.executor.prepareContext(this.statement, deadline);
-		this.statement = this.keys.adaptBatch(this.statement, this.executor, deadline);
 		int window = (values.size() <= SMALL || mustRunOneByOne(deadline)) ? 1 : values.size();
 		long[] counts = new long[values.size()];
 		if (window > 1 && runRewritten(values, deadline)) {

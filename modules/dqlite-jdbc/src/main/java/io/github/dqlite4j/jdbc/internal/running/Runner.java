@@ -314,7 +314,6 @@ public final class Runner {
 		// the rows that a step copies are not the last ones that the application inserted
 		Generation generation = call.isStep() ? Generation.NONE : translated.translation().generation();
 		this.sequences.values().inserted(generation, null);
-		keys.useByDefault(generation.keys());
 		this.slow.sending(statement, parameters);
 		if (statement.kind().returnsRows() && !(keys.areReturned() && statement.kind().writes())) {
 			RowStream rows = this.executor.query(statement, parameters, call.deadline());
@@ -327,7 +326,7 @@ public final class Runner {
 			}
 			return call.open(statement.kind().readsTables() ? translated.translation() : null, rows);
 		}
-		SqlStatement adapted = keys.adapt(statement, this.executor, call.deadline());
+		SqlStatement adapted = keys.adapt(translated, this, call.deadline());
 		if (adapted.kind() == StatementKind.RETURNING) {
 			return Result.of(keys.addReturned(this.executor, adapted, parameters, call.deadline()));
 		}

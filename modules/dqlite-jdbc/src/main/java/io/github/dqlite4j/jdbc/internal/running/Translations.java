@@ -150,7 +150,11 @@ final class Translations {
 	}
 
 	@Nullable Table table(Query.Source source, Deadline deadline) throws SQLException {
-		return this.tables.find(source.schema(), source.name(), deadline);
+		return table(source.schema(), source.name(), deadline);
+	}
+
+	@Nullable Table table(@Nullable String schema, String name, Deadline deadline) throws SQLException {
+		return this.tables.find(schema, name, deadline);
 	}
 
 	private <T> T run(SqlStatement statement, Action<Translated> translation, Execution<T> execution)

@@ -55,6 +55,8 @@ public final class Table {
 
 	private final SpellingUses spellingUses;
 
+	private @Nullable String rowidAlias;
+
 	/**
 	 * Read the definitions that the database has stored.
 	 * @param definition that of the table or view
@@ -105,6 +107,7 @@ public final class Table {
 		}
 		if (!table.isVirtual()) {
 			TableDefinition.Column alias = table.rowidAlias();
+			this.rowidAlias = (alias != null) ? alias.name() : null;
 			List<String> primary = table.primaryColumns();
 			table.columns().forEach((column) -> this.columns.add(column(column, column == alias, primary, keys)));
 		}
@@ -169,6 +172,13 @@ public final class Table {
 	 */
 	public SpellingUses spellingUses() {
 		return this.spellingUses;
+	}
+
+	/**
+	 * Return the name of the column whose value is the rowid.
+	 */
+	public @Nullable String rowidAlias() {
+		return this.rowidAlias;
 	}
 
 	/**
