@@ -22,6 +22,13 @@ public final class ClusterSecret {
 	private static final Pattern WRITTEN = Pattern
 		.compile("(?i)" + SecretText.PREFIX + "\\w*|" + ReaderToken.PREFIX + "[\\w.-]*");
 
+	/**
+	 * What editors and files of variables leave around a value: spaces, quotes, and a
+	 * byte order mark, also one that was decoded as Latin-1 or ASCII.
+	 */
+	private static final Pattern WRAPPING = Pattern
+		.compile("^[\\p{javaWhitespace}\"'\\uFEFF\\u00EF\\u00BB\\u00BF\\uFFFD]+|[\\p{javaWhitespace}\"']+$");
+
 	private final List<String> entries;
 
 	private final List<KeyContext> secrets;
@@ -57,7 +64,8 @@ public final class ClusterSecret {
 	 * @throws IllegalArgumentException with the reason, and without the text
 	 */
 	public static ClusterSecret parse(String text) {
-		return new ClusterSecret(Arrays.stream(text.split(",", -1)).map(String::strip).toList());
+		return new ClusterSecret(
+				Arrays.stream(text.split(",", -1)).map((entry) -> WRAPPING.matcher(entry).replaceAll("")).toList());
 	}
 
 	/**

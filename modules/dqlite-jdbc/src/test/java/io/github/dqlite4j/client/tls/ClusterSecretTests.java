@@ -50,6 +50,15 @@ class ClusterSecretTests {
 		assertThatThrownBy(() -> ClusterSecret.parse(text)).isInstanceOf(IllegalArgumentException.class);
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "\uFEFF%s\r\n", "\"%s\"", "'%s'", "\uFEFF \"%s\"\n", "\u00EF\u00BB\u00BF%s",
+			"\uFFFD\uFFFD\uFFFD%s" })
+	void ignoresAByteOrderMarkAndQuotes(String saved) {
+		for (String text : List.of(SECRET, TOKEN, "plain," + SECRET)) {
+			assertThat(ClusterSecret.parse(saved.formatted(text)).text()).isEqualTo(text);
+		}
+	}
+
 	@Test
 	void acceptsCertificatesOnlyIfTheListSaysSo() {
 		TlsOptions files = TlsOptions.of(Path.of("a"), Path.of("b"), Path.of("c"));
