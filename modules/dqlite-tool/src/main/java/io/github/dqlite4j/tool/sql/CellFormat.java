@@ -1,5 +1,6 @@
 package io.github.dqlite4j.tool.sql;
 
+import java.math.BigDecimal;
 import java.util.HexFormat;
 
 import io.github.dqlite4j.tool.cli.Output;
@@ -19,6 +20,9 @@ final class CellFormat {
 	 * @return the text; bytes are formatted as SQL literals
 	 */
 	static String text(Object value) {
+		if (value instanceof BigDecimal decimal) {
+			return decimal.toPlainString();
+		}
 		return (value instanceof byte[] bytes) ? "x'" + HexFormat.of().formatHex(bytes) + "'" : value.toString();
 	}
 

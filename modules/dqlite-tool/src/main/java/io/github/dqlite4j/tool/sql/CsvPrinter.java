@@ -22,7 +22,7 @@ final class CsvPrinter implements ResultPrinter {
 		while (rows.next()) {
 			List<String> cells = new ArrayList<>();
 			for (int i = 1; i <= labels.size(); i++) {
-				Object value = ResultPrinter.value(rows, i);
+				Object value = ResultPrinter.shown(rows, i);
 				cells.add((value != null) ? quote(CellFormat.text(value)) : "");
 			}
 			out.println(String.join(",", cells));

@@ -22,7 +22,7 @@ final class LinePrinter implements ResultPrinter {
 			for (int i = 0; i < labels.size(); i++) {
 				String label = labels.get(i);
 				out.println(" ".repeat(width - label.length()) + label + " = "
-						+ CellFormat.printable(ResultPrinter.value(rows, i + 1), settings.nullText()));
+						+ CellFormat.printable(ResultPrinter.shown(rows, i + 1), settings.nullText()));
 			}
 			count++;
 		}

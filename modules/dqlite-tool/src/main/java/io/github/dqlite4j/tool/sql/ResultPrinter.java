@@ -1,9 +1,11 @@
 package io.github.dqlite4j.tool.sql;
 
 import java.io.PrintWriter;
+import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,6 +45,18 @@ interface ResultPrinter {
 	static @Nullable Object value(ResultSet rows, int column) throws SQLException {
 		Object stored = rows.unwrap(DqliteResultSet.class).getStoredValue(column);
 		return (stored instanceof String) ? rows.getString(column) : stored;
+	}
+
+	/**
+	 * Return a value for output as text, in which a decimal has the digits that the
+	 * driver gives it, as in 12.50.
+	 */
+	static @Nullable Object shown(ResultSet rows, int column) throws SQLException {
+		Object value = value(rows, column);
+		int type = rows.getMetaData().getColumnType(column);
+		boolean isDecimal = (type == Types.NUMERIC || type == Types.DECIMAL) && value instanceof Number number
+				&& Double.isFinite(number.doubleValue());
+		return isDecimal ? new BigDecimal(rows.getString(column)) : value;
 	}
 
 }

@@ -56,7 +56,7 @@ final class TablePrinter implements ResultPrinter {
 	private static List<Cell> cells(ResultSet rows, int columns, SqlSettings settings) throws SQLException {
 		List<Cell> cells = new ArrayList<>(columns);
 		for (int i = 1; i <= columns; i++) {
-			Object value = ResultPrinter.value(rows, i);
+			Object value = ResultPrinter.shown(rows, i);
 			cells.add(new Cell(CellFormat.printable(value, settings.nullText()), value instanceof Number));
 		}
 		return cells;

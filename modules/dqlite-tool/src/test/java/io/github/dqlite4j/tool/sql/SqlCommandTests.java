@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -54,6 +56,16 @@ class SqlCommandTests {
 		assertThat(run.err()).containsPattern("The database 'shpo' is empty.*--database: .*shop")
 			.doesNotContain("unused");
 		assertThat(run("-c", "select * from nowhere").err()).contains("no such table").doesNotContain("is empty");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "table", "line", "csv" })
+	void decimalsKeepTheirScale(String mode) {
+		String out = Tool.run("sql", "--url", node.url("prices_" + mode) + "?strict=true", "--mode", mode, "-c",
+				"create table p (a numeric(8,2), b numeric(12,10)); insert into p values (12.50, 0.00000001), (3, null); select * from p")
+			.ok()
+			.out();
+		assertThat(out).contains("12.50", "3.00", "0.0000000100");
 	}
 
 	@Test
