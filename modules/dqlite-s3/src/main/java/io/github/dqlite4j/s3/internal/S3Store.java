@@ -5,9 +5,12 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +21,7 @@ import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.core.SdkServiceClientConfiguration;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -43,6 +47,11 @@ final class S3Store implements ArchiveStore {
 	private static final int MOST_PARTS = 10_000;
 
 	private static final long SLOWEST_BYTES_PER_SECOND = 32 * 1024;
+
+	private static final int DOWNLOAD_ATTEMPTS = 5;
+
+	/** An attempt that gets so many bytes further does not count as failed. */
+	private static final long HEADWAY = 1024 * 1024;
 
 	private final S3Location location;
 
@@ -157,9 +166,46 @@ final class S3Store implements ArchiveStore {
 
 	@Override
 	public void get(String name, Path file) throws IOException {
-		try (ResponseInputStream<GetObjectResponse> in = this.client.getObject(
-				(request) -> request.bucket(this.bucket).key(this.location.key(name)).overrideConfiguration(limit(0)));
-				OutputStream out = Files.newOutputStream(file)) {
+		try (FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
+				StandardOpenOption.TRUNCATE_EXISTING)) {
+			long furthest = 0;
+			int failures = 0;
+			while (true) {
+				try {
+					downloadRest(name, out);
+					return;
+				}
+				catch (IOException ex) {
+					// the SDK repeats a request, but not the reading of its answer
+					failures += (out.position() - furthest < HEADWAY) ? 1 : 0;
+					furthest = Math.max(furthest, out.position());
+					if (failures == DOWNLOAD_ATTEMPTS) {
+						throw ex;
+					}
+				}
+			}
+		}
+		catch (NoSuchKeyException ex) {
+			throw new NoSuchFileException(this + "/" + name);
+		}
+		catch (IOException | SdkException | UncheckedIOException | IllegalStateException ex) {
+			throw failure("read " + name + " from", ex);
+		}
+	}
+
+	/**
+	 * Objects never change, so a download can go on where it was cut. It asks for the
+	 * last byte again, because a server refuses an empty range.
+	 */
+	private void downloadRest(String name, FileChannel file) throws IOException {
+		long from = Math.max(0, file.position() - 1);
+		try (ResponseInputStream<GetObjectResponse> in = this.client.getObject((request) -> request.bucket(this.bucket)
+			.key(this.location.key(name))
+			.range((from > 0) ? "bytes=" + from + "-" : null)
+			.overrideConfiguration(limit(0)))) {
+			// a server may ignore the range
+			OutputStream out = Channels
+				.newOutputStream(file.truncate((in.response().contentRange() != null) ? from : 0));
 			long began = System.nanoTime();
 			long received = 0;
 			byte[] buffer = new byte[64 * 1024];
@@ -177,11 +223,8 @@ final class S3Store implements ArchiveStore {
 				throw new IOException("the connection ended after " + received + " of " + size + " bytes");
 			}
 		}
-		catch (NoSuchKeyException ex) {
-			throw new NoSuchFileException(this + "/" + name);
-		}
-		catch (IOException | SdkException | UncheckedIOException | IllegalStateException ex) {
-			throw failure("read " + name + " from", ex);
+		catch (RetryableException | UncheckedIOException ex) {
+			throw new IOException(ex.getMessage(), ex);
 		}
 	}
 

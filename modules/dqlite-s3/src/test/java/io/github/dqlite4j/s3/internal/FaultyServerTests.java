@@ -7,9 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import com.sun.net.httpserver.HttpServer;
@@ -28,6 +30,7 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -102,6 +105,35 @@ class FaultyServerTests {
 		try (ArchiveStore store = ArchiveStore.open("s3://bucket", settings())) {
 			assertThatIOException().isThrownBy(() -> store.get("a", this.directory.resolve("a")))
 				.withMessageContaining("Can't read a");
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, 9", "false, 2" })
+	void finishesADownloadThatIsCut(boolean knowsRanges, int cuts) throws IOException {
+		byte[] content = new byte[20 << 20];
+		new Random(1).nextBytes(content);
+		AtomicInteger requests = new AtomicInteger();
+		this.server.createContext("/", (exchange) -> {
+			String range = exchange.getRequestHeaders().getFirst("Range");
+			int from = (knowsRanges && range != null) ? Integer.parseInt(range.replaceAll("\\D", "")) : 0;
+			if (from > 0) {
+				exchange.getResponseHeaders()
+					.add("Content-Range", "bytes " + from + "-" + (content.length - 1) + "/" + content.length);
+			}
+			exchange.sendResponseHeaders((from > 0) ? 206 : 200, content.length - from);
+			exchange.getResponseBody()
+				.write(content, from, (requests.incrementAndGet() <= cuts) ? 2 << 20 : content.length - from);
+			exchange.getResponseBody().flush();
+			exchange.close();
+		});
+		try (S3Client client = client(endpoint()); ArchiveStore own = ArchiveStore.open("s3://bucket", settings())) {
+			for (ArchiveStore store : List.of(own, S3StoreProvider.open("s3://bucket", client))) {
+				requests.set(0);
+				store.get("a", this.directory.resolve("a"));
+				assertThat(Arrays.mismatch(Files.readAllBytes(this.directory.resolve("a")), content)).isNegative();
+				assertThat(requests).hasValue(cuts + 1);
+			}
 		}
 	}
 
