@@ -1,9 +1,11 @@
 package io.github.dqlite4j.node.archive;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -11,18 +13,30 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.UUID;
 import java.util.function.ObjLongConsumer;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A store in a directory. A volume that is not mounted must not pass for an empty store.
- * So the directory itself is never created.
+ * So the directory itself is never created. What is in it gets the directory's group and
+ * mode, without the rights of others.
  */
 final class FileStore implements ArchiveStore {
 
 	private static final String UNFINISHED = ".unfinished";
 
 	private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
+
+	private static final int OWNER_RIGHTS = 0700;
+
+	private static final int FILE_RIGHTS = 0660;
+
+	/** Includes the bit with which a folder passes its group on. */
+	private static final int FOLDER_RIGHTS = 02770;
+
+	private static final Logger logger = LoggerFactory.getLogger(FileStore.class);
 
 	private final Path root;
 
@@ -55,9 +69,12 @@ final class FileStore implements ArchiveStore {
 		create(folder);
 		create(unfinished);
 		removeAbandoned(unfinished);
-		Path temporary = unfinished.resolve(UUID.randomUUID().toString());
+		Path temporary = Files.createTempFile(unfinished, "", "");
 		try {
-			Files.copy(file, temporary);
+			try (OutputStream out = Files.newOutputStream(temporary)) {
+				Files.copy(file, out);
+			}
+			setRights(temporary, FILE_RIGHTS);
 			sync(temporary);
 			Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
 			sync(folder);
@@ -69,12 +86,38 @@ final class FileStore implements ArchiveStore {
 
 	private void create(Path folder) throws IOException {
 		Path parent = folder.getParent();
-		if (parent != null && !Files.isDirectory(folder)) {
-			create(parent);
+		if (parent == null || folder.equals(this.root)) {
+			return;
+		}
+		create(parent);
+		if (!Files.isDirectory(folder)) {
 			checkRoot();
 			Files.createDirectories(folder);
 			sync(parent);
 		}
+		// also closes a folder in which an earlier release has left readable logs
+		setRights(folder, FOLDER_RIGHTS);
+	}
+
+	private void setRights(Path path, int most) {
+		try {
+			int mode = ((int) Files.getAttribute(this.root, "unix:mode") | OWNER_RIGHTS) & most;
+			Object group = Files.getAttribute(this.root, "unix:gid");
+			if (!group.equals(Files.getAttribute(path, "unix:gid"))) {
+				Files.setAttribute(path, "unix:mode", mode & OWNER_RIGHTS);
+				Files.setAttribute(path, "unix:gid", group);
+			}
+			Files.setAttribute(path, "unix:mode", mode);
+		}
+		catch (IOException | UnsupportedOperationException ex) {
+			// some mounts have fixed rights, and only a member can give a file to a group
+			logger.trace("{} does not get the mode or group of {}", path, this.root, ex);
+		}
+	}
+
+	private IOException denied(AccessDeniedException ex) {
+		return new IOException("The user " + System.getProperty("user.name") + " may not read " + ex.getFile()
+				+ ". Run as the user of the nodes, or as a member of the group of " + this.root, ex);
 	}
 
 	private static void removeAbandoned(Path unfinished) throws IOException {
@@ -97,7 +140,13 @@ final class FileStore implements ArchiveStore {
 	@Override
 	public void get(String name, Path file) throws IOException {
 		checkRoot();
-		Files.copy(this.root.resolve(name), file, StandardCopyOption.REPLACE_EXISTING);
+		Path object = this.root.resolve(name);
+		try {
+			Files.copy(object, file, StandardCopyOption.REPLACE_EXISTING);
+		}
+		catch (AccessDeniedException ex) {
+			throw Files.isReadable(object) ? ex : denied(ex);
+		}
 	}
 
 	@Override
@@ -114,6 +163,9 @@ final class FileStore implements ArchiveStore {
 		}
 		catch (NoSuchFileException ex) {
 			checkRoot();
+		}
+		catch (AccessDeniedException ex) {
+			throw denied(ex);
 		}
 		catch (DirectoryIteratorException ex) {
 			throw new IOException("The folder " + folder + " of " + this + " can't be listed", ex);
