@@ -32,7 +32,7 @@ final class LeaderBackupSource implements ScheduledBackup.Source {
 	LeaderBackupSource(Cluster cluster, Turn turn, BackupListener listener) {
 		this.cluster = cluster;
 		this.turn = turn;
-		this.listener = listener;
+		this.listener = new UnfinishedRestoreCheck(listener);
 	}
 
 	@Override

@@ -241,14 +241,23 @@ class DqliteBackupAutoConfigurationTests {
 	}
 
 	@Test
-	void rejectsABackupTakenDuringARestore() throws Exception {
-		Path file = this.directory.resolve("half.db");
-		try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
-				Statement statement = connection.createStatement()) {
-			statement.execute("CREATE TABLE dqlite_unfinished_restore (source TEXT)");
-		}
-		assertThatIOException().isThrownBy(() -> new IntegrityCheck().complete(new DatabaseName("app"), file))
-			.withMessageContaining("was not finished");
+	void rejectsABackupTakenDuringARestoreAlsoWithoutTheCheck() {
+		embedded().withPropertyValues("spring.datasource.dqlite.backup.schedule=0 0 0 1 1 *").run((context) -> {
+			JdbcTemplate jdbc = new JdbcTemplate(context.getBean(DataSource.class));
+			LeaderBackupSource source = new LeaderBackupSource(
+					Cluster.shared(context.getBean(ClusterObserver.class).options()), () -> true, BackupListener.NONE);
+			// the schema grows from one page to several
+			for (int i = 0; i < 6; i++) {
+				Path file = this.directory.resolve(i + ".db");
+				jdbc.execute("CREATE TABLE dqlite_unfinished_restore (source TEXT)");
+				jdbc.execute("CREATE TABLE t" + i + " (a TEXT DEFAULT '" + "x".repeat(1900) + "')");
+				assertThatIOException().isThrownBy(() -> source.copyTo("app", file))
+					.withMessageContaining("was not finished");
+				assertThat(file).doesNotExist();
+				jdbc.execute("DROP TABLE dqlite_unfinished_restore");
+				assertThat(source.copyTo("app", file).file()).exists();
+			}
+		});
 	}
 
 	@Test
