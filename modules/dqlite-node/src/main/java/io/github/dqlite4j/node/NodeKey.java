@@ -126,7 +126,8 @@ public enum NodeKey {
 
 	RESTORE("restore", ValueType.text("SOURCE"), null,
 			"Data with which a new cluster starts: latest or a time such as 2026-11-21T14:30:00Z from the archive, or"
-					+ " backups as DATABASE=FILE,... It has no effect on a node that has data or joins a cluster."),
+					+ " backups as DATABASE=FILE,... Add @ID to a moment to name its history."
+					+ " It has no effect on a node that has data or joins a cluster."),
 
 	MEMORY("memory",
 			ValueType.size(
@@ -138,7 +139,10 @@ public enum NodeKey {
 	MAX_CONNECTIONS("max-connections",
 			ValueType.count((count) -> count >= 0, "The maximum number of connections must not be negative"), null,
 			"Number of connections that clients may have open, 0 for no limit. Default: as many as the memory and the"
-					+ " process's limits of open files and threads allow.");
+					+ " process's limits of open files and threads allow."),
+
+	ARCHIVE_READ_ONLY("archive-read-only", ValueType.flag(), "false",
+			"Whether the node only restores from the archive and never writes to it, as for a copy of production.");
 
 	private final String key;
 

@@ -234,7 +234,8 @@ final class NodeStartup {
 	 */
 	private NodeIdentity identify(@Nullable NodeIdentity stored, AdvertisedAddress address, boolean isConfigured,
 			List<NodeAddress> peers, Deadline deadline, NodeLauncher launcher) throws NodeStartException {
-		FirstData data = new FirstData(this.settings.get(NodeKey.RESTORE), this.store, this.directory);
+		FirstData data = new FirstData(this.settings.get(NodeKey.RESTORE), this.store, isArchiveReadOnly(),
+				this.directory);
 		boolean isUndecided = stored == null || stored.id() == NodeIdentity.FOUNDER && stored.state() == State.CREATED
 				&& this.directory.removeUnfinishedBootstrap();
 		if (stored == null || isUndecided && (!peers.isEmpty() || data.isConfigured())) {
@@ -258,6 +259,10 @@ final class NodeStartup {
 			return new AddressChange(this.engine, this.directory).apply(stored, address, !isConfigured);
 		}
 		return stored;
+	}
+
+	private boolean isArchiveReadOnly() {
+		return this.settings.flag(NodeKey.ARCHIVE_READ_ONLY);
 	}
 
 	private boolean hasJoin() {
@@ -316,7 +321,10 @@ final class NodeStartup {
 	}
 
 	private @Nullable Archiver startArchiver(NodeEndpoint own, Membership membership) {
-		if (this.store == null) {
+		if (this.store == null || isArchiveReadOnly()) {
+			if (this.store != null) {
+				logger.info("Nothing is archived to {}, because archive-read-only is set", this.store);
+			}
 			Archiver.removeSpool(this.directory.path());
 			return null;
 		}

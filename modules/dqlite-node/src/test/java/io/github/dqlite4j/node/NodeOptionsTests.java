@@ -29,7 +29,7 @@ public class NodeOptionsTests {
 			case "TIME" -> "7777ms";
 			case "SIZE" -> "77777777B";
 			case "NUMBER" -> "777";
-			case "BOOLEAN" -> "false";
+			case "BOOLEAN" -> String.valueOf(NodeOptions.of(Path.of("x")).get(key).equals("false"));
 			default -> key.isList() ? "a:1,b:2" : "a:1";
 		};
 	}

@@ -39,6 +39,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -148,14 +150,24 @@ class RestoreAtStartTests {
 		assertStartsWith(5, "killed", "latest");
 	}
 
-	@Test
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
 	@Tag("slow")
-	void threeEmptyNodesComeBackAsOneCluster() throws Exception {
+	void threeEmptyNodesComeBackAsOneCluster(boolean afterRehearsal) throws Exception {
+		String history = new Archive(ArchiveStore.open(archive("archive"), Map.of())).historyIds().get(0);
+		String restore = afterRehearsal ? "latest@" + history : "latest";
+		if (afterRehearsal) {
+			try (DqliteNode production = builder("lost", "latest").start()) {
+				assertStartsWith(5, "staging", "latest");
+				assertThat(Ledger.payments(production.address())).isEqualTo(5);
+			}
+			assertRefused(builder("new", "latest"), "is ambiguous");
+		}
 		List<String> addresses = List.of(FreePort.address(), FreePort.address(), FreePort.address());
 		ExecutorService threads = Executors.newCachedThreadPool();
 		List<Future<DqliteNode>> starts = addresses.stream()
 			.map((address) -> threads
-				.submit(() -> builder("node" + addresses.indexOf(address), "latest").address(address)
+				.submit(() -> builder("node" + addresses.indexOf(address), restore).address(address)
 					.join(addresses)
 					.start()))
 			.toList();

@@ -203,6 +203,12 @@ public class DqliteNodeProperties {
 	private DataSize archiveSpool = DataSize.ofGigabytes(1);
 
 	/**
+	 * Whether the node only restores from the archive and never writes to it, as for a
+	 * copy of production.
+	 */
+	private boolean archiveReadOnly;
+
+	/**
 	 * Data with which a new cluster starts: "latest" or a time from the archive, or a
 	 * backup file. No effect on a node that has data or joins a cluster.
 	 */
@@ -480,6 +486,14 @@ public class DqliteNodeProperties {
 
 	public void setArchiveSpool(DataSize archiveSpool) {
 		this.archiveSpool = archiveSpool;
+	}
+
+	public boolean isArchiveReadOnly() {
+		return this.archiveReadOnly;
+	}
+
+	public void setArchiveReadOnly(boolean archiveReadOnly) {
+		this.archiveReadOnly = archiveReadOnly;
 	}
 
 	public @Nullable String getRestore() {

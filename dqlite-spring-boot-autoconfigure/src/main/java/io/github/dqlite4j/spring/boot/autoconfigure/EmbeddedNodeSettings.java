@@ -95,6 +95,7 @@ record EmbeddedNodeSettings(NodeOptions node, @Nullable NodeEngine engine, NodeI
 			case ARCHIVE -> properties.getArchive();
 			case ARCHIVE_INTERVAL -> properties.getArchiveInterval();
 			case ARCHIVE_RETENTION -> properties.getArchiveRetention();
+			case ARCHIVE_READ_ONLY -> properties.isArchiveReadOnly();
 			case RESTORE -> properties.getRestore();
 			case ARCHIVE_SPOOL -> properties.getArchiveSpool();
 		};

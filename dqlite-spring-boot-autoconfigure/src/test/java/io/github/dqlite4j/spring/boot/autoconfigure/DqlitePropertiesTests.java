@@ -79,7 +79,7 @@ class DqlitePropertiesTests {
 		String value = switch (key.label()) {
 			case "TIME" -> "7777ms";
 			case "SIZE" -> "77MB";
-			case "BOOLEAN" -> "false";
+			case "BOOLEAN" -> String.valueOf(NodeOptions.of(Path.of("x")).get(key).equals("false"));
 			default -> "777";
 		};
 		NodeOptions options = EmbeddedNodeSettings.of(bind(Map.of("node." + key.key(), value)).getNode(), null).node();

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * are normal
  * @param spoolBytes the size of the log that the node keeps for the archive
  * @param gaps how many gaps the node has recorded since it started
- * @param problem why the last attempt failed, or {@code null} if it succeeded
+ * @param problem why the last attempt failed, or that another cluster writes to the
+ * archive; otherwise {@code null}
  */
 public record ArchiveStatus(Duration lag, long spoolBytes, long gaps, @Nullable String problem) {
 

@@ -47,7 +47,7 @@ final class ArchiveSource {
 	private @Nullable Long entry;
 
 	@Option(names = "--history", paramLabel = "ID",
-			description = "History in the archive. Default: the newest that had begun at that moment.")
+			description = "History in the archive. Default: the newest that had begun at that moment, unless that is ambiguous.")
 	private @Nullable String history;
 
 	@Option(names = "--from", paramLabel = "NAME", description = "Database in the archive. Needed if it has several.")

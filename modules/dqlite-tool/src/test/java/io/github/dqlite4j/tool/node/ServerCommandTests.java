@@ -30,7 +30,7 @@ class ServerCommandTests {
 	@ParameterizedTest
 	@EnumSource
 	void hasAnOptionForEverySetting(NodeKey key) {
-		String value = key.label().equals("BOOLEAN") ? "false" : "777";
+		String value = key.label().equals("BOOLEAN") ? String.valueOf(DEFAULTS.get(key).equals("false")) : "777";
 		assertThat(parse("x", "--" + key.key(), " " + value + " ")).isEqualTo(DEFAULTS.with(key, value))
 			.isNotEqualTo(DEFAULTS);
 	}

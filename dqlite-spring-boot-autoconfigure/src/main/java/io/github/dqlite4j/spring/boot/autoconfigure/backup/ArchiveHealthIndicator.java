@@ -23,13 +23,20 @@ final class ArchiveHealthIndicator extends AbstractHealthIndicator {
 
 	private final Duration limit;
 
-	ArchiveHealthIndicator(ArchivingNode node, Duration interval) {
+	private final boolean isReadOnly;
+
+	ArchiveHealthIndicator(ArchivingNode node, Duration interval, boolean isReadOnly) {
+		this.isReadOnly = isReadOnly;
 		this.node = node;
 		this.limit = TOLERATED_LAG.plus(interval.multipliedBy(TOLERATED_INTERVALS));
 	}
 
 	@Override
 	protected void doHealthCheck(Health.Builder builder) {
+		if (this.isReadOnly) {
+			builder.up().withDetail("readOnly", true);
+			return;
+		}
 		ArchiveStatus status = this.node.archiveStatus();
 		if (status == null) {
 			builder.status(BackupHealthIndicator.WARNING)

@@ -42,7 +42,8 @@ public final class DqliteArchiveAutoConfiguration {
 		@Bean
 		@ConditionalOnMissingBean(name = { "dqliteArchiveHealthIndicator", "dqliteArchiveHealthContributor" })
 		HealthContributor dqliteArchiveHealthContributor(ArchivingNode node, DqliteProperties properties) {
-			return new ArchiveHealthIndicator(node, properties.getNode().getArchiveInterval());
+			return new ArchiveHealthIndicator(node, properties.getNode().getArchiveInterval(),
+					properties.getNode().isArchiveReadOnly());
 		}
 
 	}

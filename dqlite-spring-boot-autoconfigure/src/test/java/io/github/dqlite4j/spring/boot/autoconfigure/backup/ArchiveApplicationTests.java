@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -12,10 +13,13 @@ import javax.sql.DataSource;
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.backup.BackupListener;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
+import io.github.dqlite4j.node.archive.ArchiveStore;
+import io.github.dqlite4j.node.internal.archive.Archive;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.NodeIsolation;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.S3Server;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +39,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -74,6 +79,26 @@ class ArchiveApplicationTests {
 		assertThatException().isThrownBy(() -> live(archive()));
 		assertThat(output).contains("APPLICATION FAILED TO START", "The property is " + NODE + "restore");
 		live(archive(), "restore=latest");
+	}
+
+	@Test
+	void rehearsalIsHealthyOnlyIfItDoesNotWrite() throws IOException {
+		Path archive = Files.createDirectory(this.directory.resolve("archive"));
+		live(archive());
+		String history = new Archive(ArchiveStore.open("file:" + archive, Map.of())).historyIds().get(0);
+		try (ConfigurableApplicationContext staging = start(archive(), "restore=latest", "archive-read-only=true",
+				"data-dir=" + this.directory.resolve("reading"))) {
+			assertThat(new JdbcTemplate(staging.getBean(DataSource.class)).update("DELETE FROM life")).isEqualTo(2);
+			assertThat(health(staging)).startsWith("UP");
+		}
+		start(archive(), "restore=latest", "data-dir=" + this.directory.resolve("writing")).close();
+		try (ConfigurableApplicationContext production = start(archive(),
+				"data-dir=" + this.directory.resolve("data0"))) {
+			Awaiting.until("production warns", () -> health(production).contains("Another cluster has written"));
+			assertThat(health(production)).startsWith("WARNING");
+		}
+		assertRefused("is ambiguous", archive(), "restore=latest");
+		live(archive(), "restore=latest@" + history);
 	}
 
 	@Test
@@ -130,6 +155,10 @@ class ArchiveApplicationTests {
 			assertThat(first.getBeanFactory().getDependentBeans("s3")).contains("dqliteEmbeddedNode");
 		}
 		live(archive, "restore=latest");
+	}
+
+	private static String health(ConfigurableApplicationContext application) {
+		return String.valueOf(application.getBean("dqliteArchiveHealthContributor", HealthIndicator.class).health());
 	}
 
 	private void assertRefused(String message, String... settings) {

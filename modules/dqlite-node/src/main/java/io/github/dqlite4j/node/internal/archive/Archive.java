@@ -3,7 +3,6 @@ package io.github.dqlite4j.node.internal.archive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -67,13 +66,30 @@ public final class Archive {
 	 * @param historyId the history, or {@code null} for the newest that had begun by then
 	 * @param directory gets the files, and has none of them after a failure
 	 * @throws UnreachableMomentException if the archive lacks what the moment needs
+	 * @throws AmbiguousRestoreException if several histories or entries could be meant
 	 */
 	public Replayed replay(@Nullable String historyId, Moment moment, Path directory, Progress progress)
 			throws IOException {
 		List<String> warnings = new ArrayList<>();
-		HistoryStore history = (historyId != null) ? named(historyId) : choose(moment.time(), warnings);
 		Files.createDirectories(directory);
+		HistoryStore history = (historyId != null) ? named(historyId)
+				: new HistoryChoice(this.store).choose(moment, directory, warnings);
 		return new Replay(history, moment, directory, progress).run(warnings);
+	}
+
+	/**
+	 * Say in a few words from where the cluster of a history had its first data.
+	 */
+	public String origin(String historyId) throws IOException {
+		return new HistoryChoice(this.store).origin(historyId);
+	}
+
+	/**
+	 * Return whether a history has neither a base nor commits.
+	 * @param directory a place for downloads
+	 */
+	public boolean isBlank(String historyId, Path directory) throws IOException {
+		return new HistoryStore(this.store, historyId).isBlank(directory);
 	}
 
 	private HistoryStore named(String id) throws IOException {
@@ -83,37 +99,6 @@ public final class Archive {
 					+ (ids.isEmpty() ? "none" : String.join(", ", ids)) + ".", null);
 		}
 		return new HistoryStore(this.store, id);
-	}
-
-	private HistoryStore choose(@Nullable Instant time, List<String> warnings) throws IOException {
-		List<HistoryName> names = HistoryName.list(this.store);
-		List<String> lost = HistoryName.lost(this.store);
-		if (names.isEmpty() && lost.size() == 1) {
-			warnings
-				.add("The folder 'histories' of the archive has lost its object. Check what deletes from the store.");
-			return new HistoryStore(this.store, lost.get(0));
-		}
-		if (!lost.isEmpty()) {
-			throw new UnreachableMomentException("The folder 'histories' of " + this.store + " lacks the object for "
-					+ String.join(" and ", lost) + ", so the order of the histories is unknown. Choose one with"
-					+ " 'dqlite restore --history', or move the others out of the archive.", null);
-		}
-		if (names.isEmpty()) {
-			throw new UnreachableMomentException("There is no archive in " + this.store + ". Check the URL.", null);
-		}
-		HistoryName chosen = names.stream()
-			.filter((name) -> time == null || name.begun() <= Micros.of(time))
-			.reduce(names.get(0), (older, newer) -> newer);
-		for (HistoryName older : names.subList(0, names.indexOf(chosen))) {
-			if (new HistoryStore(this.store, older.id()).tail()
-				.logs()
-				.stream()
-				.anyMatch((log) -> log.latest() > chosen.begun())) {
-				warnings.add("This is the history " + chosen.id() + ", but the cluster " + older.id()
-						+ " went on committing after it had begun. Name that history if it is the one you want.");
-			}
-		}
-		return new HistoryStore(this.store, chosen.id());
 	}
 
 	/**

@@ -24,6 +24,11 @@ public record ArchiveSettings(ArchiveStore store, Duration interval, Duration re
 		return Deadline.within(this.interval.multipliedBy(count));
 	}
 
+	Deadline withinBasePeriod(int intervals) {
+		Duration usual = this.interval.multipliedBy(intervals);
+		return Deadline.within((usual.compareTo(basePeriod()) < 0) ? usual : basePeriod());
+	}
+
 	/**
 	 * Return the age at which a base gets a successor.
 	 */

@@ -30,7 +30,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Archives the commits of a running node. One thread follows the engine and fills the
- * spool, one uploads the log, and one the bases. The engine waits for none of them.
+ * spool, one uploads the log, and one the bases. Others prune, and look for other
+ * clusters. The engine waits for none of them.
  */
 public final class Archiver {
 
@@ -158,9 +159,15 @@ public final class Archiver {
 		LogShipper shipper = new LogShipper(history, this.settings, this.commits, log, spool, begun);
 		BaseKeeper keeper = new BaseKeeper(history, this.settings, this.commits, shipper, log, spool, begun);
 		JoinNotice notice = new JoinNotice(this.settings, history.id(), spool, this.lacksJoin);
-		Work started = new Work(spool, log, shipper, keeper,
+		Pruner pruner = new Pruner(history, this.settings, shipper, spool);
+		OverlapWatch overlaps = new OverlapWatch(history, this.settings, this.commits, spool,
+				identity.recoveredFrom().orElse(null));
+		Work started = new Work(spool, log, shipper, keeper, overlaps,
 				List.of(new Chore("log", history.store(), () -> shipper.run(this.hasStopped)),
 						new Chore("base", history.store(), () -> keeper.run(this.hasStopped)),
+						new Chore("prune", history.store(),
+								() -> !this.hasStopped && pruner.run(archived() < this.commits.committed())),
+						new Chore("overlap", history.store(), () -> overlaps.run(this.hasStopped)),
 						new Chore("notice", history.store(), notice)));
 		this.work = started;
 		logger.info("Archiving to {} as the history {}", history.store(), history.id());
@@ -198,8 +205,9 @@ public final class Archiver {
 		if (current == null) {
 			return new ArchiveStatus(lag(), 0, 0, problem);
 		}
+		problem = (problem != null) ? problem : current.problem();
 		return new ArchiveStatus(lag(), current.spool.bytes(), current.keeper.gaps(),
-				(problem != null) ? problem : current.problem());
+				(problem != null) ? problem : current.overlaps.problem());
 	}
 
 	/**
@@ -267,8 +275,8 @@ public final class Archiver {
 		Deadline deadline = Deadline.within(FLUSH_TIMEOUT);
 		Deadline failing = Deadline.within(FAILING_TIMEOUT);
 		long cursor = current.shipper.cursor();
-		while (!current.keeper.hasFinished()) {
-			if (current.problem() == null || current.shipper.cursor() != cursor) {
+		while (!current.keeper.hasFinished() || !current.overlaps.hasFinished()) {
+			if (current.uploadsWork() || current.shipper.cursor() != cursor) {
 				cursor = current.shipper.cursor();
 				failing = Deadline.within(FAILING_TIMEOUT);
 			}
@@ -280,10 +288,18 @@ public final class Archiver {
 		return true;
 	}
 
-	private record Work(Spool spool, LocalLog log, LogShipper shipper, BaseKeeper keeper, List<Chore> chores) {
+	private record Work(Spool spool, LocalLog log, LogShipper shipper, BaseKeeper keeper, OverlapWatch overlaps,
+			List<Chore> chores) {
 
 		void updateSpool(long committed) throws IOException {
 			this.spool.update(this.shipper.cursor(), Math.min(committed, this.log.closed()));
+		}
+
+		/**
+		 * The first two chores upload. A failure of another is no reason to give them up.
+		 */
+		boolean uploadsWork() {
+			return this.chores.stream().limit(2).allMatch((chore) -> chore.problem() == null);
 		}
 
 		@Nullable String problem() {

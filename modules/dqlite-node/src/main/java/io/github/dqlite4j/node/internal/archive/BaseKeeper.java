@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -23,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees to it that the uploaded log leads back to a base without a hole, and deletes what
- * has expired. It has a thread of its own, so that commits do not wait for a large base.
+ * Sees to it that the uploaded log leads back to a base without a hole. It has a thread
+ * of its own, so that commits do not wait for a large base.
  */
 final class BaseKeeper {
 
@@ -44,8 +42,6 @@ final class BaseKeeper {
 
 	private static final int NAMES_PER_REQUEST = 1000;
 
-	private static final int DELETIONS_AT_ONCE = 100;
-
 	private final HistoryStore history;
 
 	private final ArchiveSettings settings;
@@ -62,8 +58,6 @@ final class BaseKeeper {
 
 	private final Set<Long> gaps = ConcurrentHashMap.newKeySet();
 
-	private final Deque<Item> expired = new ArrayDeque<>();
-
 	/**
 	 * The shipper's breaks when the history was last found whole, or -1 if it was not.
 	 */
@@ -76,8 +70,6 @@ final class BaseKeeper {
 	private Deadline nextAttempt = Deadline.within(Duration.ZERO);
 
 	private Deadline nextAudit = this.nextAttempt;
-
-	private Deadline nextExpiry = this.nextAttempt;
 
 	/** Until when a follower leaves a hole to the leader. */
 	private @Nullable Deadline patience;
@@ -129,19 +121,13 @@ final class BaseKeeper {
 		if (!this.shipper.hasRun() || !(isLast ? isInDoubt : this.nextAttempt.isOver())) {
 			return false;
 		}
-		if (!isInDoubt && !isAuditDue && this.expired.isEmpty()) {
+		if (!isInDoubt && !isAuditDue) {
 			return false;
 		}
 		this.nextAttempt = this.settings.afterIntervals(1);
 		Path scratch = this.spool.temporary();
 		try {
-			if (isInDoubt || isAuditDue) {
-				audit(isLast, scratch);
-			}
-			for (int i = 0; i < DELETIONS_AT_ONCE && !isLast && !this.expired.isEmpty(); i++) {
-				this.history.delete(this.expired.element());
-				this.expired.remove();
-			}
+			audit(isLast, scratch);
 			return true;
 		}
 		finally {
@@ -175,20 +161,12 @@ final class BaseKeeper {
 			// soon
 			this.nextAttempt = this.settings.afterIntervals(WAIT_INTERVALS);
 			renewIfDue(tail, base);
-			if (this.nextExpiry.isOver()) {
-				findExpired(tail, scratch);
-				this.nextExpiry = after(AUDIT_INTERVALS);
-			}
 		}
 		this.auditedCursor = cursor;
 		// a short log is cheap to list, so the uploader soon notices a lost object
 		int requests = 1 + tail.logs().size() / NAMES_PER_REQUEST;
-		this.nextAudit = after(isOurs ? Math.min(AUDIT_INTERVALS, WAIT_INTERVALS * requests) : AUDIT_INTERVALS);
-	}
-
-	private Deadline after(int intervals) {
-		Duration usual = this.settings.interval().multipliedBy(intervals);
-		return Deadline.within((usual.compareTo(this.settings.basePeriod()) < 0) ? usual : this.settings.basePeriod());
+		this.nextAudit = this.settings
+			.withinBasePeriod(isOurs ? Math.min(AUDIT_INTERVALS, WAIT_INTERVALS * requests) : AUDIT_INTERVALS);
 	}
 
 	/**
@@ -266,35 +244,6 @@ final class BaseKeeper {
 		}
 		finally {
 			Files.deleteIfExists(held);
-		}
-	}
-
-	/**
-	 * Queue what is older than the oldest base that is needed, if that base is sound.
-	 * Bases come first, so that none is ever left without its log.
-	 */
-	private void findExpired(Catalog tail, Path scratch) throws IOException {
-		long now = Micros.now();
-		long retention = TimeUnit.MICROSECONDS.convert(this.settings.retention());
-		long oldest = tail.bases().get(0).last();
-		if (retention == 0 || !this.expired.isEmpty()
-				|| tail.bases()
-					.stream()
-					.noneMatch((base) -> base.last() > oldest && base.latest() <= now - retention)) {
-			return;
-		}
-		Catalog catalog = this.history.catalog();
-		Item kept = catalog.oldestNeeded(now, retention).orElse(null);
-		if (kept == null || kept.last() <= oldest) {
-			return;
-		}
-		try {
-			this.spool.requireRoomFor(kept.size());
-			this.history.get(kept, scratch);
-			catalog.all().filter((item) -> item.last() < kept.last()).forEach(this.expired::add);
-		}
-		catch (HistoryStore.BadItemException ex) {
-			logger.error("{} The archive {} keeps the base before it.", ex.getMessage(), this.history.store());
 		}
 	}
 

@@ -27,6 +27,10 @@ record Catalog(List<Item> bases, List<Item> gaps, List<Item> logs) {
 		return all().mapToLong(Item::last).max().orElse(0);
 	}
 
+	Catalog withBase(Item base) {
+		return new Catalog(List.of(base), this.gaps, this.logs);
+	}
+
 	Catalog without(Item item) {
 		Predicate<Item> other = Predicate.not(item::equals);
 		return new Catalog(this.bases.stream().filter(other).toList(), this.gaps,
@@ -96,20 +100,24 @@ record Catalog(List<Item> bases, List<Item> gaps, List<Item> logs) {
 	/**
 	 * Return the newest base from which all moments within the retention can be reached.
 	 * A clock that has jumped must not make young data look old. So the steps between the
-	 * later logs must add up to the retention too, without the longest step.
+	 * later logs must add up to the retention too. A step back counts against them. Steps
+	 * beyond the retention are left out, and so is the longest of the others.
 	 * @param now the time in microseconds
 	 * @param retention its length in microseconds
+	 * @param waited for how long the newest log is known to have existed
 	 */
-	Optional<Item> oldestNeeded(long now, long retention) {
+	Optional<Item> oldestNeeded(long now, long retention, long waited) {
 		List<Item> timed = this.logs.stream().filter(Item::hasData).toList();
-		long later = now;
-		long passed = 0;
+		long later = now - waited;
+		long passed = waited;
 		long longest = 0;
 		for (int i = timed.size() - 1; i >= 0; i--) {
 			Item log = timed.get(i);
-			long step = Math.max(0, later - log.latest());
-			passed += step;
-			longest = Math.max(longest, step);
+			long step = later - log.latest();
+			if (Math.abs(step) <= retention) {
+				passed += step;
+				longest = Math.max(longest, step);
+			}
 			later = log.latest();
 			if (passed - longest >= retention && log.latest() <= now - retention) {
 				return baseFor(log.last());

@@ -78,6 +78,9 @@ record HistoryName(long number, String id, long begun) {
 			// it came before this one, and the next restore must know that
 			new HistoryName(0, others.get(0), 0).put(history.store(), spool);
 		}
+		if (!known.isEmpty() && history.tail().all().findAny().isEmpty()) {
+			Origin.noteEnds(history, known, spool.temporary());
+		}
 		long number = known.stream().mapToLong(HistoryName::number).max().orElse(0) + 1;
 		new HistoryName(number, history.id(), begun).put(history.store(), spool);
 	}

@@ -8,6 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 
 import io.github.dqlite4j.node.archive.ArchiveStore;
+import io.github.dqlite4j.node.internal.log.Entry;
+import io.github.dqlite4j.node.internal.log.Seed;
 
 /**
  * The objects of one history.
@@ -43,6 +45,43 @@ record HistoryStore(ArchiveStore store, String id) {
 		List<Item> bases = list(Item.Kind.BASE, 0);
 		return new Catalog(bases, List.of(),
 				list(Item.Kind.LOG, bases.isEmpty() ? 0 : bases.get(bases.size() - 1).last()));
+	}
+
+	/**
+	 * Fetch a log into a directory, and return its entries that change a database.
+	 */
+	List<Entry> commits(Item log, Path directory) throws IOException {
+		List<Entry> entries = new ArrayList<>();
+		try (Downloads downloads = new Downloads(this, List.of(log), directory)) {
+			LogReader.read(log, downloads.next(), log.first() - 1, (entry, pages) -> entries.add(entry));
+		}
+		return entries.stream().filter(Entry::hasData).toList();
+	}
+
+	/**
+	 * Return whether the cluster has left no base, and no commit but that of its
+	 * identity.
+	 * @param directory a place for downloads
+	 */
+	boolean isBlank(Path directory) throws IOException {
+		if (!list(Item.Kind.BASE, 0).isEmpty()) {
+			return false;
+		}
+		Catalog catalog = catalog();
+		if (catalog.reach(Seed.INDEX) < catalog.end()) {
+			return false;
+		}
+		try {
+			for (Item log : catalog.logs()) {
+				if (!commits(log, directory).stream().map(Entry::database).allMatch(Replay.CLUSTER_DATABASE::equals)) {
+					return false;
+				}
+			}
+			return true;
+		}
+		catch (BadItemException ex) {
+			return false;
+		}
 	}
 
 	void put(Item item, Path content) throws IOException {

@@ -18,7 +18,7 @@ public record Moment(@Nullable Instant time, long entry) {
 	public static final Moment LATEST = new Moment(null, Long.MAX_VALUE);
 
 	/**
-	 * Return the moment after the last commit whose time is not later than this one.
+	 * Return the moment before the first commit whose time is later than this one.
 	 */
 	public static Moment at(Instant time) {
 		return new Moment(time, Long.MAX_VALUE);

@@ -1,15 +1,18 @@
 package io.github.dqlite4j.node.internal.archive;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 import io.github.dqlite4j.node.internal.log.DatabaseFiles;
 import io.github.dqlite4j.node.internal.log.Entry;
+import io.github.dqlite4j.node.internal.log.Seed;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the databases of a history as they were at a moment. If an object turns out to
@@ -21,7 +24,7 @@ final class Replay {
 	static final String DIVERGED = "does not continue the log before it: two copies of a cluster have written this history";
 
 	/** Has the identity of the cluster, which a restored one must not inherit. */
-	private static final String CLUSTER_DATABASE = ".cluster";
+	static final String CLUSTER_DATABASE = ".cluster";
 
 	private final HistoryStore history;
 
@@ -31,7 +34,7 @@ final class Replay {
 
 	private final Archive.Progress progress;
 
-	private final long end;
+	private long end;
 
 	private final List<String> faults = new ArrayList<>();
 
@@ -40,6 +43,9 @@ final class Replay {
 	private Catalog catalog;
 
 	private long reached;
+
+	/** Stands in for the first base, if that was never uploaded. */
+	private @Nullable Path rebuiltBase;
 
 	Replay(HistoryStore history, Moment moment, Path directory, Archive.Progress progress) throws IOException {
 		this.history = history;
@@ -51,6 +57,52 @@ final class Replay {
 	}
 
 	Replayed run(List<String> earlierWarnings) throws IOException {
+		try {
+			if (this.catalog.bases().isEmpty()) {
+				rebuildBase();
+			}
+			return replayWithSoundObjects(earlierWarnings);
+		}
+		finally {
+			if (this.rebuiltBase != null) {
+				Files.deleteIfExists(this.rebuiltBase);
+			}
+		}
+	}
+
+	/**
+	 * A cluster can be lost before its first base is uploaded. If it was restored from
+	 * this archive, the same restore gives that base again, page for page. If its log
+	 * begins with the first entry, the base is empty.
+	 */
+	private void rebuildBase() throws IOException {
+		Origin.Position source = Origin.of(this.history).restoredFrom().orElse(null);
+		Map<String, Path> databases = Map.of();
+		Item base = Item.of(Item.Kind.BASE, 0, 0, 0);
+		if (source != null) {
+			Replayed first = new Replay(new HistoryStore(this.history.store(), source.history()),
+					Moment.entry(source.entry()), this.directory, this.progress)
+				.run(List.of());
+			databases = first.databases();
+			base = Item.of(Item.Kind.BASE, 0, Seed.INDEX, Micros.of(first.reached()));
+		}
+		else if (this.catalog.reach(0) == 0) {
+			return;
+		}
+		try {
+			this.rebuiltBase = Files.createTempFile(this.directory, "base-", "");
+			Seed.writeSnapshot(this.rebuiltBase, databases);
+		}
+		finally {
+			for (Path file : databases.values()) {
+				Files.delete(file);
+			}
+		}
+		this.catalog = this.catalog.withBase(base);
+		this.end = this.catalog.end();
+	}
+
+	private Replayed replayWithSoundObjects(List<String> earlierWarnings) throws IOException {
 		while (true) {
 			this.warnings.clear();
 			this.warnings.addAll(earlierWarnings);
@@ -68,34 +120,33 @@ final class Replay {
 	}
 
 	/**
-	 * Find the last entry whose time is not after a given one, and check that no such
-	 * entry can be in a hole behind it.
+	 * Find the entry before the first commit that is later than a time, and check that no
+	 * earlier commit can be in a hole behind it.
 	 */
 	private long entryAt(long time) throws IOException {
-		Item log = this.catalog.logs()
-			.stream()
-			.filter((each) -> each.hasData() && each.earliest() <= time)
-			.reduce((older, newer) -> newer)
-			.orElse(null);
+		Entry last = new CommitTimes(this.history, this.catalog, this.directory).lastAt(time, this.warnings);
 		long target = -1;
 		long knownUntil = 0;
-		if (log != null) {
-			List<Entry> commits = commits(log);
-			int last = IntStream.range(0, commits.size())
-				.filter((i) -> commits.get(i).time() <= time)
-				.max()
+		if (last != null) {
+			Item log = this.catalog.logs()
+				.stream()
+				.filter((each) -> each.first() <= last.index() && each.last() >= last.index())
+				.reduce((older, newer) -> newer)
 				.orElseThrow();
-			if (last + 1 < commits.size()) {
-				return before(commits.get(last + 1), time);
+			for (Entry next : commits(log)) {
+				if (next.index() > last.index()) {
+					warnIfEstimated(next);
+					return next.index() - 1;
+				}
 			}
 			target = log.last();
-			knownUntil = log.latest();
+			knownUntil = last.time();
 		}
 		for (Item base : this.catalog.bases()) {
-			// a base counts as a commit unless the log shows later commits on the way to
-			// it
+			// a base counts as a commit unless the log contradicts its time
 			if (base.last() >= Math.max(1, target) && base.latest() <= time
-					&& (commitsAfter(target).isEmpty() || base.last() > this.catalog.reach(target))) {
+					&& base.latest() >= knownUntil - CommitTimes.SKEW && commitsAfter(target).isEmpty()
+					&& !hasCommitAfter(base, time)) {
 				target = base.last();
 				knownUntil = Math.max(knownUntil, base.latest());
 			}
@@ -114,7 +165,6 @@ final class Replay {
 				throw unreachable(target);
 			}
 		}
-		warnIfClockWentBack(target, time);
 		return target;
 	}
 
@@ -122,10 +172,8 @@ final class Replay {
 		return this.catalog.chain(entry).stream().filter(Item::hasData).findFirst();
 	}
 
-	private long before(Entry next, long time) throws IOException {
-		warnIfEstimated(next);
-		warnIfClockWentBack(next.index() - 1, time);
-		return next.index() - 1;
+	private boolean hasCommitAfter(Item base, long time) {
+		return this.catalog.logs().stream().anyMatch((log) -> log.last() <= base.last() && log.latest() > time);
 	}
 
 	private void warnIfEstimated(Item next) throws IOException {
@@ -145,29 +193,8 @@ final class Replay {
 		}
 	}
 
-	private void warnIfClockWentBack(long target, long time) throws IOException {
-		Item log = this.catalog.logs()
-			.stream()
-			.filter((each) -> each.first() <= target && each.latest() > time)
-			.findFirst()
-			.orElse(null);
-		if (log != null) {
-			commits(log).stream()
-				.filter((entry) -> entry.index() <= target && entry.time() > time && !entry.isEstimated())
-				.findFirst()
-				.ifPresent((entry) -> this.warnings.add("The leaders' clocks have passed " + this.moment
-						+ " more than once. This is the last time, so it includes a commit of "
-						+ Micros.instant(entry.time()) + ". For the first time, restore entry " + (entry.index() - 1)
-						+ "."));
-		}
-	}
-
 	private List<Entry> commits(Item log) throws IOException {
-		List<Entry> entries = new ArrayList<>();
-		try (Downloads downloads = new Downloads(this.history, List.of(log), this.directory)) {
-			LogReader.read(log, downloads.next(), log.first() - 1, (entry, pages) -> entries.add(entry));
-		}
-		return entries.stream().filter(Entry::hasData).toList();
+		return this.history.commits(log, this.directory);
 	}
 
 	private Replayed replayTo(long target) throws IOException {
@@ -221,9 +248,10 @@ final class Replay {
 	private void apply(List<Item> route, long target, DatabaseFiles files) throws IOException {
 		long total = route.stream().mapToLong(Item::size).sum();
 		this.progress.report(0, total);
-		try (Downloads downloads = new Downloads(this.history, route, this.directory)) {
+		List<Item> stored = route.subList((this.rebuiltBase != null) ? 1 : 0, route.size());
+		try (Downloads downloads = new Downloads(this.history, stored, this.directory)) {
 			Item before = route.get(0);
-			files.load(downloads.next());
+			files.load((this.rebuiltBase != null) ? this.rebuiltBase : downloads.next());
 			long done = before.size();
 			for (Item log : route.subList(1, route.size())) {
 				this.progress.report(done, total);
@@ -267,7 +295,7 @@ final class Replay {
 			.ifPresent((span) -> text.add("The first later moment that can be reached is " + span.from() + "."));
 		if (spans.isEmpty()) {
 			text.add("It lacks a sound base or its first log, so no moment can be reached."
-					+ " To use an earlier history, name it, or remove this one from the archive.");
+					+ " 'dqlite archive' lists the others. " + HistoryChoice.HOW_TO_NAME);
 		}
 		return new UnreachableMomentException(String.join(" ", text), (before != null) ? before.to() : null);
 	}

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.node.internal.log.Seed;
 import io.github.dqlite4j.node.raft.RaftDirectory;
 
 /**
@@ -88,8 +89,8 @@ final class Verification {
 		if (HistoryName.list(this.history.store()).stream().noneMatch((name) -> name.id().equals(this.history.id()))) {
 			this.faults.add("The object in the folder 'histories' that names " + this.history.id() + " is missing.");
 		}
-		if (this.catalog.bases().isEmpty()) {
-			this.faults.add("The history " + this.history.id() + " has no base, so nothing of it can be restored.");
+		if (this.catalog.bases().isEmpty() && !needsNoBase()) {
+			this.faults.add("The history " + this.history.id() + " has no base.");
 		}
 		long reached = -1;
 		for (Item base : this.catalog.bases()) {
@@ -101,6 +102,20 @@ final class Verification {
 			}
 		}
 		return this.faults;
+	}
+
+	/**
+	 * A cluster that was lost before it had uploaded a base must not fail all later
+	 * checks.
+	 */
+	private boolean needsNoBase() throws IOException {
+		Origin.Position source = Origin.of(this.history).restoredFrom().orElse(null);
+		if (source == null) {
+			return this.history.isBlank(Path.of(System.getProperty("java.io.tmpdir")));
+		}
+		return this.catalog.reach(Seed.INDEX) >= this.catalog.end() && HistoryName.list(this.history.store())
+			.stream()
+			.anyMatch((name) -> name.id().equals(source.history()));
 	}
 
 	private void describeHole(long reached) {

@@ -34,7 +34,7 @@ public final class Seed {
 	private static final int TERM = 1;
 
 	/** A new member has no entry, and gets a snapshot only if the log begins later. */
-	private static final int INDEX = 2;
+	public static final int INDEX = 2;
 
 	private static final int LZ4_MAGIC = 0x184D2204;
 
@@ -87,8 +87,15 @@ public final class Seed {
 	 * Write a snapshot without databases, which is the state before the first entry.
 	 */
 	public static void writeEmptySnapshot(Path file) throws IOException {
+		writeSnapshot(file, Map.of());
+	}
+
+	/**
+	 * Write only the snapshot with which a founder of these databases starts.
+	 */
+	public static void writeSnapshot(Path file, Map<String, Path> databases) throws IOException {
 		try (OutputStream out = Files.newOutputStream(file)) {
-			new Seed(out).writeSnapshot(Map.of());
+			new Seed(out).writeSnapshot(databases);
 		}
 	}
 

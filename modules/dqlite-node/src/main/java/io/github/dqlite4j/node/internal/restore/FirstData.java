@@ -23,9 +23,11 @@ import io.github.dqlite4j.node.directory.DataDirectory;
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.archive.AmbiguousRestoreException;
 import io.github.dqlite4j.node.internal.archive.Archive;
 import io.github.dqlite4j.node.internal.archive.JoinNotice;
 import io.github.dqlite4j.node.internal.archive.Moment;
+import io.github.dqlite4j.node.internal.archive.Origin;
 import io.github.dqlite4j.node.internal.archive.Replayed;
 import io.github.dqlite4j.node.internal.archive.UnreachableMomentException;
 import io.github.dqlite4j.node.internal.cluster.ClusterFile;
@@ -52,6 +54,8 @@ public final class FirstData {
 
 	private final @Nullable ArchiveStore store;
 
+	private final boolean isReadOnly;
+
 	private final DataDirectory directory;
 
 	private Deadline silence = Deadline.within(LOG_INTERVAL);
@@ -60,11 +64,13 @@ public final class FirstData {
 	 * Read the settings of a node. Changes nothing.
 	 * @param restore the setting, which may be empty
 	 * @param store the store of the archive, or {@code null}
+	 * @param isReadOnly whether the archive is that of another cluster
 	 * @param directory the data directory
 	 * @throws NodeStartException if the setting can't be used, also if it is not needed
 	 * yet
 	 */
-	public FirstData(String restore, @Nullable ArchiveStore store, DataDirectory directory) throws NodeStartException {
+	public FirstData(String restore, @Nullable ArchiveStore store, boolean isReadOnly, DataDirectory directory)
+			throws NodeStartException {
 		try {
 			this.source = RestoreSource.parse(restore);
 		}
@@ -77,6 +83,7 @@ public final class FirstData {
 					"Set archive to its URL, or restore to a backup file.");
 		}
 		this.store = store;
+		this.isReadOnly = isReadOnly;
 		this.directory = directory;
 	}
 
@@ -118,30 +125,53 @@ public final class FirstData {
 	 * @throws NodeStartException if no cluster must be founded
 	 */
 	public boolean found(NodeIdentity founder, boolean hasJoin) throws NodeStartException {
-		if ((this.store != null) ? beginsEmpty(this.store, hasJoin) : !this.source.isSet()) {
+		if ((this.store != null && !(this.isReadOnly && this.source.isSet())) ? beginsEmpty(this.store, hasJoin)
+				: !this.source.isSet()) {
 			return false;
 		}
 		Moment moment = this.source.moment();
 		try {
 			Path work = Files.createDirectory(this.directory.path().resolve(WORK));
-			Map<String, Path> databases = (moment != null) ? replay(moment, work) : unpack(work);
-			Seed.write(this.directory.path(), founder.id(), founder.address(), databases);
-			if (this.store != null && this.source.isFixed()) {
-				new RestoreRecord(this.store, this.source)
-					.write(String.valueOf(new ClusterFile(this.directory.path()).identity()), work);
+			Replayed replayed = (moment != null) ? replay(moment, work) : null;
+			Seed.write(this.directory.path(), founder.id(), founder.address(),
+					(replayed != null) ? replayed.databases() : unpack(work));
+			if (this.store != null && !this.isReadOnly) {
+				recordOrigin(this.store, replayed, work);
 			}
 			delete(work);
 			return true;
 		}
 		catch (IOException ex) {
 			discardUnfinished(this.directory);
-			String remedy = (moment == null)
-					? "Set restore to the main file of a sound backup, to latest, or to a time such as 2026-11-21T14:30:00Z."
-					: (ex instanceof UnreachableMomentException)
-							? "Set restore to a time that can be reached. 'dqlite archive' lists them."
-							: "Check the store and the free space in " + this.directory.path() + ", and start again.";
 			throw new NodeStartException(Reason.NOT_RESTORED,
-					"Nothing was restored, and no cluster was founded. " + sentence(ex), remedy, ex);
+					"Nothing was restored, and no cluster was founded. " + sentence(ex), remedy(ex), ex);
+		}
+	}
+
+	private String remedy(IOException failure) {
+		if (this.source.moment() == null) {
+			return "Set restore to the main file of a sound backup, to latest, or to a time such as 2026-11-21T14:30:00Z.";
+		}
+		if (failure instanceof AmbiguousRestoreException) {
+			return "Give all nodes that setting, and set it back to latest once the cluster runs.";
+		}
+		return (failure instanceof UnreachableMomentException)
+				? "Set restore to a time that can be reached. 'dqlite archive' lists them."
+				: "Check the store and the free space in " + this.directory.path() + ", and start again.";
+	}
+
+	private void recordOrigin(ArchiveStore archive, @Nullable Replayed replayed, Path work) throws IOException {
+		String history = String.valueOf(new ClusterFile(this.directory.path()).identity());
+		if (this.source.isFixed()) {
+			new RestoreRecord(archive, this.source).write(history, work);
+		}
+		try {
+			Origin.noteRestore(archive, history, replayed, Moment.LATEST.equals(this.source.moment()),
+					Files.createTempFile(work, "note", ""));
+		}
+		catch (IOException ex) {
+			// a full store must not keep a cluster from coming back
+			logger.warn("The origin of the new cluster can't be noted in the archive {}: {}", archive, sentence(ex));
 		}
 	}
 
@@ -151,9 +181,9 @@ public final class FirstData {
 		Optional<String> earlier;
 		try {
 			histories = new Archive(archive).historyIds();
-			earlier = new RestoreRecord(archive, this.source).findAmong(histories);
-			needsJoin = !hasJoin && !histories.isEmpty()
-					&& JoinNotice.isIn(archive, histories.get(histories.size() - 1));
+			earlier = new RestoreRecord(archive, this.source).findAmong(histories, this.directory.path());
+			needsJoin = !hasJoin && !histories.isEmpty() && JoinNotice.isIn(archive,
+					Objects.requireNonNullElse(this.source.history(), histories.get(histories.size() - 1)));
 		}
 		catch (IOException ex) {
 			throw new NodeStartException(Reason.ARCHIVE_NOT_USABLE,
@@ -176,7 +206,7 @@ public final class FirstData {
 					"The cluster " + earlier.get() + " in the archive " + archive + " has already started from "
 							+ this.source
 							+ ". Another start from there would lack all later commits, so nothing was restored.",
-					"Set restore to latest. To go back once more, add a microsecond to the time, or move the backup.");
+					"Set restore to latest. To go back once more, name a time that differs by a microsecond, or move the backup.");
 		}
 		if (needsJoin) {
 			throw new NodeStartException(Reason.JOIN_FAILED, "The cluster in the archive " + archive
@@ -184,7 +214,7 @@ public final class FirstData {
 					+ " their data, but this node has no addresses to join. Nothing was restored, and no cluster was founded.",
 					"Set join to the addresses of all members. If the others are gone for good, set address, and join to that address alone.");
 		}
-		if (histories.isEmpty() && Moment.LATEST.equals(this.source.moment())) {
+		if (histories.isEmpty() && this.source.isSet() && !this.source.isFixed()) {
 			logger.warn(
 					"There is nothing to restore in the archive {}, so the dqlite cluster begins without data. Unless this is"
 							+ " its first start, stop it, empty its data directories and correct the URL.",
@@ -194,8 +224,8 @@ public final class FirstData {
 		return !this.source.isSet();
 	}
 
-	private Map<String, Path> replay(Moment moment, Path work) throws IOException {
-		Replayed replayed = new Archive(Objects.requireNonNull(this.store)).replay(null, moment, work,
+	private Replayed replay(Moment moment, Path work) throws IOException {
+		Replayed replayed = new Archive(Objects.requireNonNull(this.store)).replay(this.source.history(), moment, work,
 				(done, total) -> {
 					if (this.silence.isOver()) {
 						this.silence = Deadline.within(LOG_INTERVAL);
@@ -207,7 +237,7 @@ public final class FirstData {
 				"The new dqlite cluster starts from the archive {}, with the databases {} as they were at {} (entry {} of the history {})",
 				this.store, replayed.databases().keySet().stream().filter((name) -> !name.startsWith(".")).toList(),
 				replayed.reached(), replayed.entry(), replayed.history());
-		return replayed.databases();
+		return replayed;
 	}
 
 	private Map<String, Path> unpack(Path work) throws IOException {
@@ -257,7 +287,7 @@ public final class FirstData {
 	 * Say that the setting has no effect, since the node has data or joins a cluster.
 	 */
 	public void logUnused() {
-		if (Moment.LATEST.equals(this.source.moment())) {
+		if (this.source.isSet() && !this.source.isFixed()) {
 			logger.info("The dqlite node in {} restores nothing: it has data, or gets it from its cluster",
 					this.directory.path());
 		}

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 
 import io.github.dqlite4j.node.archive.ArchiveStore;
+import io.github.dqlite4j.node.internal.archive.Archive;
 
 /**
  * Records in the archive that a cluster has started from a fixed time or from backups. If
@@ -26,12 +27,18 @@ record RestoreRecord(ArchiveStore store, RestoreSource source) {
 
 	/**
 	 * Return one of the histories that has begun with this source. A start that failed
-	 * has a record, but no history.
+	 * has a record, but no history, or one with nothing in it.
+	 * @param directory a place for downloads
 	 */
-	Optional<String> findAmong(List<String> histories) throws IOException {
+	Optional<String> findAmong(List<String> histories, Path directory) throws IOException {
 		Set<String> names = new HashSet<>();
 		this.store.list(FOLDER, "", (name, size) -> names.add(name));
-		return histories.stream().filter((history) -> names.contains(name(history))).findFirst();
+		for (String history : histories) {
+			if (names.contains(name(history)) && !new Archive(this.store).isBlank(history, directory)) {
+				return Optional.of(history);
+			}
+		}
+		return Optional.empty();
 	}
 
 	void write(String history, Path work) throws IOException {

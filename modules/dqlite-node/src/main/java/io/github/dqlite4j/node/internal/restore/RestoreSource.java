@@ -20,11 +20,14 @@ import org.jspecify.annotations.Nullable;
  * The value of the setting {@code restore}: a moment of the archive, backups, or nothing.
  *
  * @param moment the moment, or {@code null}
+ * @param history the history of that moment, or {@code null} if none is named
  * @param backups the main file of a backup for each database
  */
-public record RestoreSource(@Nullable Moment moment, Map<DatabaseName, Path> backups) {
+public record RestoreSource(@Nullable Moment moment, @Nullable String history, Map<DatabaseName, Path> backups) {
 
 	private static final Pattern MOMENT = Pattern.compile("(?i)latest|\\d+[-:./][-+:., \\dTZUC/]*");
+
+	private static final Pattern IN_HISTORY = Pattern.compile("(?i)(entry:(\\d{1,18})|" + MOMENT + ") *@ *(\\w*)");
 
 	private static final Pattern TIME = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)[T ]([\\d:.]+) ?(Z|UTC|[-+][\\d:]+)");
 
@@ -36,7 +39,13 @@ public record RestoreSource(@Nullable Moment moment, Map<DatabaseName, Path> bac
 	 */
 	public static RestoreSource parse(String text) {
 		if (MOMENT.matcher(text).matches()) {
-			return new RestoreSource(parseMoment(text), Map.of());
+			return new RestoreSource(parseMoment(text), null, Map.of());
+		}
+		Matcher chosen = IN_HISTORY.matcher(text);
+		if (chosen.matches()) {
+			Moment moment = (chosen.group(2) != null) ? Moment.entry(Long.parseLong(chosen.group(2)))
+					: parseMoment(chosen.group(1));
+			return new RestoreSource(moment, chosen.group(3).toLowerCase(Locale.ROOT), Map.of());
 		}
 		if (text.contains("://")) {
 			throw new IllegalArgumentException(
@@ -50,15 +59,15 @@ public record RestoreSource(@Nullable Moment moment, Map<DatabaseName, Path> bac
 						+ " 2026-11-21T14:30:00Z, or DATABASE=FILE once for each database, with commas between them");
 			}
 		}
-		return new RestoreSource(null, backups);
+		return new RestoreSource(null, null, backups);
 	}
 
 	/**
 	 * Return the setting with the name of a database, if it is only a file.
 	 */
 	public static String forDatabase(String text, String database) {
-		return (text.isEmpty() || MOMENT.matcher(text).matches() || NAMED.matcher(text).matches()) ? text
-				: database + "=" + text;
+		return (text.isEmpty() || MOMENT.matcher(text).matches() || IN_HISTORY.matcher(text).matches()
+				|| NAMED.matcher(text).matches()) ? text : database + "=" + text;
 	}
 
 	/**
@@ -92,14 +101,18 @@ public record RestoreSource(@Nullable Moment moment, Map<DatabaseName, Path> bac
 	 */
 	@Override
 	public String toString() {
+		if (this.history != null) {
+			return "the history " + this.history + " at " + this.moment;
+		}
 		return String.valueOf((this.moment != null) ? this.moment : this.backups);
 	}
 
 	/**
-	 * Return whether it is a time or backups, which later commits outdate.
+	 * Return whether it is a time, a named history or backups, which later commits
+	 * outdate.
 	 */
 	boolean isFixed() {
-		return isSet() && !Moment.LATEST.equals(this.moment);
+		return this.history != null || isSet() && !Moment.LATEST.equals(this.moment);
 	}
 
 	boolean isSet() {

@@ -1,17 +1,13 @@
 package io.github.dqlite4j.node.internal.archive;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
@@ -19,7 +15,6 @@ import java.util.stream.LongStream;
 import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.node.NodeKey;
-import io.github.dqlite4j.node.internal.log.Entry;
 import io.github.dqlite4j.node.supervisor.SupervisedNode;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
@@ -145,7 +140,8 @@ class ArchiveModelTests {
 
 	/**
 	 * Write the log again with the times of clocks that jump, which the engine only
-	 * copies. A restore must end at the last commit for which the clock was not later.
+	 * copies. A restore must end before the first commit for which the clock was later,
+	 * or be refused if the clock has gone back.
 	 */
 	private void checkWithJumpingClocks(TestArchive test, ModelWorkload model, Random random) throws Exception {
 		NavigableMap<Long, Long> errors = new TreeMap<>(Map.of(0L, 0L));
@@ -153,40 +149,25 @@ class ArchiveModelTests {
 			errors.put(Micros.of(pick(model.times(), random)), CLOCK_ERRORS[random.nextInt(CLOCK_ERRORS.length)]);
 		}
 		LongUnaryOperator clock = (time) -> (time == 0) ? 0 : time + errors.floorEntry(time).getValue();
-		List<Long> commits = rewrite(test, clock).stream()
-			.filter((time) -> time > Micros.of(model.times().get(0)))
-			.sorted()
-			.toList();
+		List<Long> commits = test.rewrite(test.history(), clock).stream().filter((time) -> time > 0).sorted().toList();
+		List<Long> modelled = commits.stream().filter((time) -> time > Micros.of(model.times().get(0))).toList();
 		for (int i = 0; i < CHECKS; i++) {
-			long shown = clock.applyAsLong(pick(commits, random));
-			long real = commits.stream().filter((time) -> clock.applyAsLong(time) <= shown).reduce(0L, Math::max);
-			Replayed replayed = test.replay(Moment.at(Micros.instant(shown)));
-			model.check(test, replayed, Micros.instant(real));
-			if (commits.stream().anyMatch((time) -> time < real && clock.applyAsLong(time) > shown)) {
-				assertThat(replayed.warnings()).singleElement().asString().contains("more than once");
+			long shown = clock.applyAsLong(pick(modelled, random));
+			List<Long> before = commits.stream().takeWhile((time) -> clock.applyAsLong(time) <= shown).toList();
+			long real = before.stream().reduce(0L, Math::max);
+			try {
+				Replayed replayed = test.replay(Moment.at(Micros.instant(shown)));
+				assertThat(Micros.of(replayed.reached())).isEqualTo(clock.applyAsLong(real));
+				if (modelled.contains(real)) {
+					model.check(test, replayed, Micros.instant(real));
+				}
+			}
+			catch (AmbiguousRestoreException ex) {
+				assertThat(commits).anyMatch((time) -> (time > real) ? clock.applyAsLong(time) <= shown
+						: clock.applyAsLong(time) > clock.applyAsLong(real));
 			}
 		}
 		model.check(test, test.replay(Moment.LATEST), Instant.now());
-	}
-
-	private Set<Long> rewrite(TestArchive test, LongUnaryOperator clock) throws IOException {
-		Set<Long> times = new HashSet<>();
-		Path file = this.directory.resolve("rewritten");
-		HistoryStore history = test.history();
-		for (Item log : history.catalog().logs()) {
-			LogWriter writer = new LogWriter(Files.newOutputStream(file), log.first() - 1, 0);
-			try (writer) {
-				LogReader.read(log, test.file(log), 0, (entry, pages) -> {
-					times.add(entry.time());
-					writer.write(new Entry(entry.index(), entry.term(), entry.kind(), clock.applyAsLong(entry.time()),
-							false, entry.database(), entry.source(), entry.pages()), pages);
-					return true;
-				});
-			}
-			history.delete(log);
-			history.put(writer.item(), file);
-		}
-		return times;
 	}
 
 	private List<String> addresses() {

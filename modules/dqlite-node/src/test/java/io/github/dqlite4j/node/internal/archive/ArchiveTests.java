@@ -114,7 +114,7 @@ class ArchiveTests {
 	}
 
 	@Test
-	void nodeThatOnlyReadsLeavesTheStoreAlone() throws Exception {
+	void nodeThatOnlyReadsOnlyListsTheHistories() throws Exception {
 		try (DqliteNode node = this.test.node("a").start()) {
 			this.test.commit(node, CREATE);
 			Awaiting.until("there is no lag", () -> node.archiveStatus().lag().isZero());
@@ -180,8 +180,8 @@ class ArchiveTests {
 			Awaiting.until("the store has failed", () -> node.archiveStatus().problem() != null);
 			assertThat(node.archiveStatus().lag()).isGreaterThan(lag);
 			this.test.store.fails = () -> false;
-			Awaiting.until("all is well",
-					() -> node.archiveStatus().lag().isZero() && node.archiveStatus().spoolBytes() == 0);
+			Awaiting.until("all is well", () -> node.archiveStatus().lag().isZero()
+					&& node.archiveStatus().spoolBytes() == 0 && node.archiveStatus().problem() == null);
 			assertThat(node.archiveStatus()).isEqualTo(new ArchiveStatus(Duration.ZERO, 0, 0, null));
 		}
 		assertThat(this.test.rows(Moment.at(during), COUNT)).containsExactly("1");
@@ -262,6 +262,38 @@ class ArchiveTests {
 				"cut");
 		assertThat(this.test.replay(Moment.LATEST).warnings()).singleElement().asString().contains("damaged");
 		assertThat(this.test.rows(Moment.LATEST, COUNT)).containsExactly(counts.lastEntry().getValue());
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	@Tag("slow")
+	void fullStoreIsPrunedAndArchivesAgain(boolean isFullAtStart) throws Exception {
+		DqliteNode.Builder builder = this.test.node("a").snapshots(4, 1024).setting(NodeKey.ARCHIVE_RETENTION, "4s");
+		long rows = 0;
+		DqliteNode node = builder.start();
+		try {
+			this.test.commit(node, CREATE);
+			Path oldest = this.test.file(this.test.history().catalog().bases().get(0));
+			while (Files.exists(oldest) && this.test.history().catalog().bases().size() < 2) {
+				this.test.commit(node, INSERT);
+				rows++;
+			}
+			this.test.commit(node, INSERT);
+			if (isFullAtStart) {
+				node.close();
+			}
+			this.test.store.refuses = (name) -> Files.exists(oldest);
+			if (isFullAtStart) {
+				node = builder.setting(NodeKey.ARCHIVE_RETENTION, "1s").start();
+			}
+			this.test.commit(node, INSERT);
+			assertThat(oldest).doesNotExist();
+		}
+		finally {
+			node.close();
+		}
+		assertThat(this.test.verify()).isEmpty();
+		assertThat(this.test.rows(Moment.LATEST, COUNT)).containsExactly(Long.toString(rows + 2));
 	}
 
 	@ParameterizedTest

@@ -42,6 +42,17 @@ class CatalogTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(longs = { 30, -30, 900_000, -900_000 })
+	void clockThatIsWrongAgainAndAgainDeletesNothingWithinTheRetention(long error) {
+		assertThat(oldestNeeded((entry) -> START + entry + ((entry % 10 == 1) ? error : 0))).isBetween(10L, 60L);
+	}
+
+	@Test
+	void clockThatJumpsAheadTwiceDeletesNothingWithinTheRetention() {
+		assertThat(oldestNeeded((entry) -> START + entry + Math.max(0, entry - 98) * 900_000)).isEqualTo(60);
+	}
+
 	/**
 	 * A history has an entry at each of 100 ticks and a base at every tenth, and keeps
 	 * 35.
@@ -54,7 +65,9 @@ class CatalogTests {
 			.filter((log) -> log.last() % 10 == 0)
 			.map((log) -> Item.of(Item.Kind.BASE, 0, log.last(), log.latest()))
 			.toList();
-		return new Catalog(bases, List.of(), logs).oldestNeeded(clock.applyAsLong(101), 35).map(Item::last).orElse(0L);
+		return new Catalog(bases, List.of(), logs).oldestNeeded(clock.applyAsLong(101), 35, 0)
+			.map(Item::last)
+			.orElse(0L);
 	}
 
 	private static Item log(long first, long last) {

@@ -16,6 +16,7 @@ import io.github.dqlite4j.testing.Awaiting;
  */
 final class FailingStore implements ArchiveStore {
 
+	/** Leaves out the listings of the histories. */
 	final AtomicLong calls = new AtomicLong();
 
 	/** Is also asked after a change, so a failed call may have had its effect. */
@@ -23,6 +24,9 @@ final class FailingStore implements ArchiveStore {
 
 	/** The names whose uploads do not end. */
 	volatile Predicate<String> hangs = (name) -> false;
+
+	/** The names whose uploads fail, as in a full store. */
+	volatile Predicate<String> refuses = (name) -> false;
 
 	private final ArchiveStore store;
 
@@ -34,6 +38,9 @@ final class FailingStore implements ArchiveStore {
 	public void put(String name, Path file) throws IOException {
 		check();
 		Awaiting.until("the store goes on", () -> !this.hangs.test(name));
+		if (this.refuses.test(name)) {
+			throw new IOException("No space left on device");
+		}
 		this.store.put(name, file);
 		check();
 	}
@@ -46,7 +53,7 @@ final class FailingStore implements ArchiveStore {
 
 	@Override
 	public void list(String folder, String after, ObjLongConsumer<String> each) throws IOException {
-		check();
+		check(!folder.equals("histories"));
 		this.store.list(folder, after, each);
 	}
 
@@ -58,7 +65,11 @@ final class FailingStore implements ArchiveStore {
 	}
 
 	private void check() throws IOException {
-		this.calls.incrementAndGet();
+		check(true);
+	}
+
+	private void check(boolean counts) throws IOException {
+		this.calls.addAndGet(counts ? 1 : 0);
 		if (this.fails.getAsBoolean()) {
 			throw new IOException("the store is down");
 		}

@@ -6,7 +6,10 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.LongUnaryOperator;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ClusterAdministration;
@@ -17,6 +20,7 @@ import io.github.dqlite4j.node.RunningNode;
 import io.github.dqlite4j.node.directory.IdentityFile;
 import io.github.dqlite4j.node.directory.NodeIdentity;
 import io.github.dqlite4j.node.internal.cluster.ClusterFile;
+import io.github.dqlite4j.node.internal.log.Entry;
 import io.github.dqlite4j.node.internal.log.Seed;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.testing.Awaiting;
@@ -98,6 +102,31 @@ final class TestArchive {
 	Replayed replay(Moment moment) throws IOException {
 		return this.archive.replay(null, moment, Files.createTempDirectory(this.directory, "files"),
 				Archive.Progress.NONE);
+	}
+
+	/**
+	 * Write the log of a history again with the times of another clock, which the engine
+	 * only copies.
+	 * @return the former times
+	 */
+	Set<Long> rewrite(HistoryStore history, LongUnaryOperator clock) throws IOException {
+		Set<Long> times = new HashSet<>();
+		Path file = this.directory.resolve("rewritten");
+		for (Item log : history.catalog().logs()) {
+			LogWriter writer = new LogWriter(Files.newOutputStream(file), log.first() - 1, 0);
+			try (writer) {
+				LogReader.read(log, this.root.resolve(log.name(history.id())), 0, (entry, pages) -> {
+					times.add(entry.time());
+					writer.write(new Entry(entry.index(), entry.term(), entry.kind(),
+							entry.hasData() ? clock.applyAsLong(entry.time()) : 0, false, entry.database(),
+							entry.source(), entry.pages()), pages);
+					return true;
+				});
+			}
+			history.delete(log);
+			history.put(writer.item(), file);
+		}
+		return times;
 	}
 
 	DqliteNode.Builder seeded(Replayed replayed) throws IOException {

@@ -58,9 +58,9 @@ public final class ArchiveCommand implements Callable<Integer> {
 			this.output.rows(rows);
 			int faults = 0;
 			for (History each : histories) {
-				this.output.say(
-						String.format(Locale.ROOT, "The history %s has %,d objects of %,d bytes, and %d recorded gaps.",
-								each.id(), each.objects(), each.bytes(), each.gaps()));
+				this.output.say(String.format(Locale.ROOT,
+						"The history %s (%s) has %,d objects of %,d bytes, and %d recorded gaps.", each.id(),
+						archive.origin(each.id()), each.objects(), each.bytes(), each.gaps()));
 				List<String> found = this.verifies ? verify(archive, each.id()) : each.faults();
 				found.forEach(this.output.err()::println);
 				faults += found.size();
