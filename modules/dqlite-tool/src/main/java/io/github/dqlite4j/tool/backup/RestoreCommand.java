@@ -17,6 +17,7 @@ import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.OptionKey;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.client.backup.internal.VersionDatabases;
+import io.github.dqlite4j.client.internal.SettingText;
 import io.github.dqlite4j.jdbc.internal.backup.FileCheck;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.tool.cli.ClusterOptions;
@@ -39,7 +40,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "restore", aliases = "import", description = {
 		"Copy a SQLite file, such as a backup, another database, or a moment of an archive into a database of the cluster.",
 		"The database must be empty unless --force is given. Stop all other writers first. If the command is"
-				+ " interrupted, the database is marked as unfinished: run the command again." })
+				+ " interrupted, the database is marked as unfinished: run the command again.",
+		"With --missing-rows, only deleted rows are copied, and the database can stay in use." })
 public final class RestoreCommand implements Callable<Integer> {
 
 	/**
@@ -107,15 +109,27 @@ public final class RestoreCommand implements Callable<Integer> {
 			description = "Restore only the main branch, without FILE-branches.zip: no other branches and no tags.")
 	private boolean withoutBranches;
 
+	@Option(names = "--missing-rows", paramLabel = "TABLE,...",
+			description = "Only insert the rows of these tables whose keys the database lacks, to undo a DELETE. Can be run again.")
+	private List<String> incompleteTables = new ArrayList<>();
+
 	@Override
 	public Integer call() throws IOException, SQLException {
 		boolean fromArchive = this.archive.replaces(this.source);
+		if (onlyMissingRows() && (this.force || this.convertDates || this.archive.file() != null
+				|| SettingText.entries(this.incompleteTables).isEmpty())) {
+			throw new CommandFailure(ExitStatus.USAGE,
+					"--missing-rows needs the names of tables, and can't be combined with --force, --convert-dates or --to-file",
+					null);
+		}
 		if (this.archive.file() != null) {
 			return writeFile(this.archive.file().toAbsolutePath());
 		}
 		if (!BranchesRestore.isWhole(this.cluster.connectionOptions())) {
 			throw new CommandFailure(ExitStatus.USAGE,
-					"a restore replaces the whole database with all its branches: remove the options branch and at",
+					(onlyMissingRows() ? "--missing-rows restores to the main branch"
+							: "a restore replaces the whole database with all its branches")
+							+ ": remove the options branch and at",
 					null);
 		}
 		ConnectionOptions options = this.cluster.connectionOptions()
@@ -160,7 +174,7 @@ public final class RestoreCommand implements Callable<Integer> {
 	private int restoreArchive(ConnectionOptions options) throws IOException, SQLException {
 		// reading the archive can take long, so a refusal comes first
 		try (RestoreTarget target = RestoreTarget.of(options, options.database())) {
-			if (target.unfinished() == null) {
+			if (target.unfinished() == null && !onlyMissingRows()) {
 				replaces(target, new BranchesRestore(options), options);
 			}
 		}
@@ -191,7 +205,32 @@ public final class RestoreCommand implements Callable<Integer> {
 		}
 	}
 
+	private boolean onlyMissingRows() {
+		return !this.incompleteTables.isEmpty();
+	}
+
+	private int restoreMissingRows(ConnectionOptions options, Path file, String name) throws IOException, SQLException {
+		new Checksums(false, false, this.unchecked, this::warn).verify(file);
+		try (SourceFile source = SourceFile.open(file);
+				RestoreTarget target = RestoreTarget.of(options, options.database())) {
+			requireBackup(source, options.database());
+			check(source, new TargetEngines(new Cluster(options), this.cluster.timeout()));
+			List<Map<String, Object>> report = new MissingRows(source, target,
+					new Progress(this.output.err(), this.output.isJson()), this::warn)
+				.run(SettingText.entries(this.incompleteTables));
+			report.forEach((line) -> line.putAll(this.origin));
+			this.output.rows(report);
+			return ExitStatus.OK;
+		}
+		catch (SQLiteException ex) {
+			throw RestoreFailures.unreadable(name, ex);
+		}
+	}
+
 	private int restore(ConnectionOptions options, Path file, String name) throws IOException, SQLException {
+		if (onlyMissingRows()) {
+			return restoreMissingRows(options, file, name);
+		}
 		Progress progress = new Progress(this.output.err(), this.output.isJson());
 		boolean verified = new Checksums(!this.withoutCounters, !this.withoutBranches, this.unchecked, this::warn)
 			.verify(file);

@@ -18,6 +18,7 @@ import io.github.dqlite4j.client.internal.DataUsage;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.FailureOutcome;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.protocol.DatabaseName;
@@ -82,6 +83,14 @@ final class RestoreTarget implements Closeable {
 	}
 
 	/**
+	 * Return the statement that has created a table.
+	 */
+	String definition(String table) throws SQLException {
+		return String.join("", texts("SELECT sql FROM sqlite_schema WHERE type = 'table' AND name = "
+				+ Quoting.literal(table) + " COLLATE NOCASE"));
+	}
+
+	/**
 	 * Create the journal.
 	 * @param source the source of the restore
 	 */
@@ -134,6 +143,19 @@ final class RestoreTarget implements Closeable {
 				this.step = next;
 			});
 		}
+	}
+
+	/**
+	 * Run work that may be applied twice, and so needs no journal. It is repeated if the
+	 * leader changes.
+	 */
+	<T> T repeatable(Repeatable<T> work) throws SQLException {
+		Deadline deadline = Deadline.within(PATIENCE);
+		List<T> result = new ArrayList<>();
+		while (result.isEmpty()) {
+			attempt(deadline, () -> result.add(work.run(connect())));
+		}
+		return result.get(0);
 	}
 
 	/**
@@ -280,6 +302,13 @@ final class RestoreTarget implements Closeable {
 	interface Work {
 
 		void run(Connection connection) throws SQLException;
+
+	}
+
+	@FunctionalInterface
+	interface Repeatable<T> {
+
+		T run(Connection connection) throws SQLException;
 
 	}
 

@@ -8,8 +8,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * Rows of a table that are written in one transaction. They are kept until it is
  * committed. Their number and size are limited, because a transaction is one entry of the
@@ -23,15 +21,13 @@ final class RowBatchBuffer {
 
 	private static final int BATCH_ROWS = 500;
 
-	private static final int VALUE_SIZE = 8;
-
 	private final SourceTable table;
 
 	private final int width;
 
 	private final boolean utf8;
 
-	private final List<Row> rows = new ArrayList<>();
+	private final List<SourceRow> rows = new ArrayList<>();
 
 	private long bytes;
 
@@ -58,32 +54,9 @@ final class RowBatchBuffer {
 	 * Add the current row of a result.
 	 */
 	void add(ResultSet source) throws SQLException {
-		@Nullable Object[] values = new Object[this.width];
-		boolean[] asBytes = new boolean[this.width];
-		for (int i = 0; i < this.width; i++) {
-			Object value = source.getObject(i + 1);
-			if (value instanceof String text) {
-				this.bytes += text.length();
-				if (this.utf8 && !canBeSentAsText(text)) {
-					byte[] raw = source.getBytes(i + 1);
-					asBytes[i] = true;
-					value = raw;
-				}
-			}
-			else if (value instanceof byte[] blob) {
-				this.bytes += blob.length;
-			}
-			this.bytes += VALUE_SIZE;
-			values[i] = value;
-		}
-		this.rows.add(new Row(values, asBytes));
-	}
-
-	/**
-	 * Text with U+0000 can't be sent as text, and invalid UTF-8 was decoded to U+FFFD.
-	 */
-	private static boolean canBeSentAsText(String text) {
-		return text.indexOf('\0') < 0 && text.indexOf('\uFFFD') < 0;
+		SourceRow row = SourceRow.read(source, this.width, this.utf8);
+		this.rows.add(row);
+		this.bytes += row.bytes();
 	}
 
 	/**
@@ -104,9 +77,9 @@ final class RowBatchBuffer {
 		}
 	}
 
-	private void write(Connection connection, boolean[] form, List<Row> batch) throws SQLException {
+	private void write(Connection connection, boolean[] form, List<SourceRow> batch) throws SQLException {
 		try (PreparedStatement insert = RestoreTarget.prepare(connection, this.table.insertSql(form))) {
-			for (Row row : batch) {
+			for (SourceRow row : batch) {
 				for (int i = 0; i < this.width; i++) {
 					insert.setObject(i + 1, row.values()[i]);
 				}
@@ -114,16 +87,6 @@ final class RowBatchBuffer {
 			}
 			insert.executeBatch();
 		}
-	}
-
-	/**
-	 * A row.
-	 *
-	 * @param values the values as Java objects
-	 * @param asBytes for each value, whether it is text that must be sent as bytes
-	 */
-	private record Row(@Nullable Object[] values, boolean[] asBytes) {
-
 	}
 
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,16 @@ record SourceTable(String name, List<String> columns, Map<String, String> conver
 		List<String> all = new ArrayList<>(this.columns);
 		all.addAll(more);
 		return new SourceTable(this.name, all, this.conversions, this.rowId, this.rows, this.shadow);
+	}
+
+	/**
+	 * Return the index of a column, or -1 if it is not copied.
+	 */
+	int position(String column) {
+		return IntStream.range(0, this.columns.size())
+			.filter((i) -> this.columns.get(i).equalsIgnoreCase(column))
+			.findFirst()
+			.orElse(-1);
 	}
 
 	String selectSql() {

@@ -20,7 +20,7 @@ final class TableCopy {
 	/**
 	 * A node refuses a transaction or a statement as too large.
 	 */
-	private static final String TOO_LARGE = "53100";
+	static final String TOO_LARGE = "53100";
 
 	private static final String CHECK_VIOLATED = "23514";
 
