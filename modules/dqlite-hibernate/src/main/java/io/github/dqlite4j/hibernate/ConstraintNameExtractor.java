@@ -8,22 +8,25 @@ import org.hibernate.exception.spi.ViolatedConstraintNameExtractor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Extracts the violated constraint from SQLite's message.
+ * Extracts the violated constraint from the driver's message, or the column of a missing
+ * value.
  * <p>
- * The message contains the name or the expression of a check constraint, the columns of a
- * unique key ({@code team.name} or {@code member.team_id, member.employee_id}), the name
- * of a unique index on expressions, or the column of a missing value. For a foreign key
- * it contains nothing.
+ * Where the driver has not added PostgreSQL's name, as for a verbatim statement, the
+ * result is what SQLite says: the columns of a unique key, or the name or condition of a
+ * check.
  */
 final class ConstraintNameExtractor implements ViolatedConstraintNameExtractor {
 
 	static final ConstraintNameExtractor INSTANCE = new ConstraintNameExtractor();
 
+	private static final Pattern NAMED = Pattern
+		.compile("(?:violates (?:unique|check|foreign key) constraint|null value in column) \"(.+?)\"(?![^ .])");
+
 	private static final Pattern MESSAGE = Pattern
 		.compile("(UNIQUE|NOT NULL|CHECK) constraint failed: (?:index )?(.+)");
 
 	// the driver appends the error code to the message of the engine
-	private static final Pattern ERROR_CODE = Pattern.compile("\\s+\\(\\d+\\)\\s*$");
+	private static final Pattern ERROR_CODE = Pattern.compile("\\s+\\(\\d+\\)(: .*|\\s*)$");
 
 	private ConstraintNameExtractor() {
 	}
@@ -32,6 +35,10 @@ final class ConstraintNameExtractor implements ViolatedConstraintNameExtractor {
 	public @Nullable String extractConstraintName(SQLException sqle) {
 		for (SQLException ex = sqle; ex != null; ex = ex.getNextException()) {
 			String message = ex.getMessage();
+			Matcher named = NAMED.matcher(String.valueOf(message));
+			if (named.find()) {
+				return named.group(1);
+			}
 			Matcher matcher = MESSAGE.matcher((message != null) ? message : "");
 			if (matcher.find()) {
 				return unquoted(ERROR_CODE.matcher(matcher.group(2)).replaceFirst(""));

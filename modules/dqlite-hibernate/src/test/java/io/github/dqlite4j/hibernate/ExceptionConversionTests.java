@@ -20,19 +20,21 @@ class ExceptionConversionTests {
 	void convertsConstraintViolations(TestDatabase database) {
 		SessionFactory factory = staff(database);
 		assertThat(violation(factory, "insert into Team (name) values ('red')"))
-			.satisfies(kind(ConstraintKind.UNIQUE, "Team.name"));
+			.satisfies(kind(ConstraintKind.UNIQUE, "team_name_key"));
 		assertThat(violation(factory, "insert into Team (id, name) values (1, 'x')"))
-			.satisfies(kind(ConstraintKind.UNIQUE, "Team.id"));
+			.satisfies(kind(ConstraintKind.UNIQUE, "team_pkey"));
 		assertThat(violation(factory,
 				"insert into Employee (version, salary, firstName, lastName) values (0, 1, 'Ann', 'A')"))
-			.satisfies(kind(ConstraintKind.UNIQUE, "Employee.firstName, Employee.lastName"));
+			.satisfies(kind(ConstraintKind.UNIQUE, "uk_employee"));
 		assertThat(violation(factory, "insert into Team (name) values (null)"))
-			.satisfies(kind(ConstraintKind.NOT_NULL, "Team.name"));
+			.satisfies(kind(ConstraintKind.NOT_NULL, "name"));
 		assertThat(violation(factory, "update Employee set salary = -1"))
 			.satisfies(kind(ConstraintKind.CHECK, "salary_positive"));
+		String key = String.valueOf(database.query("select lower(sql) from sqlite_schema where name = 'Employee'"))
+			.replaceAll("(?s).*\"(fk\\w+)\".*", "$1");
 		assertThat(violation(factory, "update Employee set team_id = 99"))
-			.satisfies(kind(ConstraintKind.FOREIGN_KEY, null));
-		assertThat(violation(factory, "delete from Team")).satisfies(kind(ConstraintKind.FOREIGN_KEY, null));
+			.satisfies(kind(ConstraintKind.FOREIGN_KEY, key));
+		assertThat(violation(factory, "delete from Team")).satisfies(kind(ConstraintKind.FOREIGN_KEY, key));
 	}
 
 	@Test
@@ -45,7 +47,7 @@ class ExceptionConversionTests {
 					employee.lastName = "Same";
 				});
 			}))
-			.satisfies(kind(ConstraintKind.UNIQUE, "Employee.firstName, Employee.lastName"));
+			.satisfies(kind(ConstraintKind.UNIQUE, "uk_employee"));
 	}
 
 	@Test

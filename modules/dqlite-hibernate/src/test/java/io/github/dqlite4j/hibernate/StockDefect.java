@@ -128,7 +128,7 @@ enum StockDefect {
 				.isThrownBy(() -> factory.inTransaction((session) -> session.persist(new Plain())))
 				.satisfies((ex) -> {
 					assertThat(ex.getKind()).isEqualTo(ConstraintKind.UNIQUE);
-					assertThat(ex.getConstraintName()).isEqualTo("Plain.name");
+					assertThat(ex.getConstraintName()).isEqualTo("plain_name_key");
 				});
 		}
 	},

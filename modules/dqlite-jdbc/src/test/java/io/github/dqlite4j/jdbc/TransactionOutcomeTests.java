@@ -172,8 +172,9 @@ class TransactionOutcomeTests extends ScriptedTests {
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> execute(connection, "INSERT INTO t VALUES (2)"));
 		execute(connection, "INSERT INTO t VALUES (3)");
 		connection.commit();
-		assertThat(server.executed().stream().filter((sql) -> !sql.equals("BEGIN"))).containsExactly(START,
-				"INSERT INTO t VALUES (1)", "INSERT INTO t VALUES (2)", "INSERT INTO t VALUES (3)", "COMMIT");
+		assertThat(server.executed().stream().filter((sql) -> !sql.equals("BEGIN") && !sql.contains("sqlite_schema")))
+			.containsExactly(START, "INSERT INTO t VALUES (1)", "INSERT INTO t VALUES (2)", "INSERT INTO t VALUES (3)",
+					"COMMIT");
 	}
 
 	@Test

@@ -1,12 +1,19 @@
 package io.github.dqlite4j.jdbc.execution;
 
+import java.io.IOException;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.OptionalLong;
 
+import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.internal.nesting.Bookkeeping;
+import io.github.dqlite4j.jdbc.internal.nesting.Exchanges;
 import io.github.dqlite4j.jdbc.internal.nesting.RepeatableAction;
 import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
+import io.github.dqlite4j.jdbc.internal.nesting.TrialWrite;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,11 +21,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlacedActions implements TransactionActions {
 
+	private final SessionHolder sessions;
+
 	private final Transaction transaction;
 
 	private @Nullable RepeatableAction waiting;
 
-	PlacedActions(Transaction transaction) {
+	PlacedActions(SessionHolder sessions, Transaction transaction) {
+		this.sessions = sessions;
 		this.transaction = transaction;
 	}
 
@@ -47,6 +57,23 @@ final class PlacedActions implements TransactionActions {
 	@Override
 	public OptionalLong lastKeyBeforeAside(String table) {
 		return this.transaction.recording().lastKeyBeforeAside(table);
+	}
+
+	@Override
+	public List<String> tryOut(TrialWrite trial, Deadline deadline) throws SQLException {
+		Session session = this.sessions.current();
+		if (session == null || !session.isInTransaction() || !this.transaction.hasPermit()) {
+			return List.of();
+		}
+		try {
+			return trial.run(new Exchanges(session, () -> this.sessions.exchangeDeadline(deadline)));
+		}
+		catch (EngineException | IOException | RuntimeException ex) {
+			// the write must never be committed
+			this.sessions.discard();
+			throw this.transaction
+				.broken(SqlExceptions.restart("it ended in the search for a violated constraint", ex));
+		}
 	}
 
 	@Override

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.TransactionMode;
@@ -52,13 +53,16 @@ public final class StatementExecutor {
 
 	private final RowCounters counters;
 
+	private final UnaryOperator<SQLException> explainCommit;
+
 	private boolean autoCommit = true;
 
 	private boolean readOnly;
 
 	private int isolation = Connection.TRANSACTION_READ_COMMITTED;
 
-	public StatementExecutor(SessionHolder sessions, Lock connectionLock) {
+	public StatementExecutor(SessionHolder sessions, Lock connectionLock, UnaryOperator<SQLException> explainCommit) {
+		this.explainCommit = explainCommit;
 		this.sessions = sessions;
 		this.counters = sessions.counters();
 		this.transaction = new Transaction(sessions, this.counters, connectionLock);
@@ -553,6 +557,9 @@ public final class StatementExecutor {
 				});
 			}
 			this.transaction.tellEnd(true);
+		}
+		catch (SQLException ex) {
+			throw this.explainCommit.apply(ex);
 		}
 		finally {
 			rollback(deadline);

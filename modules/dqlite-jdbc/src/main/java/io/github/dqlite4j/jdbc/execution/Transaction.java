@@ -84,7 +84,7 @@ public final class Transaction {
 
 	private final Nesting nesting;
 
-	private final PlacedActions actions = new PlacedActions(this);
+	private final PlacedActions actions;
 
 	private final TransactionClock clock = new TransactionClock();
 
@@ -112,6 +112,7 @@ public final class Transaction {
 
 	Transaction(SessionHolder sessions, RowCounters counters, Lock connectionLock) {
 		this.sessions = sessions;
+		this.actions = new PlacedActions(sessions, this);
 		this.nesting = new Nesting(sessions, this, counters, connectionLock);
 	}
 

@@ -60,6 +60,12 @@ public final class SqlExceptions {
 	 */
 	public static final int RAISED = 1811;
 
+	/**
+	 * The engine's message for a foreign key. With RESTRICT, it has the code
+	 * {@link #RAISED}.
+	 */
+	public static final String FOREIGN_KEY_FAILED = "FOREIGN KEY constraint failed";
+
 	private static final Pattern RAISED_STATE = Pattern.compile("\\[SQLSTATE ([0-9A-Z]{5})] ");
 
 	private static final Logger logger = LoggerFactory.getLogger(SqlExceptions.class);
@@ -120,7 +126,7 @@ public final class SqlExceptions {
 			case RAISED -> {
 				Matcher stated = RAISED_STATE.matcher(message);
 				yield stated.lookingAt() ? raised(message.substring(stated.end()), stated.group(1))
-						: violation(message, "23000", code);
+						: violation(message, message.startsWith(FOREIGN_KEY_FAILED) ? "23503" : "23000", code);
 			}
 			case 3091 -> new SQLDataException(message, "22018", code);
 			case 1001, 1005 -> new SQLNonTransientException(message, "08P01", code);

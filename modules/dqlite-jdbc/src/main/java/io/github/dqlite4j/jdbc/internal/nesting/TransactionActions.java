@@ -1,8 +1,10 @@
 package io.github.dqlite4j.jdbc.internal.nesting;
 
 import java.sql.SQLException;
+import java.util.List;
 import java.util.OptionalLong;
 
+import io.github.dqlite4j.client.net.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,13 @@ public interface TransactionActions {
 	 * @return its result
 	 */
 	<T extends @Nullable Object> T asBookkeeping(String table, Bookkeeping.Work<T> work) throws SQLException;
+
+	/**
+	 * Run a write and undo it, if the transaction has the write lock.
+	 * @return what its query has found
+	 * @throws SQLException if it can't be undone; the transaction has failed then
+	 */
+	List<String> tryOut(TrialWrite trial, Deadline deadline) throws SQLException;
 
 	/**
 	 * Forget an action if it still waits for the write lock.

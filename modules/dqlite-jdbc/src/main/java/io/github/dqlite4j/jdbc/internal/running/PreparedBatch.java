@@ -151,7 +151,13 @@ final class PreparedBatch {
 		for (int from = 0; from < counts.length && this.executor.transaction().isUsable(); from += window) {
 			SQLException failure = run(values.subList(from, Math.min(from + window, counts.length)), counts, from,
 					deadline);
-			cause = (cause != null) ? cause : failure;
+			if (cause == null && failure != null) {
+				int failed = from;
+				while (counts[failed] != Statement.EXECUTE_FAILED) {
+					failed++;
+				}
+				cause = new NamedViolations(this.runner, deadline).ofWrite(failure, this.statement, values.get(failed));
+			}
 		}
 		if (cause != null) {
 			throw RewrittenBatch.failed(counts, cause);

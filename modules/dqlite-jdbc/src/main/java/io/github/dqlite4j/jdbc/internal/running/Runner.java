@@ -58,7 +58,8 @@ public final class Runner {
 	public Runner(Cluster cluster, Lock connectionLock) {
 		this.shared = SharedState.of(cluster);
 		this.sessions = new SessionHolder(cluster, this.shared.writers());
-		this.executor = new StatementExecutor(this.sessions, connectionLock);
+		this.executor = new StatementExecutor(this.sessions, connectionLock,
+				(failure) -> new NamedViolations(this, Deadline.NEVER).ofCommit(failure));
 		this.schemas = new SchemaScope(this, () -> this.shared);
 		this.translations = new Translations(this.executor, this.sessions, this.schemas, () -> this.shared);
 		this.sequences = new SequenceStatements(this);
@@ -285,7 +286,21 @@ public final class Runner {
 	RowStream rows(Translations.Translated translated, Call call) throws SQLException {
 		Parameters parameters = this.sequences.values().bind(translated, call.arguments(), call.deadline());
 		this.sequences.values().inserted(translated.translation().generation(), null);
-		return this.executor.query(translated.statement(), parameters, call.deadline());
+		return namingViolations(translated.statement(), parameters, call,
+				() -> this.executor.query(translated.statement(), parameters, call.deadline()));
+	}
+
+	/**
+	 * The steps of a change of the schema explain their violations themselves.
+	 */
+	private <T> T namingViolations(SqlStatement sent, Parameters parameters, Call call, Action<T> sending)
+			throws SQLException {
+		try {
+			return sending.run();
+		}
+		catch (SQLException ex) {
+			throw call.isStep() ? ex : new NamedViolations(this, call.deadline()).ofWrite(ex, sent, parameters);
+		}
 	}
 
 	private Result send(Translations.Translated translated, Parameters parameters, Call call) throws SQLException {
@@ -299,7 +314,8 @@ public final class Runner {
 			}
 			default -> {
 				if (!translated.startsLater()) {
-					return sendToEngine(translated, parameters, call);
+					return namingViolations(statement, parameters, call,
+							() -> sendToEngine(translated, parameters, call));
 				}
 				this.sequences.createTable(statement, parameters, call.deadline());
 			}

@@ -71,7 +71,7 @@ final class SequenceCounters {
 	SequenceCounters(Cluster companion, SharedState shared) {
 		this.shared = shared;
 		this.sessions = new SessionHolder(companion, shared.writers());
-		this.executor = new StatementExecutor(this.sessions, this.lock);
+		this.executor = new StatementExecutor(this.sessions, this.lock, (failure) -> failure);
 	}
 
 	/**
