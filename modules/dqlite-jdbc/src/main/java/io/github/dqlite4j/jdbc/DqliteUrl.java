@@ -41,6 +41,13 @@ public final class DqliteUrl {
 
 	private static final Set<String> CREDENTIALS = Set.of("user", "password");
 
+	/**
+	 * Hibernate passes its own settings under {@code hibernate.connection} on to the
+	 * driver.
+	 */
+	private static final Set<String> OF_HIBERNATE = Set.of("autocommit", "handling_mode", "init_sql",
+			"initial_pool_size", "min_pool_size", "pool_validation_interval", "login_timeout", "creator_factory_class");
+
 	private static final Pattern USER = Pattern.compile("^([^/?]*//)[^/?]*@");
 
 	/**
@@ -217,7 +224,7 @@ public final class DqliteUrl {
 	private static void setProperties(ConnectionOptions.Builder builder, Properties properties, Set<OptionKey> inUrl) {
 		Set<OptionKey> keys = EnumSet.noneOf(OptionKey.class);
 		for (String key : properties.stringPropertyNames()) {
-			if (CREDENTIALS.contains(key.strip().toLowerCase(Locale.ROOT))) {
+			if (CREDENTIALS.contains(key.strip().toLowerCase(Locale.ROOT)) || OF_HIBERNATE.contains(key)) {
 				continue;
 			}
 			OptionKey option = option(key);
