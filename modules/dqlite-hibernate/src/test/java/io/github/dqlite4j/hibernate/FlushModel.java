@@ -15,11 +15,11 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Inheritance;
 import jakarta.persistence.InheritanceType;
 import jakarta.persistence.MappedSuperclass;
-import jakarta.persistence.PostPersist;
-import jakarta.persistence.PostRemove;
-import jakarta.persistence.PostUpdate;
 import jakarta.persistence.Version;
 import org.hibernate.SessionFactory;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.event.service.spi.EventListenerRegistry;
+import org.hibernate.event.spi.EventType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +42,20 @@ final class FlushModel {
 		Map<String, Object> all = new HashMap<>(
 				Map.of("hibernate.jdbc.batch_size", 50, "hibernate.order_updates", true));
 		all.putAll(settings);
-		return database.build("create", all, Apple.class, Berry.class, Cherry.class, SourCherry.class, Note.class);
+		SessionFactory factory = database.build("create", all, Apple.class, Berry.class, Cherry.class, SourCherry.class,
+				Note.class);
+		// unlike JPA's callbacks, these listeners run while batches wait
+		EventListenerRegistry listeners = factory.unwrap(SessionFactoryImplementor.class).getEventListenerRegistry();
+		listeners.getEventListenerGroup(EventType.POST_INSERT).appendListener((event) -> written(event.getEntity()));
+		listeners.getEventListenerGroup(EventType.POST_UPDATE).appendListener((event) -> written(event.getEntity()));
+		listeners.getEventListenerGroup(EventType.POST_DELETE).appendListener((event) -> written(event.getEntity()));
+		return factory;
+	}
+
+	private static void written(Object entity) {
+		if (entity instanceof Fruit fruit) {
+			fruit.written();
+		}
 	}
 
 	/**
@@ -71,9 +84,6 @@ final class FlushModel {
 
 		transient @Nullable Runnable listener;
 
-		@PostPersist
-		@PostUpdate
-		@PostRemove
 		void written() {
 			if (this.listener != null) {
 				this.listener.run();
