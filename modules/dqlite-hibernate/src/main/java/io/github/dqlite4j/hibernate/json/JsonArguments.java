@@ -9,6 +9,10 @@ import org.hibernate.sql.ast.SqlAstTranslator;
 import org.hibernate.sql.ast.spi.SqlAppender;
 import org.hibernate.sql.ast.tree.SqlAstNode;
 import org.hibernate.sql.ast.tree.expression.Expression;
+import org.hibernate.sql.ast.tree.expression.JsonPathPassingClause;
+import org.hibernate.sql.ast.tree.expression.JsonQueryEmptyBehavior;
+import org.hibernate.sql.ast.tree.expression.JsonQueryWrapMode;
+import org.hibernate.sql.ast.tree.expression.JsonValueEmptyBehavior;
 import org.hibernate.sql.ast.tree.predicate.Predicate;
 import org.hibernate.type.SqlTypes;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +35,25 @@ final class JsonArguments {
 		new PatternRenderer(JsonComponents.write("?1", typeCode(value))).render(sql, List.of(value), translator);
 	}
 
-	private static int typeCode(SqlAstNode value) {
+	/**
+	 * Append an array or an object without the values that are NULL. SQLite has no such
+	 * function, so its text is joined.
+	 * @param keys the keys of an object, or {@code null} for an array
+	 */
+	static void appendWithoutNulls(SqlAppender sql, @Nullable List<? extends SqlAstNode> keys,
+			List<? extends SqlAstNode> values, SqlAstTranslator<?> translator) {
+		sql.appendSql((keys != null) ? "json('{'||substr(''" : "json('['||substr(''");
+		for (int i = 0; i < values.size(); i++) {
+			SqlAstNode value = values.get(i);
+			new PatternRenderer(
+					"||case when (?1) is null then '' else ','||" + ((keys != null) ? "json_quote(?2)||':'||" : "")
+							+ "json_quote(" + JsonComponents.write("?1", typeCode(value)) + ") end")
+				.render(sql, (keys != null) ? List.of(value, keys.get(i)) : List.of(value), translator);
+		}
+		sql.appendSql((keys != null) ? ",2)||'}')" : ",2)||']')");
+	}
+
+	static int typeCode(SqlAstNode value) {
 		JdbcMappingContainer type = (value instanceof Expression expression) ? expression.getExpressionType() : null;
 		return (type != null && type.getJdbcTypeCount() == 1)
 				? type.getSingleJdbcMapping().getJdbcType().getDefaultSqlTypeCode() : SqlTypes.OTHER;
@@ -70,9 +92,23 @@ final class JsonArguments {
 	 */
 	static void reject(@Nullable Object clause, String function) {
 		if (clause != null) {
-			throw new UnsupportedOperationException(
-					function + " on dqlite accepts a document and a path, but not the clause " + clause);
+			throw new UnsupportedOperationException(function + " on dqlite does not accept the clause " + name(clause)
+					+ ". Leave it out, or use a native query");
 		}
+	}
+
+	private static String name(Object clause) {
+		if (clause instanceof String name) {
+			return name;
+		}
+		if (clause instanceof JsonPathPassingClause) {
+			return "passing";
+		}
+		if (clause instanceof JsonQueryWrapMode) {
+			return "wrapper";
+		}
+		return (clause instanceof JsonValueEmptyBehavior || clause instanceof JsonQueryEmptyBehavior) ? "on empty"
+				: "on error";
 	}
 
 }

@@ -33,7 +33,7 @@ final class JsonComponents {
 		return switch (typeCode) {
 			case SqlTypes.TIMESTAMP -> TemporalSql.completedTimestamp(value);
 			case SqlTypes.TIMESTAMP_UTC, SqlTypes.TIMESTAMP_WITH_TIMEZONE ->
-				"(" + TemporalSql.completedTimestamp(value) + "||'Z')";
+				"(" + TemporalSql.completedTimestamp("rtrim(" + value + ",'Z')") + "||'Z')";
 			case SqlTypes.TIME -> TemporalSql.completedTime(value);
 			case SqlTypes.BINARY, SqlTypes.VARBINARY, SqlTypes.LONG32VARBINARY, SqlTypes.BLOB -> "unhex(" + value + ")";
 			default -> value;

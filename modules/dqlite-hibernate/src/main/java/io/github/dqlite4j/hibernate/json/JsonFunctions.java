@@ -1,10 +1,10 @@
 package io.github.dqlite4j.hibernate.json;
 
+import java.util.List;
+
 import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.dialect.function.CommonFunctionFactory;
 import org.hibernate.query.sqm.function.SqmFunctionRegistry;
-import org.hibernate.type.BasicType;
-import org.hibernate.type.SqlTypes;
 import org.hibernate.type.spi.TypeConfiguration;
 
 /**
@@ -29,23 +29,17 @@ public final class JsonFunctions {
 		registry.register("json_object", new SqliteJsonObjectFunction(types));
 		registry.register("json_arrayagg", new SqliteJsonArrayAggFunction(types));
 		registry.register("json_objectagg", new SqliteJsonObjectAggFunction(types));
-		CommonFunctionFactory factory = new CommonFunctionFactory(contributions);
-		// functions with the same name and meaning in SQLite
-		factory.jsonSet_mysql();
-		factory.jsonInsert_mysql();
-		factory.jsonReplace_mysql();
-		factory.jsonRemove_mysql();
-		BasicType<String> json = types.getBasicTypeRegistry().resolve(String.class, SqlTypes.JSON);
-		registry.patternDescriptorBuilder("json_mergepatch", "json_patch(?1,?2)")
-			.setInvariantType(json)
-			.setExactArgumentCount(2)
-			.setArgumentListSignature("(JSON document, JSON patch)")
-			.register();
-		registry.patternDescriptorBuilder("json_array_append", "json_insert(?1,?2||'[#]',?3)")
-			.setInvariantType(json)
-			.setExactArgumentCount(3)
-			.setArgumentListSignature("(JSON document, STRING path, value)")
-			.register();
+		new CommonFunctionFactory(contributions).jsonRemove_mysql();
+		for (String name : List.of("json_set", "json_insert", "json_replace")) {
+			registry.register(name, new SqliteJsonChangeFunction(name, name + "(?1,?2,?3)", types));
+		}
+		// any other value becomes the first item of a new array
+		registry.register("json_array_append",
+				new SqliteJsonChangeFunction("json_array_append",
+						"case json_type(?1,?2) when 'array' then json_insert(?1,?2||'[#]',?3) "
+								+ "else json_replace(?1,?2,json_array(json(?1->?2),?3)) end",
+						types));
+		registry.register("json_mergepatch", new SqliteJsonMergepatchFunction(types));
 	}
 
 }

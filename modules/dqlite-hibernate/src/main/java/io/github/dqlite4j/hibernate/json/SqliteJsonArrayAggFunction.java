@@ -4,6 +4,7 @@ import java.util.List;
 
 import org.hibernate.dialect.function.json.JsonArrayAggFunction;
 import org.hibernate.metamodel.model.domain.ReturnableType;
+import org.hibernate.sql.ast.Clause;
 import org.hibernate.sql.ast.SqlAstTranslator;
 import org.hibernate.sql.ast.spi.SqlAppender;
 import org.hibernate.sql.ast.tree.SqlAstNode;
@@ -29,17 +30,23 @@ final class SqliteJsonArrayAggFunction extends JsonArrayAggFunction {
 	public void render(SqlAppender sqlAppender, List<? extends SqlAstNode> sqlAstArguments, @Nullable Predicate filter,
 			@Nullable List<SortSpecification> withinGroup, ReturnableType<?> returnType,
 			SqlAstTranslator<?> translator) {
-		JsonArguments.reject((withinGroup == null || withinGroup.isEmpty()) ? null : "within group", getName());
 		boolean keepNulls = sqlAstArguments.size() > 1 && sqlAstArguments.get(1) == JsonNullBehavior.NULL;
-		sqlAppender.appendSql("json_group_array(");
+		sqlAppender.appendSql("json(nullif(json_group_array(");
 		Expression value = (Expression) sqlAstArguments.get(0);
 		if (value instanceof Distinct distinct) {
 			sqlAppender.appendSql("distinct ");
 			value = distinct.getExpression();
 		}
 		JsonArguments.appendValue(sqlAppender, value, translator);
+		translator.getCurrentClauseStack().push(Clause.WITHIN_GROUP);
+		for (int i = 0; withinGroup != null && i < withinGroup.size(); i++) {
+			sqlAppender.appendSql((i == 0) ? " order by " : ",");
+			withinGroup.get(i).accept(translator);
+		}
+		translator.getCurrentClauseStack().pop();
 		sqlAppender.appendSql(')');
 		JsonArguments.appendFilter(sqlAppender, filter, keepNulls ? null : value, translator);
+		sqlAppender.appendSql(",'[]'))");
 	}
 
 }

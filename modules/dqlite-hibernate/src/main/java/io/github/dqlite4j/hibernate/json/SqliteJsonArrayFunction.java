@@ -11,8 +11,8 @@ import org.hibernate.sql.ast.tree.expression.JsonNullBehavior;
 import org.hibernate.type.spi.TypeConfiguration;
 
 /**
- * {@code json_array(values)}. NULL becomes a JSON null; {@code absent on null} is not
- * supported.
+ * {@code json_array(values)}. NULL becomes a JSON null unless {@code absent on null} is
+ * given.
  */
 final class SqliteJsonArrayFunction extends JsonArrayFunction {
 
@@ -23,17 +23,19 @@ final class SqliteJsonArrayFunction extends JsonArrayFunction {
 	@Override
 	public void render(SqlAppender sqlAppender, List<? extends SqlAstNode> sqlAstArguments,
 			ReturnableType<?> returnType, SqlAstTranslator<?> walker) {
+		List<? extends SqlAstNode> values = sqlAstArguments.stream()
+			.filter((argument) -> !(argument instanceof JsonNullBehavior))
+			.toList();
+		if (sqlAstArguments.contains(JsonNullBehavior.ABSENT)) {
+			JsonArguments.appendWithoutNulls(sqlAppender, null, values, walker);
+			return;
+		}
 		sqlAppender.appendSql("json_array(");
 		String separator = "";
-		for (SqlAstNode argument : sqlAstArguments) {
-			if (argument instanceof JsonNullBehavior behavior) {
-				JsonArguments.reject((behavior == JsonNullBehavior.ABSENT) ? behavior : null, getName());
-			}
-			else {
-				sqlAppender.appendSql(separator);
-				JsonArguments.appendValue(sqlAppender, argument, walker);
-				separator = ",";
-			}
+		for (SqlAstNode value : values) {
+			sqlAppender.appendSql(separator);
+			JsonArguments.appendValue(sqlAppender, value, walker);
+			separator = ",";
 		}
 		sqlAppender.appendSql(')');
 	}

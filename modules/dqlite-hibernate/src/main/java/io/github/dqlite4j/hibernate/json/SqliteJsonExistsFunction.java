@@ -1,7 +1,10 @@
 package io.github.dqlite4j.hibernate.json;
 
+import java.util.List;
+
 import org.hibernate.dialect.function.json.JsonExistsFunction;
 import org.hibernate.metamodel.model.domain.ReturnableType;
+import org.hibernate.query.sqm.produce.function.internal.PatternRenderer;
 import org.hibernate.sql.ast.SqlAstTranslator;
 import org.hibernate.sql.ast.spi.SqlAppender;
 import org.hibernate.type.spi.TypeConfiguration;
@@ -20,11 +23,8 @@ final class SqliteJsonExistsFunction extends JsonExistsFunction {
 			SqlAstTranslator<?> walker) {
 		JsonArguments.reject(arguments.passingClause(), getName());
 		JsonArguments.reject(arguments.errorBehavior(), getName());
-		sqlAppender.appendSql("json_type(");
-		arguments.jsonDocument().accept(walker);
-		sqlAppender.appendSql(',');
-		arguments.jsonPath().accept(walker);
-		sqlAppender.appendSql(") is not null");
+		new PatternRenderer("(json_type(?1,?2) is not null or ?1 is null and null)").render(sqlAppender,
+				List.of(arguments.jsonDocument(), arguments.jsonPath()), walker);
 	}
 
 }

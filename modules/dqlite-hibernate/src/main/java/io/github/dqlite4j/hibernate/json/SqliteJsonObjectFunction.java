@@ -1,6 +1,7 @@
 package io.github.dqlite4j.hibernate.json;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 import org.hibernate.dialect.function.json.JsonObjectFunction;
 import org.hibernate.metamodel.model.domain.ReturnableType;
@@ -11,8 +12,8 @@ import org.hibernate.sql.ast.tree.expression.JsonNullBehavior;
 import org.hibernate.type.spi.TypeConfiguration;
 
 /**
- * {@code json_object(keys and values)}. NULL becomes a JSON null; {@code absent on null}
- * is not supported.
+ * {@code json_object(keys and values)}. NULL becomes a JSON null unless
+ * {@code absent on null} is given.
  */
 final class SqliteJsonObjectFunction extends JsonObjectFunction {
 
@@ -23,6 +24,13 @@ final class SqliteJsonObjectFunction extends JsonObjectFunction {
 	@Override
 	public void render(SqlAppender sqlAppender, List<? extends SqlAstNode> sqlAstArguments,
 			ReturnableType<?> returnType, SqlAstTranslator<?> walker) {
+		if (sqlAstArguments.contains(JsonNullBehavior.ABSENT)) {
+			int pairs = sqlAstArguments.size() / 2;
+			JsonArguments.appendWithoutNulls(sqlAppender,
+					IntStream.range(0, pairs).mapToObj((i) -> sqlAstArguments.get(2 * i)).toList(),
+					IntStream.range(0, pairs).mapToObj((i) -> sqlAstArguments.get(2 * i + 1)).toList(), walker);
+			return;
+		}
 		sqlAppender.appendSql("json_object(");
 		String separator = "";
 		for (int index = 0; index + 1 < sqlAstArguments.size(); index += 2) {
@@ -31,10 +39,6 @@ final class SqliteJsonObjectFunction extends JsonObjectFunction {
 			sqlAppender.appendSql(',');
 			JsonArguments.appendValue(sqlAppender, sqlAstArguments.get(index + 1), walker);
 			separator = ",";
-		}
-		if (sqlAstArguments.size() % 2 == 1) {
-			SqlAstNode behavior = sqlAstArguments.get(sqlAstArguments.size() - 1);
-			JsonArguments.reject((behavior == JsonNullBehavior.ABSENT) ? behavior : null, getName());
 		}
 		sqlAppender.appendSql(')');
 	}

@@ -34,12 +34,12 @@ final class SqliteJsonValueFunction extends JsonValueFunction {
 
 	private static String pattern(@Nullable CastTarget target) {
 		String value = "json_extract(?1,?2)";
-		if (target == null) {
-			return value;
+		JdbcType type = (target != null) ? target.getJdbcMapping().getJdbcType() : null;
+		if (type == null || type.isString()) {
+			// json_extract gives 1 for true, and 1.5 for 1.50
+			return "case json_type(?1,?2) when 'null' then null when 'text' then " + value + " else trim(?1->?2) end";
 		}
-		JdbcType type = target.getJdbcMapping().getJdbcType();
-		String affinity = type.isInteger() ? "integer" : (type.isString() ? "text" : null);
-		return (affinity != null) ? "cast(" + value + " as " + affinity + ")"
+		return type.isInteger() ? "cast(" + value + " as integer)"
 				: JsonComponents.read(value, type.getDefaultSqlTypeCode());
 	}
 
