@@ -11,6 +11,7 @@ import org.hibernate.sql.ast.tree.expression.ColumnReference;
 import org.hibernate.sql.ast.tree.expression.Expression;
 import org.hibernate.sql.ast.tree.expression.JdbcParameter;
 import org.hibernate.sql.ast.tree.expression.QueryLiteral;
+import org.hibernate.sql.ast.tree.expression.SqlTuple;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +71,8 @@ final class DecimalExpressions {
 	}
 
 	private static @Nullable JdbcMapping mapping(Expression expression) {
-		JdbcMappingContainer type = expression.getExpressionType();
+		// the type of a tuple can't always count its columns
+		JdbcMappingContainer type = (expression instanceof SqlTuple) ? null : expression.getExpressionType();
 		return (type != null && type.getJdbcTypeCount() == 1) ? type.getSingleJdbcMapping() : null;
 	}
 

@@ -3,14 +3,17 @@ package io.github.dqlite4j.hibernate;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.hibernate.internal.VarianceFunction;
 import io.github.dqlite4j.jdbc.sql.GlobPattern;
 import jakarta.persistence.criteria.Nulls;
 import org.hibernate.dialect.NullOrdering;
+import org.hibernate.dialect.type.PostgreSQLEnumJdbcType;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.query.SortDirection;
 import org.hibernate.query.common.FetchClauseType;
 import org.hibernate.query.sqm.BinaryArithmeticOperator;
 import org.hibernate.query.sqm.ComparisonOperator;
+import org.hibernate.query.sqm.function.SelfRenderingAggregateFunctionSqlAstExpression;
 import org.hibernate.sql.ast.Clause;
 import org.hibernate.sql.ast.SqlAstTranslator;
 import org.hibernate.sql.ast.spi.StandardSqlAstTranslatorFactory;
@@ -20,6 +23,8 @@ import org.hibernate.sql.ast.tree.expression.BinaryArithmeticExpression;
 import org.hibernate.sql.ast.tree.expression.Every;
 import org.hibernate.sql.ast.tree.expression.Expression;
 import org.hibernate.sql.ast.tree.expression.Literal;
+import org.hibernate.sql.ast.tree.expression.ModifiedSubQueryExpression;
+import org.hibernate.sql.ast.tree.expression.Over;
 import org.hibernate.sql.ast.tree.expression.SelfRenderingSqlFragmentExpression;
 import org.hibernate.sql.ast.tree.expression.SqlTupleContainer;
 import org.hibernate.sql.ast.tree.from.NamedTableReference;
@@ -134,11 +139,16 @@ final class DqliteSqlAstTranslator<T extends JdbcOperation> extends TextValueSql
 
 	@Override
 	protected void renderComparison(Expression lhs, ComparisonOperator operator, Expression rhs) {
-		if (rhs instanceof Every every) {
-			renderQuantified(lhs, operator, every.getSubquery(), true);
+		if (rhs instanceof ModifiedSubQueryExpression ofCriteria) {
+			SelectStatement subquery = ofCriteria.getSubQuery();
+			boolean all = ofCriteria.getModifier() == ModifiedSubQueryExpression.Modifier.ALL;
+			renderComparison(lhs, operator, all ? new Every(subquery, null) : new Any(subquery, null));
+		}
+		else if (rhs instanceof Every every) {
+			new QuantifiedComparison(this, lhs, every.getSubquery()).renderAll(operator);
 		}
 		else if (rhs instanceof Any any) {
-			renderQuantified(lhs, operator, any.getSubquery(), false);
+			new QuantifiedComparison(this, lhs, any.getSubquery()).renderAny(operator);
 		}
 		else {
 			super.renderComparison(lhs, operator, rhs);
@@ -146,19 +156,31 @@ final class DqliteSqlAstTranslator<T extends JdbcOperation> extends TextValueSql
 	}
 
 	/**
-	 * SQLite has neither {@code all} nor {@code any}, so search for a row that decides
-	 * the result.
+	 * PostgreSQL's type for enums would add a cast to a type that need not exist here.
 	 */
-	private void renderQuantified(Expression lhs, ComparisonOperator operator, SelectStatement subquery, boolean all) {
-		emulateSubQueryRelationalRestrictionPredicate(null, all, subquery, lhs, (selections, value, inverted) -> {
-			if (all) {
-				appendSql('(');
-			}
-			renderSelectSimpleComparison(selections, value, inverted);
-			if (all) {
-				appendSql(") is not true");
-			}
-		}, operator.invert());
+	@Override
+	protected void renderLiteral(Literal literal, boolean castParameter) {
+		if (literal.getLiteralValue() instanceof Enum<?> label
+				&& literal.getJdbcMapping().getJdbcType() instanceof PostgreSQLEnumJdbcType) {
+			appendSingleQuoteEscapedString(label.name());
+		}
+		else {
+			super.renderLiteral(literal, castParameter);
+		}
+	}
+
+	@Override
+	public void visitOver(Over<?> over) {
+		if (over.getExpression() instanceof SelfRenderingAggregateFunctionSqlAstExpression<?> call
+				&& call.getFunctionRenderer() instanceof VarianceFunction variance) {
+			variance.renderAggregates(this, call.getArguments(), call.getFilter(), this,
+					() -> visitOverClause(over.getPartitions(), over.getOrderList(), over.getMode(),
+							over.getStartKind(), over.getStartExpression(), over.getEndKind(), over.getEndExpression(),
+							over.getExclusion(), false));
+		}
+		else {
+			super.visitOver(over);
+		}
 	}
 
 	/**

@@ -17,6 +17,7 @@ import org.hibernate.sql.ast.spi.SqlAppender;
 import org.hibernate.sql.ast.tree.expression.Expression;
 import org.hibernate.sql.ast.tree.expression.FunctionExpression;
 import org.hibernate.sql.ast.tree.expression.SelfRenderingExpression;
+import org.hibernate.sql.ast.tree.expression.SqlTuple;
 import org.hibernate.type.descriptor.jdbc.JdbcType;
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +88,8 @@ final class Moments {
 	}
 
 	private static @Nullable JdbcType type(Expression expression) {
-		JdbcMappingContainer type = expression.getExpressionType();
+		// the type of a tuple can't always count its columns
+		JdbcMappingContainer type = (expression instanceof SqlTuple) ? null : expression.getExpressionType();
 		return (type != null && type.getJdbcTypeCount() == 1) ? type.getSingleJdbcMapping().getJdbcType() : null;
 	}
 

@@ -175,11 +175,6 @@ abstract class SqliteCapabilities extends Dialect {
 	}
 
 	@Override
-	public boolean supportsRowValueConstructorSyntaxInQuantifiedPredicates() {
-		return false;
-	}
-
-	@Override
 	public boolean supportsTupleDistinctCounts() {
 		return false;
 	}

@@ -14,6 +14,7 @@ import org.hibernate.sql.ast.tree.Statement;
 import org.hibernate.sql.ast.tree.expression.ColumnReference;
 import org.hibernate.sql.ast.tree.expression.Expression;
 import org.hibernate.sql.ast.tree.expression.JdbcParameter;
+import org.hibernate.sql.ast.tree.expression.Literal;
 import org.hibernate.sql.ast.tree.expression.QueryLiteral;
 import org.hibernate.sql.ast.tree.expression.SelfRenderingExpression;
 import org.hibernate.sql.ast.tree.expression.UnparsedNumericLiteral;
@@ -131,7 +132,7 @@ abstract class TextValueSqlAstTranslator<T extends JdbcOperation> extends Abstra
 
 	@Override
 	protected void renderSortExpression(Expression sortExpression, boolean ignoreCase) {
-		Expression sorted = resolveAliasedExpression(sortExpression);
+		Expression sorted = sortedValue(sortExpression);
 		if (getCurrentQueryPart() instanceof QuerySpec && DecimalExpressions.isStoredAsText(sorted)) {
 			// sort by value, because the position of
 			// the selected column would sort as text
@@ -140,6 +141,22 @@ abstract class TextValueSqlAstTranslator<T extends JdbcOperation> extends Abstra
 		else {
 			super.renderSortExpression(sortExpression, ignoreCase);
 		}
+	}
+
+	/**
+	 * A number in {@code order by} is a position from 1, but Hibernate counts from 0. In
+	 * a window it is a constant.
+	 */
+	private Expression sortedValue(Expression sortExpression) {
+		if (getCurrentQueryPart() == null) {
+			return sortExpression;
+		}
+		if (sortExpression instanceof Literal literal && literal.getLiteralValue() instanceof Integer position) {
+			List<SqlSelection> items = getCurrentQueryPart().getFirstQuerySpec().getSelectClause().getSqlSelections();
+			return (position < 1 || position > items.size() || inOverOrWithinGroupClause()) ? sortExpression
+					: items.get(position - 1).getExpression();
+		}
+		return resolveAliasedExpression(sortExpression);
 	}
 
 	private void renderAsIs(Expression expression) {

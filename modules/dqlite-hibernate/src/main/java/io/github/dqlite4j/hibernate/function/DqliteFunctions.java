@@ -1,7 +1,9 @@
 package io.github.dqlite4j.hibernate.function;
 
+import java.util.List;
 import java.util.Locale;
 
+import io.github.dqlite4j.hibernate.internal.VarianceFunction;
 import io.github.dqlite4j.jdbc.internal.functions.FunctionTable;
 import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.dialect.Dialect;
@@ -102,6 +104,7 @@ public final class DqliteFunctions {
 		this.factory.ascii();
 		this.factory.repeat();
 		this.factory.pad();
+		this.factory.regexpLike();
 		this.registry.namedDescriptorBuilder("locate")
 			.setInvariantType(this.types.getBasicTypeRegistry().resolve(StandardBasicTypes.INTEGER))
 			.setArgumentCountBetween(2, 3)
@@ -139,26 +142,17 @@ public final class DqliteFunctions {
 		this.registry.register("timestampdiff", new ZoneAwareTimestampdiff(this.dialect, this.types));
 		this.registry.register("extract", new ZoneAwareExtract(this.dialect, this.types));
 		this.registry.register("format", new DatetimeFormatFunction(this.types));
-		this.registry.registerAlternateKey("date_trunc", "trunc");
+		this.factory.dateTrunc();
+		this.registry.register("date_trunc", new DateTruncFunction(this.registry));
 	}
 
 	private void registerAggregates() {
 		this.registry.register("listagg", new GroupConcatFunction(this.types));
 		this.factory.windowFunctions();
-		String squares = "(sum(1.0*?1*?1)-1.0*sum(?1)*sum(?1)/count(?1))";
-		statistic("var_pop", squares + "/nullif(count(?1),0)");
-		statistic("var_samp", squares + "/nullif(count(?1)-1,0)");
-		// because of rounding errors, a variance of zero may become negative
-		statistic("stddev_pop", "sqrt(max(" + squares + "/nullif(count(?1),0),0.0))");
-		statistic("stddev_samp", "sqrt(max(" + squares + "/nullif(count(?1)-1,0),0.0))");
-	}
-
-	private void statistic(String name, String sql) {
-		this.registry.patternAggregateDescriptorBuilder(name, sql)
-			.setInvariantType(this.types.getBasicTypeRegistry().resolve(StandardBasicTypes.DOUBLE))
-			.setExactArgumentCount(1)
-			.setParameterTypes(FunctionParameterType.NUMERIC)
-			.register();
+		this.factory.hypotheticalOrderedSetAggregates();
+		for (String name : List.of("var_pop", "var_samp", "variance", "stddev_pop", "stddev_samp", "stddev")) {
+			this.registry.register(name, new VarianceFunction(name, this.types));
+		}
 	}
 
 }
