@@ -11,6 +11,7 @@ import io.github.dqlite4j.hibernate.function.DqliteFunctions;
 import io.github.dqlite4j.hibernate.id.DqliteSequenceInformationExtractor;
 import io.github.dqlite4j.hibernate.id.DqliteSequenceSupport;
 import io.github.dqlite4j.hibernate.internal.AnyCaseExtractor;
+import io.github.dqlite4j.hibernate.internal.WideningTableMigrator;
 import io.github.dqlite4j.hibernate.json.JsonAggregateSupport;
 import io.github.dqlite4j.hibernate.json.JsonFunctions;
 import org.hibernate.HibernateException;
@@ -21,6 +22,7 @@ import org.hibernate.dialect.NullOrdering;
 import org.hibernate.dialect.aggregate.AggregateSupport;
 import org.hibernate.dialect.identity.IdentityColumnSupport;
 import org.hibernate.dialect.sequence.SequenceSupport;
+import org.hibernate.dialect.temptable.TemporaryTableExporter;
 import org.hibernate.dialect.temptable.TemporaryTableStrategy;
 import org.hibernate.dialect.unique.UniqueDelegate;
 import org.hibernate.engine.jdbc.dialect.spi.DialectResolutionInfo;
@@ -42,6 +44,7 @@ import org.hibernate.tool.schema.extract.spi.ExtractionContext;
 import org.hibernate.tool.schema.extract.spi.InformationExtractor;
 import org.hibernate.tool.schema.extract.spi.SequenceInformationExtractor;
 import org.hibernate.tool.schema.spi.Exporter;
+import org.hibernate.tool.schema.spi.TableMigrator;
 import org.hibernate.type.SqlTypes;
 import org.hibernate.type.descriptor.jdbc.JdbcType;
 import org.hibernate.type.descriptor.jdbc.spi.JdbcTypeRegistry;
@@ -166,6 +169,7 @@ public class DqliteDialect extends TextTemporalDialect {
 		}
 		return switch (columnTypeName.toLowerCase(Locale.ROOT)) {
 			case "uuid" -> jdbcTypeRegistry.getDescriptor(SqlTypes.UUID);
+			case "inet", "cidr" -> jdbcTypeRegistry.getDescriptor(SqlTypes.INET);
 			case "json", "jsonb" -> jdbcTypeRegistry.getDescriptor(SqlTypes.JSON);
 			// reported as BLOB, but PostgreSQL also keeps the text of a @Lob in it
 			case "oid" -> jdbcTypeRegistry.getDescriptor(SqlTypes.CLOB);
@@ -280,6 +284,16 @@ public class DqliteDialect extends TextTemporalDialect {
 	@Override
 	public UniqueDelegate getUniqueDelegate() {
 		return this.uniqueDelegate;
+	}
+
+	@Override
+	public TemporaryTableExporter getTemporaryTableExporter() {
+		return DqliteTableExporter.ofTemporaryTables(this);
+	}
+
+	@Override
+	public TableMigrator getTableMigrator() {
+		return new WideningTableMigrator(this);
 	}
 
 	@Override

@@ -1,8 +1,10 @@
 package io.github.dqlite4j.hibernate;
 
 import java.util.Locale;
+import java.util.UUID;
 
 import io.github.dqlite4j.hibernate.internal.ArrayColumnJdbcType;
+import io.github.dqlite4j.hibernate.internal.InetJdbcType;
 import io.github.dqlite4j.hibernate.type.DecimalDdlType;
 import io.github.dqlite4j.hibernate.type.DurationJdbcType;
 import io.github.dqlite4j.hibernate.type.ExactDecimalJdbcType;
@@ -42,6 +44,8 @@ final class DqliteTypes {
 		registry.addDescriptor(TextInstantJdbcType.INSTANCE);
 		registry.addDescriptor(TextOffsetTimeJdbcType.INSTANCE);
 		registry.addDescriptor(DurationJdbcType.INSTANCE);
+		registry.addDescriptor(SqlTypes.INTERVAL_SECOND, DurationJdbcType.INSTANCE);
+		registry.addDescriptor(SqlTypes.INET, new InetJdbcType());
 		registry.addDescriptor(new ExactDecimalJdbcType(SqlTypes.NUMERIC));
 		registry.addDescriptor(new ExactDecimalJdbcType(SqlTypes.DECIMAL));
 		registry.addDescriptor(UUIDJdbcType.INSTANCE);
@@ -60,6 +64,9 @@ final class DqliteTypes {
 		DdlTypeRegistry registry = contributions.getTypeConfiguration().getDdlTypeRegistry();
 		registry.addDescriptor(new DecimalDdlType(SqlTypes.NUMERIC, dialect));
 		registry.addDescriptor(new DecimalDdlType(SqlTypes.DECIMAL, dialect));
+		registry.addDescriptor(new TimestampDdlType(SqlTypes.TIMESTAMP, dialect));
+		registry.addDescriptor(new TimestampDdlType(SqlTypes.TIMESTAMP_UTC, dialect));
+		registry.addDescriptor(new TimestampDdlType(SqlTypes.TIMESTAMP_WITH_TIMEZONE, dialect));
 		registry.addDescriptor(text(SqlTypes.UUID, ColumnTypes.UUID, dialect));
 		registry.addDescriptor(text(SqlTypes.NAMED_ENUM, ColumnTypes.TEXT, dialect));
 		registry.addDescriptor(text(SqlTypes.JSON, ColumnTypes.JSON, dialect));

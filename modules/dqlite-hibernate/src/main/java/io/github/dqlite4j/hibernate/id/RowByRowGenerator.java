@@ -1,10 +1,15 @@
 package io.github.dqlite4j.hibernate.id;
 
+import java.util.Properties;
+
+import org.hibernate.boot.model.relational.Database;
+import org.hibernate.boot.model.relational.SqlStringGenerationContext;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
-import org.hibernate.id.BulkInsertionCapableIdentifierGenerator;
-import org.hibernate.id.OptimizableGenerator;
+import org.hibernate.generator.GeneratorCreationContext;
+import org.hibernate.id.enhanced.DatabaseStructure;
 import org.hibernate.id.enhanced.Optimizer;
 import org.hibernate.id.enhanced.SequenceStyleGenerator;
+import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * With an allocation size of 1, Hibernate would otherwise request the next value within
  * that statement, which the engine does not support.
  */
-public final class RowByRowGenerator implements OptimizableGenerator, BulkInsertionCapableIdentifierGenerator {
+public final class RowByRowGenerator extends SequenceStyleGenerator {
 
 	private static final long serialVersionUID = 1L;
 
@@ -34,6 +39,29 @@ public final class RowByRowGenerator implements OptimizableGenerator, BulkInsert
 	@Override
 	public Object generate(SharedSessionContractImplementor session, Object entity) {
 		return this.generator.generate(session, entity);
+	}
+
+	@Override
+	public void configure(GeneratorCreationContext context, Properties parameters) {
+		// the delegate is configured, registered and initialized
+	}
+
+	@Override
+	public void registerExportables(Database database) {
+	}
+
+	@Override
+	public void initialize(SqlStringGenerationContext context) {
+	}
+
+	@Override
+	public DatabaseStructure getDatabaseStructure() {
+		return this.generator.getDatabaseStructure();
+	}
+
+	@Override
+	public Type getIdentifierType() {
+		return this.generator.getIdentifierType();
 	}
 
 	@Override

@@ -1,12 +1,17 @@
 package io.github.dqlite4j.hibernate.internal;
 
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Types;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 
 import org.hibernate.boot.model.naming.Identifier;
 import org.hibernate.boot.model.relational.QualifiedTableName;
 import org.hibernate.engine.jdbc.env.spi.IdentifierHelper;
 import org.hibernate.mapping.Table;
+import org.hibernate.tool.schema.extract.internal.ColumnInformationImpl;
 import org.hibernate.tool.schema.extract.internal.InformationExtractorJdbcDatabaseMetaDataImpl;
 import org.hibernate.tool.schema.extract.internal.TableInformationImpl;
 import org.hibernate.tool.schema.extract.spi.ExtractionContext;
@@ -16,9 +21,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds a table in any case, as the engine does. Hibernate would miss the table of a
- * script's {@code CREATE TABLE USERS}, whose name PostgreSQL stores in lower case.
+ * script's {@code CREATE TABLE USERS}, whose name PostgreSQL stores in lower case. Its
+ * columns have their declared types, for {@link ColumnFit}.
  */
 public final class AnyCaseExtractor extends InformationExtractorJdbcDatabaseMetaDataImpl {
+
+	private final Map<String, Map<String, String>> declaredTypes = new HashMap<>();
 
 	/**
 	 * Create the extractor for one validation or update of the schema.
@@ -36,6 +44,9 @@ public final class AnyCaseExtractor extends InformationExtractorJdbcDatabaseMeta
 			@Override
 			public @Nullable TableInformation getTableInformation(Table table) {
 				TableInformation found = getTableInformation(table.getName());
+				if (found != null) {
+					ColumnFit.of(table, found).forEach((fit) -> fit.warnIfNarrow(table));
+				}
 				return (found == null || found == exact.getTableInformation(table)) ? found
 						: asMapped(found, table, names);
 			}
@@ -63,6 +74,28 @@ public final class AnyCaseExtractor extends InformationExtractorJdbcDatabaseMeta
 			.filter(Objects::nonNull)
 			.forEach(mapped::addColumn);
 		return mapped;
+	}
+
+	@Override
+	protected ColumnInformationImpl columnInformation(TableInformation table, ResultSet row) throws SQLException {
+		ColumnInformationImpl column = super.columnInformation(table, row);
+		if (!table.isPhysicalTable()) {
+			return column;
+		}
+		// an INTEGER PRIMARY KEY has 64 bits
+		String type = (column.getTypeCode() == Types.BIGINT) ? "bigint"
+				: declaredTypes(row.getString("TABLE_NAME")).getOrDefault(row.getString("COLUMN_NAME"), "");
+		boolean strict = getExtractionContext().getJdbcDatabaseMetaData().nullsAreSortedHigh();
+		return new ColumnFit.Declared(column, type, strict);
+	}
+
+	private Map<String, String> declaredTypes(String table) throws SQLException {
+		Map<String, String> types = this.declaredTypes.get(table);
+		if (types == null) {
+			types = ColumnFit.Declared.types(getExtractionContext().getJdbcConnection(), table);
+			this.declaredTypes.put(table, types);
+		}
+		return types;
 	}
 
 	private String storedName(String name) {

@@ -6,11 +6,16 @@ import java.sql.Timestamp;
 import java.sql.Types;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import jakarta.persistence.TemporalType;
 import org.hibernate.type.descriptor.WrapperOptions;
 import org.hibernate.type.descriptor.java.JavaType;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Local dates with a time, stored as {@code yyyy-MM-dd HH:mm:ss.fffffffff}.
@@ -24,6 +29,10 @@ public final class TextTimestampJdbcType extends DqliteTemporalJdbcType<LocalDat
 
 	private static final long serialVersionUID = 1L;
 
+	private static final Logger logger = LoggerFactory.getLogger("io.github.dqlite4j.differences");
+
+	private static final AtomicBoolean warned = new AtomicBoolean();
+
 	private TextTimestampJdbcType() {
 		super(Types.TIMESTAMP, LocalDateTime.class, TemporalType.TIMESTAMP);
 	}
@@ -34,6 +43,7 @@ public final class TextTimestampJdbcType extends DqliteTemporalJdbcType<LocalDat
 			return dateTime;
 		}
 		Timestamp timestamp = javaType.unwrap(value, Timestamp.class, options);
+		warnOfOldCalendar(timestamp);
 		return LocalDateTime.ofInstant(timestamp.toInstant(), zone(options));
 	}
 
@@ -58,7 +68,23 @@ public final class TextTimestampJdbcType extends DqliteTemporalJdbcType<LocalDat
 		if (javaType.getJavaTypeClass() == LocalDateTime.class) {
 			return javaType.wrap(value, options);
 		}
-		return javaType.wrap(Timestamp.from(value.atZone(zone(options)).toInstant()), options);
+		// of an hour that the clocks repeat, JDBC drivers take the second
+		Timestamp timestamp = Timestamp.from(value.atZone(zone(options)).withLaterOffsetAtOverlap().toInstant());
+		warnOfOldCalendar(timestamp);
+		return javaType.wrap(timestamp, options);
+	}
+
+	/**
+	 * Before 1900, {@code Timestamp} has other offsets than {@code java.time}, and before
+	 * 1582 other days. Following it would shift the values that are already stored.
+	 */
+	private static void warnOfOldCalendar(Timestamp timestamp) {
+		if (timestamp.getTime() < 0 && !timestamp.toLocalDateTime()
+			.equals(LocalDateTime.ofInstant(timestamp.toInstant(), ZoneId.systemDefault()))) {
+			logger.atLevel(warned.getAndSet(true) ? Level.DEBUG : Level.WARN)
+				.log("A Date, Calendar or Timestamp before 1900 is converted by the rules of java.time, so SQL sees "
+						+ "another local time than it prints. Map the column as LocalDateTime");
+		}
 	}
 
 }

@@ -1,0 +1,336 @@
+package io.github.dqlite4j.hibernate;
+
+import java.net.InetAddress;
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TimeZone;
+import java.util.stream.IntStream;
+
+import io.github.dqlite4j.testing.RestoresTimeZone;
+import jakarta.persistence.Column;
+import jakarta.persistence.Embeddable;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EnumType;
+import jakarta.persistence.Enumerated;
+import jakarta.persistence.GeneratedValue;
+import jakarta.persistence.GenerationType;
+import jakarta.persistence.Id;
+import jakarta.persistence.IdClass;
+import jakarta.persistence.Inheritance;
+import jakarta.persistence.InheritanceType;
+import jakarta.persistence.criteria.CriteriaBuilder;
+import jakarta.persistence.criteria.CriteriaQuery;
+import jakarta.persistence.criteria.Root;
+import jakarta.persistence.criteria.Subquery;
+import org.hibernate.SessionFactory;
+import org.hibernate.annotations.JdbcType;
+import org.hibernate.annotations.JdbcTypeCode;
+import org.hibernate.dialect.type.PostgreSQLEnumJdbcType;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
+import org.hibernate.id.enhanced.SequenceStyleGenerator;
+import org.hibernate.query.SelectionQuery;
+import org.hibernate.query.criteria.HibernateCriteriaBuilder;
+import org.hibernate.type.SqlTypes;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
+
+/**
+ * Mappings and Criteria queries that were written for PostgreSQL.
+ */
+@ExtendWith(DqliteExtension.class)
+@RestoresTimeZone
+class PostgreSqlMappingTests {
+
+	@Test
+	void criteriaSortByPosition(TestDatabase database) {
+		SessionFactory factory = start(database, "create", Item.class);
+		database.execute("insert into Item (id, total) values (1, 20), (2, 100), (3, 9)");
+		CriteriaBuilder builder = factory.getCriteriaBuilder();
+		Map.of(1, List.of(1L, 2L, 3L), 2, List.of(3L, 1L, 2L)).forEach((position, ids) -> {
+			CriteriaQuery<Object[]> query = builder.createQuery(Object[].class);
+			Root<Item> item = query.from(Item.class);
+			query.select(builder.array(item.get("id"), item.get("total")))
+				.orderBy(builder.asc(builder.literal(position)));
+			factory.inSession(
+					(session) -> assertThat(session.createQuery(query).list()).map((row) -> row[0]).isEqualTo(ids));
+		});
+	}
+
+	@Test
+	void criteriaCompareWithAllAndSome(TestDatabase database) {
+		SessionFactory factory = start(database, "create", Item.class);
+		database.execute("insert into Item (id) values (1), (2), (3)");
+		CriteriaBuilder builder = factory.getCriteriaBuilder();
+		CriteriaQuery<Long> query = builder.createQuery(Long.class);
+		Root<Item> item = query.from(Item.class);
+		Subquery<Long> ids = query.subquery(Long.class);
+		ids.select(ids.from(Item.class).get("id"));
+		query.select(item.get("id")).where(builder.ge(item.get("id"), builder.all(ids)));
+		factory.inSession((session) -> assertThat(session.createQuery(query).list()).containsExactly(3L));
+		query.where(builder.lt(item.get("id"), builder.some(ids)));
+		factory.inSession((session) -> assertThat(session.createQuery(query).list()).containsOnly(1L, 2L));
+	}
+
+	@Test
+	void readsARepeatedHourAsStandardTime(TestDatabase database) {
+		TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
+		SessionFactory factory = start(database, "create", Parcel.class);
+		database.execute("insert into Parcel (id, sent) values (1, '2026-10-25 02:30:00')");
+		assertThat(select(factory, "select sent from Parcel"))
+			.containsExactly(Timestamp.from(Instant.parse("2026-10-25T01:30:00Z")));
+	}
+
+	@Test
+	void keepsAnOldTimestampAndWarns(TestDatabase database) {
+		TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
+		SessionFactory factory = start(database, "create", Parcel.class);
+		Parcel parcel = new Parcel();
+		parcel.sent = Timestamp.valueOf("1880-01-01 12:00:00");
+		assertThat(Logged.by("io.github.dqlite4j.differences",
+				() -> factory.inTransaction((session) -> session.persist(parcel))))
+			.anyMatch((line) -> line.contains("before 1900"));
+		assertThat(select(factory, "select sent from Parcel")).containsExactly(parcel.sent);
+	}
+
+	@Test
+	void roundsToTheMappedDigitsOfASecond(TestDatabase database) {
+		start(database, "create", Parcel.class).inTransaction((session) -> session.persist(new Parcel()));
+		assertThat(select(start(database, "validate", Parcel.class), "select weighed from Parcel"))
+			.containsExactly(Instant.parse("2026-03-01T10:00:00.124Z"));
+	}
+
+	@Test
+	void startsWithTheConnectionSettingsOfHibernate(TestDatabase database) {
+		SessionFactory factory = database.build("create", Map.of("hibernate.connection.autocommit", "false",
+				"hibernate.connection.handling_mode", "DELAYED_ACQUISITION_AND_HOLD"), Parcel.class);
+		assertThat(select(factory, "select count(*) from Parcel")).containsExactly(0L);
+	}
+
+	@Test
+	void aGeneratorTellsItsSequence(TestDatabase database) {
+		assertThat(start(database, "create", Ticket.class).unwrap(SessionFactoryImplementor.class)
+			.getMappingMetamodel()
+			.getEntityDescriptor(Ticket.class)
+			.getGenerator()).isInstanceOfSatisfying(SequenceStyleGenerator.class,
+					(generator) -> assertThat(generator.getDatabaseStructure().getPhysicalName())
+						.hasToString("Ticket_SEQ"));
+	}
+
+	@Test
+	void criteriaRank(TestDatabase database) {
+		SessionFactory factory = start(database, "create", Item.class);
+		database.execute("insert into Item (id, total) values (1, 9), (2, 100), (3, 9)");
+		HibernateCriteriaBuilder builder = factory.getCriteriaBuilder();
+		CriteriaQuery<Long> query = builder.createQuery(Long.class);
+		Root<Item> item = query.from(Item.class);
+		query.select(builder.rank(builder.createWindow().orderBy(builder.asc(item.get("total")))))
+			.orderBy(builder.asc(item.get("id")));
+		factory.inSession((session) -> assertThat(session.createQuery(query).list()).containsExactly(1L, 3L, 1L));
+	}
+
+	@Test
+	void comparesANamedEnumWithALiteral(TestDatabase database) {
+		database.execute("create type feeling as enum ('SAD', 'OK', 'GLAD')");
+		database.execute("create table Diary (id int primary key, mood feeling)");
+		database.execute("insert into Diary values (1, 'SAD'), (2, 'OK'), (3, 'GLAD')");
+		SessionFactory factory = start(database, "validate", Diary.class);
+		assertThat(select(factory, "select id from Diary where mood = OK")).containsExactly(2);
+		assertThat(select(factory, "select id from Diary where mood in (SAD)")).containsExactly(1);
+		assertThat(select(factory, "select id from Diary where mood >= all (select o.mood from Diary o)"))
+			.containsExactly(3);
+	}
+
+	@Test
+	void generatesAPartOfAKey(TestDatabase database) {
+		assumeThat(org.hibernate.Version.getVersionString()).as("older versions refuse this mapping")
+			.doesNotStartWith("7.2.");
+		SessionFactory factory = start(database, "create", Line.class);
+		Line first = new Line();
+		Line second = new Line();
+		factory.inTransaction((session) -> {
+			session.persist(first);
+			session.remove(first);
+			session.flush();
+			session.persist(second);
+		});
+		assertThat(second.id).isEqualTo(2);
+		assertThat(database.query("select shop || ' ' || id from Line")).containsExactly("7 2");
+	}
+
+	@Test
+	void insertsAJoinedSubclassWithAnIdentity(TestDatabase database) {
+		SessionFactory factory = start(database, "create", Vehicle.class, Bus.class);
+		factory.inTransaction((session) -> {
+			session.createMutationQuery("insert into Bus (name, seats) values ('a', 10), ('b', 20)").executeUpdate();
+			session.createMutationQuery("insert into Bus (name, seats) select upper(name), seats + 1 from Bus")
+				.executeUpdate();
+		});
+		assertThat(select(factory, "select name || str(seats) from Bus")).containsExactlyInAnyOrder("a10", "b20", "A11",
+				"B21");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "2026-03-01T10:00:00Z", "2026-03-01T10:00:00.120Z" })
+	void selectsAnInstantInJson(Instant at, TestDatabase database) {
+		SessionFactory factory = start(database, "create", Parcel.class);
+		Parcel parcel = new Parcel();
+		parcel.scan = new Scan(at);
+		factory.inTransaction((session) -> session.persist(parcel));
+		assertThat(select(factory, "select scan.seen from Parcel where scan.seen = ?1", at)).containsExactly(at);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "192.0.2.1", "::1", "2001:0:0:1::10", "2001:db8::1:0:0:1" })
+	void findsTheAddressesOfAScript(String address, TestDatabase database) throws Exception {
+		database.execute("create table Visit (id int primary key, ip inet, proxy inet, took interval second(6))");
+		database.execute("insert into Visit values (1, '" + address + "', '192.0.2.9', null)");
+		SessionFactory factory = start(database, "validate", Visit.class);
+		assertFindsBothVisits(factory, InetAddress.getByName(address));
+		assertThat(database.query("select distinct ip from Visit")).containsExactly(address);
+		assertThat(select(factory, "select id from Visit where proxy = '192.0.2.9'")).hasSize(2);
+		factory
+			.inSession((session) -> assertThat(session.createNativeQuery("select ip from Visit", Object.class).list())
+				.containsOnly(address));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "blob", "inet" })
+	void findsTheAddressesThatAReleaseStoredAsBytes(String type, TestDatabase database) throws Exception {
+		database.execute("create table Visit (id int primary key, ip " + type + ", proxy inet, took interval)");
+		database.execute("insert into Visit (id, ip) values (1, x'c0000201')");
+		assertFindsBothVisits(start(database, "none", Visit.class), InetAddress.getByName("192.0.2.1"));
+	}
+
+	private static void assertFindsBothVisits(SessionFactory factory, InetAddress address) {
+		Visit visit = new Visit();
+		visit.ip = address;
+		factory.inTransaction((session) -> session.persist(visit));
+		assertThat(select(factory, "select ip from Visit where ip = ?1", address)).containsExactly(address, address);
+		assertThat(select(factory, "select took from Visit where took = ?1", visit.took)).containsExactly(visit.took);
+	}
+
+	private static SessionFactory start(TestDatabase database, String action, Class<?>... entities) {
+		return database.build(action, Map.of("hibernate.connection.url", database.url(true)), entities);
+	}
+
+	private static List<Object> select(SessionFactory factory, String hql, Object... values) {
+		return factory.fromSession((session) -> {
+			SelectionQuery<Object> query = session.createSelectionQuery(hql, Object.class);
+			IntStream.range(0, values.length).forEach((i) -> query.setParameter(i + 1, values[i]));
+			return query.list();
+		});
+	}
+
+	enum Mood {
+
+		SAD, OK, GLAD
+
+	}
+
+	@Embeddable
+	record Scan(Instant seen) {
+	}
+
+	static class LineKey {
+
+		int shop;
+
+		@Nullable Long id;
+
+	}
+
+	@Entity(name = "Ticket")
+	static class Ticket {
+
+		@Id
+		@GeneratedValue
+		long id;
+
+	}
+
+	@Entity(name = "Diary")
+	static class Diary {
+
+		@Id
+		int id;
+
+		@Enumerated(EnumType.STRING)
+		@JdbcType(PostgreSQLEnumJdbcType.class)
+		@Nullable Mood mood;
+
+	}
+
+	@Entity(name = "Line")
+	@IdClass(LineKey.class)
+	static class Line {
+
+		@Id
+		int shop = 7;
+
+		@Id
+		@GeneratedValue(strategy = GenerationType.IDENTITY)
+		@Nullable Long id;
+
+	}
+
+	@Entity(name = "Vehicle")
+	@Inheritance(strategy = InheritanceType.JOINED)
+	static class Vehicle {
+
+		@Id
+		@GeneratedValue(strategy = GenerationType.IDENTITY)
+		long id;
+
+		String name = "";
+
+	}
+
+	@Entity(name = "Bus")
+	static class Bus extends Vehicle {
+
+		int seats;
+
+	}
+
+	@Entity(name = "Parcel")
+	static class Parcel {
+
+		@Id
+		int id;
+
+		@JdbcTypeCode(SqlTypes.JSON)
+		@Nullable Scan scan;
+
+		@Nullable Timestamp sent;
+
+		@Column(secondPrecision = 3)
+		Instant weighed = Instant.parse("2026-03-01T10:00:00.1236Z");
+
+	}
+
+	@Entity(name = "Visit")
+	static class Visit {
+
+		@Id
+		int id = 2;
+
+		@Nullable InetAddress ip;
+
+		@JdbcTypeCode(SqlTypes.INET)
+		String proxy = "192.0.2.9";
+
+		@JdbcTypeCode(SqlTypes.INTERVAL_SECOND)
+		Duration took = Duration.ofMillis(1500);
+
+	}
+
+}
