@@ -13,11 +13,11 @@ import org.hibernate.query.SortDirection;
 import org.hibernate.query.common.FetchClauseType;
 import org.hibernate.query.sqm.BinaryArithmeticOperator;
 import org.hibernate.query.sqm.ComparisonOperator;
-import org.hibernate.query.sqm.function.SelfRenderingAggregateFunctionSqlAstExpression;
 import org.hibernate.sql.ast.Clause;
 import org.hibernate.sql.ast.SqlAstTranslator;
 import org.hibernate.sql.ast.spi.StandardSqlAstTranslatorFactory;
 import org.hibernate.sql.ast.tree.Statement;
+import org.hibernate.sql.ast.tree.expression.AggregateFunctionExpression;
 import org.hibernate.sql.ast.tree.expression.Any;
 import org.hibernate.sql.ast.tree.expression.BinaryArithmeticExpression;
 import org.hibernate.sql.ast.tree.expression.Every;
@@ -171,8 +171,9 @@ final class DqliteSqlAstTranslator<T extends JdbcOperation> extends TextValueSql
 
 	@Override
 	public void visitOver(Over<?> over) {
-		if (over.getExpression() instanceof SelfRenderingAggregateFunctionSqlAstExpression<?> call
-				&& call.getFunctionRenderer() instanceof VarianceFunction variance) {
+		if (over.getExpression() instanceof AggregateFunctionExpression call && getSessionFactory().getQueryEngine()
+			.getSqmFunctionRegistry()
+			.findFunctionDescriptor(call.getFunctionName()) instanceof VarianceFunction variance) {
 			variance.renderAggregates(this, call.getArguments(), call.getFilter(), this,
 					() -> visitOverClause(over.getPartitions(), over.getOrderList(), over.getMode(),
 							over.getStartKind(), over.getStartExpression(), over.getEndKind(), over.getEndExpression(),
