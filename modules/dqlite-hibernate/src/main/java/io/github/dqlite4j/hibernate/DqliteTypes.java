@@ -19,7 +19,6 @@ import org.hibernate.dialect.Dialect;
 import org.hibernate.tool.schema.extract.spi.ColumnTypeInformation;
 import org.hibernate.type.SqlTypes;
 import org.hibernate.type.descriptor.jdbc.BlobJdbcType;
-import org.hibernate.type.descriptor.jdbc.ClobJdbcType;
 import org.hibernate.type.descriptor.jdbc.JdbcType;
 import org.hibernate.type.descriptor.jdbc.JsonJdbcType;
 import org.hibernate.type.descriptor.jdbc.UUIDJdbcType;
@@ -51,9 +50,9 @@ final class DqliteTypes {
 		registry.addDescriptor(UUIDJdbcType.INSTANCE);
 		// rows are sent completely, so locators have no advantage
 		registry.addDescriptor(BlobJdbcType.MATERIALIZED);
-		registry.addDescriptor(ClobJdbcType.MATERIALIZED);
-		registry.addDescriptor(SqlTypes.NCLOB, ClobJdbcType.MATERIALIZED);
-		registry.addDescriptor(SqlTypes.MATERIALIZED_NCLOB, ClobJdbcType.MATERIALIZED);
+		registry.addDescriptor(TextClobJdbcType.INSTANCE);
+		registry.addDescriptor(SqlTypes.NCLOB, TextClobJdbcType.INSTANCE);
+		registry.addDescriptor(SqlTypes.MATERIALIZED_NCLOB, TextClobJdbcType.INSTANCE);
 		// an enum of CREATE TYPE is a text
 		registry.addDescriptor(SqlTypes.NAMED_ENUM, VarcharJdbcType.INSTANCE);
 		registry.addDescriptor(JsonJdbcType.INSTANCE);

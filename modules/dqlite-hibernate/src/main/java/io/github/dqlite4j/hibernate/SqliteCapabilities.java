@@ -2,11 +2,13 @@ package io.github.dqlite4j.hibernate;
 
 import java.math.BigDecimal;
 import java.sql.DatabaseMetaData;
+import java.util.List;
 
 import jakarta.persistence.Timeout;
 import org.hibernate.dialect.DatabaseVersion;
 import org.hibernate.dialect.Dialect;
 import org.hibernate.dialect.DmlTargetColumnQualifierSupport;
+import org.hibernate.dialect.LobMergeStrategy;
 import org.hibernate.dialect.NationalizationSupport;
 import org.hibernate.dialect.lock.PessimisticLockStyle;
 import org.hibernate.dialect.lock.internal.LockingSupportSimple;
@@ -56,6 +58,25 @@ abstract class SqliteCapabilities extends Dialect {
 	@Override
 	public boolean supportsJdbcConnectionLobCreation(DatabaseMetaData databaseMetaData) {
 		return false;
+	}
+
+	@Override
+	public boolean supportsLobValueChangePropagation() {
+		return false;
+	}
+
+	@Override
+	public LobMergeStrategy getLobMergeStrategy() {
+		return TextClobJdbcType.SHARING;
+	}
+
+	/**
+	 * In the SQL of a filter or formula, Hibernate takes every other word for a column.
+	 */
+	@Override
+	protected void registerDefaultKeywords() {
+		super.registerDefaultKeywords();
+		List.of("ilike", "bytea", "jsonb", "timestamptz").forEach(this::registerKeyword);
 	}
 
 	@Override

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.hibernate;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.SQLException;
@@ -49,6 +50,19 @@ class LargeObjectTests {
 		assertThat(read.clob).isNotNull();
 		assertThat(read.clob.getSubString(1, 6)).isEqualTo("straße");
 		assertThat(read.clob.length()).isEqualTo(text.length());
+	}
+
+	@Test
+	void writesAClobAgainAfterItsReaderWasClosed(TestDatabase database) {
+		database.create(Document.class).inTransaction((session) -> {
+			Document document = new Document();
+			document.clob = Hibernate.getLobHelper().createClob(new StringReader("long"), 4);
+			session.persist(document);
+			session.flush();
+			document.text = "changed";
+			session.merge(document);
+		});
+		assertThat(database.query("select text || ' ' || clob from Document")).containsExactly("changed long");
 	}
 
 	@Test

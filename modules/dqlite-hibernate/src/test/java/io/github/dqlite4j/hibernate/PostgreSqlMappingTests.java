@@ -26,6 +26,7 @@ import jakarta.persistence.criteria.CriteriaQuery;
 import jakarta.persistence.criteria.Root;
 import jakarta.persistence.criteria.Subquery;
 import org.hibernate.SessionFactory;
+import org.hibernate.annotations.Formula;
 import org.hibernate.annotations.JdbcType;
 import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.dialect.type.PostgreSQLEnumJdbcType;
@@ -35,13 +36,13 @@ import org.hibernate.query.SelectionQuery;
 import org.hibernate.query.criteria.HibernateCriteriaBuilder;
 import org.hibernate.type.SqlTypes;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * Mappings and Criteria queries that were written for PostgreSQL.
@@ -126,6 +127,13 @@ class PostgreSqlMappingTests {
 	}
 
 	@Test
+	void aFormulaKnowsTheWordsOfPostgreSql(TestDatabase database) {
+		SessionFactory factory = start(database, "create", Label.class);
+		factory.inTransaction((session) -> session.persist(new Label()));
+		assertThat(select(factory, "select matching from Label")).containsExactly(true);
+	}
+
+	@Test
 	void criteriaRank(TestDatabase database) {
 		SessionFactory factory = start(database, "create", Item.class);
 		database.execute("insert into Item (id, total) values (1, 9), (2, 100), (3, 9)");
@@ -150,9 +158,8 @@ class PostgreSqlMappingTests {
 	}
 
 	@Test
+	@Tag("boot-4.1")
 	void generatesAPartOfAKey(TestDatabase database) {
-		assumeThat(org.hibernate.Version.getVersionString()).as("older versions refuse this mapping")
-			.doesNotStartWith("7.2.");
 		SessionFactory factory = start(database, "create", Line.class);
 		Line first = new Line();
 		Line second = new Line();
@@ -254,6 +261,19 @@ class PostgreSqlMappingTests {
 		@Id
 		@GeneratedValue
 		long id;
+
+	}
+
+	@Entity(name = "Label")
+	static class Label {
+
+		@Id
+		int id;
+
+		String name = "Tea";
+
+		@Formula("name ilike 't%' and '[1]'::jsonb is not null")
+		boolean matching;
 
 	}
 
