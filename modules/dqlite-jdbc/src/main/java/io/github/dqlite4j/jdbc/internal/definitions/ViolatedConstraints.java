@@ -77,9 +77,10 @@ public final class ViolatedConstraints {
 	private @Nullable String ofKey(String subject) throws SQLException {
 		Matcher named = INDEX.matcher(subject);
 		if (named.matches()) {
-			return DUPLICATE + name(named.group(1).replace("''", "'"));
+			SchemaObject index = this.catalog.named(new Name("", named.group(1).replace("''", "'")));
+			return (index != null) ? DUPLICATE + nameOfIndex(index) : null;
 		}
-		List<String> partial = new ArrayList<>();
+		List<SchemaObject> partial = new ArrayList<>();
 		for (SchemaObject object : this.catalog.objects("instr(?, tbl_name || '.') = 1", subject)) {
 			if (object.isPlainTable()) {
 				for (Map.Entry<Clause, String> each : names(this.catalog, new Draft(object)).entrySet()) {
@@ -92,10 +93,11 @@ public final class ViolatedConstraints {
 				if (object.index().where() == null) {
 					return DUPLICATE + nameOfIndex(object);
 				}
-				partial.add(object.name());
+				partial.add(object);
 			}
 		}
-		return (partial.size() == 1) ? DUPLICATE + name(partial.get(0)) : oneOf(partial);
+		return (partial.size() == 1) ? DUPLICATE + nameOfIndex(partial.get(0))
+				: oneOf(partial.stream().map(SchemaObject::name).toList());
 	}
 
 	private static boolean lists(String subject, SchemaObject object, List<String> columns) {
@@ -104,6 +106,10 @@ public final class ViolatedConstraints {
 	}
 
 	private static String nameOfIndex(SchemaObject index) {
+		if (index.name().startsWith(index.table() + ".")) {
+			// it has got this prefix because its name was taken
+			return name(index.name().substring(index.table().length() + 1));
+		}
 		return (index.isConstraint() || !HASHED.matcher(index.name()).matches()) ? name(index.name()) : name(
 				ConstraintNames.shortened(index.table(), String.join("_", index.columns()), "key"), index.name());
 	}
