@@ -52,13 +52,14 @@ import org.jspecify.annotations.Nullable;
  * @param verbatim whether all statements run by the rules of SQLite
  * @param slowQueryThreshold how long a statement may take before it is logged, or zero to
  * log none
+ * @param abortOnError whether a transaction can only be rolled back after an error
  */
 public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
 		Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
 		int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
 		boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
 		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName, boolean strict,
-		boolean verbatim, Duration slowQueryThreshold) {
+		boolean verbatim, Duration slowQueryThreshold, boolean abortOnError) {
 
 	private static final Duration MAX_DURATION = Duration.ofDays(1);
 
@@ -100,6 +101,20 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 			throw new IllegalArgumentException("maxBufferedResult is " + maxBufferedResult + ": use "
 					+ MIN_BUFFERED_RESULT + " to " + Integer.MAX_VALUE + " bytes");
 		}
+	}
+
+	/**
+	 * Create options whose transactions go on after an error.
+	 */
+	public ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
+			Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
+			int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
+			boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
+			@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName,
+			boolean strict, boolean verbatim, Duration slowQueryThreshold) {
+		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode,
+				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
+				groupCommit, allowList, dataVersion, tls, applicationName, strict, verbatim, slowQueryThreshold, false);
 	}
 
 	/**
@@ -373,6 +388,16 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		}
 
 		/**
+		 * Set whether a transaction can only be rolled back after an error, as in
+		 * PostgreSQL.
+		 * @param abortOnError whether an error aborts it; default {@code false}
+		 * @return this
+		 */
+		public Builder abortOnError(boolean abortOnError) {
+			return put(OptionKey.ABORT_ON_ERROR, abortOnError);
+		}
+
+		/**
 		 * Set whether all statements run by the rules of SQLite.
 		 * @param verbatim whether they do; default {@code false}
 		 * @return this
@@ -505,7 +530,8 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 					get(OptionKey.GROUP_COMMIT), get(OptionKey.ALLOWED_NODES),
 					versions ? new DataVersion(get(OptionKey.BRANCH), get(OptionKey.AT)) : null,
 					(this.tls != null) ? this.tls.build() : null, get(OptionKey.APPLICATION_NAME),
-					get(OptionKey.STRICT), get(OptionKey.VERBATIM), get(OptionKey.SLOW_QUERY_THRESHOLD));
+					get(OptionKey.STRICT), get(OptionKey.VERBATIM), get(OptionKey.SLOW_QUERY_THRESHOLD),
+					get(OptionKey.ABORT_ON_ERROR));
 		}
 
 	}

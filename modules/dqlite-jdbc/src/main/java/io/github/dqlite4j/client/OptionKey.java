@@ -77,6 +77,10 @@ public enum OptionKey {
 			"Whether to refuse what PostgreSQL refuses, such as a text that is too long for its column: true or false",
 			SettingText::flag, false, ConnectionOptions::strict),
 
+	ABORT_ON_ERROR("abortOnError",
+			"Whether a transaction can only be rolled back after an error, as in PostgreSQL: true or false",
+			SettingText::flag, false, ConnectionOptions::abortOnError),
+
 	VERBATIM("verbatim", "Whether all statements run by the rules of SQLite, without translation: true or false",
 			SettingText::flag, false, ConnectionOptions::verbatim),
 

@@ -61,7 +61,6 @@ import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.type.DqliteBlob;
 import io.github.dqlite4j.jdbc.type.DqliteClob;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
-import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.RowBatch;
 import org.jspecify.annotations.Nullable;
 
@@ -307,6 +306,31 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	}
 
 	/**
+	 * Set whether a transaction simply goes on after a failed query, for a library that
+	 * finds out by one whether a table exists. This is no API.
+	 * @param expected whether it does, at most until the connection returns to its pool
+	 */
+	public void expectFailedQueries(boolean expected) throws SQLException {
+		locked(() -> {
+			this.runner.errors().ignoreQueries(expected);
+			return true;
+		});
+	}
+
+	/**
+	 * Note that a statement has failed after some of its rows.
+	 */
+	void failed(SqlStatement statement, SQLException failure) {
+		this.lock.lock();
+		try {
+			this.runner.errors().failed(statement, this.hooked != null, failure);
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	/**
 	 * Read from an open result. This fails if the connection is closed.
 	 */
 	<T> T reading(Reading<T> step) throws SQLException {
@@ -341,6 +365,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 		try {
 			if (!this.closed.get() && this.loan.end()) {
 				this.runner.takeRolledBackText();
+				this.runner.errors().reset();
 			}
 		}
 		finally {
@@ -470,7 +495,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 				if (this.executor.transaction().isBegun()) {
 					PendingWrites.require();
 				}
-				this.loan.endTransaction(() -> this.executor.commit(Deadline.NEVER));
+				this.loan.endTransaction(() -> this.runner.errors().commit(Deadline.NEVER));
 			}
 			this.executor.setAutoCommit(autoCommit);
 			return true;
@@ -488,7 +513,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 		PendingWrites.require();
 		locked(() -> {
 			requireManualCommit("commit");
-			this.executor.commit(Deadline.NEVER);
+			this.runner.errors().commit(Deadline.NEVER);
 			return true;
 		});
 	}
@@ -560,7 +585,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	}
 
 	private void savepoint(String sql) throws SQLException {
-		this.executor.execute(SqlParser.parse(sql).get(0), Parameters.NONE, Deadline.NEVER);
+		this.runner.savepoint(SqlParser.parse(sql).get(0), this.hooked != null);
 	}
 
 	private static DqliteSavepoint own(Savepoint savepoint) throws SQLException {

@@ -62,6 +62,8 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 
 	private boolean escapeProcessing = true;
 
+	private List<SqlStatement> lastText = List.of();
+
 	private int currentResult;
 
 	private GeneratedKeys generatedKeys = GeneratedKeys.none();
@@ -111,6 +113,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 			throws SQLException {
 		requireOpen();
 		useKeys(keys);
+		this.lastText = statements;
 		boolean outermost = enter();
 		try {
 			Call call = call(outermost ? Call.Origin.APPLICATION : Call.Origin.BATCH, arguments);
@@ -205,6 +208,15 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 		DqliteResultSet results = new DqliteResultSet(cursor, query);
 		results.setFetchSize(getFetchSize());
 		return results;
+	}
+
+	/**
+	 * Note that the statement of the current result has failed after some of its rows.
+	 */
+	void failed(SQLException failure) {
+		if (!this.lastText.isEmpty()) {
+			this.connection.failed(this.lastText.get(Math.min(this.currentResult, this.lastText.size() - 1)), failure);
+		}
 	}
 
 	void closed(ResultCursor cursor) throws SQLException {

@@ -46,7 +46,15 @@ final class ForwardCursor extends ResultCursor {
 	}
 
 	private boolean advance() throws SQLException {
-		return connection().reading(this.rows::next);
+		try {
+			return connection().reading(this.rows::next);
+		}
+		catch (SQLException ex) {
+			if (!isClosed()) {
+				statement().failed(ex);
+			}
+			throw ex;
+		}
 	}
 
 	private void readAhead() throws SQLException {

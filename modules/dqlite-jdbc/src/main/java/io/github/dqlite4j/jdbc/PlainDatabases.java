@@ -25,7 +25,9 @@ record PlainDatabases(ConnectionOptions options) implements ConnectionExtension.
 
 	@Override
 	public DqliteConnection open(String name) throws SQLException {
-		return DqliteConnection.open(this.options.toBuilder().database(name).build());
+		DqliteConnection connection = DqliteConnection.open(this.options.toBuilder().database(name).build());
+		connection.runner().errors().countOnlyHooked();
+		return connection;
 	}
 
 	@Override

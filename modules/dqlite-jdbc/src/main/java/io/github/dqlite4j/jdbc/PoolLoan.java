@@ -76,8 +76,8 @@ final class PoolLoan {
 		try {
 			ending.run();
 		}
-		catch (SQLTransactionRollbackException ex) {
-			if (!this.borrowed) {
+		catch (SQLException ex) {
+			if (!this.borrowed && (ex instanceof SQLTransactionRollbackException || "25P02".equals(ex.getSQLState()))) {
 				ex.setNextException(SqlExceptions.state("A pool must not lend this connection again", "08006"));
 			}
 			throw ex;

@@ -183,8 +183,31 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 	}
 
 	@Override
+	public void setConnection(DatabaseConnection connection) {
+		super.setConnection(connection);
+		try {
+			expectFailedQueries(true);
+		}
+		catch (SQLException | DatabaseException ex) {
+			throw new UnexpectedLiquibaseException(ex);
+		}
+	}
+
+	/**
+	 * Liquibase queries its own tables to see whether they exist, and goes on without a
+	 * rollback.
+	 */
+	private void expectFailedQueries(boolean expected) throws SQLException, DatabaseException {
+		if (getConnection() instanceof JdbcConnection && !connection().isClosed()
+				&& connection().isWrapperFor(DqliteConnection.class)) {
+			connection().unwrap(DqliteConnection.class).expectFailedQueries(expected);
+		}
+	}
+
+	@Override
 	public void close() throws DatabaseException {
 		try {
+			expectFailedQueries(false);
 			if (this.originalPath != null && !connection().isClosed()) {
 				connection().unwrap(CatalogConnection.class).setSearchPath(this.originalPath);
 			}

@@ -68,6 +68,31 @@ class TransactionTests {
 	}
 
 	@Test
+	void errorAbortsTheTransactionUpToASavepoint() throws SQLException {
+		String url = this.database.url();
+		Connection aborting = this.database.connect(url + (url.contains("?") ? "&" : "?") + "abortOnError=true");
+		String duplicate = "insert into item (id) values (1)";
+		await(Flux.concat(aborting.beginTransaction(), update(aborting, INSERT), aborting.createSavepoint("a")));
+		assertThat(catchThrowable(() -> await(update(aborting, duplicate)))).hasMessageContaining("\"item_pkey\"");
+		assertFails(update(aborting, INSERT), R2dbcNonTransientException.class, "25P02");
+		await(Flux.concat(aborting.rollbackTransactionToSavepoint("a"), aborting.commitTransaction(),
+				aborting.beginTransaction(), update(aborting, INSERT)));
+		assertFails(update(aborting, duplicate), R2dbcNonTransientException.class, "23505");
+		assertFails(aborting.commitTransaction(), R2dbcNonTransientException.class, "25P02");
+		assertThat(aborting.isAutoCommit()).isTrue();
+		assertThat(this.database.ids()).containsExactly(1L);
+	}
+
+	@Test
+	void generatedValueIsThatOfItsColumn() {
+		await(update(this.connection,
+				"create table t (id bigserial unique); insert into t default values; delete from t"));
+		assertThat(await(Database.values(
+				this.connection.createStatement("insert into t default values").returnGeneratedValues("id").execute())))
+			.isEqualTo(2L);
+	}
+
+	@Test
 	void transactionThatCouldNotBeginRunsNothing() throws SQLException {
 		await(Flux.concat(this.connection.setAutoCommit(false), update(this.connection, INSERT),
 				this.connection.beginTransaction(definition(Map.of(TransactionDefinition.READ_ONLY, true)))));

@@ -97,7 +97,7 @@ class ConstraintNameTests {
 
 	@Test
 	void violationsHaveTheirNames() throws SQLException {
-		for (String options : new String[] { "", "?strict=true" }) {
+		for (String options : new String[] { "", "?strict=true&abortOnError=true" }) {
 			try (Connection connection = connect(options)) {
 				checkCases(connection);
 				checkBatch(connection);

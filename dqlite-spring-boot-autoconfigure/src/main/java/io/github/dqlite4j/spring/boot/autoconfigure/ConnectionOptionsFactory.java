@@ -236,6 +236,9 @@ final class ConnectionOptionsFactory {
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("declaredTypeGuard", value));
 		map.from(this.properties::getStrict).as(String::valueOf).to((value) -> settings.setProperty("strict", value));
+		map.from(this.properties::getAbortOnError)
+			.as(String::valueOf)
+			.to((value) -> settings.setProperty("abortOnError", value));
 		map.from(this.properties::getVerbatim)
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("verbatim", value));

@@ -100,6 +100,11 @@ public class DqliteProperties {
 	private @Nullable Boolean strict;
 
 	/**
+	 * Whether a transaction can only be rolled back after an error, as in PostgreSQL.
+	 */
+	private @Nullable Boolean abortOnError;
+
+	/**
 	 * Whether all statements run by the rules of SQLite, without translation.
 	 */
 	private @Nullable Boolean verbatim;
@@ -274,6 +279,14 @@ public class DqliteProperties {
 
 	public void setStrict(@Nullable Boolean strict) {
 		this.strict = strict;
+	}
+
+	public @Nullable Boolean getAbortOnError() {
+		return this.abortOnError;
+	}
+
+	public void setAbortOnError(@Nullable Boolean abortOnError) {
+		this.abortOnError = abortOnError;
 	}
 
 	public boolean isMysqlScripts() {

@@ -141,6 +141,7 @@ class DqlitePropertiesTests {
 			.containsEntry("statement-cache-size", options.statementCacheSize())
 			.containsEntry("declared-type-guard", options.declaredTypeGuard())
 			.containsEntry("strict", options.strict())
+			.containsEntry("abort-on-error", options.abortOnError())
 			.containsEntry("verbatim", options.verbatim())
 			.containsEntry("rewrite-batched-inserts", options.rewriteBatchedInserts())
 			.containsEntry("group-commit", options.groupCommit())

@@ -96,6 +96,9 @@ public final class Transaction {
 
 	private @Nullable Consumer<Boolean> atEnd;
 
+	private Consumer<Boolean> atEachEnd = (committed) -> {
+	};
+
 	/**
 	 * Whether it has failed with the write lock, and the application was not told.
 	 */
@@ -127,7 +130,15 @@ public final class Transaction {
 		this.atEnd = listener;
 	}
 
+	/**
+	 * Like {@link #atEnd}, for all transactions. After a commit, it is also told false.
+	 */
+	public void atEachEnd(Consumer<Boolean> listener) {
+		this.atEachEnd = listener;
+	}
+
 	void tellEnd(boolean committed) {
+		this.atEachEnd.accept(committed);
 		if (this.atEnd != null) {
 			this.atEnd.accept(committed);
 			this.atEnd = null;

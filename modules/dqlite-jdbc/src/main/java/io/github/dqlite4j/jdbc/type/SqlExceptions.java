@@ -240,8 +240,19 @@ public final class SqlExceptions {
 	 * the next one.
 	 */
 	public static SQLException inFailedTransaction(@Nullable SQLException cause) {
-		String message = "The transaction has failed and must be rolled back: "
-				+ ((cause != null) ? cause.getMessage() : "unknown");
+		return afterFailure("The transaction has failed and must be rolled back: ", cause);
+	}
+
+	/**
+	 * Return the exception for the commit of a transaction that an error has aborted.
+	 */
+	public static SQLException notCommitted(SQLException cause) {
+		return afterFailure("The transaction was rolled back, because a statement had failed and abortOnError is set. "
+				+ "To go on after an error, roll back to a savepoint. The error: ", cause);
+	}
+
+	private static SQLException afterFailure(String start, @Nullable SQLException cause) {
+		String message = start + ((cause != null) ? cause.getMessage() : "unknown");
 		return (cause instanceof SQLTransactionRollbackException)
 				? new SQLTransactionRollbackException(message, "25P02", cause)
 				: new SQLException(message, "25P02", cause);

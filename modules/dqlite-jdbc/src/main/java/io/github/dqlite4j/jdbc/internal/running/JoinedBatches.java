@@ -57,6 +57,10 @@ public final class JoinedBatches {
 	 * @throws SQLException if the transaction has failed, or has not got the write lock
 	 */
 	public List<long[]> run(Deadline deadline) throws SQLException {
+		return this.runner.errors().run(this.parts.get(0).statement, true, () -> runTogether(deadline));
+	}
+
+	private List<long[]> runTogether(Deadline deadline) throws SQLException {
 		if (this.parts.stream().mapToInt((part) -> part.executions.size()).sum() < 2
 				|| Atomically.isAlone(this.runner.executor()) || !translate(deadline)) {
 			return List.of();
@@ -77,6 +81,7 @@ public final class JoinedBatches {
 			this.runner.sequenceValues().inserted(translated.translation().generation(), null);
 			SqlLog.once(translated.warning());
 		}
+		this.runner.errors().wrote();
 		List<long[]> counts = new ArrayList<>();
 		for (Part part : this.parts) {
 			long[] ofPart = new long[part.executions.size()];

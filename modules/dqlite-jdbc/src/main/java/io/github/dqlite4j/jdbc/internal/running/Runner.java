@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
@@ -45,6 +46,8 @@ public final class Runner {
 
 	private final SlowStatements slow;
 
+	private final CaughtErrors errors;
+
 	private volatile SharedState shared;
 
 	private boolean textRolledBack;
@@ -60,6 +63,7 @@ public final class Runner {
 		this.sessions = new SessionHolder(cluster, this.shared.writers());
 		this.executor = new StatementExecutor(this.sessions, connectionLock,
 				(failure) -> new NamedViolations(this, Deadline.NEVER).ofCommit(failure));
+		this.errors = new CaughtErrors(this.executor, cluster.options().abortOnError());
 		this.schemas = new SchemaScope(this, () -> this.shared);
 		this.translations = new Translations(this.executor, this.sessions, this.schemas, () -> this.shared);
 		this.sequences = new SequenceStatements(this);
@@ -78,6 +82,21 @@ public final class Runner {
 	 */
 	public StatementExecutor executor() {
 		return this.executor;
+	}
+
+	/**
+	 * Return what knows the failed statements of the transaction.
+	 */
+	public CaughtErrors errors() {
+		return this.errors;
+	}
+
+	/**
+	 * Set, release or roll back to a savepoint for a method of JDBC.
+	 * @param hooked whether the connection has a hook
+	 */
+	public void savepoint(SqlStatement statement, boolean hooked) throws SQLException {
+		this.errors.run(statement, hooked, () -> this.executor.execute(statement, Parameters.NONE, Deadline.NEVER));
 	}
 
 	Translations translations() {
@@ -146,12 +165,18 @@ public final class Runner {
 
 	private void runEach(List<SqlStatement> text, Call call, List<Result> results) throws SQLException {
 		try {
-			if (text.size() > 1 && defineTogether(text, call)) {
+			if (text.size() > 1 && text.get(0).kind() == StatementKind.DEFINITION
+					&& this.errors.run(all(text), call.hook() != null, () -> defineTogether(text, call))) {
 				text.forEach((statement) -> results.add(Result.NO_CHANGES));
 				return;
 			}
 			for (SqlStatement statement : text) {
-				results.add(this.slow.time(statement, 1, () -> dispatch(statement, call)));
+				Result result = this.errors.run(statement, call.hook() != null,
+						() -> this.slow.time(statement, 1, () -> dispatch(statement, call)));
+				results.add(result);
+				if (mayHaveChanged(statement, result)) {
+					this.errors.wrote();
+				}
 			}
 		}
 		catch (SQLSyntaxErrorException ex) {
@@ -162,6 +187,15 @@ public final class Runner {
 				textFailed(text.subList(0, results.size()));
 			}
 		}
+	}
+
+	private static SqlStatement all(List<SqlStatement> text) {
+		return text.get(0).withSql(text.stream().map(SqlStatement::sql).collect(Collectors.joining("; ")));
+	}
+
+	private static boolean mayHaveChanged(SqlStatement statement, Result result) {
+		return statement.has(SqlStatement.Trait.WRITES_INSIDE_WITH)
+				|| (statement.kind().countsRows() ? result.updateCount() > 0 : statement.kind().writes());
 	}
 
 	/**
@@ -181,6 +215,7 @@ public final class Runner {
 			}
 			definitions.add(translated.statement());
 		}
+		this.errors.wrote();
 		return this.schemas.areIndependent(text, call.deadline())
 				&& this.executor.defineTogether(definitions, call.deadline());
 	}
@@ -307,7 +342,8 @@ public final class Runner {
 		SqlStatement statement = translated.statement();
 		sending(statement);
 		switch (statement.kind()) {
-			case BEGIN, COMMIT, ROLLBACK -> this.executor.control(statement, call.deadline());
+			case COMMIT -> this.errors.commit(call.deadline());
+			case BEGIN, ROLLBACK -> this.executor.control(statement, call.deadline());
 			case SEQUENCE_DEFINITION -> this.sequences.define(statement, parameters, call.deadline());
 			case SEQUENCE_QUERY -> {
 				return call.open(null, this.sequences.values().query(statement, parameters, call.deadline()));
@@ -359,8 +395,10 @@ public final class Runner {
 	 * @return the update counts
 	 */
 	public long[] runBatch(SqlStatement statement, List<@Nullable Object[]> executions, Call call) throws SQLException {
-		return this.slow.time(statement, executions.size(), () -> runBatch(executions.size(), call.deadline(),
-				() -> new PreparedBatch(this, this.sequences.values(), statement, call).run(executions)));
+		this.errors.wrote();
+		return this.errors.run(statement, call.hook() != null,
+				() -> this.slow.time(statement, executions.size(), () -> runBatch(executions.size(), call.deadline(),
+						() -> new PreparedBatch(this, this.sequences.values(), statement, call).run(executions))));
 	}
 
 	/**

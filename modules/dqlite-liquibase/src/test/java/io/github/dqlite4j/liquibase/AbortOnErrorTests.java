@@ -1,0 +1,26 @@
+package io.github.dqlite4j.liquibase;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+@ExtendWith(TestDatabaseExtension.class)
+class AbortOnErrorTests {
+
+	@Test
+	void updateGoesOnAfterTheErrorsThatLiquibaseExpects(TestDatabase plain) throws Exception {
+		TestDatabase database = new TestDatabase(
+				plain.url() + (plain.url().contains("?") ? "&" : "?") + "abortOnError=true", plain.directory());
+		database.changeSet("id: 1", "- sql: create table t (id int primary key)")
+			.changeSet("id: 2\nfailOnError: false", "- sql: insert into t values (1); insert into t values (1)")
+			.changeSet(
+					"id: 3\npreConditions:\n- onError: WARN\n- sqlCheck: {expectedResult: 0, sql: select 0 from missing}",
+					"- sql: insert into t values (2)")
+			.update();
+		assertThatThrownBy(() -> database.apply("- sql: insert into t values (2)")).hasMessageContaining("t_pkey");
+		assertThat(database.query("select id from t")).containsExactly("2");
+	}
+
+}
