@@ -222,7 +222,8 @@ class SqlLineTests {
 		assertThat(this.console.type("select * from missing;"))
 			.contains("Error: no such table: missing (1) (state=42000,code=1)");
 		assertThat(this.console.type("insert into book (author) values (99);"))
-			.contains("Error: FOREIGN KEY constraint failed (787)", "(state=23503,code=787)");
+			.contains("Error: FOREIGN KEY constraint failed (787): insert or update on table \"book\" violates "
+					+ "foreign key constraint \"written_by\" (state=23503,code=787)");
 		this.console.type("!readonly on");
 		assertThat(this.console.type("delete from author;"))
 			.anyMatch((line) -> line.startsWith("Error: The connection is read-only"));
