@@ -169,6 +169,19 @@ final class DqliteSqlAstTranslator<T extends JdbcOperation> extends TextValueSql
 		}
 	}
 
+	/**
+	 * Hibernate would write a constant as an empty grouping set, which SQLite lacks.
+	 */
+	@Override
+	protected void renderPartitionItem(Expression expression) {
+		if (expression instanceof Literal) {
+			appendSql("'0'||'0'");
+		}
+		else {
+			super.renderPartitionItem(expression);
+		}
+	}
+
 	@Override
 	public void visitOver(Over<?> over) {
 		if (over.getExpression() instanceof AggregateFunctionExpression call && getSessionFactory().getQueryEngine()

@@ -61,15 +61,18 @@ final class DqliteTableExporter extends StandardTableExporter {
 	}
 
 	/**
-	 * Return the exporter of temporary tables. These have a separate primary key clause,
-	 * with which an {@code integer} column generates its values.
+	 * Return the exporter of temporary tables. An identity column, which only numbers
+	 * their rows, becomes their whole key.
 	 */
 	static TemporaryTableExporter ofTemporaryTables(Dialect dialect) {
 		return new StandardTemporaryTableExporter(dialect) {
 
 			@Override
 			public String getSqlCreateCommand(TemporaryTable table) {
-				return super.getSqlCreateCommand(table).replace(identity(dialect), ColumnTypes.INTEGER);
+				String command = super.getSqlCreateCommand(table);
+				return !command.contains(identity(dialect)) ? command
+						: command.replaceFirst(", primary key \\([^)]*\\)", "")
+							.replace(identity(dialect), "integer primary key");
 			}
 
 		};

@@ -107,6 +107,8 @@ class JsonTests {
 			json_arrayagg(s.id) filter (where s.id = 2) is null ; true
 			json_objectagg('k' value s.id) filter (where s.id = 2) is null ; true
 			(select json_arrayagg(t.n order by t.n desc) from (select 1 n union select 2 n) t) ; [2,1]
+			json_objectagg('k' value s.tags) is null         ; true
+			json_objectagg('k' value s.tags null on null)    ; {"k":null}
 			json_arrayagg(s.id)                              ; [1]
 			json_arrayagg(s.tags null on null)               ; [null]
 			json_objectagg('k' || s.id value s.id)           ; {"k1":1}

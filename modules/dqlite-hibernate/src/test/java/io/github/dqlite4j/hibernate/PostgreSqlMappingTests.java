@@ -1,6 +1,8 @@
 package io.github.dqlite4j.hibernate;
 
 import java.net.InetAddress;
+import java.sql.Date;
+import java.sql.Time;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +36,8 @@ import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.id.enhanced.SequenceStyleGenerator;
 import org.hibernate.query.SelectionQuery;
 import org.hibernate.query.criteria.HibernateCriteriaBuilder;
+import org.hibernate.query.sqm.mutation.internal.temptable.LocalTemporaryTableInsertStrategy;
+import org.hibernate.query.sqm.mutation.internal.temptable.PersistentTableInsertStrategy;
 import org.hibernate.type.SqlTypes;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -134,6 +138,18 @@ class PostgreSqlMappingTests {
 	}
 
 	@Test
+	void aNativeQueryCanPreferTheTimesOfJdbc(TestDatabase database) {
+		SessionFactory factory = database.build("create", Map.of("hibernate.connection.url", database.url(true),
+				"hibernate.query.native.prefer_jdbc_datetime_types", "true"), Item.class);
+		database.execute(
+				"insert into Item (id, due, opens, created) values (1, '2026-03-01', '09:00', '2026-03-01 09:00')");
+		factory.inSession((session) -> assertThat(
+				session.createNativeQuery("select due, opens, created from Item", Object[].class).getSingleResult())
+			.containsExactly(Date.valueOf("2026-03-01"), Time.valueOf("09:00:00"),
+					Timestamp.valueOf("2026-03-01 09:00:00")));
+	}
+
+	@Test
 	void criteriaRank(TestDatabase database) {
 		SessionFactory factory = start(database, "create", Item.class);
 		database.execute("insert into Item (id, total) values (1, 9), (2, 100), (3, 9)");
@@ -173,9 +189,11 @@ class PostgreSqlMappingTests {
 		assertThat(database.query("select shop || ' ' || id from Line")).containsExactly("7 2");
 	}
 
-	@Test
-	void insertsAJoinedSubclassWithAnIdentity(TestDatabase database) {
-		SessionFactory factory = start(database, "create", Vehicle.class, Bus.class);
+	@ParameterizedTest
+	@ValueSource(classes = { LocalTemporaryTableInsertStrategy.class, PersistentTableInsertStrategy.class })
+	void insertsAJoinedSubclassWithAnIdentity(Class<?> strategy, TestDatabase database) {
+		SessionFactory factory = database.build("create", Map.of("hibernate.connection.url", database.url(true),
+				"hibernate.query.insert_strategy", strategy.getName()), Vehicle.class, Bus.class);
 		factory.inTransaction((session) -> {
 			session.createMutationQuery("insert into Bus (name, seats) values ('a', 10), ('b', 20)").executeUpdate();
 			session.createMutationQuery("insert into Bus (name, seats) select upper(name), seats + 1 from Bus")

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code json_objectagg(key value value)}, implemented by {@code json_group_object}. NULL
- * becomes a JSON null unless {@code absent on null} is given.
+ * is skipped unless {@code null on null} is given.
  */
 final class SqliteJsonObjectAggFunction extends JsonObjectAggFunction {
 
@@ -31,7 +31,7 @@ final class SqliteJsonObjectAggFunction extends JsonObjectAggFunction {
 		sqlAppender.appendSql(',');
 		JsonArguments.appendValue(sqlAppender, arguments.value(), translator);
 		sqlAppender.appendSql(')');
-		boolean dropNulls = arguments.nullBehavior() == JsonNullBehavior.ABSENT;
+		boolean dropNulls = arguments.nullBehavior() != JsonNullBehavior.NULL;
 		JsonArguments.appendFilter(sqlAppender, filter, dropNulls ? arguments.value() : null, translator);
 		sqlAppender.appendSql(",'{}'))");
 	}

@@ -1,7 +1,14 @@
 package io.github.dqlite4j.hibernate.type;
 
+import java.sql.Date;
+import java.sql.Time;
+import java.sql.Timestamp;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.temporal.Temporal;
+import java.util.Map;
 import java.util.TimeZone;
 
 import jakarta.persistence.TemporalType;
@@ -26,6 +33,9 @@ abstract class DqliteTemporalJdbcType<V extends Temporal> extends DqliteJdbcType
 
 	private static final long serialVersionUID = 1L;
 
+	private static final Map<Class<?>, Class<?>> JDBC_CLASSES = Map.of(LocalDate.class, Date.class, LocalTime.class,
+			Time.class, LocalDateTime.class, Timestamp.class);
+
 	private final TemporalType precision;
 
 	private final Class<V> recommended;
@@ -38,7 +48,9 @@ abstract class DqliteTemporalJdbcType<V extends Temporal> extends DqliteJdbcType
 
 	@Override
 	public JavaType<?> getRecommendedJavaType(Integer precision, Integer scale, TypeConfiguration typeConfiguration) {
-		return typeConfiguration.getJavaTypeRegistry().resolveDescriptor(this.recommended);
+		boolean ofJdbc = typeConfiguration.getCurrentBaseSqlTypeIndicators().preferJdbcDatetimeTypes();
+		Class<?> type = ofJdbc ? JDBC_CLASSES.getOrDefault(this.recommended, this.recommended) : this.recommended;
+		return typeConfiguration.getJavaTypeRegistry().resolveDescriptor(type);
 	}
 
 	@Override
