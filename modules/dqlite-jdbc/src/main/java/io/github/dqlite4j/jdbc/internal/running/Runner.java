@@ -299,7 +299,10 @@ public final class Runner {
 
 	Result translateAndSend(SqlStatement statement, Call call) throws SQLException {
 		return this.translations.run(statement, call.arguments(), call.origin() == Call.Origin.STRICT_STEP,
-				call.deadline(), (translated) -> bindAndSend(translated, call));
+				call.deadline(),
+				(translated) -> (translated.translation().copy() != null
+						&& statement.kind() == StatementKind.DEFINITION) ? TableCopies.run(this, statement, call)
+								: bindAndSend(translated, call));
 	}
 
 	/**

@@ -11,21 +11,22 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.schema.OtherSpellings;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredType;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the rules may use while one statement is translated, and a record of what they
@@ -92,6 +93,10 @@ final class Context {
 	private int depth;
 
 	private int addedColumns;
+
+	private @Nullable TableCopy copy;
+
+	private final List<Query> testedForRows = new ArrayList<>();
 
 	/**
 	 * Create the context of a definition.
@@ -500,6 +505,34 @@ final class Context {
 	String transactionClock() {
 		this.clockSlot = (this.clockSlot != null) ? this.clockSlot : add(Translation.CLOCK);
 		return "coalesce(" + this.clockSlot + ", dqlite_now())";
+	}
+
+	/**
+	 * Return the clause COLLATE of a column, or an empty text.
+	 */
+	String collation(Table.Column column) throws SQLException {
+		Table table = StoredRows.has(column) ? null : table(null, column.table());
+		StoredType type = (table != null) ? table.storedTypes().get(column.name()) : null;
+		return (type != null) ? type.collation() : "";
+	}
+
+	void runAs(@Nullable TableCopy steps) {
+		this.copy = steps;
+	}
+
+	@Nullable TableCopy copy() {
+		return this.copy;
+	}
+
+	/**
+	 * Note the query of an EXISTS.
+	 */
+	void testForRows(Query query) {
+		this.testedForRows.add(query);
+	}
+
+	boolean needsColumnsOf(Query query) {
+		return query.comparesRows() || this.testedForRows.stream().noneMatch((tested) -> tested == query);
 	}
 
 	/**

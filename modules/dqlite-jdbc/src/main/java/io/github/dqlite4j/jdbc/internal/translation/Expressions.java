@@ -329,10 +329,12 @@ final class Expressions {
 		Arithmetic.Operation plain = (first,
 				second) -> new Splice(binary.place()).put(binary.left(), first).put(binary.right(), second).text();
 		if (Arithmetic.isOperator(operator)) {
-			Value first = operand(binary.left(), left, operator);
-			Value second = operand(binary.right(), right, operator);
-			return UntypedOperands.result(Arithmetic.of(this.context, first, operator, second, plain),
+			Value first = operand(binary.left(), left, operator, right);
+			Value second = operand(binary.right(), right, operator, left);
+			Value result = UntypedOperands.result(Arithmetic.of(this.context, first, operator, second, plain),
 					List.of(first, second));
+			return operator.equals("/") ? UntypedOperands.quotient(this.context, result, first, second,
+					left.is(Form.UNTYPED) ? left : right) : result;
 		}
 		if (operator.equals("||") && Texts.areBytes(this.context, left, right)) {
 			return Value.of("CAST(" + plain.with(Coercions.exactCast(this.context, left, "bytea").sql(),
@@ -351,9 +353,14 @@ final class Expressions {
 		};
 	}
 
-	private Value operand(Expression expression, Value value, String operator) {
+	private Value operand(Expression expression, Value value, String operator, Value other) {
+		if (other.interval() != null && "+-".contains(operator) && UntypedOperands.isFromCopy(value)) {
+			// the calculation refuses what is no time
+			return value;
+		}
 		return UntypedOperands.checked(this.context, expression,
-				operator.equals("*") ? fraction(expression, value) : value, operator.equals("/"));
+				operator.equals("*") ? fraction(expression, value) : value,
+				operator.equals("%") || other.interval() != null || other.kind().isTemporal());
 	}
 
 	/**
@@ -412,7 +419,8 @@ final class Expressions {
 				.like("iif(" + call.name() + "(" + key.sql() + ") IS NULL, NULL, " + arguments.get(0).sql() + ")");
 		}
 		if (!arguments.isEmpty() && CALCULATIONS.contains(call.name())) {
-			arguments.set(0, UntypedOperands.checked(this.context, call.arguments().get(0), arguments.get(0), false));
+			arguments.set(0, UntypedOperands.checked(this.context, call.arguments().get(0), arguments.get(0),
+					call.name().equals("MOD")));
 			return UntypedOperands.result(new Calls(this.context, call, arguments, text).translate(), arguments);
 		}
 		Value value = new Calls(this.context, call, arguments, text).translate();
@@ -455,6 +463,9 @@ final class Expressions {
 	}
 
 	private Value subquery(Expression.Subquery subquery) throws SQLException {
+		if (subquery.exists()) {
+			this.context.testForRows(subquery.query());
+		}
 		Rows rows = Rows.of(this.context, subquery.query(), this.scope);
 		boolean single = rows.relation().complete() && rows.relation().columns().size() == 1;
 		String sql = rows.write((index, value) -> single ? value.sql() : DecimalSql.number(this.context, value));

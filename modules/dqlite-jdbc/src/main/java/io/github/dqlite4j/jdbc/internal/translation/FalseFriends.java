@@ -62,7 +62,8 @@ final class FalseFriends {
 		for (Query.Part part : query.parts()) {
 			if (part instanceof Query.Select select
 					&& select.items().stream().anyMatch((item) -> item.expression() == null && item.name() == null)
-					&& select.from().tables().anyMatch((source) -> source.name().equalsIgnoreCase("json_each"))) {
+					&& select.from().tables().anyMatch((source) -> source.name().equalsIgnoreCase("json_each"))
+					&& this.context.needsColumnsOf(query)) {
 				differs("A * of json_each", select.items().get(0).place(), "select key and value");
 			}
 		}

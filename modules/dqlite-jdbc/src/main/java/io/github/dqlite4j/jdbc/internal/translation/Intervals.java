@@ -15,6 +15,7 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -214,7 +215,8 @@ final class Intervals {
 		else {
 			String sql = CalendarSql.plusTime(CalendarSql.plusDate(TimeCalls.wall(context, time), interval), interval);
 			// Hibernate keeps instants in such columns too
-			boolean mayBeInstant = time.is(Kind.TIMESTAMP) && time.column() != null && context.hasFunctions();
+			boolean mayBeInstant = (time.is(Kind.TIMESTAMP) && time.column() != null || time.is(Form.UNTYPED))
+					&& context.hasFunctions();
 			sum = Value.of(mayBeInstant ? "(" + sql + " || iif(" + time.sql() + " GLOB '*Z', 'Z', ''))" : sql,
 					Kind.TIMESTAMP);
 		}

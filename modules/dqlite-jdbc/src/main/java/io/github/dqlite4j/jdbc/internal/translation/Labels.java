@@ -6,6 +6,7 @@ import java.util.Map;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The labels that PostgreSQL gives result columns without an alias. The engine uses their
@@ -31,9 +32,7 @@ final class Labels {
 			return name;
 		}
 		Expression bare = expression.bare();
-		String type = (bare instanceof Expression.Cast cast) ? cast.type().text()
-				: (bare instanceof Expression.Call call && isCast(call)
-						&& call.arguments().get(1) instanceof Expression.Literal literal) ? literal.value() : null;
+		String type = castType(bare);
 		if (type == null) {
 			return (bare instanceof Expression.Case) ? "case" : NONE;
 		}
@@ -80,6 +79,16 @@ final class Labels {
 		}
 		Query.Item item = select.items().get(0);
 		return (item.expression() == null) ? NONE : (item.name() != null) ? item.name() : of(item.expression());
+	}
+
+	/**
+	 * Return the type of a cast in either spelling, or {@code null} for another
+	 * expression.
+	 */
+	static @Nullable String castType(Expression bare) {
+		return (bare instanceof Expression.Cast cast) ? cast.type().text()
+				: (bare instanceof Expression.Call call && isCast(call)
+						&& call.arguments().get(1) instanceof Expression.Literal literal) ? literal.value() : null;
 	}
 
 }

@@ -109,6 +109,7 @@ final class Predicates {
 						: new ArrayCalls(this.context).forms(values, orders));
 				continue;
 			}
+			UntypedOperands.typeAsTimes(this.context, values);
 			this.context.falseFriends().compared(column, values, orders);
 
 			if (orders && values.size() == 2 && values.get(1).is(Kind.DECIMAL) && values.get(1).known() != null) {

@@ -54,11 +54,12 @@ final class Statements {
 			return query(query);
 		}
 		if (statement instanceof Statement.Derived table && !table.view()) {
-			this.text.put(table.query().place(),
-					Rows.of(this.context, table.query(), this.outermost).write((index, value) -> {
-						ArrayValues.refuse(value, "CREATE TABLE … AS with");
-						return DecimalSql.loose(this.context, value);
-					}));
+			Rows rows = Rows.of(this.context, table.query(), this.outermost);
+			this.context.runAs(TableCopy.of(this.context, table, rows));
+			this.text.put(table.query().place(), rows.write((index, value) -> {
+				ArrayValues.refuse(value, "CREATE TABLE … AS with");
+				return DecimalSql.loose(this.context, value);
+			}));
 		}
 		if (statement instanceof Statement.Insert insert) {
 			return insert(insert);

@@ -44,6 +44,8 @@ public final class Translation {
 
 	private final @Nullable Doubt doubt;
 
+	private final @Nullable TableCopy copy;
+
 	private final List<OtherSpellings.Assumption> assumptions;
 
 	Translation(SqlStatement statement, List<Slot> slots, List<Result> results, Context context) throws SQLException {
@@ -56,6 +58,7 @@ public final class Translation {
 		this.zone = context.usedZone();
 		this.generation = context.sequences().generation();
 		this.doubt = context.firstDoubt();
+		this.copy = context.copy();
 		this.assumptions = context.assumptions();
 	}
 
@@ -71,6 +74,7 @@ public final class Translation {
 		this.kinds = new Kind[0];
 		this.zone = null;
 		this.generation = Generation.NONE;
+		this.copy = null;
 		this.doubt = doubt;
 		this.assumptions = List.of();
 	}
@@ -214,6 +218,13 @@ public final class Translation {
 			kinds[i] = (argument == null && before != null) ? before : TypedText.kindOf(argument);
 		}
 		return kinds;
+	}
+
+	/**
+	 * Return the steps to run in place of a {@code CREATE TABLE … AS}, if it needs any.
+	 */
+	public @Nullable TableCopy copy() {
+		return this.copy;
 	}
 
 	/**

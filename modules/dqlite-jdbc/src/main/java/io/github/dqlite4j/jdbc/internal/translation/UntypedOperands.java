@@ -1,19 +1,25 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
+import java.time.LocalDateTime;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
-import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
+import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
-import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
+import io.github.dqlite4j.jdbc.internal.values.Zones;
+import io.github.dqlite4j.jdbc.type.TemporalText;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Calculates with values whose type is not known. A whole number gives the same answer as
- * an integer, a decimal or a double, except in a division. So a strict connection lets
- * the node refuse all other values.
+ * Calculates with values whose type is not known, as in a table that SQLite's
+ * {@code CREATE TABLE … AS} has made. Numbers give the same answer as integers, decimals
+ * or doubles, but for the last digits and for {@code 10 / 4}. So a strict connection
+ * warns of the first, and lets the node refuse the second and all other values.
  */
 final class UntypedOperands {
 
@@ -23,22 +29,56 @@ final class UntypedOperands {
 	}
 
 	/**
-	 * Return an operand that is safe to calculate with, or note a doubt.
+	 * Return whether a value has no type, or the one that SQLite leaves of decimals and
+	 * times.
 	 */
-	static Value checked(Context context, Expression operand, Value value, boolean divides) {
-		if (!value.is(Form.UNTYPED) || value.is(Kind.INTEGER) && !divides) {
+	static boolean isFromCopy(Value value) {
+		return value.is(Form.UNTYPED) && declared(value).matches("(?i)|NUM");
+	}
+
+	private static String declared(Value value) {
+		return (value.column() != null) ? value.column().declaredType() : "";
+	}
+
+	/**
+	 * Return an operand that is safe to calculate with, or note a doubt.
+	 * @param whole whether the calculation would drop a fraction
+	 */
+	static Value checked(Context context, Expression operand, Value value, boolean whole) {
+		if (!value.is(Form.UNTYPED) || value.is(Kind.INTEGER) && !whole) {
 			return value;
 		}
-		Table.Column column = value.column();
-		String declared = (column != null) ? column.declaredType() : "";
-		String problem = "The driver can't calculate with " + ((column == null) ? "a value whose type it does not know"
-				: column.fullName() + ", which has " + (declared.isEmpty() ? "no type" : "the type " + declared));
-		if (divides || !declared.isEmpty() || !context.checksTypesOnNode()) {
-			context.doubt(problem, operand.place(), REMEDY);
+		if (!isFromCopy(value) && !declared(value).equalsIgnoreCase("MONEY") || !context.checksTypesOnNode()) {
+			context.doubt(problem(value), operand.place(), REMEDY);
 			return value;
 		}
-		return whole("iif(typeof(%1$s) IN ('integer', 'null'), %1$s, dqlite_fail('42000', %2$s))".formatted(value.sql(),
-				Quoting.literal(problem + ", unless it is a whole number. " + ForeignSql.PREFIX + REMEDY)));
+		Difference.UNTYPED.appliesTo((value.column() != null) ? value.column().fullName() : "A calculated value");
+		return number("iif(typeof(%1$s) IN ('integer', %2$s'null'), %1$s, %3$s)".formatted(value.sql(),
+				whole ? "" : "'real', ", failure(context, value, whole ? "it is a whole number" : "it is a number")));
+	}
+
+	/**
+	 * Return a quotient that fails where it would differ between integers and decimals.
+	 * @param untyped the operand to name
+	 */
+	static Value quotient(Context context, Value result, Value dividend, Value divisor, Value untyped) {
+		if (!untyped.is(Form.UNTYPED) || !context.checksTypesOnNode() || result.interval() != null
+				|| result.is(Kind.DECIMAL) || result.is(Kind.DOUBLE)) {
+			return result;
+		}
+		return result
+			.at("iif(typeof(%1$s) = 'integer' AND (%2$s) %% (%3$s), %4$s, %1$s)".formatted(result.sql(), dividend.sql(),
+					divisor.sql(), failure(context, untyped, "the division of whole numbers leaves no remainder")));
+	}
+
+	private static String problem(Value value) {
+		return "The driver can't calculate with "
+				+ ((value.column() == null) ? "a value whose type it does not know" : value.column().fullName()
+						+ ", which has " + (declared(value).isEmpty() ? "no type" : "the type " + declared(value)));
+	}
+
+	private static String failure(Context context, Value value, String condition) {
+		return context.failure("42000", problem(value) + ", unless " + condition + ". " + ForeignSql.PREFIX + REMEDY);
 	}
 
 	/**
@@ -47,11 +87,41 @@ final class UntypedOperands {
 	 */
 	static Value result(Value result, List<Value> operands) {
 		return (result.is(Kind.INTEGER) && operands.stream().anyMatch((value) -> value.is(Form.UNTYPED)))
-				? whole(result.sql()) : result;
+				? number(result.sql()) : result;
 	}
 
-	private static Value whole(String sql) {
+	/**
+	 * The rules for integers leave a calculation to the engine, which also takes doubles.
+	 */
+	private static Value number(String sql) {
 		return Value.of(sql, SqlType.of(Kind.INTEGER), Form.UNTYPED);
+	}
+
+	/**
+	 * Let a column of the type NUM be compared with literals such as
+	 * {@code '2024-03-01 10:00'}. Its rows may be local times or instants, and a
+	 * {@code Timestamp} is compared correctly with both.
+	 */
+	static void typeAsTimes(Context context, List<Value> operands) {
+		if (context.isStrictStatement() && !context.isDefinition() && operands.stream().anyMatch(UntypedOperands::isNum)
+				&& operands.stream().allMatch((value) -> isNum(value) || localTime(value) != null)
+				&& operands.stream().anyMatch((value) -> String.valueOf(value.text()).contains(":"))) {
+			operands.replaceAll((value) -> {
+				LocalDateTime time = localTime(value);
+				return (time == null) ? value.withType(Kind.TIMESTAMP) : Value.of(value.sql(), Kind.MOMENT)
+					.knownAs(new Value.Known(0,
+							new TypedText(Kind.MOMENT, TemporalText.of(time), Zones.instant(time, context.zone()))));
+			});
+		}
+	}
+
+	private static boolean isNum(Value value) {
+		return declared(value).equalsIgnoreCase("NUM");
+	}
+
+	private static @Nullable LocalDateTime localTime(Value literal) {
+		TemporalText.Parts parts = TimeValue.parse(String.valueOf(literal.text()));
+		return (parts != null && parts.date() != null && parts.offset() == null) ? parts.dateTime() : null;
 	}
 
 }

@@ -131,6 +131,10 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 				this.column.optional(), this.known, this.inner, this.indexed, this.interval, this.labels);
 	}
 
+	Value withType(Kind kind) {
+		return new Value(this.sql, SqlType.of(kind), Form.STORED, false, this.column, null, null, null, null, null);
+	}
+
 	Value softIf(boolean isSoft) {
 		return new Value(this.sql, this.type, this.form, isSoft, this.column, this.known, this.inner, this.indexed,
 				this.interval, this.labels);

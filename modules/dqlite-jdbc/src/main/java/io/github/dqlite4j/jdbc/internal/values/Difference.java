@@ -19,6 +19,8 @@ public enum Difference {
 	APPROXIMATE(
 			"Roots, powers and logarithms of decimals are doubles with 15 digits. Round the result, or use BigDecimal"),
 
+	UNTYPED("Fractions in a column without a type, or of the type NUM or MONEY, are calculated as doubles. Change its type to NUMERIC(p, s)"),
+
 	OWN_CASCADE(
 			"DELETE neither counts nor returns the rows that a cascade to its own table has deleted first. Select them before"),
 
