@@ -62,7 +62,8 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 			throw ArrayType.notAnArray(this.name);
 		}
 		Object plain = TypedText.plain(value);
-		if (this.strict && this.type.kind() == Kind.TIMESTAMP && TypedText.kindOf(value) == Kind.INSTANT
+		boolean hasZone = value instanceof TypedText typed && typed.instant() != null;
+		if ((this.strict || hasZone) && this.type.kind() == Kind.TIMESTAMP && TypedText.kindOf(value) == Kind.INSTANT
 				&& !TimeValue.isUtc(ZoneId.systemDefault())) {
 			Difference.INSTANT_WITHOUT_ZONE.appliesTo(this.name);
 		}
@@ -87,6 +88,9 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 	public @Nullable Object ofParameter(Object value) throws SQLException {
 		if (!this.strict && this.type.kind().isTemporal() && isBeyond9999(value)) {
 			Difference.FAR_YEAR.appliesTo(this.name);
+		}
+		if (!this.strict && this.type.kind() == Kind.INSTANT && TimeValue.endsWithOffset(value)) {
+			Difference.STORED_OFFSET.appliesTo(this.name);
 		}
 		boolean spelled = this.type.kind().isTemporal() || hasSpellings(this.type.kind());
 		return (value instanceof String && spelled && !this.strict) ? value : apply(value);

@@ -31,6 +31,8 @@ public record TimeValue(Object value) {
 
 	public static final int TIMESTAMP_LENGTH = 29;
 
+	private static final Pattern WITH_OFFSET = Pattern.compile(":[\\d.]++ ?[-+](?=[0:]*+[1-9])[\\d:]++$");
+
 	private static final Pattern END_OF_DAY = Pattern
 		.compile("(?:(\\d{4}-\\d\\d-\\d\\d)[ T])?24:00(?::00(?:\\.0*+)?)?((?:Z|[-+][\\d:]++)?)");
 
@@ -135,6 +137,13 @@ public record TimeValue(Object value) {
 		catch (DateTimeException ex) {
 			return null;
 		}
+	}
+
+	/**
+	 * Return whether a value is the text of a time with another offset than that of UTC.
+	 */
+	public static boolean endsWithOffset(Object value) {
+		return value instanceof String text && WITH_OFFSET.matcher(text).find();
 	}
 
 }

@@ -50,9 +50,10 @@ final class Comparisons {
 		if (lengths != null) {
 			return lengths;
 		}
-		TimeComparisons times = TimeComparisons.of(context, operands);
+		List<Value> converted = UnconvertedDates.converted(context, operands, orders);
+		TimeComparisons times = TimeComparisons.of(context, converted);
 		if (times != null) {
-			return times.forms(operands, orders);
+			return times.forms(converted, orders);
 		}
 		if (operands.stream().anyMatch((value) -> value.is(Form.DIGITS))) {
 			return decimals(context, operands, orders);

@@ -324,7 +324,9 @@ final class Context {
 			return false;
 		}
 		if (known.parameter() == 0) {
-			return OtherSpellings.isOther(known.literal(), kind);
+			return OtherSpellings.isOther(known.literal(), kind)
+					|| kind.isTemporal() && known.literal() instanceof String text
+							&& !text.equals(TimeLiterals.standard(Literals.text(text)).text());
 		}
 		boolean other = OtherSpellings.isOther(this.arguments[known.parameter() - 1], kind);
 		this.assumptions.add(new OtherSpellings.Assumption(known.parameter(), kind, other));

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.OtherSpellings;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
@@ -80,6 +81,10 @@ final class EqualSpellings {
 	static List<String> list(Context context, SqlType type, Value value) throws SQLException {
 		if (type.kind() == Kind.BINARY) {
 			return List.of(value.sql(), context.derive(value, EqualSpellings::uuidBytes));
+		}
+		Value standard = type.kind().isTemporal() ? TimeLiterals.standard(value) : value;
+		if (standard != value) {
+			return Stream.concat(list(context, type, standard).stream(), Stream.of(Literals.of(value.text()))).toList();
 		}
 		Slot.Conversion stored = once(new StoredValues(type, "the value in the comparison", context.isStrict()));
 		Set<String> items = new LinkedHashSet<>(List.of(context.derive(value, stored)));

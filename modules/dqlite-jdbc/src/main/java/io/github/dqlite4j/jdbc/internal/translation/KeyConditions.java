@@ -81,7 +81,22 @@ final class KeyConditions {
 					: rows.sql() + " IN " + rows.labels().labelsThatAre(operator, value.sql());
 		}
 		TimeComparisons times = TimeComparisons.of(this.context, List.of(rows, value));
-		return (times != null) ? times.range(rows, operator, value) : null;
+		if (times == null) {
+			return null;
+		}
+		String range = times.range(rows, operator, value);
+		if (!UnconvertedDates.apply(this.context, rows, value, !equal)) {
+			return range;
+		}
+		if (!equal) {
+			String bound = UnconvertedDates.bound(rows, operator, value);
+			String withNumbers = rangeOr(new IndexKey(rows.sql(), Fit.SAME, false), operator, bound,
+					Searches.numbers(rows.sql()));
+			// numbers sort before all texts, so only a lower bound hides them
+			return this.bounds.containsKey(List.of(rows.sql(), ">=")) ? withNumbers : bound;
+		}
+		return (range != null) ? range + " OR " + rows.sql() + " = " + value.sql()
+				: rows.sql() + " IN (" + times.spelled(value).get(0) + ", " + value.sql() + ")";
 	}
 
 	private @Nullable String ofKey(Value rows, IndexKey key, String operator, Value value) throws SQLException {

@@ -97,8 +97,16 @@ final class KeySets {
 			forms.addAll((times != null) ? times.spelled(item) : List.of(form));
 		}
 		String query = "VALUES (" + String.join("), (", forms) + ")";
-		return (decimals && this.key == null && items.size() <= MOST_LOOKED_UP) ? storedDecimals(query)
-				: among(query, times);
+		if (decimals && this.key == null && items.size() <= MOST_LOOKED_UP) {
+			return storedDecimals(query);
+		}
+		String among = among(query, times);
+		String unconverted = items.stream()
+			.filter((item) -> UnconvertedDates.apply(this.context, this.rows, item, false))
+			.map(Value::sql)
+			.collect(Collectors.joining(", "));
+		return (among == null || unconverted.isEmpty()) ? among
+				: among + " OR " + this.rows.sql() + " IN (" + unconverted + ")";
 	}
 
 	/**

@@ -1,14 +1,13 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-
-import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
@@ -21,6 +20,7 @@ import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.type.TemporalText;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares times by their value, although they are stored in several spellings. Both
@@ -146,8 +146,8 @@ final class TimeComparisons {
 	}
 
 	private boolean hasTimeOfDay(Value value) {
-		return !this.context.isStrict() && value.is(Kind.TEXT) && value.known() != null
-				&& this.context.isOtherSpelling(value.known(), Kind.DATE);
+		return !this.context.isStrict() && value.is(Kind.TEXT) && value.known() != null && this.context
+			.isOtherSpelling(Objects.requireNonNull(TimeLiterals.standard(value).known()), Kind.DATE);
 	}
 
 	/**
@@ -299,7 +299,14 @@ final class TimeComparisons {
 					ranges.add(Searches.between(rows.sql(), withT(firsts.get(i)), withT(lasts.get(i))));
 				}
 			}
+			if (mayHaveOffset(value)) {
+				ranges.add(rows.sql() + " = " + value.sql());
+			}
 			return String.join(" OR ", ranges);
+		}
+		if (mayHaveOffset(value) && isStoredAsGiven(value)) {
+			firsts.add(this.context.derive(value, (text) -> edgeOfAnyOffset(text, true)));
+			lasts.add(this.context.derive(value, (text) -> edgeOfAnyOffset(text, false)));
 		}
 		return operator.startsWith(">") ? rows.sql() + " >= " + extreme("min", firsts)
 				: rows.sql() + " <= " + lastOfDay(Objects.requireNonNull(rows.column()), extreme("max", lasts), value);
@@ -351,6 +358,30 @@ final class TimeComparisons {
 		return Searches.between(term, first, last) + (mayHaveT() ? " OR "
 				+ Searches.between(term, "max(" + withT(first) + ", substr(" + time + ", 1, 10) || 'T')", withT(last))
 				+ " OR " + term + " IN (" + minute + ", " + withT(minute) + ")" : "");
+	}
+
+	/**
+	 * Return whether an operand is a text that rows may hold with its offset. An index
+	 * has {@code 09:00+02:00} at 09:00, and not at 07:00.
+	 */
+	private boolean mayHaveOffset(Value value) {
+		String literal = value.text();
+		return mayHaveT() && value.is(Kind.TEXT) && value.known() != null && (literal == null || hasOffset(literal));
+	}
+
+	/**
+	 * A program that binds offsets has probably stored them, so widen its range by the
+	 * largest one. For another text, return an edge that widens nothing.
+	 */
+	private static Object edgeOfAnyOffset(Object given, boolean first) {
+		TemporalText.Parts parts = TimeValue.parse(given);
+		if (parts == null || parts.date() == null || !TimeValue.endsWithOffset(given)) {
+			return first ? "~" : "";
+		}
+		String time = TemporalText.of(parts.offsetDateTime()
+			.withOffsetSameInstant(first ? ZoneOffset.MIN : ZoneOffset.MAX)
+			.toLocalDateTime());
+		return first ? time : time.startsWith("+") ? "~" : time.replace(' ', 'T');
 	}
 
 	private boolean mayHaveT() {

@@ -35,6 +35,9 @@ public enum Difference {
 			"An instant counts as its time in UTC in a column without a zone, while now() and literals are local there. "
 					+ "Declare TIMESTAMP WITH TIME ZONE"),
 
+	STORED_OFFSET(
+			"A String is stored with its offset, so an index sorts it by its local time, and can hide it from another spelling of that instant. Bind an OffsetDateTime, or set strict=true"),
+
 	PADDING("CHAR(n) is not padded with blanks, and blanks at the end count in comparisons. Declare VARCHAR, and trim the values"),
 
 	UUID_AS_BYTES(
