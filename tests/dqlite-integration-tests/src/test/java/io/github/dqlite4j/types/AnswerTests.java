@@ -241,6 +241,7 @@ class AnswerTests {
 		return switch (type) {
 			case "decimal" -> new BigDecimal(text);
 			case "long" -> Long.valueOf(text);
+			case "float" -> Float.valueOf(text);
 			case "boolean" -> Boolean.valueOf(text);
 			case "uuid" -> UUID.fromString(text);
 			case "date" -> LocalDate.parse(text);

@@ -51,6 +51,11 @@ class DifferenceTests {
 					true  | select 1 from item where due = ?[timestamp 2024-03-01T10:00:00Z]      | item.due: A Timestamp
 					true  | update item set created = ?[instant 2024-03-01T10:00:00Z]             | item.created: An instant
 					false | update item set due = ?[date +999999999-12-31]                        | item.due: A time after
+					true  | update item set created = ?[offset 2024-03-01T03:00Z]                 | item.created: An instant
+					false | update item set created = ?[offset 2024-03-01T03:00Z]                 | item.created: An instant
+					false | update item set seen = ?[text 2024-03-01T03:00+02:00]                 | item.seen: A String
+					false | update item set seen = ?[text 2024-03-01 03:00:00+00]                 |
+					true  | create table t (n num); select sum(n) from t                          | t.n: Fractions
 					true  | select cast(data as text) from tree                                   | tree.data: A BLOB
 					true  | select name ~ '[[:alpha:]]' from item                                 | know only ASCII
 					true  | create table t (a text, b text generated always as (lower(a)) stored) | case of ASCII letters

@@ -323,4 +323,37 @@ class IndexUseTests {
 		return AnswerTests.run(connection, "select count(*) from sqlite_schema where name glob 'dqlite_sort_*'");
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '§', textBlock = """
+			true  | t where code = ?[text AB]
+			true  | t where code between 'A' and 'AB'
+			true  | t where code in (select code from u)
+			true  | t where code = upper('ab') or code = upper('cd')
+			true  | t where (land, n) in (('A', 1), ('B', 2))
+			true  | t where state = 'NEW' and n = 1
+			true  | u left join t on t.code = u.code
+			true  | u left join t on t.land = u.code and t.n = 1
+			true  | t where x >= ?[float 1.7]
+			true  | t where x in (?[float 1.7], 2)
+			true  | t where due = '2024/03/09'
+			true  | t where due between '20240301' and '20240309'
+			true  | t where due < '2024/03/09' order by due
+			false | t where at = ?[text 2026-03-01T09:00:00+02:00]
+			false | t where at > ?[text 2026-03-01T09:00:00+02:00]
+			""")
+	void valuesWithSeveralStoredFormsKeepTheirIndex(boolean strict, String rest) throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url + "forms?strict=" + strict);
+				Statement statement = connection.createStatement()) {
+			connection.setAutoCommit(false);
+			statement.execute("""
+					create table t (code char(5) primary key, land char(3), n int, state char(5), x real unique,
+						due date unique, at timestamptz unique, unique (land, n));
+					create index on t (n) where state = 'NEW';
+					create table u (code varchar(5))""");
+			assertThat(AnswerTests.run(connection, "explain select * from " + rest)).contains("SEARCH t USING INDEX")
+				.doesNotContain("SCAN t");
+			connection.rollback();
+		}
+	}
+
 }

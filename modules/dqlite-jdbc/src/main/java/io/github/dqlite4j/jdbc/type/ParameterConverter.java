@@ -121,7 +121,7 @@ public final class ParameterConverter {
 		return (date instanceof java.sql.Time) ? TemporalText.of(local.toLocalTime()) : TemporalText.of(local);
 	}
 
-	private static Object convertLarge(Object value) throws SQLException {
+	private static @Nullable Object convertLarge(Object value) throws SQLException {
 		if (value instanceof Blob blob) {
 			return (blob.length() != 0) ? blob.getBytes(1, Math.toIntExact(blob.length())) : new byte[0];
 		}
@@ -134,7 +134,26 @@ public final class ParameterConverter {
 		if (value instanceof Reader reader) {
 			return readText(reader, -1);
 		}
+		for (Class<?> type = value.getClass(); type != null; type = type.getSuperclass()) {
+			if (type.getName().equals("org.postgresql.util.PGobject")) {
+				return textOfPgObject(type, value);
+			}
+		}
 		throw unsupported(value);
+	}
+
+	/**
+	 * The class belongs to PostgreSQL's driver, which only the application may have.
+	 */
+	private static @Nullable String textOfPgObject(Class<?> type, Object value) throws SQLException {
+		try {
+			return (String) type.getMethod("getValue").invoke(value);
+		}
+		catch (ReflectiveOperationException ex) {
+			throw new SQLException(
+					"The value of a " + value.getClass().getName() + " could not be read: bind it as a string", "22023",
+					ex);
+		}
 	}
 
 	private static SQLException unsupported(Object value) {

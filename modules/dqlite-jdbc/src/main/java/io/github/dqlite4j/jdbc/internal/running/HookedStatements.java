@@ -130,7 +130,7 @@ public final class HookedStatements {
 		public @Nullable Object parameter(int number) throws SQLException {
 			Object value = arguments(number)[number - 1];
 			if (value instanceof TypedText typed) {
-				return (typed.instant() != null) ? typed.instant() : typed.text();
+				return (typed.instant() != null) ? typed.instant() : TypedText.plain(typed);
 			}
 			return value;
 		}

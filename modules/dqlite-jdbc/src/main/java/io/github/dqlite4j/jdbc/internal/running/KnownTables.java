@@ -17,6 +17,8 @@ import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.session.SchemaChanges;
+import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.RowBatch;
@@ -48,6 +50,9 @@ final class KnownTables {
 	static final SqlStatement ROLLBACK_CLAUSES = SqlStatement.ofCatalog("""
 			SELECT EXISTS (SELECT 1 FROM (SELECT sql FROM sqlite_schema UNION ALL SELECT sql FROM sqlite_temp_schema)
 				WHERE sql LIKE '%ROLLBACK%'), schema_version FROM pragma_schema_version""", 0);
+
+	private static final SqlStatement ENUM = SqlStatement
+		.ofCatalog("SELECT definition FROM main.dqlite_definition WHERE kind = 'type' AND name = ?", 1);
 
 	private static final long TRUSTED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -180,6 +185,17 @@ final class KnownTables {
 			}
 		}
 		return found;
+	}
+
+	/**
+	 * Return the labels of an enum that no column has. They can change while the version
+	 * of the schema does not, so they are read each time.
+	 */
+	List<String> labelsWithoutColumn(String type, Deadline deadline) throws SQLException {
+		String definition = (find("main", "dqlite_definition", deadline) != null)
+				? this.executor.first(ENUM, Parameters.of(type), deadline, (row) -> row.getText(0)) : null;
+		return (definition != null && StatementParser.parse(definition) instanceof Definition.CreateType created
+				&& created.labels() != null) ? created.labels() : List.of();
 	}
 
 	private List<String> readLabels(String type, Deadline deadline) throws SQLException {

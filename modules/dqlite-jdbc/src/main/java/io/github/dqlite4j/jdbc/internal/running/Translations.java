@@ -268,7 +268,7 @@ final class Translations {
 		Translated translated = accept(translation, statement,
 				(catalog.used && this.functions) ? (int) this.tables.version() : -1);
 		if (statement.sql().length() <= MAX_CACHED_LENGTH && statement.kind() != StatementKind.DEFINITION
-				&& arguments.length == statement.parameterCount() && answered == statement) {
+				&& arguments.length == statement.parameterCount() && answered == statement && catalog.cacheable) {
 			if (this.cache.size() >= MAX_CACHED) {
 				this.cache.clear();
 			}
@@ -364,6 +364,8 @@ final class Translations {
 
 		private boolean used;
 
+		private boolean cacheable = true;
+
 		private @Nullable EarlierParts earlier;
 
 		Reading(KnownTables tables, Deadline deadline) {
@@ -380,7 +382,12 @@ final class Translations {
 		@Override
 		public List<String> labels(String type) throws SQLException {
 			this.used = true;
-			return this.tables.labels(type, this.deadline);
+			List<String> labels = this.tables.labels(type, this.deadline);
+			if (labels.isEmpty()) {
+				labels = this.tables.labelsWithoutColumn(type, this.deadline);
+				this.cacheable &= labels.isEmpty();
+			}
+			return labels;
 		}
 
 		@Override

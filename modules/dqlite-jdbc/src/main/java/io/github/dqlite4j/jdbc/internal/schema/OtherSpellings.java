@@ -56,6 +56,10 @@ public final class OtherSpellings {
 	 * execution asks, so this does not parse it.
 	 */
 	public static boolean isOther(@Nullable Object value, Kind kind) {
+		if (kind == Kind.DOUBLE) {
+			// a float
+			return value instanceof TypedText typed && typed.kind() == kind;
+		}
 		return value instanceof String text && switch (kind) {
 			case BOOLEAN -> true;
 			case UUID -> text.length() != UUID_LENGTH || !text.equals(text.toLowerCase(Locale.ROOT));
@@ -67,22 +71,31 @@ public final class OtherSpellings {
 	}
 
 	/**
+	 * Return whether a value is a text that would end with a blank in a {@code CHAR(n)}.
+	 */
+	public static boolean leavesBlanks(@Nullable Object value, int width) {
+		return value instanceof String text && (text.codePointCount(0, text.length()) < width || text.endsWith(" "));
+	}
+
+	/**
 	 * What a translation has assumed of a parameter. Values in their stored form are the
 	 * usual ones, and get the plain SQL.
 	 *
 	 * @param parameter its number, from 1
 	 * @param kind that of its column, or {@code null} if it begins a pattern
+	 * @param width that of a {@code CHAR(n)}, for which {@link #leavesBlanks} was asked,
+	 * or 0
 	 * @param other what {@link #isOther} has said, or {@link LikePatterns#lacksPrefix}
 	 */
-	public record Assumption(int parameter, @Nullable Kind kind, boolean other) {
+	public record Assumption(int parameter, @Nullable Kind kind, int width, boolean other) {
 
 		/**
 		 * Return whether it holds for the values of an execution.
 		 */
 		public boolean holds(@Nullable Object[] arguments) {
 			Object value = (this.parameter <= arguments.length) ? arguments[this.parameter - 1] : null;
-			return value == null || ((this.kind != null) ? isOther(value, this.kind)
-					: LikePatterns.lacksPrefix(value)) == this.other;
+			return value == null || ((this.width > 0) ? leavesBlanks(value, this.width)
+					: (this.kind != null) ? isOther(value, this.kind) : LikePatterns.lacksPrefix(value)) == this.other;
 		}
 
 	}

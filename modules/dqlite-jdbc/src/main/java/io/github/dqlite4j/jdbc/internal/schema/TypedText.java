@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 
 /**
- * The value of a parameter that the engine gets as text, although it is none.
+ * The value of a parameter that the engine gets as text, although it is none. A
+ * {@code float} is also kept like this, to tell it from the double that the engine gets.
  *
  * @param kind what it is
  * @param text the text for the engine
@@ -31,6 +32,9 @@ public record TypedText(Kind kind, String text, @Nullable Instant instant) {
 	 * @return a typed text, or the converted value if that says all
 	 */
 	public static @Nullable Object of(@Nullable Object given, @Nullable Object converted) {
+		if (given instanceof Float && converted instanceof Double) {
+			return new TypedText(Kind.DOUBLE, converted.toString(), null);
+		}
 		if (!(converted instanceof String text) || given instanceof String) {
 			return converted;
 		}
@@ -72,7 +76,7 @@ public record TypedText(Kind kind, String text, @Nullable Instant instant) {
 		if ((type == Types.DECIMAL || type == Types.NUMERIC) && converted instanceof String text) {
 			return decimal(text);
 		}
-		return CatalogType.of(type).isCharacter() ? converted : of(given, converted);
+		return (CatalogType.of(type).isCharacter() || type == Types.DOUBLE) ? converted : of(given, converted);
 	}
 
 	/**
@@ -93,7 +97,7 @@ public record TypedText(Kind kind, String text, @Nullable Instant instant) {
 
 	private static int rank(@Nullable Object value) {
 		if (value instanceof TypedText typed) {
-			return 3 + typed.kind.ordinal();
+			return (typed.kind == Kind.DOUBLE) ? 2 : 3 + typed.kind.ordinal();
 		}
 		return (value == null) ? 0 : (value instanceof Double) ? 2 : 1;
 	}
@@ -116,7 +120,10 @@ public record TypedText(Kind kind, String text, @Nullable Instant instant) {
 	 * Return a value as the engine gets it.
 	 */
 	public static Object plain(Object value) {
-		return (value instanceof TypedText typed) ? typed.text : value;
+		if (value instanceof TypedText typed) {
+			return (typed.kind == Kind.DOUBLE) ? Double.valueOf(typed.text) : typed.text;
+		}
+		return value;
 	}
 
 	/**

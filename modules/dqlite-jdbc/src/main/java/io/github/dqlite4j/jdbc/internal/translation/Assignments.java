@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Assignments {
 
-	private static final Pattern PADDED = Pattern.compile("(?i)(BPCHAR|CHAR|CHARACTER)\\s*\\(.*");
-
 	private static final Pattern BYTES = Pattern.compile("(?i)x'|unhex\\b");
 
 	private final Context context;
@@ -78,14 +76,16 @@ final class Assignments {
 			ArrayValues.refuse(value, "A view or an unknown column that is given");
 			return DecimalSql.loose(this.context, value);
 		}
-		if (value.known() != null && isPadded(column)) {
+		if (value.known() != null && PaddedTexts.isPadded(column)) {
 			notePadding(column, value.known().literal());
 		}
 		if (value.column() == null && column.declaredType().equalsIgnoreCase("BINARY(16)")
 				&& BYTES.matcher(value.sql()).lookingAt()) {
 			Difference.UUID_AS_BYTES.appliesTo(column.fullName());
 		}
-		String sql = this.spellings.note(column, value,
+		// a key may hold the literal as it is written
+		Value written = (value != given && given.known() != null) ? value.knownAs(given.known()) : value;
+		String sql = this.spellings.note(column, written,
 				Coercions.stored(this.context, value, column.type(), column.fullName()));
 		if (!needsValue(column) || value.known() != null && value.known().literal() != null) {
 			return sql;
@@ -99,14 +99,10 @@ final class Assignments {
 
 	private Slot.Conversion conversion(Table.Column column) {
 		StoredValues stored = new StoredValues(column.type(), column.fullName(), this.context.isStrict());
-		return !isPadded(column) ? stored::ofParameter : (value) -> {
+		return !PaddedTexts.isPadded(column) ? stored::ofParameter : (value) -> {
 			notePadding(column, value);
 			return stored.ofParameter(value);
 		};
-	}
-
-	private static boolean isPadded(Table.Column column) {
-		return column.type().kind() == Kind.TEXT && PADDED.matcher(column.declaredType()).matches();
 	}
 
 	private static void notePadding(Table.Column column, @Nullable Object value) {

@@ -58,6 +58,9 @@ final class Comparisons {
 		if (operands.stream().anyMatch((value) -> value.is(Form.DIGITS))) {
 			return decimals(context, operands, orders);
 		}
+		if (!orders && operands.size() == 2 && PaddedTexts.areJoined(context, operands.get(0), operands.get(1))) {
+			return PaddedTexts.joined(operands.get(0), operands.get(1));
+		}
 		boolean withText = operands.stream().anyMatch((value) -> value.is(Kind.TEXT) && !value.is(Form.JSON_PART));
 
 		Value typed = operands.stream()
@@ -88,7 +91,7 @@ final class Comparisons {
 				forms.add(value.sql());
 			}
 		}
-		return forms;
+		return EqualRange.forms(context, operands, forms, orders);
 	}
 
 	private static List<String> decimals(Context context, List<Value> operands, boolean orders) throws SQLException {

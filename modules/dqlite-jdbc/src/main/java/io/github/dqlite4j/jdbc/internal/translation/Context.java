@@ -329,7 +329,7 @@ final class Context {
 							&& !text.equals(TimeLiterals.standard(Literals.text(text)).text());
 		}
 		boolean other = OtherSpellings.isOther(this.arguments[known.parameter() - 1], kind);
-		this.assumptions.add(new OtherSpellings.Assumption(known.parameter(), kind, other));
+		this.assumptions.add(new OtherSpellings.Assumption(known.parameter(), kind, 0, other));
 		return other;
 	}
 
@@ -339,8 +339,20 @@ final class Context {
 	boolean hasPrefix(int parameter) {
 		boolean lacks = this.arguments != null && parameter <= this.arguments.length
 				&& LikePatterns.lacksPrefix(this.arguments[parameter - 1]);
-		this.assumptions.add(new OtherSpellings.Assumption(parameter, null, lacks));
+		this.assumptions.add(new OtherSpellings.Assumption(parameter, null, 0, lacks));
 		return !lacks;
+	}
+
+	/**
+	 * Return whether a literal or parameter does not fill a {@code CHAR(n)}.
+	 */
+	boolean leavesBlanks(Value.Known known, int width) {
+		if (known.parameter() == 0 || this.arguments == null || known.parameter() > this.arguments.length) {
+			return OtherSpellings.leavesBlanks(known.literal(), width);
+		}
+		boolean leaves = OtherSpellings.leavesBlanks(this.arguments[known.parameter() - 1], width);
+		this.assumptions.add(new OtherSpellings.Assumption(known.parameter(), Kind.TEXT, width, leaves));
+		return leaves;
 	}
 
 	List<OtherSpellings.Assumption> assumptions() {

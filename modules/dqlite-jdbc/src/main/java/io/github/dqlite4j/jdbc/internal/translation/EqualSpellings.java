@@ -22,8 +22,8 @@ import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a literal or parameter find a boolean or a UUID that a column holds in another
- * spelling. The spellings are listed, so an index finds them too.
+ * Lets a literal or parameter find a boolean, a UUID or a padded text that a column holds
+ * in another spelling. The spellings are listed, so an index finds them too.
  */
 final class EqualSpellings {
 
@@ -39,9 +39,12 @@ final class EqualSpellings {
 	 * {@code BINARY(16)} has the text of a UUID from the driver, and its bytes from a
 	 * script for MySQL.
 	 */
-	static boolean apply(Context context, Value column, Value value) {
+	static boolean apply(Context context, Value column, Value value) throws SQLException {
 		if (column.column() == null || !value.is(Kind.TEXT) || value.known() == null || context.isStored()) {
 			return false;
+		}
+		if (column.is(Kind.TEXT)) {
+			return PaddedTexts.apply(context, column, value);
 		}
 		String literal = value.text();
 		if (column.is(Kind.BINARY)) {
@@ -79,6 +82,9 @@ final class EqualSpellings {
 	 * Return the spellings of a literal or parameter.
 	 */
 	static List<String> list(Context context, SqlType type, Value value) throws SQLException {
+		if (type.kind() == Kind.TEXT) {
+			return PaddedTexts.spellings(context, type.size(), value);
+		}
 		if (type.kind() == Kind.BINARY) {
 			return List.of(value.sql(), context.derive(value, EqualSpellings::uuidBytes));
 		}

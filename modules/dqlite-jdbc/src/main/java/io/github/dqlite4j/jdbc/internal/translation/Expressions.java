@@ -111,7 +111,7 @@ final class Expressions {
 		// the engine passes a collation on from any operand, however deep
 		boolean inherits = (expression instanceof Expression.Call || expression instanceof Expression.Case
 				|| expression instanceof Expression.Cast) && (value.is(Kind.TEXT) || value.is(Kind.UNKNOWN))
-				&& value.sql().contains(DecimalSql.COLLATION);
+				&& (value.sql().contains(DecimalSql.COLLATION) || value.sql().contains(PaddedTexts.COLLATION));
 		Value own = inherits ? value.at("(" + value.sql() + " COLLATE BINARY)") : value;
 		this.operands.add(own);
 		return this.indexed.withKey(expression, own);

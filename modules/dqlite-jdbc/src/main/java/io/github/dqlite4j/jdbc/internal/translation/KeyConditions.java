@@ -70,6 +70,13 @@ final class KeyConditions {
 		if (equal && EqualSpellings.apply(this.context, rows, value)) {
 			return EqualSpellings.test(this.context, rows, value);
 		}
+		if (equal && PaddedTexts.areJoined(this.context, rows, value)) {
+			return PaddedTexts.partners(this.context, rows, value);
+		}
+		EqualRange equals = EqualRange.of(this.context, rows, value, !equal);
+		if (equals != null) {
+			return range(rows.sql(), operator, equals.first(), equals.last());
+		}
 		if (equal && rows.is(Form.DIGITS)) {
 			return new KeySets(this.context, rows).ofList(List.of(value));
 		}

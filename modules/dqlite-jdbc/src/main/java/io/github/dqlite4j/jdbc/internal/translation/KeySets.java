@@ -122,6 +122,9 @@ final class KeySets {
 		if (!hasIndex() || !isRepeatable(query)) {
 			return null;
 		}
+		if (PaddedTexts.areJoined(this.context, this.rows, item)) {
+			return PaddedTexts.among(this.context, this.rows, item, query);
+		}
 		List<Value> operands = List.of(this.rows, item);
 		TimeComparisons times = TimeComparisons.of(this.context, operands);
 		boolean asStored = this.rows.column() != null && item.column() != null

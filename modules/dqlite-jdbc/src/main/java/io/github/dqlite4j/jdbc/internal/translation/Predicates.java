@@ -109,6 +109,10 @@ final class Predicates {
 						: new ArrayCalls(this.context).forms(values, orders));
 				continue;
 			}
+			if (width > 1 && PaddedTexts.stayAsStored(this.context, values)) {
+				text.put(column, values.stream().map(Value::sql).toList());
+				continue;
+			}
 			UntypedOperands.typeAsTimes(this.context, values);
 			this.context.falseFriends().compared(column, values, orders);
 

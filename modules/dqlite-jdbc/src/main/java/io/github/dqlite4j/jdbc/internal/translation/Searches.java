@@ -153,8 +153,9 @@ final class Searches {
 	 * subquery.
 	 */
 	private String uncollated(String test, List<Value> operands) {
-		boolean hides = this.inOr && test.contains(DecimalSql.COLLATION)
-				&& operands.stream().anyMatch((value) -> value.is(Form.DIGITS))
+		boolean hides = this.inOr
+				&& (test.contains(PaddedTexts.COLLATION) || test.contains(DecimalSql.COLLATION)
+						&& operands.stream().anyMatch((value) -> value.is(Form.DIGITS)))
 				&& !RepeatedOperands.isBoundToRows(test);
 		return hides ? "(SELECT " + test + ")" : test;
 	}
@@ -163,6 +164,9 @@ final class Searches {
 		String test = uncollated(written, List.of(rows));
 		if (items.isEmpty() || items.size() > MOST_ITEMS) {
 			return test;
+		}
+		if (rows.is(Kind.DOUBLE) && rows.isIndexedColumn() && rows.indexed() == null) {
+			return and(rows, EqualRange.among(this.context, rows, items, MOST_RANGES), test);
 		}
 		if (items.size() > MOST_RANGES || rows.is(Form.DIGITS) && rows.column() != null && rows.indexed() == null) {
 			return and(rows, new KeySets(this.context, rows).ofList(items), test);

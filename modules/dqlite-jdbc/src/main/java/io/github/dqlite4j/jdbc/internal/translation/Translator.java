@@ -161,7 +161,7 @@ public record Translator(Catalog catalog, boolean functions, boolean strict, boo
 		/**
 		 * Return the labels of an enum.
 		 * @param type its name, in any case
-		 * @return the labels in their order; none if no column has this type
+		 * @return the labels in their order; none if there is no such enum
 		 * @throws SQLException if the schema can't be read
 		 */
 		default List<String> labels(String type) throws SQLException {

@@ -38,7 +38,7 @@ public enum Difference {
 	STORED_OFFSET(
 			"A String is stored with its offset, so an index sorts it by its local time, and can hide it from another spelling of that instant. Bind an OffsetDateTime, or set strict=true"),
 
-	PADDING("CHAR(n) is not padded with blanks, and blanks at the end count in comparisons. Declare VARCHAR, and trim the values"),
+	PADDING("CHAR(n) is not padded with blanks, and blanks at the end count in keys, groups and functions, and without strict in comparisons. Declare VARCHAR, and trim the values"),
 
 	UUID_AS_BYTES(
 			"A UUID of the application is stored as text, which joins and keys tell from these 16 bytes. If they are a UUID, write its text"),

@@ -1,0 +1,51 @@
+package io.github.dqlite4j.tool;
+
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Types;
+
+import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.postgresql.util.PGInterval;
+import org.postgresql.util.PGobject;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * A test of the JDBC driver. It is in this module because that has PostgreSQL's driver.
+ */
+class PgObjectTests {
+
+	@Test
+	void isBoundAsItsText(@TempDir Path directory) throws Exception {
+		try (DqliteNode node = DqliteNode.builder(directory).start();
+				Connection connection = DriverManager
+					.getConnection("jdbc:dqlite://" + node.address() + "/objects?strict=true");
+				PreparedStatement insert = connection
+					.prepareStatement("insert into t values (?, date '2024-03-01' + ?::interval)")) {
+			Sql.execute(connection, "create table t (doc jsonb, due date)");
+			PGobject json = new PGobject();
+			json.setType("jsonb");
+			insert.setObject(1, json);
+			insert.setObject(2, new PGInterval("2 days"));
+			insert.execute();
+			json.setValue("{\"a\": 1}");
+			insert.setObject(1, json, Types.OTHER);
+			insert.execute();
+			assertThat(Sql.number(connection, "select count(*) from t where doc is null and due = '2024-03-03'"))
+				.isOne();
+			assertThat(Sql.number(connection, "select count(*) from t where doc ->> 'a' = '1'")).isOne();
+			json.setValue("{");
+			insert.setObject(1, json);
+			assertThatExceptionOfType(SQLException.class).isThrownBy(insert::execute)
+				.withMessageContaining("is not JSON");
+		}
+	}
+
+}
