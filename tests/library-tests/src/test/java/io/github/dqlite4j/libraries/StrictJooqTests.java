@@ -1,12 +1,16 @@
 package io.github.dqlite4j.libraries;
 
+import java.time.Duration;
 import java.time.LocalDateTime;
+import java.util.List;
 
 import org.jooq.DSLContext;
 import org.jooq.DatePart;
 import org.jooq.Field;
+import org.jooq.JSONB;
 import org.jooq.Record;
 import org.jooq.Table;
+import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,6 +75,51 @@ class StrictJooqTests {
 		assertThat(this.dsl.select(AT, localDateTimeAdd(AT, 1, DatePart.MONTH)).from(BOOK).fetchSingle().intoList())
 			.containsExactly(TIME, TIME.plusMonths(1));
 		assertThat(this.dsl.fetchValue(multiset(select(AT).from(BOOK))).getValues(AT)).containsExactly(TIME);
+	}
+
+	@Test
+	void rowsAreAssignedAndSelected() {
+		this.dsl.update(BOOK).set(DSL.row(TITLE, AT), DSL.row("Kim, \"2\"", TIME.plusDays(1))).execute();
+		assertThat(this.dsl.select(DSL.row(ID, TITLE, AT)).from(BOOK).fetchSingle().value1().intoList())
+			.containsExactly(1L, "Kim, \"2\"", TIME.plusDays(1));
+	}
+
+	@Test
+	void queriesAndWritesAreLimited() {
+		this.dsl.insertInto(BOOK, TITLE, AT).values("Kim", TIME).values("Ulysses", TIME.plusDays(1)).execute();
+		assertThat(this.dsl.select(ID).from(BOOK).orderBy(AT).limit(1).withTies().fetch(ID))
+			.containsExactlyInAnyOrder(1L, 2L);
+		assertThat(this.dsl.deleteFrom(BOOK).limit(1).execute()).isOne();
+		assertThat(this.dsl.fetchCount(BOOK)).isEqualTo(2);
+	}
+
+	@Test
+	void timesAreSubtracted() {
+		Duration length = Duration.parse("P2DT3H0.5S");
+		for (Duration signed : List.of(length, length.negated())) {
+			assertThat(this.dsl.select(DSL.localDateTimeDiff(AT, TIME.minus(signed)))
+				.from(BOOK)
+				.fetchSingle()
+				.value1()
+				.toDuration()).isEqualTo(signed);
+		}
+	}
+
+	@Test
+	void pathsAndBitsAreCalculated() {
+		Field<JSONB> document = DSL.val(JSONB.valueOf("{\"a\": [1, 2]}"));
+		assertThat(this.dsl.select(DSL.jsonbValue(document, "$.a[1]"), ID.bitXor(3L))
+			.from(BOOK)
+			.where(DSL.jsonbExists(document, "$.a"))
+			.fetchSingle()
+			.intoList()).containsExactly(JSONB.valueOf("2"), 2L);
+	}
+
+	@Test
+	void tablesAreDescribed() {
+		assertThat(this.dsl.meta().getTables("book")).singleElement()
+			.satisfies((book) -> assertThat(book.fields()).extracting(Field::getName)
+				.containsExactly("id", "title", "at"));
 	}
 
 }

@@ -4,7 +4,9 @@ import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jooq.MetaProvider;
 import org.jooq.SQLDialect;
+import org.jooq.impl.DefaultMetaProvider;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -35,7 +37,14 @@ public final class DqliteJooqAutoConfiguration {
 			if (configuration.dialect() == SQLDialect.DEFAULT) {
 				boolean strict = databases.stream().allMatch((database) -> database.getConnectionOptions().strict());
 				configuration.set(strict ? SQLDialect.POSTGRES : SQLDialect.SQLITE);
-				if (!strict) {
+				if (strict) {
+					// for PostgreSQL, jOOQ would ask for parts of its catalog that the
+					// driver lacks
+					MetaProvider meta = () -> new DefaultMetaProvider(configuration.derive(SQLDialect.SQLITE))
+						.provide();
+					configuration.set(meta);
+				}
+				else {
 					logger.warn(
 							"jOOQ uses its dialect for SQLite, in which an upsert with 'returning' can return another row. Set spring.datasource.dqlite.strict=true for that of PostgreSQL, or spring.jooq.sql-dialect=sqlite to accept this");
 				}

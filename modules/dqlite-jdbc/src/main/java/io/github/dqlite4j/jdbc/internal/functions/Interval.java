@@ -3,8 +3,10 @@ package io.github.dqlite4j.jdbc.internal.functions;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -31,6 +33,9 @@ public record Interval(String months, String days, String microseconds) {
 
 	private static final Pattern PART = Pattern.compile(
 			"\\s*+(?:([-+]?)(\\d{1,9}):(\\d\\d?)(?::(\\d\\d?(?:\\.\\d{1,9})?))?|([-+]?\\s?\\d{1,15}(?:\\.\\d{1,9})?)\\s*+([a-z]++)),?\\s*+");
+
+	private static final Pattern SELECTED = Pattern
+		.compile("(-?\\d{1,18}) mons (-?\\d{1,18}) days (-?\\d{1,18}) microseconds");
 
 	private static final Pattern ISO = Pattern
 		.compile("p(?=.)(\\d++y)?(?:(\\d++)m)?((?:\\d++[wd]){0,2})(?:t((?:[\\d.]++[hms]){1,3}))?");
@@ -107,7 +112,13 @@ public record Interval(String months, String days, String microseconds) {
 	 * Return the days and the time from one {@link CalendarSql time} to another.
 	 */
 	public static Interval between(String from, String to) {
-		String total = "(" + CalendarSql.microseconds(to) + " - " + CalendarSql.microseconds(from) + ")";
+		return ofLength("(" + CalendarSql.microseconds(to) + " - " + CalendarSql.microseconds(from) + ")");
+	}
+
+	/**
+	 * Return the days and the time in a number of microseconds.
+	 */
+	public static Interval ofLength(String total) {
 		return new Interval(NONE, "(" + total + " / " + DAY + ")", "(" + total + " % " + DAY + ")");
 	}
 
@@ -215,6 +226,54 @@ public record Interval(String months, String days, String microseconds) {
 			case "second" -> "(" + this.microseconds + " % " + 60 * SECOND + " / 1e6)";
 			default -> null;
 		};
+	}
+
+	/**
+	 * Divide an interval without months by an integer. A part of a day becomes time.
+	 */
+	public Interval dividedBy(String count) {
+		return new Interval(NONE, "(" + this.days + " / " + count + ")", "CAST(round((" + this.days + " % " + count
+				+ " * " + DAY + " + " + this.microseconds + ") * 1.0 / " + count + ") AS INTEGER)");
+	}
+
+	/**
+	 * Return the SQL of a text that calculates each part once, for {@link #shown}.
+	 */
+	public String text() {
+		return "(%s) || ' mons ' || (%s) || ' days ' || (%s) || ' microseconds'".formatted(this.months, this.days,
+				this.microseconds);
+	}
+
+	/**
+	 * Return such a text as PostgreSQL writes it, like {@code -1 days +02:00:00.5}, and
+	 * any other text as it is.
+	 */
+	public static String shown(String text) {
+		Matcher parts = SELECTED.matcher(text);
+		if (!parts.matches()) {
+			return text;
+		}
+		long months = Long.parseLong(parts.group(1));
+		long[] amounts = { months / 12, months % 12, Long.parseLong(parts.group(2)) };
+		List<String> units = List.of(" year", " mon", " day");
+		StringJoiner shown = new StringJoiner(" ");
+		String plus = "";
+		for (int i = 0; i < amounts.length; i++) {
+			if (amounts[i] != 0) {
+				shown.add(((amounts[i] > 0) ? plus : "") + amounts[i] + units.get(i) + ((amounts[i] != 1) ? "s" : ""));
+				plus = (amounts[i] < 0) ? "+" : "";
+			}
+		}
+		long time = Long.parseLong(parts.group(3));
+		if (time != 0 || shown.length() == 0) {
+			long seconds = Math.abs(time) / SECOND;
+			shown.add(
+					String
+						.format(Locale.ROOT, "%s%02d:%02d:%02d.%06d", (time < 0) ? "-" : plus, seconds / 3600,
+								seconds / 60 % 60, seconds % 60, Math.abs(time) % SECOND)
+						.replaceFirst("\\.?0*$", ""));
+		}
+		return shown.toString();
 	}
 
 }

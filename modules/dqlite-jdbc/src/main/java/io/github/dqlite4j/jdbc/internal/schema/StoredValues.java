@@ -36,6 +36,8 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 
 	private static final Pattern FAR_YEAR = Pattern.compile("\\+\\d{5,}+-");
 
+	private static final Pattern OCTAL = Pattern.compile("(\\\\[0-3][0-7]{2})++");
+
 	private static final Pattern HEX = Pattern.compile("\\\\x(\\p{XDigit}{2})*+");
 
 	/**
@@ -178,6 +180,13 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 	public static Object bytes(String literal, Kind kind) throws SQLException {
 		if (HEX.matcher(literal).matches()) {
 			return HexFormat.of().parseHex(literal, 2, literal.length());
+		}
+		if (kind == Kind.BYTEA && OCTAL.matcher(literal).matches()) {
+			byte[] bytes = new byte[literal.length() / 4];
+			for (int i = 0; i < bytes.length; i++) {
+				bytes[i] = (byte) Integer.parseInt(literal, i * 4 + 1, i * 4 + 4, 8);
+			}
+			return bytes;
 		}
 		if (kind == Kind.BYTEA && literal.contains("\\")) {
 			throw SqlExceptions.data("The literal '" + ColumnReader.shorten(literal) + "' has escapes that are not "

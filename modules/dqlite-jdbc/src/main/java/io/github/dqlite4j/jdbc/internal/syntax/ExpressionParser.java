@@ -52,7 +52,7 @@ final class ExpressionParser {
 				EQUALITY;
 			case "ILIKE" -> this.cursor.endsItem(1) ? 0 : EQUALITY;
 			case "<", "<=", ">", ">=" -> 5;
-			case "&", "|", "<<", ">>" -> 6;
+			case "&", "|", "#", "<<", ">>" -> 6;
 			case "||", "#-" -> 7;
 			case "+", "-" -> 8;
 			case "*", "/", "%" -> 9;
@@ -165,7 +165,7 @@ final class ExpressionParser {
 	 */
 	private Expression above(int least) throws SQLException {
 		this.cursor.descend();
-		Expression left = this.foreign.subscripted(operand());
+		Expression left = this.foreign.overlaps(this.foreign.subscripted(operand()));
 		int calls = 0;
 		for (String next = this.cursor.operator(); precedence(next) > least; next = this.cursor.operator()) {
 			int precedence = precedence(next);
@@ -197,6 +197,10 @@ final class ExpressionParser {
 		if (operator.equals("AT")) {
 			this.cursor.expect("TIME", "ZONE");
 			return this.foreign.inZone(left, above(precedence));
+		}
+		if (operator.equals("#")) {
+			Expression right = above(precedence);
+			return this.cursor.foreign(new ForeignExpression.BitXor(from(left), left, right));
 		}
 		if (operator.contains("@") || operator.contains("#") || operator.contains("?") || operator.equals("&&")) {
 			return this.foreign.json(left, operator, above(precedence));
@@ -241,11 +245,13 @@ final class ExpressionParser {
 			case "ISNULL", "NOTNULL", "NULL" -> new Expression.Unary(from(left), "ISNULL", left);
 			case "IN" -> in(left, negated);
 			case "BETWEEN" -> {
-				Cursor.require(!this.cursor.is(0, "SYMMETRIC") || this.cursor.is(1, "AND"));
+				boolean symmetric = !this.cursor.is(1, "AND") && this.cursor.skip("SYMMETRIC");
 				Expression low = above(NOT);
 				this.cursor.expect("AND");
 				Expression high = above(EQUALITY);
-				yield new Expression.Between(from(left), left, negated, low, high);
+				Expression.Between between = new Expression.Between(from(left), left, negated, low, high);
+				yield symmetric ? this.cursor.foreign(new ForeignExpression.Symmetric(between.place(), between))
+						: between;
 			}
 			case "SIMILAR" -> {
 				this.cursor.expect("TO");
@@ -438,8 +444,8 @@ final class ExpressionParser {
 		boolean distinct = !this.cursor.skip("ALL") && this.cursor.skip("DISTINCT");
 		List<Expression> arguments = (this.cursor.skip('*') || this.cursor.is(0, ')') || this.cursor.is(0, "ORDER"))
 				? List.of() : expressions();
-		if (arguments.size() == 1
-				&& (this.cursor.is(0, "FROM") || this.cursor.is(0, "FOR") || this.cursor.is(0, "USING"))) {
+		if (arguments.size() == 1 && (this.cursor.is(0, "FROM") || this.cursor.is(0, "FOR")
+				|| this.cursor.is(0, "USING") || this.cursor.is(0, "PLACING"))) {
 			return this.foreign.callWithWords(start, name, arguments.get(0));
 		}
 		List<Expression> order = order();

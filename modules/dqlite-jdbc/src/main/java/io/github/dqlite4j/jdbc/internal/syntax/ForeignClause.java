@@ -163,4 +163,19 @@ public sealed interface ForeignClause extends Spelling {
 			List<String> columns, Expression.Group row) implements ForeignClause {
 	}
 
+	/**
+	 * {@code FETCH … WITH TIES} with its OFFSET. The rows are the text of the query
+	 * between WITH and ORDER BY, and the select is its only part, unless that has
+	 * DISTINCT.
+	 */
+	record WithTies(Place place, Place rows, Query.@Nullable Select select, List<Expression> order,
+			@Nullable Expression count, @Nullable Expression offset) implements ForeignClause {
+	}
+
+	/**
+	 * {@code GROUP BY ()}, and whether HAVING follows.
+	 */
+	record OneGroup(Place place, boolean filtered) implements ForeignClause {
+	}
+
 }

@@ -247,4 +247,42 @@ public sealed interface ForeignExpression extends Expression, Spelling {
 
 	}
 
+	/**
+	 * {@code a # b}.
+	 */
+	record BitXor(Place place, Expression left, Expression right) implements ForeignExpression {
+	}
+
+	/**
+	 * BETWEEN SYMMETRIC.
+	 */
+	record Symmetric(Place place, Between test) implements ForeignExpression {
+	}
+
+	/**
+	 * {@code overlay(text PLACING part FROM start FOR length)}.
+	 */
+	record Overlay(Place place, Expression text, Expression part, Expression start,
+			@Nullable Expression length) implements ForeignExpression {
+
+		@Override
+		public String label() {
+			return "overlay";
+		}
+
+	}
+
+	/**
+	 * {@code (start, end) OVERLAPS (start, end)}.
+	 */
+	record Overlaps(Place place, List<Expression> first, List<Expression> second) implements ForeignExpression {
+	}
+
+	/**
+	 * {@code > ALL} or another comparison with an array whose items are not written out.
+	 */
+	record ComparedItems(Place place, Expression value, String operator, boolean all,
+			Expression array) implements ForeignExpression {
+	}
+
 }

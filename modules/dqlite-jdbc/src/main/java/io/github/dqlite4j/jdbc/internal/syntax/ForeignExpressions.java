@@ -121,6 +121,19 @@ final class ForeignExpressions {
 		return part;
 	}
 
+	/**
+	 * Read OVERLAPS, if it follows a pair.
+	 */
+	Expression overlaps(Expression operand) throws SQLException {
+		if (!(operand instanceof Expression.Group first) || first.items().size() != 2
+				|| !this.cursor.skip("OVERLAPS")) {
+			return operand;
+		}
+		List<Expression> second = this.expressions.group().items();
+		Cursor.require(second.size() == 2);
+		return this.cursor.foreign(new ForeignExpression.Overlaps(from(first), first.items(), second));
+	}
+
 	boolean isAtQuantifier() {
 		return this.cursor.is(1, '(') && QUANTIFIERS.contains(this.cursor.operator());
 	}
@@ -136,10 +149,11 @@ final class ForeignExpressions {
 			throw this.cursor.unsupported(operator + (all ? " ALL" : " ANY") + " with a query",
 					"Use EXISTS, or compare with min or max");
 		}
-		if (membership && !this.cursor.isAtQuery(0) && !isAtItems(0)) {
+		if ((membership || operator.matches("[<=>]++")) && !this.cursor.isAtQuery(0) && !isAtItems(0)) {
 			Expression array = this.expressions.expression();
 			this.cursor.expect(')');
-			return this.cursor.foreign(new ForeignExpression.Membership(from(value), value, all, array));
+			return this.cursor.foreign(membership ? new ForeignExpression.Membership(from(value), value, all, array)
+					: new ForeignExpression.ComparedItems(from(value), value, operator, all, array));
 		}
 		Query query = this.cursor.isAtQuery(0) ? this.queries.query() : null;
 		ForeignExpression.Array array = (query == null) ? array() : null;
@@ -334,7 +348,8 @@ final class ForeignExpressions {
 	}
 
 	/**
-	 * Read the rest of a call whose first argument is followed by FROM, FOR or USING.
+	 * Read the rest of a call whose first argument is followed by FROM, FOR, USING or
+	 * PLACING.
 	 */
 	Expression callWithWords(int start, String name, Expression first) throws SQLException {
 		if (name.equals("TRIM")) {
@@ -348,6 +363,13 @@ final class ForeignExpressions {
 						"All text is Unicode: write USING utf8mb4");
 			}
 			return this.cursor.foreign(new ForeignExpression.Typed(close(start), first, TypeName.parse("text")));
+		}
+		if (name.equals("OVERLAY") && this.cursor.skip("PLACING")) {
+			Expression part = this.expressions.expression();
+			this.cursor.expect("FROM");
+			Expression position = this.expressions.expression();
+			Expression replaced = this.queries.condition("FOR");
+			return this.cursor.foreign(new ForeignExpression.Overlay(close(start), first, part, position, replaced));
 		}
 		Cursor.require(name.equals("SUBSTRING"));
 		Expression from = this.queries.condition("FROM");

@@ -4,10 +4,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
 import io.github.dqlite4j.jdbc.sql.SqlToken;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses the parts of queries that only other databases have.
@@ -159,6 +159,40 @@ final class ForeignQueries {
 		int end = this.cursor.length(1);
 		return function.equals("UNNEST") ? expressions.foreign().isAtItems(2) && !this.cursor.is(end + 1, "WITH")
 				: function.equals("JSONB_EACH") && this.cursor.is(end - 2, ',');
+	}
+
+	/**
+	 * Read {@code FETCH … WITH TIES}, if it follows. Any other FETCH is already a LIMIT.
+	 */
+	void withTies(ExpressionParser expressions, Place rows, List<Query.Part> parts, List<Expression> order)
+			throws SQLException {
+		if (!this.cursor.is(this.cursor.is(0, "OFFSET") ? this.cursor.length(1) + 2 : 0, "FETCH")) {
+			return;
+		}
+		int start = this.cursor.start();
+		Set<String> units = Set.of("ROW", "ROWS");
+		Expression offset = this.cursor.skip("OFFSET") ? expressions.expression() : null;
+		this.cursor.skipAny(units);
+		int ahead = (this.cursor.is(2, "ROW") || this.cursor.is(2, "ROWS")) ? 3 : this.cursor.length(2) + 3;
+		Cursor.require(this.cursor.isAt(ahead, "WITH", "TIES")
+				&& (this.cursor.skip("FETCH", "FIRST") || this.cursor.skip("FETCH", "NEXT")));
+		Expression count = this.cursor.isAny(units) ? null : expressions.expression();
+		Cursor.require(this.cursor.skipAny(units) && this.cursor.skip("WITH", "TIES"));
+		Query.Select select = (parts.size() == 1 && parts.get(0) instanceof Query.Select only && !only.distinct()
+				&& !rows.text().startsWith("(")) ? only : null;
+		this.cursor.foreign(new ForeignClause.WithTies(this.cursor.since(start), rows, select, order, count, offset));
+	}
+
+	/**
+	 * Read {@code GROUP BY ()}, if it follows.
+	 */
+	void oneGroup() {
+		int start = this.cursor.start();
+		if (this.cursor.is(2, '(') && this.cursor.is(3, ')') && !this.cursor.is(4, ',')
+				&& this.cursor.skip("GROUP", "BY")) {
+			this.cursor.skipOne();
+			this.cursor.foreign(new ForeignClause.OneGroup(this.cursor.since(start), this.cursor.is(0, "HAVING")));
+		}
 	}
 
 }

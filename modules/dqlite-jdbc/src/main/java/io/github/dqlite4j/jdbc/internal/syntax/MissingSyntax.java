@@ -34,7 +34,7 @@ final class MissingSyntax {
 					GROUPING § SETS|BY \\( § \\)|BY § (DISTINCT|ALL) => GROUPING SETS => write a query for each grouping, and connect them with UNION ALL
 					(EXCEPT|INTERSECT) § ALL => ALL behind EXCEPT or INTERSECT => add row_number() OVER (PARTITION BY all columns) to both queries
 					\\) § (SEARCH|CYCLE) => SEARCH or CYCLE => keep the depth and the path in columns of the recursive query
-					(§ FETCH|FETCH §) .*WITH TIES => WITH TIES => select rank() OVER (ORDER BY …) in a subquery, and compare that
+					(§ FETCH|FETCH §) .*WITH TIES => This use of WITH TIES => select rank() OVER (ORDER BY …) in a subquery, and compare that
 					§ FETCH|FETCH §|§ OFFSET|OFFSET § => This form of FETCH or OFFSET => write LIMIT count OFFSET start
 					§ USING [<>] => ORDER BY with USING => write ASC or DESC
 					§ INTO => SELECT INTO => write CREATE TABLE, and INSERT … SELECT
@@ -43,9 +43,7 @@ final class MissingSyntax {
 					EXPLAIN § => EXPLAIN with options => write EXPLAIN QUERY PLAN
 					CURRENT § OF => WHERE CURRENT OF => find the row by its key
 					§ OVERRIDING => OVERRIDING USER VALUE => leave the column out
-					§ A?SYMMETRIC => BETWEEN SYMMETRIC => write BETWEEN least(a, b) AND greatest(a, b)
-					OVERLAPS §|§ OVERLAPS => OVERLAPS => write start1 < end2 AND start2 < end1
-					§ PLACING => overlay => join the parts with left, substr and ||
+					OVERLAPS §|§ OVERLAPS => This form of OVERLAPS => write start1 < end2 AND start2 < end1
 					§ (SIMILAR|ESCAPE) => SIMILAR with ESCAPE => use LIKE, or ~ with a regular expression
 					VARIADIC (\\S+ )?§ => VARIADIC => list the arguments
 					= § >|§ := => A named argument => give the arguments in their order

@@ -50,6 +50,7 @@ final class QueryParser {
 	 */
 	Query query(int start, List<Query.CommonTable> with) throws SQLException {
 		this.cursor.descend();
+		int startOfRows = this.cursor.start();
 		List<Query.Part> parts = new ArrayList<>(List.of(part(with.isEmpty())));
 		ForeignClause.DistinctOn first = takeDistinctOn();
 		List<String> operators = new ArrayList<>();
@@ -64,7 +65,11 @@ final class QueryParser {
 				throw this.cursor.unsupported("DISTINCT ON beside " + operators.get(0), "Put its query in parentheses");
 			}
 		}
+		Place rows = this.cursor.since(startOfRows);
 		List<Expression> order = this.expressions.order();
+		if (first == null && !order.isEmpty()) {
+			this.foreign.withTies(this.expressions, rows, parts, order);
+		}
 		if (first != null) {
 			this.cursor.foreign(new ForeignClause.DistinctOn(this.cursor.since(first.place().start()), first.select(),
 					first.keys(), first.rest(), order));
@@ -163,6 +168,7 @@ final class QueryParser {
 		Query.From from = from();
 		Place behindFrom = this.cursor.previous().behind();
 		Expression where = condition("WHERE");
+		this.foreign.oneGroup();
 		List<Expression> groups = this.cursor.skip("GROUP", "BY") ? this.expressions.expressions() : List.of();
 		Expression having = condition("HAVING");
 		Query.Select select = new Query.Select(distinct, items, from, behindFrom, where, groups, having, windows());

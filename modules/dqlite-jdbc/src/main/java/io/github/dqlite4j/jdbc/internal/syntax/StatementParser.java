@@ -172,9 +172,13 @@ public final class StatementParser {
 	private List<Statement.Assignment> assignments() throws SQLException {
 		List<Statement.Assignment> assignments = new ArrayList<>();
 		do {
-			List<String> columns = this.cursor.is(0, '(') ? this.cursor.names() : List.of(this.cursor.name());
+			boolean row = this.cursor.is(0, '(');
+			List<String> columns = row ? this.cursor.names() : List.of(this.cursor.name());
 			this.cursor.expect('=');
 			this.cursor.skip('=');
+			if (row && this.cursor.is(0, "ROW") && this.cursor.is(1, '(')) {
+				this.cursor.foreign(new ForeignClause.Redundant(this.cursor.since(this.cursor.take().start())));
+			}
 			assignments.add(new Statement.Assignment(columns, this.expressions.expression()));
 		}
 		while (this.cursor.skip(','));

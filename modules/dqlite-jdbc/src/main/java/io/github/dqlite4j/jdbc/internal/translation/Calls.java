@@ -66,6 +66,8 @@ final class Calls {
 			case "NULLIF" -> (this.arguments.size() == 2) ? nullIf() : null;
 			case "LAG", "LEAD", "FIRST_VALUE", "LAST_VALUE", "NTH_VALUE" -> neighbour();
 			case "ABS" -> absolute();
+			case "ROW" ->
+				Value.of(other(name).sql(), SqlType.UNKNOWN, Form.ROW).around(Texts.row(this.context, this.arguments));
 			case "SET_CONFIG" -> searchPath();
 			case "ROUND", "FLOOR", "CEIL", "CEILING", "TRUNC" -> round(name);
 			case "MOD" -> (this.arguments.size() == 2) ? modulo() : null;

@@ -6,16 +6,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.IndexKey.Fit;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings operands into forms that the engine compares by value.
@@ -164,6 +165,13 @@ final class Comparisons {
 	 * Return a value in a form that the engine groups by value.
 	 */
 	static String group(Context context, Value value) throws SQLException {
+		if (value.is(Form.ROW)) {
+			throw Unsupported.of("Sorting or grouping by a row", "List its columns");
+		}
+		String length = Intervals.written(context, value, Interval::length);
+		if (length != null) {
+			return length;
+		}
 		ArrayValues.requireOneSpelling(value);
 		if (value.is(Form.DIGITS)) {
 			return context.hasFunctions() ? value.sql() + DecimalSql.COLLATION : DecimalSql.number(context, value);

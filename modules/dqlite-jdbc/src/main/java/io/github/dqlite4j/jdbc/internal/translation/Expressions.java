@@ -224,6 +224,9 @@ final class Expressions {
 		if (declared.equalsIgnoreCase("interval")) {
 			return this.context.foreign(Intervals.cast(this.context, this, cast.operand()));
 		}
+		if (JsonPaths.isCast(cast.operand(), declared)) {
+			return of(cast.operand());
+		}
 		SqlType type = SqlType.declared(declared);
 		Value value = orArray(cast.operand());
 		if (value.is(Kind.ARRAY) || ArrayType.isWritten(declared)) {
@@ -300,7 +303,7 @@ final class Expressions {
 				: of(unary.operand());
 		String sql = new Splice(unary.place()).put(unary.operand(), value.sql()).text();
 		return switch (unary.operator()) {
-			case "-" -> Arithmetic.negated(this.context, value, sql);
+			case "-" -> Arithmetic.negated(this.context, Intervals.inCalculation(value), sql);
 			case "+" -> value.like(sql);
 			case "IN" ->
 				Value.of(new Splice(unary.place()).put(unary.operand(), DecimalSql.number(this.context, value)).text(),
@@ -329,8 +332,8 @@ final class Expressions {
 		Arithmetic.Operation plain = (first,
 				second) -> new Splice(binary.place()).put(binary.left(), first).put(binary.right(), second).text();
 		if (Arithmetic.isOperator(operator)) {
-			Value first = operand(binary.left(), left, operator, right);
-			Value second = operand(binary.right(), right, operator, left);
+			Value first = operand(binary.left(), Intervals.inCalculation(left), operator, right);
+			Value second = operand(binary.right(), Intervals.inCalculation(right), operator, left);
 			Value result = UntypedOperands.result(Arithmetic.of(this.context, first, operator, second, plain),
 					List.of(first, second));
 			return operator.equals("/") ? UntypedOperands.quotient(this.context, result, first, second,
@@ -383,6 +386,9 @@ final class Expressions {
 				return this.context.foreign(Intervals.cast(this.context, this, operand));
 			}
 			Value given = orArray(operand);
+			if (JsonPaths.isCast(operand, type.value())) {
+				return given;
+			}
 			if (given.is(Kind.ARRAY) || ArrayType.isWritten(type.value())) {
 				return ArrayValues.cast(this.context, given, type.value());
 			}
@@ -403,7 +409,8 @@ final class Expressions {
 			return this.context.foreign(ofArrays);
 		}
 		this.context.falseFriends().inCall(call, arguments);
-		Value foreign = new ForeignCalls(this.context, call, arguments, text).translate();
+		ForeignCalls calls = new ForeignCalls(this.context, call, arguments, text);
+		Value foreign = calls.translate();
 		if (foreign != null && search != null && call.name().equals("STARTS_WITH")) {
 			foreign = foreign.at(search.and(arguments.get(0),
 					Prefixes.ofStart(this.context, arguments.get(0), call.arguments().get(1), arguments.get(1)),
@@ -411,6 +418,10 @@ final class Expressions {
 		}
 		if (foreign != null) {
 			return this.context.foreign(foreign);
+		}
+		Value ofIntervals = calls.ofIntervals();
+		if (ofIntervals != null) {
+			return ofIntervals;
 		}
 		IndexKey key = this.scope.isOnlyExtreme(call) ? IndexKey.of(this.context, arguments.get(0)) : null;
 		if (key != null && key.sorts() && arguments.get(0).isNumber()) {
@@ -455,7 +466,7 @@ final class Expressions {
 			}
 		}
 		List<Value> given = orArrays(choice.results());
-		if (given.stream().allMatch((value) -> value.interval() != null)) {
+		if (given.stream().allMatch((value) -> Intervals.inCalculation(value).interval() != null)) {
 			return Intervals.choice(given, (parts) -> text.copy().put(choice.results(), parts).text());
 		}
 		List<Value> results = Coercions.unify(this.context, given);

@@ -10,10 +10,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-
-import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.functions.FunctionTable;
 import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
@@ -39,6 +38,7 @@ import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Translates one call of a function that SQLite lacks: an entry of the
@@ -63,6 +63,9 @@ final class ForeignCalls {
 		add("LEAST", 1, MANY, (call) -> call.extreme("min"));
 		add("BOOL_AND EVERY", 1, 1, (call) -> call.renamed("min", Kind.BOOLEAN));
 		add("BOOL_OR", 1, 1, (call) -> call.renamed("max", Kind.BOOLEAN));
+		add("BIT_AND", 1, 1, (call) -> call.bits("min"));
+		add("BIT_OR", 1, 1, (call) -> call.bits("max"));
+		add("BIT_XOR", 1, 1, (call) -> call.bits("sum"));
 		add("NUM_NONNULLS", 1, MANY, (call) -> call.count("NOTNULL"));
 		add("NUM_NULLS", 1, MANY, (call) -> call.count("ISNULL"));
 		add("JSON_BUILD_OBJECT JSONB_BUILD_OBJECT", 0, MANY, (call) -> call.json("json_object"));
@@ -82,6 +85,8 @@ final class ForeignCalls {
 		add("JSON_OBJECT_AGG JSONB_OBJECT_AGG", 2, 2, ForeignCalls::jsonObject);
 		add("ARRAY_AGG", 1, 1, ForeignCalls::array);
 		add("JSONB_SET", 3, 4, ForeignCalls::jsonSet);
+		add("JSONB_PATH_EXISTS JSONB_PATH_QUERY_FIRST JSONB_PATH_QUERY_ARRAY", 2, 2,
+				(call) -> JsonPaths.call(call.context, call.name(), call.arguments.get(0), call.arguments.get(1)));
 		add("JSONB_STRIP_NULLS", 1, 1,
 				(call) -> Value.of(JsonSql.withoutNulls(RepeatedOperands.inSubquery(call.sql(0))), Kind.JSON));
 		add("UUID_TO_BIN BIN_TO_UUID", 1, 1,
@@ -150,6 +155,8 @@ final class ForeignCalls {
 				(call) -> text(
 						call.context.hasFunctions() ? TextSql.initcap(call.text(0), "dqlite_lower", "dqlite_upper")
 								: TextSql.initcap(call.text(0), "lower", "upper")));
+		add("TO_HEX", 1, 1, (call) -> text("iif((%1$s) IS NULL, NULL, printf('%%x', (%1$s) & %2$s))"
+			.formatted(call.sql(0), call.arguments.get(0).isInt() ? "0xffffffff" : "-1")));
 		add("MD5", 1, 1, ForeignCalls::md5);
 		add("REGEXP_LIKE", 2, 3,
 				(call) -> Value.of(RegexSql.matches(call.text(0), call.pattern(), call.hasFlag(2, "i")), Kind.BOOLEAN));
@@ -288,6 +295,31 @@ final class ForeignCalls {
 
 	private Value renamed(String function, Kind kind) throws SQLException {
 		return Value.of(renamed(function, List.of(sql(0))), kind);
+	}
+
+	/**
+	 * Translate an aggregate of intervals, or return {@code null} for any other call.
+	 */
+	@Nullable Value ofIntervals() throws SQLException {
+		return (this.arguments.size() != 1 || this.call.distinct()) ? null : Intervals.aggregate(this.context,
+				this.call.name(), this.arguments.get(0), (function, argument) -> renamed(function, List.of(argument)));
+	}
+
+	/**
+	 * Aggregate integers bit by bit.
+	 */
+	private Value bits(String function) throws SQLException {
+		Value value = this.arguments.get(0);
+		if (!value.is(Kind.INTEGER) || this.call.distinct()) {
+			throw Unsupported.of(name() + " with DISTINCT, or of anything but integers,",
+					"Select the integers in a subquery");
+		}
+		StringJoiner bits = new StringJoiner(" | ", "(", ")");
+		for (int bit = 0; bit < Long.SIZE; bit++) {
+			bits.add("(" + renamed(function, List.of("(" + value.sql() + ") >> " + bit + " & 1")) + " & 1 << " + bit
+					+ ")");
+		}
+		return value.like(bits.toString());
 	}
 
 	private Value distinctTexts() throws SQLException {

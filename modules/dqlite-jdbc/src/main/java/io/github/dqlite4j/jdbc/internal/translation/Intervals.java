@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 
 import io.github.dqlite4j.jdbc.internal.functions.CalendarSql;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Calculates with intervals. The engine has no such values, so one that is neither added
- * to a time, compared nor taken apart is refused.
+ * to a time, compared, sorted, selected nor taken apart is refused.
  */
 final class Intervals {
 
@@ -32,15 +33,15 @@ final class Intervals {
 	 */
 	private static final String LEFT_OVER = "dqlite_interval_as_a_value";
 
+	private static final String NO_VALUE = "An interval is not a value here, and a time can't be calculated with as a number. Add the interval to a time, "
+			+ "compare it with another one, or take extract(epoch FROM …) of it";
+
 	private Intervals() {
 	}
 
 	static void requireNoneLeft(String sql) throws SQLException {
 		if (sql.contains(LEFT_OVER) && SqlTokens.all(sql).stream().anyMatch((token) -> token.is(LEFT_OVER))) {
-			throw SqlExceptions.syntax(
-					"An interval is not a value here, and a time can't be calculated with as a number. Add the interval to a time, "
-							+ "compare it with another one, or take extract(epoch FROM …) of it",
-					"42883");
+			throw SqlExceptions.syntax(NO_VALUE, "42883");
 		}
 	}
 
@@ -180,9 +181,15 @@ final class Intervals {
 	 */
 	static Value between(Context context, Value from, Value to, @Nullable String sql) {
 		boolean instants = from.is(Kind.INSTANT) || to.is(Kind.INSTANT);
-		return Value.of((sql != null) ? sql : LEFT_OVER,
+		Value difference = Value.of((sql != null) ? sql : LEFT_OVER,
 				instants ? Interval.between(TimeCalls.utc(context, from), TimeCalls.utc(context, to))
 						: Interval.between(TimeCalls.wall(context, from), TimeCalls.wall(context, to)));
+		if (sql == null || !context.hasFunctions()) {
+			return difference;
+		}
+		String times = "iif('text' IN (typeof(" + from.sql() + "), typeof(" + to.sql() + ")), ";
+		return difference.at(times + context.failure("42883", NO_VALUE) + ", " + sql + ")")
+			.orNumber(times + "NULL, ifnull(" + sql + ", ''))", Form.STORED);
 	}
 
 	/**
@@ -192,6 +199,12 @@ final class Intervals {
 		if (operands.stream().allMatch((value) -> value.interval() == null)
 				|| operands.stream().anyMatch((value) -> interval(value) == null)) {
 			return null;
+		}
+		if (operands.stream().allMatch((value) -> value.inner() != null)
+				&& operands.stream().anyMatch((value) -> value.is(Form.DIFFERENCES))) {
+			return operands.stream()
+				.map((value) -> orNumber(value, Objects.requireNonNull(value.interval()).length()))
+				.toList();
 		}
 		return operands.stream().map((value) -> Objects.requireNonNull(interval(value)).length()).toList();
 	}
@@ -225,6 +238,66 @@ final class Intervals {
 		}
 		return sum.like("iif(" + time.sql() + " IS NULL, NULL, coalesce(" + sum.sql()
 				+ ", dqlite_fail('22008', 'A time with its interval is beyond the year 9999. Use an earlier one')))");
+	}
+
+	/**
+	 * Return an interval in a form, or {@code null} for any other value. Programs for
+	 * SQLite keep epochs in columns of times, and their difference stays a number. The
+	 * inner value is that number, {@code ''} if it is NULL, and NULL for real times.
+	 */
+	static @Nullable String written(Context context, Value value, Function<Interval, String> form) {
+		if (value.interval() == null || !context.hasFunctions()) {
+			return null;
+		}
+		return orNumber(value, form.apply(value.interval()));
+	}
+
+	private static String orNumber(Value value, String sql) {
+		return "nullif(" + ((value.inner() != null) ? "coalesce(" + value.inner().sql() + ", " + sql + ")" : sql)
+				+ ", '')";
+	}
+
+	/**
+	 * Translate {@code sum}, {@code avg}, {@code min} or {@code max} of intervals without
+	 * months, or return {@code null} for any other call.
+	 */
+	static @Nullable Value aggregate(Context context, String name, Value value, Aggregate call) throws SQLException {
+		Interval interval = value.interval();
+		if (interval == null || interval.hasMonths() || !context.hasFunctions()
+				|| !Set.of("SUM", "AVG", "MIN", "MAX").contains(name)) {
+			return null;
+		}
+		Value number = value.inner();
+		Aggregate ofTimes = (function, part) -> call.of(function,
+				(number != null) ? "iif(" + number.sql() + " IS NULL, " + part + ", NULL)" : part);
+		Interval result = name.startsWith("M") ? Interval.ofLength(ofTimes.of(name, interval.length()))
+				: new Interval("0", ofTimes.of("sum", interval.days()), ofTimes.of("sum", interval.microseconds()));
+		if (name.equals("AVG")) {
+			result = result.dividedBy(ofTimes.of("count", interval.length()));
+		}
+		if (number == null) {
+			return of(result);
+		}
+		String ofNumbers = call.of(name, "nullif(" + number.sql() + ", '')");
+		String check = "iif(" + ofNumbers + " IS NULL, 0, " + context.failure("22007",
+				"The difference of two numbers is no interval. Convert them with to_timestamp") + ")";
+		return Value.of(call.of(name, value.sql()), result.plus(new Interval("0", check, check)))
+			.orNumber(ofNumbers, Form.DIFFERENCES);
+	}
+
+	/**
+	 * Return an operand of a calculation. {@code avg(done - made) / 60} must go on
+	 * working for epochs, so it is left to the engine, which refuses it for real times.
+	 */
+	static Value inCalculation(Value value) {
+		return value.is(Form.DIFFERENCES) ? Value.of(value.sql(), Kind.UNKNOWN) : value;
+	}
+
+	@FunctionalInterface
+	interface Aggregate {
+
+		String of(String function, String argument) throws SQLException;
+
 	}
 
 	@FunctionalInterface

@@ -216,6 +216,12 @@ final class JoinedTables {
 					return Value.of(((qualifier != null) ? Quoting.identifier(qualifier) + "." : "") + "_rowid_",
 							Kind.INTEGER);
 				}
+				if (value == null && name.name().equalsIgnoreCase("tableoid") && source.relation.isTable()
+						&& source.relation.at(0).column() != null && (qualifier != null || !hasColumn(name.name()))) {
+					// as in the views of the catalog, the ID of a table is its name
+					return Value.of(Quoting.literal(Objects.requireNonNull(source.relation.at(0).column()).table()),
+							Kind.TEXT);
+				}
 				if (value != null) {
 					return this.members.contains(source.name) ? value : value.at(name.place().text());
 				}

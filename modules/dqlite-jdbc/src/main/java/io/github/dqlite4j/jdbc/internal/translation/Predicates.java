@@ -3,15 +3,15 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-
-import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Translates comparisons, BETWEEN, IN and LIKE, also of rows.
@@ -49,6 +49,16 @@ final class Predicates {
 		String operator = binary.operator();
 		if (operator.startsWith("IS") && (binary.right() instanceof Expression.Literal literal
 				&& literal.kind() == Expression.Literal.Kind.NULL)) {
+			if (items(binary.left()).size() > 1 && !binary.place()
+				.part(binary.left().place().end(), binary.place().end())
+				.text()
+				.toUpperCase(Locale.ROOT)
+				.contains("DISTINCT")) {
+				return this.expressions.orArrays(items(binary.left()))
+					.stream()
+					.map((field) -> "(" + field.sql() + ") " + operator + " NULL")
+					.collect(Collectors.joining(" AND ", "(", ")"));
+			}
 			return text.put(binary.left(), this.expressions.orArray(binary.left()).sql()).text();
 		}
 		boolean orders = !operator.equals("<>") && "<>".indexOf(operator.charAt(0)) >= 0;

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.ForeignClause;
 import io.github.dqlite4j.jdbc.internal.syntax.ForeignExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
@@ -80,6 +81,28 @@ final class RespelledExpressions {
 	}
 
 	private String call(ForeignExpression expression) throws SQLException {
+		if (expression instanceof ForeignExpression.Overlaps periods) {
+			return overlaps(periods.first(), periods.second());
+		}
+		if (expression instanceof ForeignExpression.ComparedItems test) {
+			return compared(test);
+		}
+		if (expression instanceof ForeignExpression.BitXor bits) {
+			return "(((%1$s) | (%2$s)) - ((%1$s) & (%2$s)))".formatted(this.text.of(bits.left()),
+					this.text.of(bits.right()));
+		}
+		if (expression instanceof ForeignExpression.Symmetric symmetric) {
+			Expression.Between test = symmetric.test();
+			return "(%4$s(%1$s BETWEEN %2$s AND %3$s OR %1$s BETWEEN %3$s AND %2$s))".formatted(
+					this.text.of(test.value()), this.text.of(test.low()), this.text.of(test.high()),
+					test.negated() ? "NOT " : "");
+		}
+		if (expression instanceof ForeignExpression.Overlay overlay) {
+			String part = this.text.of(overlay.part());
+			return "(pg_substring(%1$s, 1, (%3$s) - 1) || (%2$s) || pg_substring(%1$s, (%3$s) + (%4$s)))".formatted(
+					this.text.of(overlay.text()), part, this.text.of(overlay.start()),
+					(overlay.length() != null) ? this.text.of(overlay.length()) : "length(" + part + ")");
+		}
 		if (expression instanceof ForeignExpression.InZone zoned) {
 			return "timezone(" + this.text.of(zoned.zone()) + ", " + this.text.of(zoned.time()) + ")";
 		}
@@ -102,6 +125,33 @@ final class RespelledExpressions {
 		Place unit = ((ForeignExpression.CallWithUnit) expression).unit();
 		this.text.put(unit, Quoting.literal(unit.text()));
 		return this.text.of(expression);
+	}
+
+	/**
+	 * A period includes its start, but not its end. If one of its times is NULL, the
+	 * other one is the start, and {@code max} leaves the end unknown.
+	 */
+	private String overlaps(List<Expression> first, List<Expression> second) throws SQLException {
+		return ("(CASE WHEN least(%1$s) > least(%2$s) THEN least(%1$s) < max(%2$s) OR max(%1$s) < max(%2$s) "
+				+ "WHEN least(%1$s) < least(%2$s) THEN least(%2$s) < max(%1$s) OR max(%2$s) < max(%1$s) "
+				+ "WHEN max(%1$s) NOTNULL AND max(%2$s) NOTNULL THEN true END)")
+			.formatted(this.text.of(first.get(0)) + ", " + this.text.of(first.get(1)),
+					this.text.of(second.get(0)) + ", " + this.text.of(second.get(1)));
+	}
+
+	/**
+	 * One item can decide the test. Otherwise a NULL among the comparisons leaves it
+	 * unknown.
+	 */
+	private String compared(ForeignExpression.ComparedItems test) throws SQLException {
+		String array = this.text.of(test.array());
+		String items = Members.respelled(
+				new ForeignClause.Members(test.place(), "unnest", test.array(), false, "dqlite_each", List.of()),
+				array);
+		return "(CASE WHEN %1$s IS %2$s) THEN %2$s WHEN (%4$s) NOTNULL AND NOT %1$s ISNULL) THEN %3$s END)".formatted(
+				"EXISTS (SELECT 1 FROM " + items + " WHERE (" + RepeatedOperands.inSubquery(this.text.of(test.value()))
+						+ " " + test.operator() + " dqlite_each)",
+				!test.all(), test.all(), array);
 	}
 
 	private String argument(@Nullable Expression argument, String omitted) throws SQLException {

@@ -2,16 +2,18 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.ForeignClause;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Spelling;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the parts of queries that only other databases have.
@@ -69,12 +71,45 @@ final class RespelledQueries {
 		if (spelling instanceof ForeignClause.DistinctOn select) {
 			return new DistinctOn(this.text, select).sql();
 		}
+		if (spelling instanceof ForeignClause.OneGroup group) {
+			// without an aggregate the engine refuses HAVING, instead of giving each row
+			return group.filtered() ? "" : "HAVING true";
+		}
+		if (spelling instanceof ForeignClause.WithTies ties) {
+			return limit(ties);
+		}
 		if (spelling instanceof ForeignClause.Limit limit) {
 			return "LIMIT " + ((limit.count() != null) ? this.text.of(limit.count()) : "-1")
 					+ ((limit.offset() != null) ? " OFFSET " + this.text.of(limit.offset()) : "");
 		}
 		return (spelling instanceof ForeignClause.Value) ? "VALUES"
 				: (spelling instanceof ForeignClause.Redundant) ? "" : null;
+	}
+
+	/**
+	 * Return a LIMIT that runs the query once more, and counts the rows whose rank is
+	 * within the wanted number. The query itself stays as it is, also with a star.
+	 */
+	private String limit(ForeignClause.WithTies ties) throws SQLException {
+		Query.Select select = ties.select();
+		StringJoiner rank = new StringJoiner(", ", "rank() OVER (ORDER BY ", ") AS dqlite_rank ");
+		for (Expression term : ties.order()) {
+			if (term instanceof Expression.Literal
+					&& (select == null || select.items().stream().anyMatch((item) -> item.expression() == null))) {
+				throw Unsupported.of("WITH TIES and a position in this ORDER BY", "Name the column");
+			}
+			rank.add(this.text.of((select != null) ? select.meant(term) : term) + Query.direction(term));
+		}
+		Place rows = ties.rows();
+		String ranked = "SELECT " + rank + "FROM (" + this.text.of(rows) + ")";
+		if (select != null) {
+			int end = select.items().get(select.items().size() - 1).place().end();
+			ranked = this.text.of(rows.part(rows.start(), end)) + ", " + rank
+					+ this.text.of(rows.part(end, rows.end()));
+		}
+		return "LIMIT (SELECT max(count(*) - %3$s, 0) FROM (%1$s) WHERE %2$s > 0 AND dqlite_rank <= %2$s + %3$s) OFFSET %3$s"
+			.formatted(ranked, (ties.count() != null) ? this.text.of(ties.count()) : "1",
+					(ties.offset() != null) ? "coalesce(" + this.text.of(ties.offset()) + ", 0)" : "0");
 	}
 
 	private String unnest(ForeignClause.Unnest unnest) throws SQLException {

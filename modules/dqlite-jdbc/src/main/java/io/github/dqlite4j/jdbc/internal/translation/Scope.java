@@ -179,7 +179,9 @@ final class Scope {
 		Value aliased = (name.qualifier() == null) ? alias(name.name()) : null;
 		if (aliased != null) {
 			// the result column may be delivered in another form
-			return aliased.is(Form.DIGITS) ? aliased : aliased.like(name.place().text());
+			return (aliased.is(Form.DIGITS) || aliased.is(Form.ROW)
+					|| aliased.interval() != null && aliased.inner() != null) ? aliased
+							: aliased.like(name.place().text());
 		}
 		return (this.outer != null) ? this.outer.find(name, hidden) : null;
 	}

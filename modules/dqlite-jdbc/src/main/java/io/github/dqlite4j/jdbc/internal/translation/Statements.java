@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -89,6 +90,13 @@ final class Statements {
 		if (parts != null && parts.keepsRows()) {
 			return value.is(Form.NOW) ? TimeSql.now(this.context) : value.sql();
 		}
+		String interval = (index >= 0) ? Intervals.written(this.context, value, Interval::text) : null;
+		if (interval != null) {
+			return interval;
+		}
+		if (value.is(Form.ROW) && value.inner() != null) {
+			return value.inner().sql();
+		}
 		if (value.is(Kind.ARRAY) && index < 0) {
 			throw Unsupported.of("An array beside a * of unknown columns", "List the columns");
 		}
@@ -121,7 +129,7 @@ final class Statements {
 			boolean typed = isDecimal(value) || time || calculated || exact && (value.is(Kind.UUID) || value.isInt())
 					|| (value.is(Kind.BOOLEAN) || value.isBigint()) && StoredRows.has(value);
 			SqlType type = value.is(Kind.ARRAY) ? ArrayValues.type(value).sqlType() : typed ? value.type() : null;
-			types.add(new Translation.Result(type, value.kind().isTemporal(),
+			types.add(new Translation.Result(type, value.kind().isTemporal(), value.interval() != null,
 					strict ? relation.columns().get(types.size()).label() : null));
 		}
 		return types;

@@ -2,19 +2,20 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-
-import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Cases;
 import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Values as text, parts of JSON, and patterns.
@@ -22,6 +23,8 @@ import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
 final class Texts {
 
 	private static final String BACKSLASH = "\\";
+
+	private static final String QUOTED_FIELD = "iif(%1$s = '' OR %1$s GLOB '*[ \",()\\' || char(9, 45, 13) || ']*', '\"' || replace(replace(%1$s, '\\', '\\\\'), '\"', '\"\"') || '\"', %1$s)";
 
 	private Texts() {
 	}
@@ -133,6 +136,22 @@ final class Texts {
 		}
 		return !context.hasFunctions() ? null : start + " GLOB dqlite_glob(" + pattern.sql() + ", "
 				+ ((escape != null) ? escape.sql() : Quoting.literal(BACKSLASH)) + "))";
+	}
+
+	/**
+	 * Return the text of a row as PostgreSQL writes it, such as {@code (1,,"a b")}.
+	 */
+	static Value row(Context context, List<Value> fields) throws SQLException {
+		StringJoiner row = new StringJoiner(" || ',' || ", "('(' || ", " || ')')");
+		for (Value field : fields) {
+			String text = (field.is(Form.ROW) && field.inner() != null) ? field.inner().sql()
+					: field.kind().isTemporal() ? TimeSql.text(context, TimeCalls.precise(context, field))
+							: text(context, field.is(Kind.BINARY) ? field.withType(Kind.BYTEA) : field);
+			String form = field.is(Kind.BOOLEAN) ? "substr(%s, 1, 1)" : field.isNumber() ? "%s" : QUOTED_FIELD;
+			row.add("ifnull(" + form.formatted("(" + text + ")") + ", '')");
+			Limits.requireProportion(row.length(), field.sql());
+		}
+		return Value.of(row.toString(), Kind.TEXT);
 	}
 
 }

@@ -5,8 +5,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.schema.OtherSpellings;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -15,6 +14,7 @@ import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A translated statement, with the way from the application's values to its parameters.
@@ -153,6 +153,9 @@ public final class Translation {
 	 * its end.
 	 */
 	public String shown(int column, String text) {
+		if (column < this.results.size() && this.results.get(column).interval) {
+			return Interval.shown(text);
+		}
 		return (column < this.results.size() && this.results.get(column).time) ? TimeValue.withoutZeros(text) : text;
 	}
 
@@ -230,7 +233,7 @@ public final class Translation {
 	/**
 	 * How a result column is read.
 	 */
-	record Result(@Nullable SqlType type, boolean time, @Nullable String label) {
+	record Result(@Nullable SqlType type, boolean time, boolean interval, @Nullable String label) {
 	}
 
 }

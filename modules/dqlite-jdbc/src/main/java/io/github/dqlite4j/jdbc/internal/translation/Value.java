@@ -147,6 +147,14 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 		return (this.known != null && this.known.literal() instanceof String text) ? text : null;
 	}
 
+	/**
+	 * Return an interval with the number that takes its place where its times are
+	 * numbers.
+	 */
+	Value orNumber(String number, Form origin) {
+		return new Value(this.sql, this.type, origin, false, null, null, untyped(number), null, this.interval, null);
+	}
+
 	Value knownAs(Known source) {
 		return new Value(this.sql, this.type, this.form, this.soft, null, source, null, null, null, null);
 	}
@@ -184,6 +192,12 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 		UNTYPED,
 
 		LOWER, UPPER,
+
+		/** An aggregate of differences of times, which is a number if they are epochs. */
+		DIFFERENCES,
+
+		/** {@code ROW(a, b)}, which can only be selected. Its inner value is its text. */
+		ROW,
 
 		/** The result of {@code ->>}, which may be a number. */
 		JSON_PART
