@@ -2,6 +2,7 @@ package io.github.dqlite4j.node.internal.archive;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 
 import io.github.dqlite4j.node.internal.log.Entry;
@@ -66,7 +67,8 @@ final class CommitTimes {
 	}
 
 	private @Nullable Entry first(Range range) throws IOException {
-		for (Item log : this.logs) {
+		// uploads of several members overlap, so a log can end later and begin earlier
+		for (Item log : this.logs.stream().sorted(Comparator.comparingLong(Item::first)).toList()) {
 			List<Entry> found = find(log, range, false);
 			if (!found.isEmpty()) {
 				return found.get(0);
