@@ -6,6 +6,7 @@ import java.sql.Time;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.TimeZone;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -147,6 +149,19 @@ class PostgreSqlMappingTests {
 				session.createNativeQuery("select due, opens, created from Item", Object[].class).getSingleResult())
 			.containsExactly(Date.valueOf("2026-03-01"), Time.valueOf("09:00:00"),
 					Timestamp.valueOf("2026-03-01 09:00:00")));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "Europe/Berlin, 1", "Etc/UTC, 0" })
+	void warnsThatALocalTimeIsNotShifted(String zone, int warnings, TestDatabase database) {
+		TimeZone.setDefault(TimeZone.getTimeZone(zone));
+		SessionFactory factory = database.build("create", Map.of("hibernate.jdbc.time_zone", "UTC"), Item.class);
+		database.execute("insert into Item (id, created) values (1, '2026-03-01 09:00')");
+		assertThat(Logged.by("io.github.dqlite4j.differences",
+				() -> assertThat(select(factory, "select created from Item"))
+					.containsExactly(LocalDateTime.parse("2026-03-01T09:00"))))
+			.filteredOn((line) -> line.contains("not shifted"))
+			.hasSize(warnings);
 	}
 
 	@Test

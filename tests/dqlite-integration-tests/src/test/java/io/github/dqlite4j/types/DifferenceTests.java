@@ -44,6 +44,9 @@ class DifferenceTests {
 	@CsvSource(delimiter = '|', quoteCharacter = '§',
 			textBlock = """
 					true  | select id from item order by name                                     | item.name: Texts are sorted
+					true  | select id from item where qty = ?[text many]                          | item.qty: A String
+					true  | select ?[text many] / 2 from item                                     | A number: A String
+					true  | select id from item where qty = '1' and name = ?[text a]              |
 					true  | select sqrt(price) from item                                          | sqrt: Roots
 					true  | delete from tree where id > 1                                         | tree: DELETE neither
 					true  | select id from tree order by coalesce(ip, '::1')                      | : Values of this type

@@ -11,6 +11,7 @@ import java.time.temporal.Temporal;
 import java.util.Map;
 import java.util.TimeZone;
 
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import jakarta.persistence.TemporalType;
 import org.hibernate.type.descriptor.WrapperOptions;
 import org.hibernate.type.descriptor.java.JavaType;
@@ -56,6 +57,17 @@ abstract class DqliteTemporalJdbcType<V extends Temporal> extends DqliteJdbcType
 	@Override
 	public <T> JdbcLiteralFormatter<T> getJdbcLiteralFormatter(JavaType<T> javaType) {
 		return new JdbcLiteralFormatterTemporal<>(javaType, this.precision);
+	}
+
+	/**
+	 * Other dialects shift even local values to the zone of the setting. Doing so now
+	 * would change the meaning of stored values.
+	 */
+	static void warnOfOtherZone(WrapperOptions options) {
+		TimeZone zone = options.getJdbcTimeZone();
+		if (zone != null && !zone.hasSameRules(TimeZone.getDefault())) {
+			Difference.UNSHIFTED.appliesTo("hibernate.jdbc.time_zone");
+		}
 	}
 
 	/**

@@ -29,6 +29,7 @@ public final class TextTimeJdbcType extends DqliteTemporalJdbcType<LocalTime> {
 	@Override
 	protected <X> LocalTime toJdbc(JavaType<X> javaType, X value, WrapperOptions options) {
 		if (value instanceof LocalTime time) {
+			warnOfOtherZone(options);
 			return time;
 		}
 		long millis = javaType.unwrap(value, Time.class, options).getTime();
@@ -38,6 +39,7 @@ public final class TextTimeJdbcType extends DqliteTemporalJdbcType<LocalTime> {
 	@Override
 	protected <X> X fromJdbc(JavaType<X> javaType, LocalTime value, WrapperOptions options) {
 		if (javaType.getJavaTypeClass() == LocalTime.class) {
+			warnOfOtherZone(options);
 			return javaType.wrap(value, options);
 		}
 		Instant instant = value.atDate(LocalDate.EPOCH).atZone(zone(options)).toInstant();

@@ -7,15 +7,12 @@ import java.sql.Types;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
-import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import jakarta.persistence.TemporalType;
 import org.hibernate.type.descriptor.WrapperOptions;
 import org.hibernate.type.descriptor.java.JavaType;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Local dates with a time, stored as {@code yyyy-MM-dd HH:mm:ss.fffffffff}.
@@ -29,10 +26,6 @@ public final class TextTimestampJdbcType extends DqliteTemporalJdbcType<LocalDat
 
 	private static final long serialVersionUID = 1L;
 
-	private static final Logger logger = LoggerFactory.getLogger("io.github.dqlite4j.differences");
-
-	private static final AtomicBoolean warned = new AtomicBoolean();
-
 	private TextTimestampJdbcType() {
 		super(Types.TIMESTAMP, LocalDateTime.class, TemporalType.TIMESTAMP);
 	}
@@ -40,6 +33,7 @@ public final class TextTimestampJdbcType extends DqliteTemporalJdbcType<LocalDat
 	@Override
 	protected <X> LocalDateTime toJdbc(JavaType<X> javaType, X value, WrapperOptions options) {
 		if (value instanceof LocalDateTime dateTime) {
+			warnOfOtherZone(options);
 			return dateTime;
 		}
 		Timestamp timestamp = javaType.unwrap(value, Timestamp.class, options);
@@ -66,6 +60,7 @@ public final class TextTimestampJdbcType extends DqliteTemporalJdbcType<LocalDat
 	@Override
 	protected <X> X fromJdbc(JavaType<X> javaType, LocalDateTime value, WrapperOptions options) {
 		if (javaType.getJavaTypeClass() == LocalDateTime.class) {
+			warnOfOtherZone(options);
 			return javaType.wrap(value, options);
 		}
 		// of an hour that the clocks repeat, JDBC drivers take the second
@@ -81,9 +76,7 @@ public final class TextTimestampJdbcType extends DqliteTemporalJdbcType<LocalDat
 	private static void warnOfOldCalendar(Timestamp timestamp) {
 		if (timestamp.getTime() < 0 && !timestamp.toLocalDateTime()
 			.equals(LocalDateTime.ofInstant(timestamp.toInstant(), ZoneId.systemDefault()))) {
-			logger.atLevel(warned.getAndSet(true) ? Level.DEBUG : Level.WARN)
-				.log("A Date, Calendar or Timestamp before 1900 is converted by the rules of java.time, so SQL sees "
-						+ "another local time than it prints. Map the column as LocalDateTime");
+			Difference.OLD_CALENDAR.appliesTo("An attribute of an entity");
 		}
 	}
 

@@ -173,6 +173,9 @@ final class FalseFriends {
 	}
 
 	void inOperation(Expression.Binary binary, Value left, Value right) {
+		if (Arithmetic.isOperator(binary.operator())) {
+			textBesideNumber(List.of(left, right));
+		}
 		boolean jsonText = Stream.of(left, right).anyMatch((value) -> String.valueOf(value.text()).startsWith("\""));
 		if ((left.is(Kind.JSON) || right.is(Kind.JSON))
 				&& (Arithmetic.isOperator(binary.operator()) || binary.operator().equals("||") && jsonText)) {
@@ -213,6 +216,7 @@ final class FalseFriends {
 	 * booleans the type NUM, for which no literal is converted.
 	 */
 	void compared(List<Expression> terms, List<Value> values, boolean orders) {
+		textBesideNumber(values);
 		for (int i = 0; i < values.size(); i++) {
 			Table.Column column = values.get(i).column();
 			if (orders) {
@@ -223,6 +227,17 @@ final class FalseFriends {
 				differs("A literal beside the type " + column.declaredType(), terms.get(i).place(),
 						"cast the column to a time, a boolean or a text");
 			}
+		}
+	}
+
+	private void textBesideNumber(List<Value> operands) {
+		if (this.context.isStrictStatement() && operands.stream()
+			.anyMatch((value) -> value.is(Kind.TEXT) && value.known() != null && value.known().parameter() > 0)) {
+			operands.stream()
+				.filter(Value::isNumber)
+				.findFirst()
+				.ifPresent((number) -> Difference.TEXT_AS_NUMBER
+					.appliesTo((number.column() != null) ? number.column().fullName() : "A number"));
 		}
 	}
 

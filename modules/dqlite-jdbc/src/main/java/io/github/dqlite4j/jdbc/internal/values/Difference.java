@@ -51,6 +51,15 @@ public enum Difference {
 
 	FAR_YEAR("A time after the year 9999 is stored, but counts as earlier than all others. Use NULL or 9999-12-31"),
 
+	TEXT_AS_NUMBER(
+			"A String parameter beside a number is not checked: if it is no number, it equals none, and a calculation takes its first digits or 0. Bind a number"),
+
+	OLD_CALENDAR(
+			"A Date, Calendar or Timestamp before 1900 is converted by the rules of java.time, so SQL sees another local time than it prints. Map the column as LocalDateTime"),
+
+	UNSHIFTED(
+			"LocalDateTime and LocalTime are stored and read as they are, not shifted from the JVM's zone to this one. Run the JVM in that zone, or map an Instant"),
+
 	BYTES_AS_TEXT("A BLOB that is cast to a text is read as UTF-8. Use hex, or declare BYTEA"),
 
 	ASCII_CLASS("Classes such as \\w and [[:alpha:]] know only ASCII. List other letters in brackets"),
