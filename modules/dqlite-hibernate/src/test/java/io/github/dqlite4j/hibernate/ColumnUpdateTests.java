@@ -38,7 +38,11 @@ class ColumnUpdateTests {
 		assertWide(start(database, strict, Wide.class));
 		assertThat(database.query("select rate_id from part")).containsExactly("1");
 		assertKeepsTheSchema(database, strict, Wide.class);
-		assertKeepsTheSchema(database, strict, Narrow.class);
+		List<String> warnings = Logged.by("io.github.dqlite4j.hibernate",
+				() -> assertKeepsTheSchema(database, strict, Narrow.class));
+		assertThat(warnings).map((line) -> line.replaceFirst(".*does not narrow.* COLUMN ", ""))
+			.containsExactlyInAnyOrder("code TYPE varchar(5)", "price TYPE decimal(10,2)",
+					"total TYPE decimal_text(38,2)", "share TYPE integer", "zip TYPE integer");
 	}
 
 	@Test

@@ -119,8 +119,29 @@ record ColumnFit(Column column, String mappedName, String storedName, boolean st
 		}
 	}
 
-	private static boolean isShorterText(SqlType stored, SqlType mapped) {
-		return stored.kind() == Kind.TEXT && stored.size() >= 0 && (mapped.size() < 0 || mapped.size() > stored.size());
+	/**
+	 * Warn of a column that an update would narrow on PostgreSQL.
+	 */
+	void warnIfWide(Table table) {
+		SqlType mapped = SqlType.declared(this.mappedName);
+		SqlType stored = SqlType.declared(this.storedName);
+		boolean wide = switch (stored.kind()) {
+			case DECIMAL -> isFixedPoint(mapped) && stored.scale() > mapped.leastScale();
+			case DOUBLE -> isFixedPoint(mapped);
+			case TEXT -> mapped.kind() == Kind.INTEGER || mapped.kind() == Kind.DOUBLE
+					|| stored.size() >= 0 && isShorterText(mapped, stored);
+			default -> false;
+		};
+		if (wide) {
+			logger.warn(
+					"The column {}.{} is {}, and ddl-auto=update does not narrow it. To do that, run: ALTER TABLE {} ALTER COLUMN {} TYPE {}",
+					table.getName(), this.column.getName(), this.storedName, table.getQuotedName(),
+					this.column.getQuotedName(), this.mappedName);
+		}
+	}
+
+	private static boolean isShorterText(SqlType type, SqlType other) {
+		return type.kind() == Kind.TEXT && type.size() >= 0 && (other.size() < 0 || other.size() > type.size());
 	}
 
 	private static boolean isNumber(SqlType type) {

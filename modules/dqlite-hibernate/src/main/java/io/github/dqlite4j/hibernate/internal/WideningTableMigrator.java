@@ -30,6 +30,7 @@ public final class WideningTableMigrator extends StandardTableMigrator {
 		List<String> commands = new ArrayList<>(List.of(super.getSqlAlterStrings(table, metadata, stored, context)));
 		List<String> actions = new ArrayList<>();
 		for (ColumnFit fit : ColumnFit.of(table, stored)) {
+			fit.warnIfWide(table);
 			String type = fit.widerType();
 			if (type != null) {
 				actions.add("alter column " + fit.column().getQuotedName(this.dialect) + " type " + type);
