@@ -399,13 +399,21 @@ class NestedWriteTests extends NestedConnections {
 	@CsvSource(delimiter = '|',
 			textBlock = """
 					INSERT INTO t (a) WITH RECURSIVE n(i) AS (VALUES (1) UNION ALL SELECT i + 1 FROM n LIMIT 10000) SELECT i FROM n | more than 10000 rows
-					CREATE TABLE copy AS SELECT * FROM t | changes the schema
+					CREATE TABLE copy AS SELECT 1 FROM t | changes the schema
 					UPDATE sqlite_sequence SET seq = 5   | a table of the engine
 					""")
 	@Tag("slow")
 	void outerThatCannotBeRepeatedStays(String sql, String reason) throws SQLException {
 		execute(this.outer, sql);
 		assertStays(reason);
+	}
+
+	@Test
+	void outerThatCopiesATableWithItsTypesIsRepeated() throws SQLException {
+		execute(this.outer, "CREATE TABLE copy AS SELECT * FROM t");
+		audit();
+		this.outer.commit();
+		assertThat(number(this.stranger, "SELECT count(*) FROM copy JOIN t USING (id, a), audit")).isEqualTo(2);
 	}
 
 	@Test
