@@ -343,11 +343,13 @@ public final class TrackedSchema {
 				SELECT DISTINCT tbl_name FROM vc_live t WHERE type = 'trigger'
 				AND EXISTS (SELECT 1 FROM vc_live l WHERE l.type = 'table' AND l.name = t.tbl_name)""")) {
 			String name = Database.quote(table);
-			String cells = this.database.strings("SELECT name FROM pragma_table_info(?)", table)
-				.stream()
+			List<String> columns = this.database.strings("SELECT name FROM pragma_table_info(?)", table);
+			String cells = columns.stream()
 				.map((column) -> Database.quote(column) + " = NULL")
 				.collect(Collectors.joining(", "));
-			this.database.run("EXPLAIN DELETE FROM " + name, "EXPLAIN INSERT INTO " + name + " DEFAULT VALUES",
+			// no default is compiled, because only the driver knows nextval
+			this.database.run("EXPLAIN DELETE FROM " + name,
+					"EXPLAIN INSERT INTO " + name + " VALUES (NULL" + ", NULL".repeat(columns.size() - 1) + ")",
 					"EXPLAIN UPDATE " + name + " SET " + cells);
 		}
 	}
