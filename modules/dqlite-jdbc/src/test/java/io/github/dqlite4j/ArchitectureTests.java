@@ -71,7 +71,8 @@ class ArchitectureTests {
 							+ "jdbc.internal.values jdbc.internal.syntax"),
 
 			Map.entry("jdbc.internal.session", ""),
-			Map.entry("jdbc.internal.hook", "jdbc.internal.session client jdbc.type jdbc.sql jdbc.internal.text"),
+			Map.entry("jdbc.internal.hook",
+					"jdbc.internal.session jdbc.internal.schema client jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.definitions",
 					"jdbc.internal.syntax jdbc.internal.schema jdbc.type jdbc.sql jdbc.internal.text "
 							+ "jdbc.internal.functions jdbc.internal.values"),

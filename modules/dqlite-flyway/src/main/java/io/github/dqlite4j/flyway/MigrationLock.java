@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.concurrent.Callable;
 
+import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.logging.Log;
 import org.flywaydb.core.api.logging.LogFactory;
@@ -100,9 +101,11 @@ final class MigrationLock {
 	}
 
 	private <T> T executeLocked(Callable<T> callable, MigrationLease lease) throws Exception {
+		HookableConnection driver = this.connection.unwrap(HookableConnection.class);
 		this.transactions.lease(lease);
 		T result;
 		try {
+			driver.migrating(true);
 			result = callable.call();
 			this.connection.commit();
 		}
@@ -111,6 +114,9 @@ final class MigrationLock {
 			// not leave the lock to a pooled connection
 			undo(ex, lease);
 			throw ex;
+		}
+		finally {
+			driver.migrating(false);
 		}
 		this.transactions.lease(null);
 		this.connection.setAutoCommit(true);

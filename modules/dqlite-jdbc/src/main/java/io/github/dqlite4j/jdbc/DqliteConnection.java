@@ -189,6 +189,13 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	}
 
 	@Override
+	public void migrating(boolean migrating) {
+		if (this.hooked != null) {
+			this.hooked.migrating(this.runner, migrating);
+		}
+	}
+
+	@Override
 	public TransactionState transactionState() throws SQLException {
 		Transaction transaction = this.executor.transaction();
 		return locked(() -> !transaction.isActive() ? TransactionState.NONE

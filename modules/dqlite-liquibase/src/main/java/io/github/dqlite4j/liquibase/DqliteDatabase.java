@@ -12,6 +12,7 @@ import java.util.Set;
 
 import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.FailureOutcome;
+import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
@@ -75,6 +76,8 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 	private @Nullable Savepoint lastCommit;
 
 	private boolean ownsChangeLog;
+
+	private @Nullable HookableConnection migrating;
 
 	private @Nullable List<String> originalPath;
 
@@ -345,12 +348,15 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 
 	/**
 	 * Exempt transactions from the node's limit on idle time, or end the exemption. A
-	 * change may compute between its statements.
+	 * change may compute between its statements. For as long, versions record what change
+	 * sets read.
 	 */
 	void mayIdle(boolean mayIdle) throws DatabaseException {
 		try {
 			if (getConnection() instanceof JdbcConnection && !connection().isClosed()) {
 				connection().setClientInfo(DqliteConnection.MAY_IDLE, mayIdle ? "true" : null);
+				this.migrating = connection().unwrap(HookableConnection.class);
+				this.migrating.migrating(mayIdle);
 			}
 		}
 		catch (SQLException ex) {
@@ -405,6 +411,9 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 
 	@Override
 	public void rollback() throws DatabaseException {
+		if (this.ownsChangeLog && this.migrating != null) {
+			this.migrating.migrating(true);
+		}
 		Savepoint savepoint = this.lastCommit;
 		if (savepoint == null) {
 			super.rollback();

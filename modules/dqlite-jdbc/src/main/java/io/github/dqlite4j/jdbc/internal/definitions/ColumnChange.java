@@ -3,14 +3,16 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a statement has done to the values of one column, so that it can be done to other
@@ -67,6 +69,19 @@ public record ColumnChange(Kind kind, String column, String from, String to, @Nu
 		Expression operand = Defaults
 			.withoutCasts((expression instanceof Expression.Cast cast) ? cast.operand() : expression);
 		return !(operand instanceof Expression.Name name && name.name().equalsIgnoreCase(this.column));
+	}
+
+	/**
+	 * Return whether the new type stores every value of the former one unchanged, as a
+	 * longer VARCHAR does.
+	 */
+	public boolean widens() {
+		SqlType former = SqlType.declared(this.from);
+		SqlType next = SqlType.declared(this.to);
+		return Set.of(SqlType.Kind.TEXT, SqlType.Kind.INTEGER, SqlType.Kind.DECIMAL).contains(next.kind())
+				&& former.kind() == next.kind() && former.keepsText() == next.keepsText()
+				&& former.scale() == next.scale() && EnumColumn.name(this.to) == null
+				&& (next.size() < 0 || former.size() >= 0 && next.size() >= former.size());
 	}
 
 	/**

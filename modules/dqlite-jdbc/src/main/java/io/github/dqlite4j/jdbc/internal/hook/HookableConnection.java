@@ -36,4 +36,11 @@ public interface HookableConnection extends Connection {
 	 */
 	void checkNewSessions(SessionCheck check);
 
+	/**
+	 * Say whether the next statements are those of migrations. Each script ends with the
+	 * write that enters it in the history of Flyway or Liquibase. Say it again after a
+	 * rollback.
+	 */
+	void migrating(boolean migrating);
+
 }

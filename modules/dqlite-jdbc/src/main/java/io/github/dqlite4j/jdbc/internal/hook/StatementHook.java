@@ -39,6 +39,15 @@ public interface StatementHook {
 	void execute(Execution execution) throws SQLException;
 
 	/**
+	 * Note that Flyway or Liquibase begins or ends to run scripts. This must not use the
+	 * connection.
+	 * @return what has to see their statements, or {@code null}
+	 */
+	default @Nullable MigrationObserver migrating(boolean migrating) {
+		return null;
+	}
+
+	/**
 	 * Return what the metadata has to show besides the schema.
 	 * @param tablePattern the tables that are asked for, or {@code null} for all
 	 */

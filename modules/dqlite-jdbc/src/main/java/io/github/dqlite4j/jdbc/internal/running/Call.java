@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.running;
 
 import java.sql.SQLException;
+import java.util.List;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
@@ -58,6 +59,21 @@ public record Call(Origin origin, @Nullable Object[] arguments, GeneratedKeys ke
 	 */
 	@Nullable HookedStatements hookFor(SqlStatement statement) {
 		return (this.hook != null && this.hook.concerns(statement)) ? this.hook : null;
+	}
+
+	/**
+	 * Return whether the statements belong to a migration that the hook records.
+	 */
+	boolean isObserved() {
+		return this.hook != null && this.hook.migrations() != null;
+	}
+
+	/**
+	 * Run a statement, and tell the hook about it if it belongs to a migration.
+	 */
+	<T> T observe(SqlStatement statement, List<@Nullable Object[]> executions, Action<T> action) throws SQLException {
+		MigrationStatements migrations = (this.hook != null) ? this.hook.migrations() : null;
+		return (migrations != null) ? migrations.run(statement, executions, this.deadline, action) : action.run();
 	}
 
 	Result open(@Nullable Translation query, RowStream rows) throws SQLException {

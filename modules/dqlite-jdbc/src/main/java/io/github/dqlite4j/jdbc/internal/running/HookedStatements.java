@@ -12,6 +12,7 @@ import java.util.Set;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
+import io.github.dqlite4j.jdbc.internal.hook.MigrationObserver;
 import io.github.dqlite4j.jdbc.internal.hook.StatementHook;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -35,6 +36,8 @@ public final class HookedStatements {
 	 */
 	private boolean running;
 
+	private @Nullable MigrationStatements migrations;
+
 	/**
 	 * Create the statements of a connection with a hook.
 	 */
@@ -47,6 +50,25 @@ public final class HookedStatements {
 	 */
 	public StatementHook hook() {
 		return this.hook;
+	}
+
+	/**
+	 * Begin or end to tell the hook what migrations read and write.
+	 */
+	public void migrating(Runner runner, boolean migrating) {
+		if (migrating && this.migrations != null) {
+			this.migrations.observer().rolledBack();
+			return;
+		}
+		MigrationObserver observer = this.hook.migrating(migrating);
+		this.migrations = (observer != null) ? new MigrationStatements(runner, observer) : null;
+	}
+
+	/**
+	 * Return what has to see the statements of the application, or {@code null}.
+	 */
+	@Nullable MigrationStatements migrations() {
+		return this.running ? null : this.migrations;
 	}
 
 	boolean concerns(SqlStatement statement) {

@@ -206,7 +206,7 @@ public final class Runner {
 		for (SqlStatement statement : text) {
 			if (statement.kind() != StatementKind.DEFINITION || Translator.needsTables(statement)
 					|| !this.executor.transaction().isBegun() || SchemaStatements.concerns(statement)
-					|| call.hookFor(statement) != null) {
+					|| call.hookFor(statement) != null || call.isObserved()) {
 				return false;
 			}
 			Translations.Translated translated = this.translations.of(statement, call.arguments(), call.deadline());
@@ -255,7 +255,8 @@ public final class Runner {
 	 * statement.
 	 */
 	Result dispatch(SqlStatement statement, Call call) throws SQLException {
-		return dispatch(statement, call, null);
+		return call.isObserved() ? call.observe(statement, List.<@Nullable Object[]>of(call.arguments()),
+				() -> dispatch(statement, call, null)) : dispatch(statement, call, null);
 	}
 
 	/**
@@ -399,9 +400,9 @@ public final class Runner {
 	 */
 	public long[] runBatch(SqlStatement statement, List<@Nullable Object[]> executions, Call call) throws SQLException {
 		this.errors.wrote();
-		return this.errors.run(statement, call.hook() != null,
-				() -> this.slow.time(statement, executions.size(), () -> runBatch(executions.size(), call.deadline(),
-						() -> new PreparedBatch(this, this.sequences.values(), statement, call).run(executions))));
+		return this.errors.run(statement, call.hook() != null, () -> this.slow.time(statement, executions.size(),
+				() -> runBatch(executions.size(), call.deadline(), () -> call.observe(statement, executions,
+						() -> new PreparedBatch(this, this.sequences.values(), statement, call).run(executions)))));
 	}
 
 	/**

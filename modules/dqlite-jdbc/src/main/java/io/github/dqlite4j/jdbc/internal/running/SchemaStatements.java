@@ -45,6 +45,12 @@ final class SchemaStatements implements SchemaSession {
 
 	private final Call call;
 
+	/**
+	 * Whether the steps are those of a DO block, whose queries the application has
+	 * written.
+	 */
+	private boolean inBlock;
+
 	SchemaStatements(Runner runner, Deadline deadline) {
 		this(runner, Call.ofStep(Call.Origin.STEP, deadline));
 	}
@@ -114,6 +120,7 @@ final class SchemaStatements implements SchemaSession {
 	}
 
 	private void run(SqlStatement statement, SchemaChange change) throws SQLException {
+		this.inBlock = statement.words().indexOf("DO") == 0;
 		Atomically.writing(this.executor, statement, this.deadline, () -> {
 			if (this.alone) {
 				change.run(this);
@@ -176,9 +183,10 @@ final class SchemaStatements implements SchemaSession {
 				: parsed;
 		StatementGuard.check(query);
 		Call step = Call.ofStep(Call.Origin.STEP, this.deadline);
-		return this.runner.translations()
-			.run(query, step.arguments(), false, this.deadline,
-					(translated) -> read(this.executor, this.runner.rows(translated, step)));
+		return (this.inBlock ? this.call : step).observe(query, List.<@Nullable Object[]>of(step.arguments()),
+				() -> this.runner.translations()
+					.run(query, step.arguments(), false, this.deadline,
+							(translated) -> read(this.executor, this.runner.rows(translated, step))));
 	}
 
 	@Override

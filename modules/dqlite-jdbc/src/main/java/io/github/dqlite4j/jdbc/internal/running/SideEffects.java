@@ -1,6 +1,9 @@
 package io.github.dqlite4j.jdbc.internal.running;
 
 import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -47,6 +50,37 @@ final class SideEffects {
 		SideEffects effects = new SideEffects(session);
 		effects.follow(table, deletes, changesKey);
 		return effects.tables;
+	}
+
+	/**
+	 * Return the tables that TRUNCATE empties with a table: all that refer to it.
+	 */
+	static Set<String> ofTruncate(SchemaSession session, String table) throws SQLException {
+		Set<String> tables = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+		Deque<String> parents = new ArrayDeque<>(List.of(table));
+		while (!parents.isEmpty()) {
+			session.rows(CHILDREN, parents.remove())
+				.stream()
+				.map((key) -> key.get(0))
+				.filter(tables::add)
+				.forEach(parents::add);
+		}
+		return tables;
+	}
+
+	/**
+	 * Return the tokens of the triggers that an event fires, such as {@code UPDATE}.
+	 */
+	static List<SqlToken> triggerBodies(SchemaSession session, String table, String event) throws SQLException {
+		List<SqlToken> bodies = new ArrayList<>();
+		for (List<String> trigger : session.rows(TRIGGERS, table)) {
+			List<SqlToken> tokens = SqlTokens.all(trigger.get(0));
+			List<SqlToken> head = tokens.stream().takeWhile((token) -> BODY.stream().noneMatch(token::is)).toList();
+			if (TimeTrigger.parse(trigger.get(0)) == null && head.stream().anyMatch((token) -> token.is(event))) {
+				bodies.addAll(tokens.subList(head.size(), tokens.size()));
+			}
+		}
+		return bodies;
 	}
 
 	private void follow(String table, boolean deletes, boolean changesKey) throws SQLException {

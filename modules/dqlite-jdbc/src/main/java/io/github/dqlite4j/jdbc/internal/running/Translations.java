@@ -145,6 +145,14 @@ final class Translations {
 				&& !this.tables.mayRollBack(deadline);
 	}
 
+	/**
+	 * Return the tables as a translation would find them.
+	 */
+	Translator.Catalog catalog(Deadline deadline) throws SQLException {
+		refresh(deadline);
+		return new Reading(this.tables, deadline);
+	}
+
 	long generation() {
 		return this.generation;
 	}

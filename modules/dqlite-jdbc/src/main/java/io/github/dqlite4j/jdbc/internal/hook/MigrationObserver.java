@@ -1,0 +1,36 @@
+package io.github.dqlite4j.jdbc.internal.hook;
+
+import java.sql.SQLException;
+import java.util.List;
+
+import io.github.dqlite4j.jdbc.internal.schema.DataAccess;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
+
+/**
+ * Sees the statements of a connection while Flyway or Liquibase migrates with it.
+ */
+public interface MigrationObserver {
+
+	/**
+	 * Note that the last script may have been rolled back.
+	 */
+	void rolledBack();
+
+	/**
+	 * Return whether statements are of interest. If not, the driver does not analyze
+	 * them.
+	 */
+	boolean isRecording() throws SQLException;
+
+	/**
+	 * Note a statement that is about to run.
+	 * @param accesses what it will read and write; none for most DDL
+	 */
+	void before(SqlStatement statement, List<DataAccess> accesses) throws SQLException;
+
+	/**
+	 * Note that a statement has succeeded.
+	 */
+	void after(List<DataAccess> accesses) throws SQLException;
+
+}
