@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param fastForwardOnly whether to fail if a merge commit would be needed
  * @param commits whether to make the merge commit; otherwise, the merged rows are
  * uncommitted changes
+ * @param forced whether to merge rows although a migration has calculated without them
  */
 public record MergeOptions(@Nullable Author author, @Nullable String message, boolean fastForward, boolean squash,
-		boolean dryRun, @Nullable ConflictResolver resolver, boolean fastForwardOnly, boolean commits) {
+		boolean dryRun, @Nullable ConflictResolver resolver, boolean fastForwardOnly, boolean commits, boolean forced) {
 
 	/**
 	 * The default options: fast-forward if possible, and report conflicts.
@@ -40,13 +41,29 @@ public record MergeOptions(@Nullable Author author, @Nullable String message, bo
 	}
 
 	/**
+	 * Create options for a merge that is not forced.
+	 * @param author the author, or {@code null} for the user of the connection
+	 * @param message the commit message, or {@code null} for the default
+	 * @param fastForward whether to fast-forward if possible
+	 * @param squash whether the merge is an ordinary commit
+	 * @param dryRun whether to only report conflicts and change nothing
+	 * @param resolver resolves conflicts, or {@code null} to report them
+	 * @param fastForwardOnly whether to fail if a merge commit would be needed
+	 * @param commits whether to make the merge commit
+	 */
+	public MergeOptions(@Nullable Author author, @Nullable String message, boolean fastForward, boolean squash,
+			boolean dryRun, @Nullable ConflictResolver resolver, boolean fastForwardOnly, boolean commits) {
+		this(author, message, fastForward, squash, dryRun, resolver, fastForwardOnly, commits, false);
+	}
+
+	/**
 	 * Return these options with an author.
 	 * @param author the author
 	 * @return the options
 	 */
 	public MergeOptions withAuthor(Author author) {
 		return new MergeOptions(author, this.message, this.fastForward, this.squash, this.dryRun, this.resolver,
-				this.fastForwardOnly, this.commits);
+				this.fastForwardOnly, this.commits, this.forced);
 	}
 
 	/**
@@ -56,7 +73,7 @@ public record MergeOptions(@Nullable Author author, @Nullable String message, bo
 	 */
 	public MergeOptions withMessage(String message) {
 		return new MergeOptions(this.author, message, this.fastForward, this.squash, this.dryRun, this.resolver,
-				this.fastForwardOnly, this.commits);
+				this.fastForwardOnly, this.commits, this.forced);
 	}
 
 	/**
@@ -65,7 +82,7 @@ public record MergeOptions(@Nullable Author author, @Nullable String message, bo
 	 */
 	public MergeOptions withoutFastForward() {
 		return new MergeOptions(this.author, this.message, false, this.squash, this.dryRun, this.resolver,
-				this.fastForwardOnly, this.commits);
+				this.fastForwardOnly, this.commits, this.forced);
 	}
 
 	/**
@@ -75,7 +92,7 @@ public record MergeOptions(@Nullable Author author, @Nullable String message, bo
 	 */
 	public MergeOptions asSquash() {
 		return new MergeOptions(this.author, this.message, false, true, this.dryRun, this.resolver,
-				this.fastForwardOnly, this.commits);
+				this.fastForwardOnly, this.commits, this.forced);
 	}
 
 	/**
@@ -84,7 +101,7 @@ public record MergeOptions(@Nullable Author author, @Nullable String message, bo
 	 */
 	public MergeOptions asDryRun() {
 		return new MergeOptions(this.author, this.message, this.fastForward, this.squash, true, this.resolver,
-				this.fastForwardOnly, this.commits);
+				this.fastForwardOnly, this.commits, this.forced);
 	}
 
 	/**
@@ -94,7 +111,7 @@ public record MergeOptions(@Nullable Author author, @Nullable String message, bo
 	 */
 	public MergeOptions withResolver(ConflictResolver resolver) {
 		return new MergeOptions(this.author, this.message, this.fastForward, this.squash, this.dryRun, resolver,
-				this.fastForwardOnly, this.commits);
+				this.fastForwardOnly, this.commits, this.forced);
 	}
 
 	/**
@@ -102,7 +119,8 @@ public record MergeOptions(@Nullable Author author, @Nullable String message, bo
 	 * @return the options
 	 */
 	public MergeOptions asFastForwardOnly() {
-		return new MergeOptions(this.author, this.message, true, false, this.dryRun, this.resolver, true, this.commits);
+		return new MergeOptions(this.author, this.message, true, false, this.dryRun, this.resolver, true, this.commits,
+				this.forced);
 	}
 
 	/**
@@ -113,7 +131,18 @@ public record MergeOptions(@Nullable Author author, @Nullable String message, bo
 	 */
 	public MergeOptions withoutCommit() {
 		return new MergeOptions(this.author, this.message, this.fastForward, this.squash, this.dryRun, this.resolver,
-				this.fastForwardOnly, false);
+				this.fastForwardOnly, false, this.forced);
+	}
+
+	/**
+	 * Return these options for a merge that takes the rows as they are, even if one side
+	 * has changed what a migration of the other has read. Conflicts and constraints still
+	 * stop it.
+	 * @return the options
+	 */
+	public MergeOptions asForced() {
+		return new MergeOptions(this.author, this.message, this.fastForward, this.squash, this.dryRun, this.resolver,
+				this.fastForwardOnly, this.commits, true);
 	}
 
 }

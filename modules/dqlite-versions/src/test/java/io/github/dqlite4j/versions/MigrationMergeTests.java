@@ -89,6 +89,7 @@ class MigrationMergeTests {
 			"ALTER TABLE t ADD k INT DEFAULT 5, ALTER k SET DEFAULT 7",
 			"ALTER TABLE t ADD k INT; ALTER TABLE t ALTER k TYPE INT USING p * 100",
 			"ALTER TABLE t DROP s; ALTER TABLE t ADD s TEXT",
+			"ALTER TABLE t DROP s; CREATE TABLE country (code TEXT PRIMARY KEY); INSERT INTO country VALUES ('de')",
 			"ALTER TABLE t RENAME s TO former; ALTER TABLE t ADD s TEXT", "ALTER TABLE t DROP m",
 			"ALTER TABLE t ALTER s TYPE TEXT USING n::text",
 			"ALTER TABLE t RENAME TO u; ALTER TABLE u ALTER n TYPE INT USING n * 10; ALTER TABLE u RENAME TO t",
@@ -123,6 +124,7 @@ class MigrationMergeTests {
 					ALTER TABLE t ADD c INT; UPDATE t SET c = n * 2; ALTER TABLE t DROP n; ALTER TABLE t RENAME c TO n | n = 9 | 23000
 					CREATE TABLE u (id INT PRIMARY KEY, s TEXT); INSERT INTO u SELECT id, s FROM t; ALTER TABLE t DROP s | s = 'x' | 23000
 					ALTER TABLE t ALTER p TYPE BIGINT USING p * 100; DROP TABLE vc_alteration | p = 2.75 | 23000
+					ALTER TABLE t ALTER n TYPE BIGINT USING n * 100; DROP TABLE vc_alteration | n = 9 | 23000
 					""")
 	void rowThatCannotBeMigratedIsNamed(String migration, String assignment, String state) throws SQLException {
 		diverge(TABLE, migration, "UPDATE t SET " + assignment + " WHERE id = 3");
@@ -274,6 +276,16 @@ class MigrationMergeTests {
 		assertRefused(this.main, "dolt_merge('f')", "23000", "p = 2.75");
 		run(this.main, migration.replace("DROP TABLE vc_alteration", ""), "CALL dolt_merge('f')");
 		assertThat(prices(this.main)).isEqualTo("150 225 300 275 500");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "s TYPE VARCHAR(9)", "s TYPE TEXT", "n TYPE BIGINT", "p TYPE NUMERIC(12,2)" })
+	void widerTypeThatTheLogLacksKeepsTheValues(String change) throws SQLException {
+		diverge(TABLE.replace("s TEXT", "s VARCHAR(5)"), "ALTER TABLE t ALTER " + change + "; DROP TABLE vc_alteration",
+				WRITES);
+		List<String> expected = query(this.main, ROWS);
+		run(this.main, "CALL dolt_merge('f')");
+		assertThat(query(this.main, ROWS)).isEqualTo(expected);
 	}
 
 	@Test

@@ -439,7 +439,8 @@ public final class BranchVersions implements Versions {
 
 	@Override
 	public Commit revert(Author author, String ref, @Nullable ConflictResolver resolver) throws SQLException {
-		return apart(() -> merges().apply(Operation.REVERT, List.of(ref), author, resolver, false));
+		return apart(
+				() -> merges().apply(Operation.REVERT, List.of(ref), author, resolver, false, MergeOptions.DEFAULT));
 	}
 
 	@Override
@@ -450,7 +451,8 @@ public final class BranchVersions implements Versions {
 	@Override
 	public Commit cherryPick(@Nullable Author author, String ref, @Nullable ConflictResolver resolver)
 			throws SQLException {
-		return apart(() -> merges().apply(Operation.CHERRY_PICK, List.of(ref), author, resolver, false));
+		return apart(() -> merges().apply(Operation.CHERRY_PICK, List.of(ref), author, resolver, false,
+				MergeOptions.DEFAULT));
 	}
 
 	@Override

@@ -78,7 +78,7 @@ final class Interpreter {
 		}
 		else if (TableChanges.concern(execution.statement())) {
 			rewriter.rewrite(text);
-			new TableChanges(this.connection.connection()).run(text, execution);
+			new TableChanges(this.connection.connection(), this.connection::altered).run(text, execution);
 		}
 		else {
 			if (text.has(0, "vacuum")) {

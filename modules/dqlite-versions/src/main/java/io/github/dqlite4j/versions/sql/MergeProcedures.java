@@ -30,7 +30,7 @@ record MergeProcedures(VersionedConnection connection) {
 	}
 
 	Map<String, @Nullable Object> merge(Arguments arguments) throws SQLException {
-		arguments.exclusive("abort", "continue", "m message no-ff ff-only squash no-commit ours theirs")
+		arguments.exclusive("abort", "continue", "m message no-ff ff-only squash no-commit ours theirs force")
 			.exclusive("ours", "theirs")
 			.exclusive("commit", "no-commit")
 			.exclusive("ff-only", "no-ff squash");
@@ -44,7 +44,7 @@ record MergeProcedures(VersionedConnection connection) {
 		}
 		MergeOptions options = new MergeOptions(arguments.author(), arguments.value("m", "message"),
 				!arguments.has("no-ff", "squash"), arguments.has("squash"), false, resolver(arguments),
-				arguments.has("ff-only"), !arguments.has("no-commit"));
+				arguments.has("ff-only"), !arguments.has("no-commit"), arguments.has("force"));
 		MergeResult result = merges().merge(arguments.atMost(1).name(0, "the branch"), options, true);
 		return switch (result.kind()) {
 			case UP_TO_DATE -> merged(result.head().hash(), false, "Everything up-to-date");
@@ -66,7 +66,7 @@ record MergeProcedures(VersionedConnection connection) {
 	 * Revert or pick commits.
 	 */
 	Map<String, @Nullable Object> apply(Operation operation, Arguments arguments) throws SQLException {
-		arguments.exclusive("abort", "continue", "ours", "theirs");
+		arguments.exclusive("abort", "continue", "ours", "theirs").exclusive("abort", "continue", "force");
 		String hash = "";
 		if (arguments.has("abort")) {
 			arguments.atMost(0);
@@ -77,7 +77,10 @@ record MergeProcedures(VersionedConnection connection) {
 		}
 		else {
 			arguments.name(0, "the commit");
-			hash = merges().apply(operation, arguments.names(), arguments.author(), resolver(arguments), true).hash();
+			hash = merges()
+				.apply(operation, arguments.names(), arguments.author(), resolver(arguments), true,
+						arguments.has("force") ? MergeOptions.DEFAULT.asForced() : MergeOptions.DEFAULT)
+				.hash();
 		}
 		return (operation == Operation.REVERT) ? Procedures.status() : Procedures.row("hash", hash, "data_conflicts",
 				0L, "schema_conflicts", 0L, "constraint_violations", 0L);

@@ -95,12 +95,12 @@ final class Procedures {
 			case "dolt_checkout" -> checkout(Arguments.parse(name, arguments, "b"));
 			case "dolt_merge" ->
 				this.merges.merge(Arguments.parse(name, arguments, "m=", "message=", "author=", "no-ff", "ff-only",
-						"squash", "commit", "no-commit", "no-edit", "ours", "theirs", "abort", "continue"));
+						"squash", "commit", "no-commit", "no-edit", "ours", "theirs", "abort", "continue", "force"));
 			case "dolt_conflicts_resolve" ->
 				this.merges.resolve(Arguments.parse(name, arguments, "author=", "ours", "theirs"));
 			case "dolt_revert", "dolt_cherry_pick" ->
 				this.merges.apply(name.equals("dolt_revert") ? Operation.REVERT : Operation.CHERRY_PICK,
-						Arguments.parse(name, arguments, "author=", "ours", "theirs", "abort", "continue"));
+						Arguments.parse(name, arguments, "author=", "ours", "theirs", "abort", "continue", "force"));
 			case "dolt_clean" -> {
 				versions().dropNew(Arguments.parse(name, arguments).names());
 				yield status();

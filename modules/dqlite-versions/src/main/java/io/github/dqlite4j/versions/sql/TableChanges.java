@@ -9,10 +9,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.internal.DataUsage;
 import io.github.dqlite4j.jdbc.internal.definitions.Affected;
+import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -28,8 +30,9 @@ import io.github.dqlite4j.versions.internal.storage.Repository;
  * index, so that its history stays complete.
  *
  * @param connection a connection to the branch
+ * @param listener is told what happens to each table
  */
-record TableChanges(Connection connection) {
+record TableChanges(Connection connection, BiConsumer<String, ColumnChange> listener) {
 
 	private static final String ENUMS = "SELECT t.name, c.type FROM sqlite_schema t CROSS JOIN pragma_table_info(t.name) c "
 			+ "WHERE t.type = 'table' AND instr(t.sql, '%1$s') AND c.type GLOB '%1$s *'".formatted(EnumColumn.TYPE);
@@ -88,7 +91,7 @@ record TableChanges(Connection connection) {
 				}
 			}
 			if (log != null) {
-				log.observe(execution, tables);
+				log.observe(execution, tables, this.listener);
 			}
 			else {
 				execution.proceed();

@@ -27,6 +27,7 @@ import io.github.dqlite4j.versions.internal.merging.Difference;
 import io.github.dqlite4j.versions.internal.storage.ColumnTypes;
 import io.github.dqlite4j.versions.internal.storage.History;
 import io.github.dqlite4j.versions.internal.storage.Literals;
+import io.github.dqlite4j.versions.internal.text.RowText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +43,7 @@ record TableFunctions(BranchVersions versions) {
 	private static final Map<String, String> FORMS = Map.of("dolt_diff", "(from, to, table) or (range, table)",
 			"dolt_diff_summary", "(from, to[, table]) or (range[, table])", "dolt_log", "(revision, …)",
 			"dolt_preview_merge_conflicts", "(ours, theirs, table)", "dolt_preview_merge_conflicts_summary",
-			"(ours, theirs)");
+			"(ours, theirs)", "dolt_preview_merge_violations", "(ours, theirs)");
 
 	static boolean exists(String name) {
 		return FORMS.containsKey(name);
@@ -63,6 +64,12 @@ record TableFunctions(BranchVersions versions) {
 			case "dolt_diff_summary/1", "dolt_diff_summary/2", "dolt_diff_summary/3" -> summary(arguments);
 			case "dolt_preview_merge_conflicts/3" -> conflicts(preview(arguments), arguments.get(2));
 			case "dolt_preview_merge_conflicts_summary/2" -> conflictSummary(preview(arguments));
+			case "dolt_preview_merge_violations/2" -> Literals.query(
+					List.of("table", "violation_type", "violation_info", "row"),
+					preview(arguments).violations()
+						.stream()
+						.map((each) -> List.of(each.table(), each.type(), each.description(), RowText.of(each.row())))
+						.toList());
 			default -> throw new SQLSyntaxErrorException(
 					name + " has the arguments " + FORMS.get(name) + ", but got " + arguments, "42883");
 		};

@@ -9,9 +9,11 @@ import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.DataVersion;
 import io.github.dqlite4j.client.OptionKey;
 import io.github.dqlite4j.jdbc.ConnectionExtension.Databases;
+import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
 import io.github.dqlite4j.jdbc.internal.hook.Execution;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
+import io.github.dqlite4j.jdbc.internal.hook.MigrationObserver;
 import io.github.dqlite4j.jdbc.internal.hook.StatementHook;
 import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -19,6 +21,7 @@ import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.history.BranchVersions;
 import io.github.dqlite4j.versions.internal.branches.Branches;
 import io.github.dqlite4j.versions.internal.branches.IdRanges;
+import io.github.dqlite4j.versions.internal.merging.MigrationRecorder;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +57,8 @@ final class VersionedConnection implements StatementHook {
 	 * The last commit that this connection has made by resolving conflicts.
 	 */
 	private @Nullable String resolvedAt;
+
+	private @Nullable MigrationRecorder recorder;
 
 	private VersionedConnection(Databases databases, ConnectionOptions options, DataVersion version)
 			throws SQLException {
@@ -160,6 +165,19 @@ final class VersionedConnection implements StatementHook {
 	@Override
 	public void execute(Execution execution) throws SQLException {
 		this.interpreter.execute(execution);
+	}
+
+	@Override
+	public @Nullable MigrationObserver migrating(boolean migrating) {
+		this.recorder = (migrating && this.version.at() == null) ? new MigrationRecorder(new Database(this.connection),
+				() -> new Branches(this.databases, database()).names().size() > 1) : null;
+		return this.recorder;
+	}
+
+	void altered(String table, ColumnChange change) {
+		if (this.recorder != null) {
+			this.recorder.altered(table, change);
+		}
 	}
 
 	@Override

@@ -13,6 +13,8 @@ import liquibase.changelog.FastCheckService;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.resource.DirectoryResourceAccessor;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.migration.BaseJavaMigration;
+import org.flywaydb.core.api.migration.Context;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 import static io.github.dqlite4j.testing.Sql.execute;
 import static io.github.dqlite4j.testing.Sql.rows;
@@ -93,13 +97,55 @@ class MergedMigrationTests {
 		begin(library);
 		migrate(this.branch, B, C, seed);
 		migrate(this.main, C, seed);
-		assertThatThrownBy(() -> execute(this.main, "CALL dolt_merge('f')")).hasMessageContainingAll("item", "twice",
-				"tea");
-		execute(this.branch, "DELETE FROM item", "INSERT INTO item (name) VALUES ('rum')",
-				"CALL dolt_commit('-am', 'Rum')");
+		execute(this.branch, "INSERT INTO item (name) VALUES ('rum')", "CALL dolt_commit('-am', 'Rum')");
 		execute(this.main, "CALL dolt_merge('f')");
 		assertThat(migrate(this.main, B, C, seed)).containsExactly("1", "3", "5", "2");
 		assertThat(rows(this.main, "SELECT name FROM item")).containsExactlyInAnyOrder("tea", "rum");
+	}
+
+	@Test
+	void doubledRowsOfScriptsWithoutARecordAreRefused() throws Exception {
+		begin("Flyway");
+		for (String side : List.of(this.branch, this.main)) {
+			migrate(side, "V2__seed: INSERT INTO item (name) VALUES ('tea')");
+			execute(side, "DROP TABLE vc_alteration");
+		}
+		assertThatThrownBy(() -> execute(this.main, "CALL dolt_merge('f')")).hasMessageContainingAll("item", "twice",
+				"tea");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "Flyway", "Liquibase" })
+	void backfillIsRunAndNotMerged(String library) throws Exception {
+		String seed = "V2__seed: INSERT INTO item (name) VALUES ('tea')";
+		String names = "V4__names: CREATE TABLE label (name TEXT PRIMARY KEY); INSERT INTO label SELECT upper(name) FROM item";
+		begin(library, seed);
+		migrate(this.branch, seed, C, names);
+		execute(this.main, "UPDATE item SET name = 'rum'");
+		assertThatThrownBy(() -> execute(this.main, "CALL dolt_merge('f')")).hasMessageContainingAll(
+				this.flyway ? "V4__names.sql" : "log.sql::4::shop", "rows of item", "Run the script on main");
+		migrate(this.main, seed, C, names);
+		execute(this.main, "CALL dolt_merge('f')");
+		assertThat(rows(this.main, "SELECT * FROM label")).containsExactly("RUM");
+		assertThat(migrate(this.main, seed, C, names)).containsExactly("1", "2", "3", "4");
+	}
+
+	@Test
+	void queriesAndParametersOfAJavaMigrationCount() throws Exception {
+		begin("Flyway", "V2__seed: INSERT INTO item (name) VALUES ('tea'), ('gin')");
+		Flyway.configure()
+			.dataSource(new DriverManagerDataSource(this.branch))
+			.table("applied")
+			.locations("filesystem:" + this.directory)
+			.javaMigrations(new V3__Shout())
+			.load()
+			.migrate();
+		execute(this.branch, "CALL dolt_commit('-Am', 'Shout')");
+		execute(this.main, "INSERT INTO item (name) VALUES ('tonic')");
+		assertThatThrownBy(() -> execute(this.main, "CALL dolt_merge('f')")).hasMessageContainingAll("V3__Shout",
+				"tonic");
+		execute(this.main, "UPDATE item SET name = 'rum' WHERE id = 3", "CALL dolt_merge('f')");
+		assertThat(rows(this.main, "SELECT name FROM item ORDER BY id")).containsExactly("tea!", "gin", "rum");
 	}
 
 	@ParameterizedTest
@@ -185,6 +231,18 @@ class MergedMigrationTests {
 		execute(database, "CALL dolt_commit('-Am', 'Migrations', '--skip-empty')");
 		return rows(database, this.flyway ? "SELECT version FROM applied ORDER BY installed_rank"
 				: "SELECT id FROM applied ORDER BY orderexecuted");
+	}
+
+	static class V3__Shout extends BaseJavaMigration {
+
+		@Override
+		public void migrate(Context context) {
+			JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(context.getConnection(), true));
+			jdbc.batchUpdate("UPDATE item SET name = ? WHERE id = ?",
+					jdbc.query("SELECT name, id FROM item WHERE name LIKE ?",
+							(row, number) -> new Object[] { row.getString(1) + "!", row.getInt(2) }, "t%"));
+		}
+
 	}
 
 }

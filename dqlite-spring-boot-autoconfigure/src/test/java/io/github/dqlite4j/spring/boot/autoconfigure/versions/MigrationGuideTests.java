@@ -20,6 +20,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import static io.github.dqlite4j.testing.Sql.execute;
 import static io.github.dqlite4j.testing.Sql.rows;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Follows the guide's migration on a branch.
@@ -31,7 +32,7 @@ class MigrationGuideTests {
 	Path scripts;
 
 	@Test
-	void scriptIsTriedReviewedAndMerged() throws Exception {
+	void scriptIsTriedReviewedAndRunOnMain() throws Exception {
 		String section = Files.readString(Path.of("..", "docs", "versions.md"))
 			.split("## Try a migration on a branch")[1];
 		List<String> blocks = Pattern.compile("```sql\\n(.*?)```", Pattern.DOTALL)
@@ -48,11 +49,13 @@ class MigrationGuideTests {
 		Files.writeString(this.scripts.resolve("V2__cents.sql"), blocks.get(0));
 		execute(main, "CALL dolt_branch('cents')");
 		start(url + "?branch=cents");
-		execute(main, "INSERT INTO product (name, price) VALUES ('ink', 2.75)");
+		execute(main, "INSERT INTO product (name, price) VALUES (NULL, 2.75)");
 		assertThat(rows(main, blocks.get(1))).hasSize(2)
 			.allSatisfy((row) -> assertThat(section).contains("| " + row.replaceAll("[ |]+", " | ") + " |"));
-		execute(main, blocks.get(2));
+		assertThatThrownBy(() -> execute(main, "CALL dolt_merge('cents')"))
+			.satisfies((ex) -> assertThat(section.replace("\n", " ")).contains(ex.getMessage()));
 		start(url);
+		execute(main, blocks.get(2));
 		assertThat(rows(main, "SELECT price FROM product ORDER BY id")).containsExactly("150", "1000", "275");
 	}
 

@@ -127,7 +127,8 @@ public record BranchChanges(Branches branches, String branch) {
 			try (States states = new States(this.branches, theirs, ours)) {
 				MergedHistory.reset(ours, new BranchMerge(ours, theirs, states, hash).base());
 				new VirtualTables(ours.database()).addIndexesOf(new VirtualTables(theirs.database()));
-				return new BranchMerge(ours, theirs, states, hash).run(hash, MergeOptions.DEFAULT, resetDraft());
+				return new BranchMerge(ours, theirs, states, hash).run(hash, this.branch,
+						MergeOptions.DEFAULT.asForced(), resetDraft());
 			}
 		});
 	}
@@ -228,7 +229,8 @@ public record BranchChanges(Branches branches, String branch) {
 			Incoming incoming = new Incoming(states, step.from(), step.to());
 			difference = incoming.difference();
 			repository.commitBefore(step.draft(), incoming.affected(repository));
-			if (!Merge.apply(repository, difference, incoming.into(repository), resolver)) {
+			if (!Merge.apply(repository, difference,
+					incoming.checkedInto(repository, this.branch, step.merge().options()), resolver)) {
 				return false;
 			}
 		}
@@ -295,7 +297,7 @@ public record BranchChanges(Branches branches, String branch) {
 		MergeState state = new MergeState(ours.database());
 		state.begin(merge);
 		return withSource(ours, merge, (prepared) -> {
-			MergeResult result = prepared.run(merge.source(), merge.options(), draft);
+			MergeResult result = prepared.run(merge.source(), this.branch, merge.options(), draft);
 			requireForeignKeys(ours);
 			if (!merge.options().commits() && result.kind() == MergeResult.Kind.MERGED) {
 				state.keepApplied(new PendingMerge(Operation.MERGE, merge.source(), prepared.commit(), merge.options(),
@@ -363,7 +365,7 @@ public record BranchChanges(Branches branches, String branch) {
 			});
 			try {
 				String before = ours.log().head().hash();
-				MergeResult result = prepared.run(merge.source(), options, draft);
+				MergeResult result = prepared.run(merge.source(), this.branch, options, draft);
 				requireForeignKeys(ours);
 				String from = (result.kind() == MergeResult.Kind.MERGED) ? result.head().parents().get(0) : before;
 				return new MergePreview(result.kind(), difference(ours, from, result.head().hash()).changes(),

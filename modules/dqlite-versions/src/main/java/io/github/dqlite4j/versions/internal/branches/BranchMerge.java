@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.MergeOptions;
 import io.github.dqlite4j.versions.MergeResult;
 import io.github.dqlite4j.versions.internal.merging.Difference;
 import io.github.dqlite4j.versions.internal.merging.Merge;
+import io.github.dqlite4j.versions.internal.merging.Sides;
 import io.github.dqlite4j.versions.internal.storage.CommitGraph;
 import io.github.dqlite4j.versions.internal.storage.CommitLog;
 import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Staging;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Merges another branch into the current one, in the open transaction.
@@ -93,7 +93,7 @@ final class BranchMerge {
 				: this.bases.contains(this.ourGraph.head()) ? MergeResult.Kind.FAST_FORWARD : MergeResult.Kind.MERGED;
 	}
 
-	MergeResult run(String name, MergeOptions options, Draft draft) throws SQLException {
+	MergeResult run(String name, String target, MergeOptions options, Draft draft) throws SQLException {
 		if (this.bases.isEmpty()) {
 			throw new SQLException("The branch '" + name + "' has no common commit with this one", "55000");
 		}
@@ -110,6 +110,7 @@ final class BranchMerge {
 							+ "branch has commits or uncommitted changes of its own. Allow a merge commit",
 					"55000");
 		}
+		Sides sides = incoming.checkedInto(this.ours, target, options);
 		Set<String> missing = this.graph.ancestors(this.commit);
 		missing.removeAll(this.graph.ancestors(this.ourGraph.head()));
 		if (!options.squash()) {
@@ -126,11 +127,10 @@ final class BranchMerge {
 			return new MergeResult(this.ours.log().head(), MergeResult.Kind.FAST_FORWARD);
 		}
 		if (!options.commits()) {
-			this.uncommitted = Merge.applyUncommitted(this.ours, difference, incoming.into(this.ours),
-					options.resolver());
+			this.uncommitted = Merge.applyUncommitted(this.ours, difference, sides, options.resolver());
 			return new MergeResult(this.ours.log().head(), MergeResult.Kind.MERGED);
 		}
-		Merge.apply(this.ours, difference, incoming.into(this.ours), options.resolver());
+		Merge.apply(this.ours, difference, sides, options.resolver());
 		Draft merge = options.squash() ? draft : draft.merging(this.commit);
 		Commit made = this.ours.add(merge);
 		if (!options.squash()) {

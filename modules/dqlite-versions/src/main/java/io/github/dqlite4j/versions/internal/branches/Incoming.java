@@ -6,19 +6,20 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.versions.MergeOptions;
 import io.github.dqlite4j.versions.internal.merging.Difference;
+import io.github.dqlite4j.versions.internal.merging.MigrationRule;
 import io.github.dqlite4j.versions.internal.merging.Sides;
 import io.github.dqlite4j.versions.internal.merging.TableContent;
 import io.github.dqlite4j.versions.internal.storage.Alteration;
 import io.github.dqlite4j.versions.internal.storage.CommitGraph;
 import io.github.dqlite4j.versions.internal.storage.Repository;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a merge, revert or cherry-pick brings: the changes between its bases and a commit.
  */
-final class Incoming {
+final class Incoming implements MigrationRule.Timeline {
 
 	private final States states;
 
@@ -68,7 +69,8 @@ final class Incoming {
 	 * another name there.
 	 */
 	Predicate<String> affected(Repository ours) throws SQLException {
-		boolean all = !alterations().isEmpty() || this.difference.affects(Alteration.TYPES)
+		boolean all = !alterations().isEmpty() || this.difference.changesMigrations()
+				|| ours.alterations().lastUncommittedMigration() != null || this.difference.affects(Alteration.TYPES)
 				|| !ours.history().tables(Long.MAX_VALUE).keySet().containsAll(this.difference.rows().keySet());
 		return (table) -> all || this.difference.affects(table);
 	}
@@ -82,7 +84,56 @@ final class Incoming {
 			return Sides.following(this.states.tables(this.commit), alterations());
 		}
 		return new Sides(this::readBase, this.states.tables(head), this.states.tables(this.commit),
-				alterationsUntil(head), alterations());
+				alterationsUntil(head), alterations(), Sides.Recorded.none(false));
+	}
+
+	/**
+	 * Return the sides, unless a migration forbids the merge.
+	 */
+	Sides checkedInto(Repository ours, String branch, MergeOptions options) throws SQLException {
+		return MigrationRule.apply(ours, branch, this, into(ours), options.forced());
+	}
+
+	@Override
+	public String source() {
+		return this.commit;
+	}
+
+	@Override
+	public boolean isFromMain() throws SQLException {
+		return this.states.isOnMain(this.commit);
+	}
+
+	@Override
+	public boolean has(String hash) throws SQLException {
+		return this.states.find(hash) != null;
+	}
+
+	@Override
+	public Difference sinceBase(String end, Set<String> tables) throws SQLException {
+		if (end.equals(this.commit)) {
+			return this.difference;
+		}
+		Difference changes = between(this.base, end, tables);
+		for (Incoming further : this.furtherBases) {
+			changes = changes.fromMergeWith(between(further.commit, end, tables), further.difference);
+		}
+		return changes;
+	}
+
+	@Override
+	public Difference between(String from, String to, Set<String> tables) throws SQLException {
+		return this.states.difference(from, to, tables::contains);
+	}
+
+	@Override
+	public List<Alteration> alterations(String from, String to) throws SQLException {
+		return this.states.alterations(from, to);
+	}
+
+	@Override
+	public Sides.Tables tables(String hash) {
+		return this.states.tables(hash);
 	}
 
 	private List<Alteration> alterations() throws SQLException {

@@ -15,8 +15,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.internal.merging.Difference;
@@ -25,6 +23,7 @@ import io.github.dqlite4j.versions.internal.merging.Sides;
 import io.github.dqlite4j.versions.internal.storage.AlterationLog;
 import io.github.dqlite4j.versions.internal.storage.CommitGraph;
 import io.github.dqlite4j.versions.internal.storage.CommitLog;
+import io.github.dqlite4j.versions.internal.storage.History;
 import io.github.dqlite4j.versions.internal.storage.MergedCommits;
 import io.github.dqlite4j.versions.internal.storage.MergedTable;
 import io.github.dqlite4j.versions.internal.storage.Origins;
@@ -32,6 +31,7 @@ import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the history of the rows that a branch takes over: the commits that they were made
@@ -195,7 +195,7 @@ record MergedHistory(Repository ours, States states) {
 			return null;
 		}
 		long to = (made != null) ? made : source.log().requirePoint(hash);
-		Difference difference = Difference.between(source, from, source, to);
+		Difference difference = Difference.between(source, from, source, to, History.ALL_TABLES);
 		Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 		Stream.concat(difference.after().stream(), difference.before().stream())
 			.filter((object) -> difference.redefined()
@@ -235,7 +235,7 @@ record MergedHistory(Repository ours, States states) {
 	 */
 	private void attribute(long point, State source, Difference difference, Map<String, Map<String, MergedTable>> line,
 			Collection<Map<String, MergedTable>> passed) throws SQLException {
-		Map<String, RowChanges> applied = this.ours.history().changes(point - 1, point);
+		Map<String, RowChanges> applied = this.ours.history().changes(point - 1, point, History.ALL_TABLES);
 		for (SchemaObject table : this.ours.history().tables(point).values()) {
 			List<Map<String, @Nullable Object>> rows = new ArrayList<>();
 			List<List<@Nullable Object>> keys = new ArrayList<>();

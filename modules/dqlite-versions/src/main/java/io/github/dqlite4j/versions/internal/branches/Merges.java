@@ -104,23 +104,25 @@ public record Merges(Repository present, BranchChanges changes, Author user) {
 	 * @param author the author, or {@code null} for the user or that of a picked commit
 	 * @param keep whether to store conflicts and violations in tables, if there is only
 	 * one commit
+	 * @param options says whether migrations may refuse it
 	 * @return the last new commit
 	 */
 	public Commit apply(Operation operation, List<String> refs, @Nullable Author author,
-			@Nullable ConflictResolver resolver, boolean keep) throws SQLException {
+			@Nullable ConflictResolver resolver, boolean keep, MergeOptions options) throws SQLException {
 		List<Step> steps = new ArrayList<>();
 		for (String ref : refs) {
-			steps.add(step(operation, references().resolve(ref), author));
+			steps.add(step(operation, references().resolve(ref), author, options));
 		}
 		Database.Work<Commit> work = () -> this.changes.apply(steps, resolver);
 		return (keep && steps.size() == 1) ? keepingFailure(steps.get(0).merge(), work) : work.run();
 	}
 
-	private Step step(Operation operation, Commit commit, @Nullable Author author) throws SQLException {
+	private Step step(Operation operation, Commit commit, @Nullable Author author, MergeOptions options)
+			throws SQLException {
 		if (commit.parents().isEmpty()) {
 			throw new SQLException("The commit " + commit.hash() + " is the first one and has no changes", "55000");
 		}
-		PendingMerge merge = new PendingMerge(operation, commit.hash(), commit.hash(), MergeOptions.DEFAULT, null);
+		PendingMerge merge = new PendingMerge(operation, commit.hash(), commit.hash(), options, null);
 		String parent = commit.parents().get(0);
 		return (operation == Operation.REVERT)
 				? new Step(merge,
@@ -235,7 +237,7 @@ public record Merges(Repository present, BranchChanges changes, Author user) {
 		}
 		String source = references().resolve(merge.source()).hash();
 		Step usual = (merge.operation() == Operation.MERGE) ? new Step(merge, draft(merge, author), source, source)
-				: step(merge.operation(), references().resolve(source), author);
+				: step(merge.operation(), references().resolve(source), author, merge.options());
 		Step step = new Step(merge.at(source), Objects.requireNonNullElse(given, usual.draft()), usual.from(),
 				usual.to());
 		boolean sameSource = source.equals(merge.commit());

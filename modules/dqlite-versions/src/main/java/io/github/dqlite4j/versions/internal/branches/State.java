@@ -10,8 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
 import io.github.dqlite4j.versions.internal.merging.Difference;
 import io.github.dqlite4j.versions.internal.storage.CommitLog;
@@ -22,6 +21,7 @@ import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a commit in the database of a branch: that of a point, and the stored
@@ -114,7 +114,7 @@ record State(Repository repository, long point, List<String> path) {
 	/**
 	 * Return the difference between this state and another one.
 	 */
-	Difference to(State other) throws SQLException {
+	Difference to(State other, Predicate<String> tables) throws SQLException {
 		int shared = 0;
 		while (shared < Math.min(this.path.size(), other.path.size())
 				&& this.path.get(shared).equals(other.path.get(shared))) {
@@ -125,7 +125,7 @@ record State(Repository repository, long point, List<String> path) {
 			steps().stream().skip(shared).forEach((step) -> parts.add(0, step.inverse()));
 		}
 		if (shared == 0) {
-			parts.add(Difference.between(this.repository, this.point, other.repository, other.point));
+			parts.add(Difference.between(this.repository, this.point, other.repository, other.point, tables));
 		}
 		if (shared < other.path.size()) {
 			other.steps().stream().skip(shared).forEach(parts::add);

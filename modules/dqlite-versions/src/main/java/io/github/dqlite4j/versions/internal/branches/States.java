@@ -5,9 +5,9 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.internal.merging.Difference;
 import io.github.dqlite4j.versions.internal.merging.Sides;
 import io.github.dqlite4j.versions.internal.storage.Alteration;
@@ -15,7 +15,9 @@ import io.github.dqlite4j.versions.internal.storage.AlterationLog;
 import io.github.dqlite4j.versions.internal.storage.CommitGraph;
 import io.github.dqlite4j.versions.internal.storage.CommitLog;
 import io.github.dqlite4j.versions.internal.storage.Database;
+import io.github.dqlite4j.versions.internal.storage.History;
 import io.github.dqlite4j.versions.internal.storage.Repository;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds a branch that has the state of a commit: the one where it was made, one that was
@@ -44,10 +46,17 @@ final class States implements AutoCloseable {
 	 * of one whose branch was deleted is derived from the merge.
 	 */
 	Difference difference(String from, String to) throws SQLException {
+		return difference(from, to, History.ALL_TABLES);
+	}
+
+	/**
+	 * Compare two commits. The rows are only complete for some tables.
+	 */
+	Difference difference(String from, String to, Predicate<String> tables) throws SQLException {
 		State before = find(from);
 		State after = find(to);
 		if (before != null && after != null) {
-			return before.to(after);
+			return before.to(after, tables);
 		}
 		if (before != null) {
 			return difference(to, from).inverse();
@@ -78,6 +87,10 @@ final class States implements AutoCloseable {
 	 */
 	List<Alteration> alterations(String from, String to) throws SQLException {
 		return logWith(from).between(from, logWith(to), to);
+	}
+
+	boolean isOnMain(String hash) throws SQLException {
+		return this.branches.read(Versions.MAIN, (main) -> main.hasState(hash));
 	}
 
 	private AlterationLog logWith(String hash) throws SQLException {

@@ -56,14 +56,15 @@ final class AppliedMigrations {
 	 * @throws DefinitionConflictException if the sides have run different scripts under
 	 * one name, or the rows of one script would be there twice
 	 */
-	static Difference arrange(Repository ours, Difference difference) throws SQLException {
+	static Difference arrange(Repository ours, Difference difference, Sides.Recorded recorded) throws SQLException {
 		Map<String, RowChanges> rows = new LinkedHashMap<>(difference.rows());
+		rows.keySet().removeIf(recorded.kept()::contains);
 		for (RowChanges theirs : difference.rows().values()) {
 			if (Migration.fits(theirs.columns()) && ours.history().tables(Long.MAX_VALUE).containsKey(theirs.table())
 					&& History.tables(difference.after()).containsKey(theirs.table())) {
 				AppliedMigrations migrations = new AppliedMigrations(ours.database(), theirs.table());
 				rows.put(theirs.table(), migrations.arrange(theirs));
-				new DoubledRows(ours, difference).requireNone(theirs.table(), migrations.shared);
+				new DoubledRows(ours, difference, recorded).requireNone(theirs.table(), migrations.shared);
 			}
 		}
 		return new Difference(difference.before(), difference.after(), difference.redefined(), rows,

@@ -144,7 +144,7 @@ final class ConvertedRows {
 				if (own) {
 					requireInputs(step, other(side).columns);
 				}
-				if (own || side == first) {
+				if (own ? !step.widens() : side == first) {
 					run(database, step, own ? other(side).rows : List.of());
 				}
 			}

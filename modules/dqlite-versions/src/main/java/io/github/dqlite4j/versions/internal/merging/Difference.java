@@ -7,9 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-
-import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.internal.storage.Alteration;
@@ -19,6 +18,7 @@ import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The difference between two states, which can be in different databases.
@@ -40,11 +40,19 @@ public record Difference(Set<SchemaObject> before, Set<SchemaObject> after, bool
 		return this.redefined || this.rows.containsKey(table) && !this.rows.get(table).rows().isEmpty();
 	}
 
-	static Difference between(Repository repository, long from, long to) throws SQLException {
+	/**
+	 * Return whether the history of Flyway or Liquibase differs.
+	 */
+	public boolean changesMigrations() {
+		return this.rows.values().stream().anyMatch((table) -> Migration.fits(table.columns()));
+	}
+
+	static Difference between(Repository repository, long from, long to, Predicate<String> tables) throws SQLException {
 		History history = repository.history();
 		Set<SchemaObject> before = history.schema(from);
 		Set<SchemaObject> after = history.schema(to);
-		return of(before, after, history.changes(History.tables(before), from, History.tables(after), to), repository);
+		return of(before, after, history.changes(History.tables(before), from, History.tables(after), to, tables),
+				repository);
 	}
 
 	/**
@@ -109,10 +117,12 @@ public record Difference(Set<SchemaObject> before, Set<SchemaObject> after, bool
 	/**
 	 * Compare the states of two databases. If both have had the state of the same commit,
 	 * only rows that were changed since are compared, otherwise all rows.
+	 * @param tables the tables whose rows are compared
 	 */
-	public static Difference between(Repository first, long from, Repository second, long to) throws SQLException {
+	public static Difference between(Repository first, long from, Repository second, long to, Predicate<String> tables)
+			throws SQLException {
 		if (first == second) {
-			return between(first, from, to);
+			return between(first, from, to, tables);
 		}
 		Map<String, Long> recent = second.log().pointsBefore(Long.MAX_VALUE);
 		String shared = first.log().newestOf(recent.keySet());
@@ -122,8 +132,8 @@ public record Difference(Set<SchemaObject> before, Set<SchemaObject> after, bool
 		}
 		long left = (shared != null) ? first.log().requirePoint(shared) : History.EMPTY;
 		long right = (shared != null) ? recent.get(shared) : History.EMPTY;
-		Map<String, RowChanges> rows = first.history().changes(from, left);
-		for (RowChanges changes : second.history().changes(right, to).values()) {
+		Map<String, RowChanges> rows = first.history().changes(from, left, tables);
+		for (RowChanges changes : second.history().changes(right, to, tables).values()) {
 			RowChanges earlier = rows.put(changes.table(), changes);
 			if (earlier != null && !earlier.rows().isEmpty()) {
 				List<String> columns = second.history().columns(changes.table(), to);

@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ours the repository to change
  * @param difference the changes of the other side
+ * @param recorded tells where the records of migrations make this guess needless
  */
-record DoubledRows(Repository ours, Difference difference) {
+record DoubledRows(Repository ours, Difference difference, Sides.Recorded recorded) {
 
 	/**
 	 * Compare the other side's new rows with those that were committed with migrations.
@@ -47,7 +48,10 @@ record DoubledRows(Repository ours, Difference difference) {
 			points.computeIfAbsent(Objects.requireNonNull(point), (key) -> new ArrayList<>()).add(migration.name());
 		}
 		for (Map.Entry<Long, List<String>> point : points.entrySet()) {
-			for (RowChanges own : this.ours.history().changes(point.getKey() - 1, point.getKey()).values()) {
+			for (RowChanges own : this.ours.history()
+				.changes(point.getKey() - 1, point.getKey(),
+						(table) -> point.getValue().stream().anyMatch((name) -> this.recorded.mayDouble(name, table)))
+				.values()) {
 				RowChanges theirs = this.difference.rows().get(own.table());
 				SchemaObject table = tables.get(own.table());
 				if (theirs != null && table != null && !Migration.fits(own.columns())) {

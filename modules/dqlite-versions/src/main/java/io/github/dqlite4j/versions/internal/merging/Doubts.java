@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.versions.internal.merging.ConvertedRows.Cells;
 import io.github.dqlite4j.versions.internal.merging.ConvertedRows.Side;
 import io.github.dqlite4j.versions.internal.merging.Lineage.Step;
@@ -15,7 +16,8 @@ import io.github.dqlite4j.versions.internal.merging.Matches.Match;
 
 /**
  * Refuses the rows that a migration would have changed by statements that a merge can't
- * repeat. Of an UPDATE, only the result is known.
+ * repeat. Of an UPDATE that no {@link MigrationRecorder} has seen, only the result is
+ * known, so this guesses from the rows.
  *
  * @param table the name of the table
  * @param columns the IDs of its merged columns
@@ -27,16 +29,15 @@ record Doubts(String table, List<String> columns, ConvertedRows converted, Match
 
 	/**
 	 * Look at the changes of one side.
-	 * @param fillsOthers whether it has filled new tables, or new columns of other tables
 	 */
-	void find(Side side, boolean fillsOthers) throws SQLException {
+	void find(Side side, Clues clues) throws SQLException {
 		Side other = this.converted.other(side);
-		if (isChangedCopy(side)) {
+		if (!clues.forced && isChangedCopy(side)) {
 			refuse(other, (match) -> isChanged(match, other), "one side has replaced " + this.table
 					+ " by a copy with other rows or values, while the other has written to it");
 			return;
 		}
-		boolean fills = fillsOthers;
+		boolean fills = clues.fillsOthers;
 		for (String id : this.columns) {
 			List<Step> steps = this.converted.ownSteps(side, id);
 			List<ColumnChange> conversions = steps.stream()
@@ -45,14 +46,14 @@ record Doubts(String table, List<String> columns, ConvertedRows converted, Match
 				.toList();
 			boolean added = !other.columns().all().contains(id);
 			if (!added && !conversions.isEmpty()) {
-				findConverted(side, id, conversions);
+				findConverted(side, id, conversions, clues);
 			}
 			fills |= added ? isFilled(side, id) : isRewritten(side, id, 2);
 		}
 		for (String id : side.columns().abandoned()) {
 			boolean dropped = side.columns().dropped().contains(id);
-			if (!Lineage.isNew(id) && (dropped ? fills && !other.columns().dropped().contains(id)
-					: fillsOthers && !other.columns().abandoned().contains(id))) {
+			if (!clues.recorded && !Lineage.isNew(id) && (dropped ? fills && !other.columns().dropped().contains(id)
+					: clues.fillsOthers && !other.columns().abandoned().contains(id))) {
 				refuseWritten(other, id, "one side has " + (dropped ? "dropped " : "renamed the table of ") + this.table
 						+ "." + id + " and may have moved its values elsewhere, while the other has written to it");
 			}
@@ -82,19 +83,28 @@ record Doubts(String table, List<String> columns, ConvertedRows converted, Match
 		return this.columns.stream().anyMatch((id) -> match.isUpdated(side, id) || row.isConvertedApart(id));
 	}
 
-	private void findConverted(Side side, String id, List<ColumnChange> conversions) {
+	private void findConverted(Side side, String id, List<ColumnChange> conversions, Clues clues) {
 		Side other = this.converted.other(side);
 		String name = this.table + "." + conversions.get(0).column();
-		if (dependsOnUpdate(side, id, conversions)) {
+		if (!clues.recorded && dependsOnUpdate(side, id, conversions)) {
 			refuse(other, (match) -> match.of(other) != null && isChanged(match, other), "one side has converted "
 					+ name
 					+ " with the help of a new column that it has updated or dropped again, while the other has written to it");
 		}
-		else if (isRewritten(side, id, conversions.stream().anyMatch(ColumnChange::calculates) ? 2 : 1)) {
+		else if (!clues.forced && side.columns()
+			.steps(id)
+			.stream()
+			.anyMatch((step) -> step.widens() && SqlType.declared(step.change().to()).kind() != SqlType.Kind.TEXT)
+				&& telling(side, id).isEmpty()) {
+			refuseWritten(other, id, "one side has widened " + name
+					+ ", and has no value that shows whether it has also changed the unit");
+		}
+		else if (!clues.recorded && isRewritten(side, id,
+				conversions.stream().anyMatch((change) -> change.value() != null && change.calculates()) ? 2 : 1)) {
 			refuseWritten(other, id, "one side has changed the type of " + name
 					+ " and given most rows values that the conversion does not explain, while the other has written to it");
 		}
-		else if (isConvertedAlready(other, id, conversions.get(0).column())) {
+		else if (!clues.forced && isConvertedAlready(other, id, conversions.get(0).column())) {
 			refuseWritten(other, id,
 					"one side has converted " + name + ", and the other seems to have done the same in another way");
 		}
@@ -198,6 +208,16 @@ record Doubts(String table, List<String> columns, ConvertedRows converted, Match
 				this.violations.addUnconverted(this.table, base.written(), reason);
 			}
 		}
+	}
+
+	/**
+	 * What is known about a side.
+	 *
+	 * @param forced whether the user wants the rows merged regardless
+	 * @param recorded whether its data statements need not be guessed
+	 * @param fillsOthers whether it has filled new tables, or new columns of other tables
+	 */
+	record Clues(boolean forced, boolean recorded, boolean fillsOthers) {
 	}
 
 }

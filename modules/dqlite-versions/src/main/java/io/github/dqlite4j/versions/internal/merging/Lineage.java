@@ -121,7 +121,7 @@ final class Lineage {
 				expectType(inputs.get(0), change.column(), change.from());
 				this.types.put(inputs.get(0), change.to());
 			}
-			this.steps.add(new Step(inputs.get(0), change, inputs));
+			this.steps.add(new Step(inputs.get(0), change, inputs, false));
 		}
 	}
 
@@ -141,14 +141,15 @@ final class Lineage {
 		}
 		this.ids.put(change.column(), id);
 		this.types.put(id, change.to());
-		this.steps.add(new Step(id, change, List.of()));
+		this.steps.add(new Step(id, change, List.of(), false));
 		return id;
 	}
 
 	private void expectType(String id, String name, String type) {
 		String former = Objects.requireNonNull(this.types.put(id, type));
 		if (!ColumnChange.areAlike(former, type)) {
-			this.steps.add(new Step(id, ColumnChange.unknown(name, former, type), List.of(id)));
+			ColumnChange change = ColumnChange.unknown(name, former, type);
+			this.steps.add(new Step(id, change, List.of(id), change.widens()));
 		}
 	}
 
@@ -229,8 +230,10 @@ final class Lineage {
 	 * @param id the ID of the column
 	 * @param change the change
 	 * @param inputs the IDs of the columns that it reads
+	 * @param widens whether the log lacks the change, and its new type holds all former
+	 * values
 	 */
-	record Step(String id, ColumnChange change, List<String> inputs) {
+	record Step(String id, ColumnChange change, List<String> inputs, boolean widens) {
 
 		boolean converts() {
 			return this.change.kind() != Kind.ADD;

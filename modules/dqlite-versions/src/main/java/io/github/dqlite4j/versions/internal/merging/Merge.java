@@ -62,7 +62,7 @@ public final class Merge {
 		this.database = ours.database();
 		this.last = ours.log().lastPoint();
 		this.resolver = resolver;
-		this.difference = AppliedMigrations.arrange(ours, difference);
+		this.difference = AppliedMigrations.arrange(ours, difference, sides.recorded());
 		this.sides = sides;
 	}
 

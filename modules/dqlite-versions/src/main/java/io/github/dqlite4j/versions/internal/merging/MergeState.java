@@ -58,21 +58,23 @@ public record MergeState(Database database) {
 	}
 
 	private static PendingMerge read(ResultSet row) throws SQLException {
+		// the table of an earlier release ends before this column
+		boolean forced = row.getMetaData().getColumnCount() > row.findColumn("fingerprint") && row.getBoolean("forced");
 		MergeOptions options = new MergeOptions(null, row.getString("message"), row.getBoolean("fast_forward"),
-				row.getBoolean("squash"), false, null, false, row.getBoolean("commits"));
+				row.getBoolean("squash"), false, null, false, row.getBoolean("commits"), forced);
 		return new PendingMerge(PendingMerge.Operation.valueOf(row.getString("operation")), row.getString("source"),
 				row.getString("hash"), options, row.getString("fingerprint"));
 	}
 
 	private void write(PendingMerge merge) throws SQLException {
-		this.database.run("DROP TABLE IF EXISTS vc_merge",
-				"""
-						CREATE TABLE vc_merge (operation TEXT NOT NULL, source TEXT NOT NULL, hash TEXT, message TEXT,
-							fast_forward INTEGER NOT NULL, squash INTEGER NOT NULL, commits INTEGER NOT NULL, fingerprint TEXT)""");
+		this.database.run("DROP TABLE IF EXISTS vc_merge", """
+				CREATE TABLE vc_merge (operation TEXT NOT NULL, source TEXT NOT NULL, hash TEXT, message TEXT,
+					fast_forward INTEGER NOT NULL, squash INTEGER NOT NULL, commits INTEGER NOT NULL, fingerprint TEXT,
+					forced INTEGER NOT NULL)""");
 		MergeOptions options = merge.options();
-		this.database.update("INSERT INTO vc_merge VALUES (?, ?, ?, ?, ?, ?, ?, ?)", merge.operation().name(),
+		this.database.update("INSERT INTO vc_merge VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", merge.operation().name(),
 				merge.source(), merge.commit(), options.message(), options.fastForward(), options.squash(),
-				options.commits(), merge.fingerprint());
+				options.commits(), merge.fingerprint(), options.forced());
 	}
 
 	/**

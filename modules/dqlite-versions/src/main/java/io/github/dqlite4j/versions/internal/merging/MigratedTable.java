@@ -6,10 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Stream;
-
-import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
 import io.github.dqlite4j.jdbc.internal.definitions.ColumnChanges;
@@ -24,6 +22,7 @@ import io.github.dqlite4j.versions.internal.merging.Matches.Match;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Merges all rows of a table whose columns or constraints have changed. The table only
@@ -57,17 +56,15 @@ final class MigratedTable {
 
 	/**
 	 * Insert the merged rows into the empty table.
-	 * @param fillsOthers whether a side has filled new tables, or new columns of other
-	 * tables
+	 * @param clues what is known about the statements of a side
 	 */
-	void fill(Repository ours, Predicate<Side> fillsOthers, @Nullable ConflictResolver resolver,
+	void fill(Repository ours, Function<Side, Doubts.Clues> clues, @Nullable ConflictResolver resolver,
 			List<Conflict> conflicts) throws SQLException {
 		this.converted.run(ours.database());
 		Matches matches = new Matches(this.converted, this.ids, this.key);
 		List<Side> sides = List.of(this.converted.ours(), this.converted.theirs());
 		for (Side side : sides) {
-			new Doubts(this.table, this.ids, this.converted, matches, this.violations).find(side,
-					fillsOthers.test(side));
+			new Doubts(this.table, this.ids, this.converted, matches, this.violations).find(side, clues.apply(side));
 		}
 		for (Side side : sides) {
 			this.ids.forEach((id) -> share(side, id, matches));

@@ -111,12 +111,23 @@ record Migration(Map<String, @Nullable Object> row) {
 					(name) -> name.equals(TableShape.ROWID) || Objects.equals(this.row.get(name), other.row.get(name)));
 	}
 
+	String checksum() {
+		return text(isFlyway() ? "checksum" : "md5sum");
+	}
+
+	/**
+	 * Return the name that its author knows.
+	 */
+	String label() {
+		return isFlyway() ? text("script") : name();
+	}
+
 	/**
 	 * Return the script for a message.
 	 */
 	String script() {
-		return "'" + text(isFlyway() ? "script" : "description") + "' (checksum "
-				+ text(isFlyway() ? "checksum" : "md5sum") + (text("success").equals("0") ? ", failed)" : ")");
+		return "'" + text(isFlyway() ? "script" : "description") + "' (checksum " + checksum()
+				+ (text("success").equals("0") ? ", failed)" : ")");
 	}
 
 }

@@ -47,7 +47,7 @@ public record PendingMerge(Operation operation, String source, @Nullable String 
 	 */
 	public PendingMerge committing() {
 		return with(new MergeOptions(this.options.author(), this.options.message(), this.options.fastForward(),
-				this.options.squash(), false, null));
+				this.options.squash(), false, null, false, true, this.options.forced()));
 	}
 
 	/**

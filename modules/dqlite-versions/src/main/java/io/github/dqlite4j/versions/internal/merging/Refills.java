@@ -71,6 +71,10 @@ final class Refills {
 		for (String table : sides.follows() ? List.<String>of() : List.copyOf(this.baseTables.keySet())) {
 			followRename(table, lastName(table, sides.ourAlterations()), lastName(table, sides.theirAlterations()));
 		}
+		sides.recorded()
+			.bases()
+			.forEach((table, base) -> this.baseTables.put(table,
+					new SchemaObject("table", table, table, base.content().sql(), 0)));
 	}
 
 	private static String lastName(String table, List<Alteration> alterations) {
@@ -111,11 +115,12 @@ final class Refills {
 		Set<String> theirs = this.difference.altered(this.difference.after(), this.sides.theirAlterations());
 		Set<String> own = this.difference.altered(this.present, this.sides.ourAlterations());
 		return target.stream()
-			.filter(SchemaObject::isTable)
+			.filter((table) -> table.isTable() && !this.sides.recorded().kept().contains(table.name()))
 			.filter((table) -> Stream.of(this.baseTables, this.ourTables, this.theirTables)
 				.allMatch((tables) -> tables.containsKey(table.name())))
 			.filter((table) -> Stream.of(table.name(), nameIn(this.baseTables, table.name()))
-				.anyMatch((name) -> theirs.contains(name) || own.contains(name) && this.difference.changes(name)))
+				.anyMatch((name) -> this.sides.recorded().bases().containsKey(name) || theirs.contains(name)
+						|| own.contains(name) && this.difference.changes(name)))
 			.toList();
 	}
 
@@ -126,13 +131,18 @@ final class Refills {
 	 */
 	void consider(SchemaObject table, boolean always) throws SQLException {
 		String name = table.name();
-		Lineage ourColumns = lineage(name, this.ourTables, this.sides.ourAlterations());
-		Lineage theirColumns = lineage(name, this.theirTables, this.sides.theirAlterations());
-		if (!always && ourColumns.isPlain() && theirColumns.isPlain() && !addsAgain(name, theirColumns)) {
+		Sides.Base moved = this.sides.recorded().bases().get(name);
+		Lineage ourColumns = lineage(name, this.ourTables,
+				(moved != null) ? moved.ours() : this.sides.ourAlterations());
+		Lineage theirColumns = lineage(name, this.theirTables,
+				(moved != null) ? moved.theirs() : this.sides.theirAlterations());
+		if (!always && moved == null && ourColumns.isPlain() && theirColumns.isPlain()
+				&& !addsAgain(name, theirColumns)) {
 			return;
 		}
 		TableContent theirs = this.sides.theirs().read(nameIn(this.theirTables, name));
-		TableContent base = this.sides.follows() ? null : this.sides.base().read(nameIn(this.baseTables, name));
+		TableContent base = (moved != null) ? moved.content()
+				: this.sides.follows() ? null : this.sides.base().read(nameIn(this.baseTables, name));
 		TableContent own = (base != null) ? this.sides.ours().read(nameIn(this.ourTables, name)) : null;
 		if (theirs != null
 				&& (this.sides.follows() || base != null && own != null && ourColumns.isPlain() && own.isLike(base))) {
@@ -197,10 +207,16 @@ final class Refills {
 		for (Map.Entry<SchemaObject, ConvertedRows> table : this.migrated.entrySet()) {
 			ConvertedRows converted = table.getValue();
 			String name = table.getKey().name();
-			boolean own = !converted.ours().columns().abandoned().isEmpty()
-					&& fillsOthers(name, this.ourTables, this.sides.ours(), this.sides.ourAlterations());
-			boolean their = !converted.theirs().columns().abandoned().isEmpty()
-					&& fillsOthers(name, this.theirTables, this.sides.theirs(), this.sides.theirAlterations());
+			Sides.Recorded recorded = this.sides.recorded();
+			String former = nameIn(this.baseTables, name);
+			boolean ourRecord = recorded.forced() || recorded.ourTables().contains(former);
+			boolean theirRecord = recorded.forced() || recorded.theirTables().contains(former);
+			Doubts.Clues own = new Doubts.Clues(recorded.forced(), ourRecord, !ourRecord
+					&& !converted.ours().columns().abandoned().isEmpty()
+					&& fillsOthers(name, converted, this.ourTables, this.sides.ours(), this.sides.ourAlterations()));
+			Doubts.Clues their = new Doubts.Clues(recorded.forced(), theirRecord,
+					!theirRecord && !converted.theirs().columns().abandoned().isEmpty() && fillsOthers(name, converted,
+							this.theirTables, this.sides.theirs(), this.sides.theirAlterations()));
 			new MigratedTable(table.getKey(), converted, violations).fill(this.ours,
 					(side) -> (side == converted.ours()) ? own : their, resolver, conflicts);
 		}
@@ -208,10 +224,11 @@ final class Refills {
 
 	/**
 	 * Return whether a side has values in a new table, or in a new column of another one,
-	 * that are not its default.
+	 * that are not its default. A new table that shares no value with the rows of the
+	 * migrated one, not even a key, has not taken them over.
 	 */
-	private boolean fillsOthers(String except, Map<String, SchemaObject> tables, Sides.Tables contents,
-			List<Alteration> alterations) throws SQLException {
+	private boolean fillsOthers(String except, ConvertedRows source, Map<String, SchemaObject> tables,
+			Sides.Tables contents, List<Alteration> alterations) throws SQLException {
 		for (Map.Entry<String, SchemaObject> each : tables.entrySet()) {
 			SchemaObject table = each.getValue();
 			SchemaObject base = this.baseTables.get(each.getKey());
@@ -226,11 +243,22 @@ final class Refills {
 						|| Lineage.isNew(Objects.requireNonNull(lineage.id(column.column()))))
 				.toList();
 			TableContent content = added.isEmpty() ? null : contents.read(table.name());
-			if (content != null && added.stream().anyMatch((column) -> isFilled(content, column))) {
+			if (content != null && added.stream().anyMatch((column) -> isFilled(content, column))
+					&& (base != null || sharesValue(content, source))) {
 				return true;
 			}
 		}
 		return false;
+	}
+
+	private static boolean sharesValue(TableContent content, ConvertedRows source) {
+		Set<String> values = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+		content.rows().forEach((row) -> row.stream().filter(Objects::nonNull).map(Literals::of).forEach(values::add));
+		return source.base()
+			.stream()
+			.flatMap((row) -> row.written().values().stream())
+			.map(Literals::of)
+			.anyMatch(values::contains);
 	}
 
 	private static boolean isFilled(TableContent content, ColumnChange column) {

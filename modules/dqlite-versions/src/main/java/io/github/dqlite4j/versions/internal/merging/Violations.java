@@ -141,14 +141,21 @@ public final class Violations {
 	void requireConverted() throws ConstraintViolationException {
 		if (this.firstUnconverted != null) {
 			throw refusal("rows can't be migrated", this.firstUnconverted, List.copyOf(this.unconverted.values()),
-					"Run the same migration on the branch of these rows, or undo their changes there");
+					"Run the same migration on the branch of these rows and delete the other one; or correct or undo their changes there");
 		}
 	}
 
 	void requireNone() throws ConstraintViolationException {
 		if (this.first != null) {
-			throw refusal("the result would be invalid", this.first, this.found, "Correct this on one of the branches");
+			throw invalid(this.first, this.found);
 		}
+	}
+
+	/**
+	 * Return the refusal for rows that violate a constraint.
+	 */
+	public static ConstraintViolationException invalid(SQLException failure, List<ConstraintViolation> violations) {
+		return refusal("the result would be invalid", failure, violations, "Correct this on one of the branches");
 	}
 
 	private static ConstraintViolationException refusal(String why, SQLException failure,

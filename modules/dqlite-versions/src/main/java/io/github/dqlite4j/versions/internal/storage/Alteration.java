@@ -27,6 +27,13 @@ public record Alteration(String table, ColumnChange original, boolean undone) {
 		return this.undone ? this.original.inverse() : this.original;
 	}
 
+	/**
+	 * Return whether the entry holds a {@link MigrationRecord}.
+	 */
+	public boolean isMigration() {
+		return this.table.equals(MigrationRecord.TABLE);
+	}
+
 	Alteration inverse() {
 		return new Alteration(this.table, this.original, !this.undone);
 	}

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange;
@@ -40,6 +41,11 @@ public record AlterationLog(Database database) {
 
 	private static final String HAS_COPY = " WHERE hash IS NULL AND kind = 'DROP_TABLE' AND instr(lower(inputs), lower(?))";
 
+	/**
+	 * The table with which an entry is committed or discarded.
+	 */
+	private static final String OWNER = "iif(tbl_name = 'vc_migration', present, tbl_name) COLLATE NOCASE";
+
 	private static final int RECENT_COMMITS = 64;
 
 	private boolean exists() throws SQLException {
@@ -49,8 +55,10 @@ public record AlterationLog(Database database) {
 	/**
 	 * Run a statement, and note what it does to the columns of committed tables.
 	 * @param tables the tables that it may change
+	 * @param listener is told the changes of all tables, also of new ones
 	 */
-	public void observe(Execution execution, Collection<String> tables) throws SQLException {
+	public void observe(Execution execution, Collection<String> tables, BiConsumer<String, ColumnChange> listener)
+			throws SQLException {
 		Map<String, String> before = new LinkedHashMap<>();
 		for (String table : tables) {
 			this.database.forEach((row) -> before.put(table, row.getString(1)), DEFINITION, table);
@@ -60,6 +68,8 @@ public record AlterationLog(Database database) {
 				beforeDrop(table.getKey(), table.getValue());
 			}
 			execution.proceed();
+			tables.forEach((table) -> listener.accept(table,
+					new ColumnChange(ColumnChange.Kind.DROP_TABLE, table, before.getOrDefault(table, ""), "", "", "")));
 			return;
 		}
 		execution.proceed();
@@ -70,16 +80,17 @@ public record AlterationLog(Database database) {
 			String newName = newName(tree, name);
 			String committed = committedName(name);
 			String after = this.database.value(String.class, DEFINITION, newName);
+			List<ColumnChange> changes = new ArrayList<>(
+					(after != null) ? ColumnChanges.of(tree, table.getValue(), after) : List.of());
+			if (after != null && !newName.equalsIgnoreCase(name)) {
+				changes.add(new ColumnChange(ColumnChange.Kind.RENAME_TABLE, name, name, newName, "", ""));
+			}
+			changes.forEach((change) -> listener.accept(name, change));
 			if (committed == null) {
 				settle(name, newName);
 			}
-			else if (after != null) {
-				ColumnChanges.of(tree, table.getValue(), after)
-					.forEach((change) -> entries.add(new Alteration(committed, change, false)));
-				if (!newName.equalsIgnoreCase(name)) {
-					entries.add(new Alteration(committed,
-							new ColumnChange(ColumnChange.Kind.RENAME_TABLE, name, name, newName, "", ""), false));
-				}
+			else {
+				changes.forEach((change) -> entries.add(new Alteration(committed, change, false)));
 			}
 		}
 		if (tree instanceof Definition.RenameLabel rename) {
@@ -198,7 +209,8 @@ public record AlterationLog(Database database) {
 	 */
 	void commit(String hash, Predicate<String> tables) throws SQLException {
 		for (String table : uncommitted(tables)) {
-			this.database.update("UPDATE vc_alteration SET hash = ? WHERE hash IS NULL AND tbl_name = ?", hash, table);
+			this.database.update("UPDATE vc_alteration SET hash = ? WHERE hash IS NULL AND " + OWNER + " = ?", hash,
+					table);
 		}
 	}
 
@@ -207,12 +219,22 @@ public record AlterationLog(Database database) {
 	 */
 	void discard(Predicate<String> tables) throws SQLException {
 		for (String table : uncommitted(tables)) {
-			this.database.update("DELETE FROM vc_alteration WHERE hash IS NULL AND tbl_name = ?", table);
+			this.database.update("DELETE FROM vc_alteration WHERE hash IS NULL AND " + OWNER + " = ?", table);
 		}
 	}
 
+	/**
+	 * Return the last migration since the last commit, or {@code null}.
+	 */
+	public @Nullable MigrationRecord lastUncommittedMigration() throws SQLException {
+		List<Alteration> last = exists() ? this.database.query(AlterationLog::read,
+				"SELECT * FROM vc_alteration WHERE hash IS NULL AND tbl_name = ? ORDER BY seq DESC LIMIT 1",
+				MigrationRecord.TABLE) : List.of();
+		return MigrationRecord.among(last).stream().findFirst().orElse(null);
+	}
+
 	private List<String> uncommitted(Predicate<String> tables) throws SQLException {
-		return exists() ? this.database.strings("SELECT DISTINCT tbl_name FROM vc_alteration WHERE hash IS NULL")
+		return exists() ? this.database.strings("SELECT DISTINCT " + OWNER + " FROM vc_alteration WHERE hash IS NULL")
 			.stream()
 			.filter(tables)
 			.toList() : List.of();
@@ -229,9 +251,10 @@ public record AlterationLog(Database database) {
 				.run("""
 						DELETE FROM vc_alteration WHERE hash IS NULL AND tbl_name IN (SELECT tbl_name FROM vc_alteration a WHERE hash IS NULL AND (
 						a.tbl_name IN (SELECT name FROM vc_schema WHERE born > a.gen)
-						OR iif(a.tbl_name = 'dqlite_definition', a.tbl_name NOT IN (SELECT table_name FROM dolt_status),
+						OR iif(a.tbl_name IN ('dqlite_definition', 'vc_migration'), %s NOT IN (SELECT table_name FROM dolt_status),
 							a.tbl_name NOT IN (SELECT name FROM vc_redefined)
-							OR kind NOT IN ('ADD', 'RENAME', 'RENAME_TABLE') AND a.tbl_name IN (SELECT name FROM vc_live WHERE history <> 0))))""");
+							OR kind NOT IN ('ADD', 'RENAME', 'RENAME_TABLE') AND a.tbl_name IN (SELECT name FROM vc_live WHERE history <> 0))))"""
+					.formatted(OWNER));
 		}
 	}
 
@@ -260,10 +283,11 @@ public record AlterationLog(Database database) {
 	}
 
 	private static Alteration read(ResultSet row) throws SQLException {
+		// a migration has no value of its own, and gets its commit in that place
+		String value = row.getString(row.getString("tbl_name").equals(MigrationRecord.TABLE) ? "hash" : "value");
 		return new Alteration(row.getString("tbl_name"),
 				new ColumnChange(ColumnChange.Kind.valueOf(row.getString("kind")), row.getString("name"),
-						row.getString("former"), row.getString("present"), row.getString("value"),
-						row.getString("inputs")),
+						row.getString("former"), row.getString("present"), value, row.getString("inputs")),
 				row.getBoolean("undone"));
 	}
 

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,11 @@ public final class History {
 	 * The point before the first one, without tables.
 	 */
 	public static final long EMPTY = -1;
+
+	/**
+	 * Selects all tables for a comparison.
+	 */
+	public static final Predicate<String> ALL_TABLES = (table) -> true;
 
 	private final Database database;
 
@@ -146,18 +152,18 @@ public final class History {
 	 * Return the rows that differ between two points, by table. If a table has the same
 	 * history at both points, only the rows that were changed in between are compared.
 	 */
-	public Map<String, RowChanges> changes(long from, long to) throws SQLException {
-		return changes(tables(from), from, tables(to), to);
+	public Map<String, RowChanges> changes(long from, long to, Predicate<String> wanted) throws SQLException {
+		return changes(tables(from), from, tables(to), to, wanted);
 	}
 
 	/**
 	 * Return the rows that differ between two points, whose tables are known.
 	 */
 	public Map<String, RowChanges> changes(Map<String, SchemaObject> before, long from, Map<String, SchemaObject> after,
-			long to) throws SQLException {
+			long to, Predicate<String> wanted) throws SQLException {
 		Map<String, RowChanges> changes = new LinkedHashMap<>();
 		if (from > to) {
-			changes(after, to, before, from).forEach((table, rows) -> changes.put(table, rows.inverse()));
+			changes(after, to, before, from, wanted).forEach((table, rows) -> changes.put(table, rows.inverse()));
 		}
 		if (from >= to) {
 			return changes;
@@ -170,6 +176,7 @@ public final class History {
 		});
 		Set<String> names = new TreeSet<>(before.keySet());
 		names.addAll(after.keySet());
+		names.removeIf(wanted.negate());
 		names.removeAll(this.database.strings("SELECT NULL WHERE 0"
 				+ VersionTables.unionAll(shared, "SELECT %2$s WHERE NOT EXISTS (SELECT 1 FROM vc_h_%1$d WHERE vc_gen > "
 						+ from + " AND vc_gen <= " + to + ")")));

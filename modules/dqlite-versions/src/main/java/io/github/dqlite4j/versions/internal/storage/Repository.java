@@ -272,7 +272,8 @@ public final class Repository {
 		if (!redefined.isEmpty()) {
 			tables.addAll(this.schema.withOtherNames(tables));
 		}
-		if (!redefined.isEmpty() || tables.contains(Alteration.TYPES)) {
+		if (!redefined.isEmpty() || tables.contains(Alteration.TYPES)
+				|| alterations().lastUncommittedMigration() != null) {
 			alterations().discardOutdated();
 			alterations().commit(draft.hash(), (table) -> tables.stream().anyMatch(table::equalsIgnoreCase));
 		}

@@ -1,15 +1,9 @@
 package io.github.dqlite4j.versions.internal.storage;
 
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.Collectors;
-
-import io.github.dqlite4j.client.internal.Sha256;
 
 /**
  * Finds the exact copies of a table that is about to be dropped. Scripts for SQLite
@@ -55,28 +49,12 @@ record TableCopies(Database database) {
 		}, """
 				SELECT name, ifnull(dflt_value, ''), name COLLATE NOCASE IN (SELECT name FROM pragma_table_info(?))
 				FROM pragma_table_info(?)""", table, copy);
-		return checksum(copy, columns) == checksum(table, expected);
+		return digest(copy, columns).equals(digest(table, expected));
 	}
 
-	/**
-	 * The sum does not depend on the order of the rows. Sorting them could exceed the
-	 * memory that a node allows a statement.
-	 */
-	private long checksum(String table, List<String> values) throws SQLException {
-		MessageDigest digest = Sha256.newDigest();
-		LongAdder sum = new LongAdder();
-		String cells = values.stream().map((value) -> "CAST(" + value + " AS BLOB)").collect(Collectors.joining(", "));
-		this.database.forEach((row) -> {
-			for (int i = 1; i <= values.size(); i++) {
-				byte[] value = row.getBytes(i);
-				digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, (value != null) ? value.length : -1));
-				if (value != null) {
-					digest.update(value);
-				}
-			}
-			sum.add(ByteBuffer.wrap(digest.digest()).getLong());
-		}, "SELECT " + cells + " FROM " + Database.quote(table));
-		return sum.sum();
+	private String digest(String table, List<String> values) throws SQLException {
+		return RowsDigest.of(this.database, table,
+				values.stream().map((value) -> "CAST(" + value + " AS BLOB)").toList());
 	}
 
 }

@@ -1,0 +1,340 @@
+package io.github.dqlite4j.versions.internal.merging;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.versions.internal.merging.MigrationTrace.Hit;
+import io.github.dqlite4j.versions.internal.storage.Alteration;
+import io.github.dqlite4j.versions.internal.storage.Database;
+import io.github.dqlite4j.versions.internal.storage.History;
+import io.github.dqlite4j.versions.internal.storage.MigrationRecord;
+import io.github.dqlite4j.versions.internal.storage.Row;
+import io.github.dqlite4j.versions.internal.storage.RowChanges;
+import io.github.dqlite4j.versions.internal.storage.RowsDigest;
+import io.github.dqlite4j.versions.internal.storage.SchemaObject;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the rows of a migration that both sides have run out of the merge. One side
+ * yields: the branch to main, or else the source to the target. Each table that the
+ * script has written gets another merge base: the state of the yielding side just after
+ * the script, with its earlier edits undone.
+ * <p>
+ * Suppose that the script has filled {@code person_role}, with Bob as an administrator on
+ * the branch and as a user on main. Against the new base, the branch has changed nothing
+ * and main has replaced one row, so Bob is only a user.
+ */
+final class SharedMigrations {
+
+	private final Database database;
+
+	private final MigrationRule.Timeline timeline;
+
+	private final MigratingSide ours;
+
+	private final MigratingSide theirs;
+
+	private final Run yielding;
+
+	private @Nullable Run prevailing;
+
+	private final Map<String, Sides.Base> bases = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+	private final Set<String> unchanged = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+	private final Map<String, Set<String>> written = new HashMap<>();
+
+	private final List<Hit> unresolved = new ArrayList<>();
+
+	SharedMigrations(Database database, MigrationRule.Timeline timeline, MigratingSide ours, MigratingSide theirs,
+			MigratingSide yielding) throws SQLException {
+		this.database = database;
+		this.timeline = timeline;
+		this.ours = ours;
+		this.theirs = theirs;
+		this.yielding = new Run(yielding);
+		List<MigrationRecord> others = other(yielding).sharedWith(yielding);
+		boolean recorded = others.stream().allMatch((record) -> yielding.records().stream().anyMatch(record::isRunOf));
+		Set<String> tables = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+		tables.addAll(this.yielding.hits.keySet());
+		tables.addAll(recorded ? Set.of() : prevailing().hits.keySet());
+		tables.removeIf((table) -> !ours.changes().rows().containsKey(table)
+				&& !theirs.changes().rows().containsKey(table) && !isAtBase(table));
+		this.yielding.records.forEach((record) -> this.written.put(record.name(), tables));
+		for (String table : tables) {
+			if (!recorded || !rebase(table)) {
+				// the usual merge is right if the script has done the same to the rows
+				// that both sides have
+				Stream.concat(this.yielding.hits(table).stream(), prevailing().hits(table).stream())
+					.filter((hit) -> !hit.additive())
+					.forEach(this.unresolved::add);
+			}
+		}
+	}
+
+	Map<String, Sides.Base> bases() {
+		return this.bases;
+	}
+
+	/**
+	 * Return the tables that only the scripts have changed on the yielding side.
+	 */
+	Set<String> unchanged() {
+		return this.unchanged;
+	}
+
+	/**
+	 * Return the tables that each recorded migration may have written.
+	 */
+	Map<String, Set<String>> written() {
+		return this.written;
+	}
+
+	/**
+	 * Return the changes for which it is not known what the scripts would have given
+	 * without them.
+	 */
+	List<Hit> unresolved() {
+		return this.unresolved;
+	}
+
+	private MigratingSide other(MigratingSide side) {
+		return (side == this.ours) ? this.theirs : this.ours;
+	}
+
+	private Run prevailing() throws SQLException {
+		if (this.prevailing == null) {
+			this.prevailing = new Run(other(this.yielding.side));
+		}
+		return this.prevailing;
+	}
+
+	private boolean isAtBase(String table) {
+		return History.tables(this.ours.changes().before()).containsKey(table);
+	}
+
+	private boolean rebase(String table) throws SQLException {
+		TableContent migrated = this.yielding.content(table);
+		if (migrated == null
+				|| !this.yielding.hits(table).isEmpty() && !prevailing().hits(table).stream().allMatch(Hit::inPlace)) {
+			return false;
+		}
+		List<Alteration> own = alterations(table, this.ours);
+		List<Alteration> their = alterations(table, this.theirs);
+		if (Stream.concat(own.stream(), their.stream()).anyMatch(Alteration::undone)) {
+			return false;
+		}
+		TableContent base = this.yielding.trace.table(table).rows.isEmpty() ? migrated : withoutEdits(table, migrated);
+		TableContent last = this.yielding.commit.equals(this.yielding.side.head()) ? migrated
+				: this.timeline.tables(this.yielding.side.head()).read(table);
+		if (base == null || last == null) {
+			return false;
+		}
+		if ((last == base || last.isLike(base)) && ((this.yielding.side == this.ours) ? own : their).isEmpty()) {
+			this.unchanged.add(table);
+			if (this.yielding.side == this.theirs) {
+				return true;
+			}
+		}
+		// the log lacks what a table has gone through before its first commit
+		SchemaObject other = History.tables(other(this.yielding.side).changes().after()).get(table);
+		if (other == null || !isAtBase(table) && !(other.sql().equals(base.sql()) && last.sql().equals(base.sql()))) {
+			return false;
+		}
+		this.bases.put(table, new Sides.Base(base, own, their));
+		return true;
+	}
+
+	private List<Alteration> alterations(String table, MigratingSide side) throws SQLException {
+		return !isAtBase(table) ? List.of()
+				: this.timeline.alterations(this.yielding.commit, side.head())
+					.stream()
+					.filter((entry) -> entry.table().equalsIgnoreCase(table))
+					.toList();
+	}
+
+	/**
+	 * Undo the edits that the yielding side has made before the scripts.
+	 * @return {@code null} if no key identifies their rows
+	 */
+	private @Nullable TableContent withoutEdits(String table, TableContent migrated) throws SQLException {
+		List<String> key = TableDefinition.parse(migrated.sql()).primaryColumns();
+		List<TracedRow> edits = new ArrayList<>(this.yielding.trace.table(table).rows);
+		if (key.isEmpty() || edits.stream()
+			.map((edit) -> edit.keys(key))
+			.anyMatch((keys) -> keys.size() > 1 || Unknown.among(keys.get(0)) != null)) {
+			return null;
+		}
+		Map<List<@Nullable Object>, Map<String, @Nullable Object>> rows = byKey(migrated, key);
+		TableContent other = edits.stream().anyMatch((edit) -> edit.diverged && edit.from != null)
+				? prevailing().content(table) : null;
+		Map<List<@Nullable Object>, Map<String, @Nullable Object>> twins = (other != null) ? byKey(other, key)
+				: Map.of();
+		Set<List<@Nullable Object>> edited = new HashSet<>();
+		if (other != null) {
+			prevailing().trace.table(table).rows.stream()
+				.filter((row) -> row.diverged || row.to == null)
+				.forEach((row) -> edited.addAll(row.keys(key)));
+		}
+		Collections.reverse(edits);
+		for (TracedRow edit : edits) {
+			List<@Nullable Object> id = edit.keys(key).get(0);
+			Map<String, @Nullable Object> row = rows.remove(id);
+			// the other side shows what the scripts make of the unedited row, unless it
+			// has edited it too
+			boolean shown = other != null && !edited.contains(id);
+			Map<String, @Nullable Object> twin = twins.get(id);
+			if (edit.from == null
+					|| (edit.diverged ? edit.deletable && shown && twin == null : row == null && edit.to != null)) {
+				continue;
+			}
+			Map<String, @Nullable Object> former = TracedRow.cells(Decisions.orEmpty(row));
+			boolean known = shown || !edit.diverged || !edit.deletable
+					|| other != null && (row == null) == (twin == null);
+			for (String column : migrated.columns()) {
+				Object value = edit.from.getOrDefault(column, former.get(column));
+				if (row == null || edit.differsIn(List.of(column))) {
+					Object unedited = Decisions.orEmpty(twin).get(column);
+					known &= !(value instanceof Unknown) || shown
+							|| other != null && Objects.deepEquals(unedited, former.get(column));
+					former.put(column, (value instanceof Unknown) ? unedited : value);
+				}
+			}
+			rows.put(id, former);
+			if (!known) {
+				this.unresolved.add(new Hit(this.yielding.script(table), table, edit.change, true, false));
+			}
+		}
+		List<List<@Nullable Object>> values = new ArrayList<>();
+		for (Map<String, @Nullable Object> row : rows.values()) {
+			values.add(TableContent.values(migrated.columns(), row));
+		}
+		return new TableContent(migrated.sql(), migrated.columns(), values);
+	}
+
+	private static Map<List<@Nullable Object>, Map<String, @Nullable Object>> byKey(TableContent content,
+			List<String> key) {
+		Map<List<@Nullable Object>, Map<String, @Nullable Object>> rows = new LinkedHashMap<>();
+		for (List<@Nullable Object> values : content.rows()) {
+			Map<String, @Nullable Object> row = Row.converted(content.sql(), content.columns(), values);
+			rows.put(RowChanges.values(key, TracedRow.cells(row)), row);
+		}
+		return rows;
+	}
+
+	/**
+	 * The shared scripts on one side, with the trace of its own edits before and between
+	 * them.
+	 */
+	private final class Run {
+
+		private final MigratingSide side;
+
+		private final List<MigrationRecord> records;
+
+		private final MigrationTrace trace;
+
+		private final Map<String, List<Hit>> hits;
+
+		/**
+		 * The commit of the last script.
+		 */
+		private String commit = "";
+
+		Run(MigratingSide side) throws SQLException {
+			this.side = side;
+			this.records = side.sharedWith(other(side));
+			this.trace = new MigrationTrace(SharedMigrations.this.database, side.changes().before(),
+					(table, changed) -> !side.changes().changes(table) && !other(side).changes().changes(table));
+			Set<String> accessed = side.accessedTables();
+			for (String parent : accessed.isEmpty() ? List.<String>of()
+					: this.records.stream().map(MigrationRecord::parent).distinct().toList()) {
+				follow(side.records().stream().filter((record) -> record.parent().equals(parent)).toList(), accessed);
+			}
+			this.hits = this.trace.hits();
+		}
+
+		/**
+		 * Follow the scripts of one commit. A table is untraced if the commit has other
+		 * changes of it too.
+		 */
+		private void follow(List<MigrationRecord> scripts, Set<String> accessed) throws SQLException {
+			MigrationRule.Timeline commits = SharedMigrations.this.timeline;
+			MigrationRecord last = scripts.get(scripts.size() - 1);
+			boolean readable = commits.has(last.parent()) && commits.has(last.commit())
+					&& (this.commit.isEmpty() || commits.has(this.commit));
+			if (readable) {
+				this.trace.add(this.commit.isEmpty() ? commits.sinceBase(last.parent(), accessed)
+						: commits.between(this.commit, last.parent(), accessed), accessed::contains);
+			}
+			accessed.forEach((table) -> this.trace.table(table).untraced |= !readable);
+			for (MigrationRecord script : scripts) {
+				boolean shared = this.records.contains(script);
+				for (MigrationRecord.Step step : script.steps()) {
+					this.trace.table(step.table()).untraced |= !shared
+							|| step.access() == null && step.change() == null;
+					if (!shared && step.access() != null) {
+						step.access().sideEffects().forEach((table) -> this.trace.table(table).untraced = true);
+					}
+				}
+				if (shared) {
+					this.trace.follow(script);
+				}
+			}
+			this.commit = last.commit();
+			if (readable) {
+				findLaterEdits(last, accessed);
+			}
+		}
+
+		private void findLaterEdits(MigrationRecord last, Set<String> accessed) throws SQLException {
+			MigrationRule.Timeline commits = SharedMigrations.this.timeline;
+			Set<String> tables = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+			tables.addAll(accessed);
+			tables.removeIf(last.digests()::containsKey);
+			Difference committed = commits.between(last.parent(), last.commit(), tables);
+			tables.removeIf((table) -> !committed.changes(table));
+			last.digests().keySet().stream().filter(accessed::contains).forEach(tables::add);
+			for (String table : tables) {
+				TableContent content = commits.tables(last.commit()).read(table);
+				if (content != null) {
+					RowsDigest digest = new RowsDigest();
+					content.rows().forEach(digest::add);
+					this.trace.table(table).untraced |= !digest.toString().equals(last.digests().get(table));
+				}
+			}
+		}
+
+		List<Hit> hits(String table) {
+			return this.hits.getOrDefault(table, List.of());
+		}
+
+		String script(String table) {
+			return hits(table).isEmpty() ? this.records.get(0).script() : hits(table).get(0).script();
+		}
+
+		/**
+		 * Return a table just after the scripts, or {@code null} unless all that this
+		 * side's edits have done to it is in the traced rows.
+		 */
+		@Nullable TableContent content(String table) throws SQLException {
+			return (this.commit.isEmpty() || this.trace.table(table).untraced
+					|| !hits(table).stream().allMatch(Hit::inPlace)) ? null
+							: SharedMigrations.this.timeline.tables(this.commit).read(table);
+		}
+
+	}
+
+}
