@@ -242,7 +242,7 @@ public record BranchChanges(Branches branches, String branch) {
 			throw new MergeConflictException(ex.conflicts().size() + " row(s) have other values now than the "
 					+ operation.noun() + " of " + step.merge().source() + " expects", remedy, ex.conflicts());
 		}
-		requireForeignKeys(repository);
+		requireConstraints(repository);
 		repository.add(step.draft());
 		if (step.merge().operation() == Operation.CHERRY_PICK) {
 			try (States states = new States(this.branches, repository)) {
@@ -298,7 +298,7 @@ public record BranchChanges(Branches branches, String branch) {
 		state.begin(merge);
 		return withSource(ours, merge, (prepared) -> {
 			MergeResult result = prepared.run(merge.source(), this.branch, merge.options(), draft);
-			requireForeignKeys(ours);
+			requireConstraints(ours);
 			if (!merge.options().commits() && result.kind() == MergeResult.Kind.MERGED) {
 				state.keepApplied(new PendingMerge(Operation.MERGE, merge.source(), prepared.commit(), merge.options(),
 						fingerprint(ours, prepared.uncommitted())), prepared.uncommitted());
@@ -366,7 +366,7 @@ public record BranchChanges(Branches branches, String branch) {
 			try {
 				String before = ours.log().head().hash();
 				MergeResult result = prepared.run(merge.source(), this.branch, options, draft);
-				requireForeignKeys(ours);
+				requireConstraints(ours);
 				String from = (result.kind() == MergeResult.Kind.MERGED) ? result.head().parents().get(0) : before;
 				return new MergePreview(result.kind(), difference(ours, from, result.head().hash()).changes(),
 						List.copyOf(conflicts), List.of(), List.of());
@@ -416,6 +416,11 @@ public record BranchChanges(Branches branches, String branch) {
 		Difference working = WorkingStates.byCommitting(this.branches, repository, repository.log().head().hash(),
 				WorkingStates.WORKING, Staging.ALL);
 		return working.digest(tables);
+	}
+
+	private void requireConstraints(Repository result) throws SQLException {
+		requireForeignKeys(result);
+		new CaseInsensitiveKeys(this.branches, this.branch).require(result);
 	}
 
 	private void requireForeignKeys(Repository result) throws SQLException {

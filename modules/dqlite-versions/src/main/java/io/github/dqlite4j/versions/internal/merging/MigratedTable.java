@@ -83,6 +83,7 @@ final class MigratedTable {
 				}
 			}
 		}
+		merge.finish();
 		this.violations.requireConverted();
 		// the engine makes up the IDs of a new key, after those that exist
 		rows.sort(Comparator

@@ -1,6 +1,8 @@
 package io.github.dqlite4j.versions.internal.merging;
 
+import java.sql.SQLDataException;
 import java.sql.SQLException;
+import java.sql.SQLIntegrityConstraintViolationException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,24 +10,27 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.ConflictResolver;
 import io.github.dqlite4j.versions.RowChange;
+import io.github.dqlite4j.versions.internal.storage.ColumnTypes;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the changes of another branch into the rows of a table, which already has its
  * merged definition.
  */
 final class TableMerge {
+
+	private static final String SCRATCH = "vc_resolved";
 
 	private final Database database;
 
@@ -42,6 +47,8 @@ final class TableMerge {
 	 * The columns that only the other branch had.
 	 */
 	private final Set<String> unknown;
+
+	private boolean hasScratch;
 
 	/**
 	 * Create an instance.
@@ -107,6 +114,7 @@ final class TableMerge {
 			changed |= !merged.isEmpty();
 		}
 		rows.finish(violations);
+		finish();
 		return changed;
 	}
 
@@ -118,12 +126,62 @@ final class TableMerge {
 		RowMerge result = merge(change, own, resolver);
 		Conflict conflict = result.conflict();
 		if (conflict != null && resolver != null && resolver.supports(conflict)) {
-			return new RowMerge(complete(conflict, resolver.resolve(conflict)), null);
+			Map<String, @Nullable Object> row = complete(conflict, resolver.resolve(conflict));
+			if (row != null) {
+				coerce(conflict, row);
+			}
+			return new RowMerge(row, null);
 		}
 		if (conflict != null) {
 			conflicts.add(conflict);
 		}
 		return result;
+	}
+
+	/**
+	 * Round and check the values that a resolver has made up, by an INSERT into a table
+	 * with the same types.
+	 */
+	private void coerce(Conflict conflict, Map<String, @Nullable Object> row) throws SQLException {
+		List<String> columns = this.shape.types()
+			.keySet()
+			.stream()
+			.filter((column) -> row.get(column) != null
+					&& !Objects.deepEquals(row.get(column), Decisions.orEmpty(conflict.ours()).get(column))
+					&& !Objects.deepEquals(row.get(column), Decisions.orEmpty(conflict.theirs()).get(column)))
+			.toList();
+		if (columns.isEmpty()) {
+			return;
+		}
+		if (!this.hasScratch) {
+			ColumnTypes types = new ColumnTypes(this.database, this.table);
+			this.database.run(this.shape.types()
+				.keySet()
+				.stream()
+				.map((column) -> types.present(column).definition(column))
+				.collect(Collectors.joining(", ", "CREATE TABLE " + SCRATCH + " (", ")")));
+			this.hasScratch = true;
+		}
+		try {
+			this.database.insertTranslated(SCRATCH, columns, TableContent.values(columns, row));
+		}
+		catch (SQLDataException | SQLIntegrityConstraintViolationException ex) {
+			throw new SQLException(
+					"Nothing was changed, because a resolved row is invalid: "
+							+ String.valueOf(ex.getMessage()).replace(SCRATCH, this.table),
+					ex.getSQLState(), ex.getErrorCode(), ex);
+		}
+		this.database.forEach((stored) -> row.putAll(Row.read(stored, columns, 1)),
+				"SELECT " + Database.quote(columns) + " FROM " + SCRATCH + " ORDER BY _rowid_ DESC LIMIT 1");
+	}
+
+	/**
+	 * Clean up after the last row.
+	 */
+	void finish() throws SQLException {
+		if (this.hasScratch) {
+			this.database.run("DROP TABLE " + SCRATCH);
+		}
 	}
 
 	private RowMerge merge(RowChange change, @Nullable Map<String, @Nullable Object> own,

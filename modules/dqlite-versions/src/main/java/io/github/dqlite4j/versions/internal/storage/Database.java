@@ -84,6 +84,20 @@ public final class Database {
 	}
 
 	/**
+	 * Insert a row as the application would: the driver converts and checks the values.
+	 */
+	public void insertTranslated(String table, List<String> columns, List<@Nullable Object> values)
+			throws SQLException {
+		try (PreparedStatement statement = this.connection.prepareStatement("INSERT INTO " + quote(table) + " ("
+				+ quote(columns) + ") VALUES (?" + ", ?".repeat(values.size() - 1) + ")")) {
+			for (int i = 0; i < values.size(); i++) {
+				statement.setObject(i + 1, values.get(i));
+			}
+			statement.executeUpdate();
+		}
+	}
+
+	/**
 	 * Run a statement, and return the number of changed rows.
 	 */
 	public int update(String sql, @Nullable Object... parameters) throws SQLException {

@@ -1,0 +1,86 @@
+package io.github.dqlite4j.versions.internal.branches;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.versions.ConstraintViolation;
+import io.github.dqlite4j.versions.internal.merging.Violations;
+import io.github.dqlite4j.versions.internal.storage.Database;
+import io.github.dqlite4j.versions.internal.storage.Repository;
+import io.github.dqlite4j.versions.internal.storage.Row;
+import io.github.dqlite4j.versions.internal.storage.RowChanges;
+
+/**
+ * Checks unique indexes on {@code lower} and {@code upper} after a merge. The engine only
+ * knows the case of ASCII letters. The driver sees to the others in each INSERT, but a
+ * merge writes verbatim.
+ *
+ * @param branches all branches
+ * @param branch the name of the branch
+ */
+record CaseInsensitiveKeys(Branches branches, String branch) {
+
+	private static final int UNIQUE = 2067;
+
+	/**
+	 * Reject a result in which more rows share a key than before.
+	 */
+	void require(Repository result) throws SQLException {
+		Map<List<Object>, List<ConstraintViolation>> repeated = repeated(result);
+		if (!repeated.isEmpty()) {
+			Map<List<Object>, List<ConstraintViolation>> before = this.branches.read(this.branch,
+					CaseInsensitiveKeys::repeated);
+			repeated.entrySet()
+				.removeIf((key) -> key.getValue().size() <= before.getOrDefault(key.getKey(), List.of()).size());
+		}
+		List<ConstraintViolation> rows = repeated.values()
+			.stream()
+			.flatMap(List::stream)
+			.limit(Violations.MOST)
+			.toList();
+		if (!rows.isEmpty()) {
+			throw Violations.invalid(new SQLException(rows.get(0).description(), "23505", UNIQUE), rows);
+		}
+	}
+
+	private static Map<List<Object>, List<ConstraintViolation>> repeated(Repository repository) throws SQLException {
+		Database database = repository.database();
+		Map<List<Object>, List<ConstraintViolation>> repeated = new LinkedHashMap<>();
+		for (String sql : database.strings(
+				"SELECT sql FROM vc_live WHERE sql LIKE 'CREATE UNIQUE%' AND (sql LIKE '%lower%' OR sql LIKE '%upper%')")) {
+			Statement.Index index = Statement.Index.parse(sql);
+			List<String> terms = index.terms()
+				.stream()
+				.map((term) -> (foldsCase(term) ? "dqlite_" : "") + term.place().text())
+				.toList();
+			if (index.terms().stream().anyMatch(CaseInsensitiveKeys::foldsCase)
+					&& database.exists("SELECT 1 FROM pragma_function_list WHERE name = 'dqlite_lower'")) {
+				List<String> columns = database.strings("SELECT name FROM pragma_table_info(?) ORDER BY cid",
+						index.table());
+				String rows = Database.quote(index.table()) + " WHERE ("
+						+ ((index.where() != null) ? index.where().place().text() : "1") + ")";
+				database.forEach(
+						(row) -> repeated
+							.computeIfAbsent(List.of(index.name(), RowChanges.values(terms, Row.read(row, terms, 1))),
+									(key) -> new ArrayList<>())
+							.add(new ConstraintViolation(index.table(), "unique index",
+									Row.read(row, columns, terms.size() + 1),
+									"UNIQUE constraint failed: index '" + index.name() + "'")),
+						"SELECT %1$s, %2$s FROM %3$s AND (%1$s) IN (SELECT %1$s FROM %3$s GROUP BY %1$s HAVING count(*) > 1)"
+							.formatted(String.join(", ", terms), Database.quote(columns), rows));
+			}
+		}
+		return repeated;
+	}
+
+	private static boolean foldsCase(Expression term) {
+		return term instanceof Expression.Call call && Set.of("LOWER", "UPPER").contains(call.name());
+	}
+
+}
