@@ -104,7 +104,8 @@ class MergedMigrationTests {
 
 	/**
 	 * Let the branches part, and bring them to one state again. Where the merge is
-	 * refused, the writes are given up.
+	 * refused, its advice is followed: the migration runs after the writes, or else they
+	 * are undone.
 	 */
 	private void round(Connection reference, Connection migrating, Connection writing, Alterations model, Dice dice)
 			throws SQLException {
@@ -136,6 +137,10 @@ class MergedMigrationTests {
 		}
 		else if (rest.isEmpty()) {
 			logger.log(Level.INFO, "Only the merge is refused: " + this.refusal);
+			run(target, "call dolt_merge('--abort')");
+			commit(writing, migration, dice, true);
+			run(migrating, "call dolt_reset('--hard', '" + this.branches.get(writing) + "')");
+			return;
 		}
 		reference.rollback();
 		assertThat(failingRest(reference, migration)).isEmpty();
