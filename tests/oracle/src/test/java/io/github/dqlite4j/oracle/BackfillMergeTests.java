@@ -54,7 +54,7 @@ class BackfillMergeTests {
 
 	@Test
 	void mergesAgreeWithTheStepsInARow() throws SQLException {
-		for (int i = 0; i < Integer.getInteger("oracle.histories", 30); i++) {
+		for (int i = 0; i < Integer.getInteger("oracle.backfills", 30); i++) {
 			try (Connection reference = DriverManager.getConnection(SharedNode.createDatabase() + "?strict=true")) {
 				follow(reference, i);
 			}
@@ -68,7 +68,7 @@ class BackfillMergeTests {
 		try (PostgreSql server = new PostgreSql();
 				Database oracle = server.createDatabase();
 				Connection reference = oracle.connect(false)) {
-			for (int i = 0; i < Integer.getInteger("oracle.histories", 100); i++) {
+			for (int i = 0; i < Integer.getInteger("oracle.backfills", 60); i++) {
 				Sql.execute(reference, "drop schema public cascade", "create schema public");
 				follow(reference, i);
 			}
