@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 
 import io.github.dqlite4j.node.DqliteNode;
+import io.github.dqlite4j.node.NodeKey;
 import io.github.dqlite4j.testing.Fixtures;
 import io.github.dqlite4j.testing.ReleasedData;
 import io.github.dqlite4j.testing.Sql;
@@ -66,6 +67,21 @@ class ReleasedArchiveTests {
 		assertThat(test.replay(Moment.at(first)).warnings()).singleElement().asString().contains("no time");
 	}
 
+	/**
+	 * Only notes show that the idle first cluster went on, and where the second, which
+	 * has no base, came from.
+	 */
+	@Test
+	void restoresFormat2() throws Exception {
+		TestArchive test = new TestArchive(this.directory);
+		Fixtures.unpack("archive-2", "archive", test.root);
+		assertThatIOException().isThrownBy(() -> test.replay(Moment.LATEST))
+			.isInstanceOf(AmbiguousRestoreException.class);
+		try (DqliteNode node = test.node("chosen").setting(NodeKey.RESTORE, "latest@092654d05847b770").start()) {
+			assertThat(Sql.rows(url(node, "app"), "SELECT a FROM t")).containsExactly("first", "staging");
+		}
+	}
+
 	@Test
 	void restoreThatEndsAtABaseReportsItsLastCommit() throws Exception {
 		TestArchive test = new TestArchive(this.directory);
@@ -78,8 +94,8 @@ class ReleasedArchiveTests {
 	void refusesALaterFormat() throws Exception {
 		TestArchive test = new TestArchive(this.directory);
 		Fixtures.unpack("archive-1", "archive", test.root);
-		Files.createFile(test.root.resolve("histories/0000000000000002-0123456789abcdef-1.archive-2"));
-		assertThatIOException().isThrownBy(() -> test.replay(Moment.LATEST)).withMessageContaining("the format 2");
+		Files.createFile(test.root.resolve("histories/0000000000000002-0123456789abcdef-1.archive-3"));
+		assertThatIOException().isThrownBy(() -> test.replay(Moment.LATEST)).withMessageContaining("the format 3");
 	}
 
 	@ParameterizedTest
