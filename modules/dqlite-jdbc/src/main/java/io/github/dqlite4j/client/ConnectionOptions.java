@@ -53,13 +53,14 @@ import org.jspecify.annotations.Nullable;
  * @param slowQueryThreshold how long a statement may take before it is logged, or zero to
  * log none
  * @param abortOnError whether a transaction can only be rolled back after an error
+ * @param legacyKeyLabel whether a generated key has the label {@code GENERATED_KEY}
  */
 public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
 		Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
 		int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
 		boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
 		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName, boolean strict,
-		boolean verbatim, Duration slowQueryThreshold, boolean abortOnError) {
+		boolean verbatim, Duration slowQueryThreshold, boolean abortOnError, boolean legacyKeyLabel) {
 
 	private static final Duration MAX_DURATION = Duration.ofDays(1);
 
@@ -114,7 +115,8 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 			boolean strict, boolean verbatim, Duration slowQueryThreshold) {
 		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode,
 				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
-				groupCommit, allowList, dataVersion, tls, applicationName, strict, verbatim, slowQueryThreshold, false);
+				groupCommit, allowList, dataVersion, tls, applicationName, strict, verbatim, slowQueryThreshold, false,
+				false);
 	}
 
 	/**
@@ -531,7 +533,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 					versions ? new DataVersion(get(OptionKey.BRANCH), get(OptionKey.AT)) : null,
 					(this.tls != null) ? this.tls.build() : null, get(OptionKey.APPLICATION_NAME),
 					get(OptionKey.STRICT), get(OptionKey.VERBATIM), get(OptionKey.SLOW_QUERY_THRESHOLD),
-					get(OptionKey.ABORT_ON_ERROR));
+					get(OptionKey.ABORT_ON_ERROR), get(OptionKey.LEGACY_KEY_LABEL));
 		}
 
 	}

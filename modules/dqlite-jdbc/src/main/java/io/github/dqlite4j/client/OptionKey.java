@@ -81,6 +81,10 @@ public enum OptionKey {
 			"Whether a transaction can only be rolled back after an error, as in PostgreSQL: true or false",
 			SettingText::flag, false, ConnectionOptions::abortOnError),
 
+	LEGACY_KEY_LABEL("legacyKeyLabel",
+			"Whether a generated key has the label GENERATED_KEY instead of the name of its column: true or false",
+			SettingText::flag, false, ConnectionOptions::legacyKeyLabel),
+
 	VERBATIM("verbatim", "Whether all statements run by the rules of SQLite, without translation: true or false",
 			SettingText::flag, false, ConnectionOptions::verbatim),
 

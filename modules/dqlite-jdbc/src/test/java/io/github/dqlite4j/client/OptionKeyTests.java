@@ -76,7 +76,7 @@ class OptionKeyTests {
 			case STATEMENT_CACHE_SIZE -> "3";
 			case MAX_MESSAGE_SIZE, MAX_BUFFERED_RESULT -> "700000";
 			case DECLARED_TYPE_GUARD, GROUP_COMMIT, REWRITE_BATCHED_INSERTS -> "false";
-			case STRICT, ABORT_ON_ERROR, VERBATIM -> "true";
+			case STRICT, ABORT_ON_ERROR, LEGACY_KEY_LABEL, VERBATIM -> "true";
 			case ALLOWED_NODES -> "db2:9001";
 			default -> "1234ms";
 		};

@@ -118,6 +118,17 @@ class GeneratedKeysTests {
 	}
 
 	@Test
+	void optionKeepsTheFormerLabelForTheRightValue() throws SQLException {
+		Sql.execute(this.connection, "create table given (id bigint primary key)");
+		try (Statement statement = node.connect("?legacyKeyLabel=true").createStatement()) {
+			statement.executeUpdate("insert into given values (500)", Statement.RETURN_GENERATED_KEYS);
+			assertThat(keys(statement)).containsExactly("GENERATED_KEY=500");
+			statement.executeUpdate("insert into given values (501)", new String[] { "id" });
+			assertThat(keys(statement)).containsExactly("id=501");
+		}
+	}
+
+	@Test
 	void rowIdIsStillAvailable() throws SQLException {
 		Sql.execute(this.connection, "create virtual table words using fts5(word)");
 		try (Statement statement = this.connection.createStatement()) {

@@ -239,6 +239,9 @@ final class ConnectionOptionsFactory {
 		map.from(this.properties::getAbortOnError)
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("abortOnError", value));
+		map.from(this.properties::getLegacyKeyLabel)
+			.as(String::valueOf)
+			.to((value) -> settings.setProperty("legacyKeyLabel", value));
 		map.from(this.properties::getVerbatim)
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("verbatim", value));

@@ -105,6 +105,12 @@ public class DqliteProperties {
 	private @Nullable Boolean abortOnError;
 
 	/**
+	 * Whether a generated key has the label GENERATED_KEY instead of the name of its
+	 * column.
+	 */
+	private @Nullable Boolean legacyKeyLabel;
+
+	/**
 	 * Whether all statements run by the rules of SQLite, without translation.
 	 */
 	private @Nullable Boolean verbatim;
@@ -287,6 +293,14 @@ public class DqliteProperties {
 
 	public void setAbortOnError(@Nullable Boolean abortOnError) {
 		this.abortOnError = abortOnError;
+	}
+
+	public @Nullable Boolean getLegacyKeyLabel() {
+		return this.legacyKeyLabel;
+	}
+
+	public void setLegacyKeyLabel(@Nullable Boolean legacyKeyLabel) {
+		this.legacyKeyLabel = legacyKeyLabel;
 	}
 
 	public boolean isMysqlScripts() {

@@ -142,6 +142,7 @@ class DqlitePropertiesTests {
 			.containsEntry("declared-type-guard", options.declaredTypeGuard())
 			.containsEntry("strict", options.strict())
 			.containsEntry("abort-on-error", options.abortOnError())
+			.containsEntry("legacy-key-label", options.legacyKeyLabel())
 			.containsEntry("verbatim", options.verbatim())
 			.containsEntry("rewrite-batched-inserts", options.rewriteBatchedInserts())
 			.containsEntry("group-commit", options.groupCommit())

@@ -79,6 +79,11 @@ public final class GeneratedKeys {
 	 */
 	private boolean returned;
 
+	/**
+	 * Whether the key has the label of the rowid, whatever its column is.
+	 */
+	private boolean legacyLabel;
+
 	private GeneratedKeys(boolean requested, List<String> columnNames, List<Integer> columnIndexes) {
 		this.requested = requested;
 		this.columnNames = columnNames;
@@ -158,6 +163,7 @@ public final class GeneratedKeys {
 		if (columns.isEmpty()) {
 			columns = translated.translation().generation().keys();
 		}
+		this.legacyLabel = runner.options().legacyKeyLabel() && columns.isEmpty() && this.singleRow;
 		if (columns.isEmpty() && table != null) {
 			columns = keyOf(table);
 		}
@@ -340,7 +346,8 @@ public final class GeneratedKeys {
 	public RowStream rows() {
 		// a batch that has failed has only got as far as the rowids
 		int known = (this.lookup != null) ? 0 : this.keys.size();
-		return RowStream.of(RowsEncoder.encode(this.names, this.keys.subList(0, known)));
+		List<String> labels = (this.legacyLabel && this.names.size() == 1) ? List.of(ROWID_LABEL) : this.names;
+		return RowStream.of(RowsEncoder.encode(labels, this.keys.subList(0, known)));
 	}
 
 }
