@@ -206,7 +206,8 @@ final class SchemaNames {
 		boolean listed = this.clauses.peek() == Clause.TABLES;
 		String before = word(index - 1);
 		return switch (before) {
-			case "ON" -> word(0).equals("DROP") || word(0).equals("CREATE") && !listed;
+			case "ON" -> word(0).equals("DROP") || word(0).equals("CREATE") && this.clauses.size() == 1 && !listed
+					&& !word(index - 2).equals("DISTINCT");
 			case "UPDATE" -> !word(index - 2).equals("KEY");
 			case "FOR" -> word(index - 2).equals("VALUE");
 			case "ANALYZE", "REINDEX" -> index == 1;
