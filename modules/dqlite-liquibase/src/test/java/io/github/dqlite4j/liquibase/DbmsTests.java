@@ -1,8 +1,10 @@
 package io.github.dqlite4j.liquibase;
 
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.logging.Level;
 
 import liquibase.ChecksumVersion;
 import liquibase.Liquibase;
@@ -11,6 +13,10 @@ import liquibase.changelog.ChangeLogParameters;
 import liquibase.changelog.FastCheckService;
 import liquibase.database.core.PostgresDatabase;
 import liquibase.database.jvm.JdbcConnection;
+import liquibase.logging.LogService;
+import liquibase.logging.Logger;
+import liquibase.logging.core.AbstractLogger;
+import liquibase.logging.core.JavaLogService;
 import liquibase.parser.core.xml.XMLChangeLogSAXParser;
 import liquibase.resource.DirectoryResourceAccessor;
 import org.junit.jupiter.api.Test;
@@ -63,22 +69,36 @@ class DbmsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "dbms='!postgresql'><sql>", "><sql dbms='!postgresql'>" })
-	void stopsAtWhatPostgreSqlLeavesOut(String start) throws Exception {
-		String log = JOB + "<changeSet id='others' author='ada' " + start + INDEX + "</sql></changeSet>";
-		assertThatException().isThrownBy(() -> update(log))
-			.withMessageContaining("The change set others by ada in log.xml has a dbms that excludes postgresql");
-		update(log.replace("!postgresql", "!postgresql,!dqlite"));
-		assertThat(objects()).containsExactly("job");
+	@ValueSource(strings = { "dbms='!postgresql'><sql>", "><sql dbms='!postgresql'>",
+			"><preConditions onFail='MARK_RAN'><not><dbms type='postgresql'/></not></preConditions><sql>" })
+	void runsWhatIsMeantForOtherDatabases(String start) throws Exception {
+		List<String> log = new ArrayList<>();
+Logger logger = new AbstractLogger() {
+@Override
+public void log(Level level, String message, Throwable failure) {
+log.add(level + " " + message);
+}
+};
+LogService service = new JavaLogService() {
+@Override
+@SuppressWarnings("rawtypes")
+public Logger getLog(Class type) {
+return logger;
+}
+};
+		Scope.child(Scope.Attr.logService.name(), service, () -> update(JOB + ONLY + "<changeSet id='others' author='ada' "
+				+ start + "create index other on job (owner)</sql></changeSet>"));
+		assertThat(objects()).containsExactly("job", "other");
+		assertThat(log.toString()).contains("WARNING Left out on dqlite: The change set only",
+				"WARNING Applied on dqlite: The change set others");
 	}
 
-	@Test
-	void stopsAtAPropertyForAllOthers() {
-		assertThatException()
-			.isThrownBy(() -> update(
-					"<property name='text' value='varchar(9)' dbms='!postgresql'/><property name='text' value='text'/>"
-							+ JOB))
-			.withMessageContaining("The property text in log.xml has a dbms that excludes postgresql");
+	@ParameterizedTest
+	@ValueSource(strings = { "dbms='!postgresql'", "" })
+	void takesThePropertyForOtherDatabases(String dbms) throws Exception {
+		update("<property name='text' value='text' dbms='postgresql'/><property name='text' value='varchar(9)' " + dbms
+				+ "/>" + set("job", "", "<sql>create table job (name ${text})</sql>"));
+		assertThat(this.database.query("select type from pragma_table_info('job')")).containsExactly("varchar(9)");
 	}
 
 	@Test

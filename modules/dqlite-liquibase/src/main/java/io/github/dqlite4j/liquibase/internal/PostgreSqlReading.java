@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import liquibase.ChecksumVersion;
@@ -31,6 +32,7 @@ import liquibase.parser.ChangeLogParserFactory;
 import liquibase.precondition.Precondition;
 import liquibase.precondition.PreconditionLogic;
 import liquibase.precondition.core.DBMSPrecondition;
+import liquibase.precondition.core.NotPrecondition;
 import liquibase.precondition.core.PreconditionContainer;
 import liquibase.resource.ResourceAccessor;
 import liquibase.sql.visitor.SqlVisitor;
@@ -55,7 +57,11 @@ final class PostgreSqlReading {
 
 	private final List<ChangeSet> changeSets;
 
-	private final boolean namesDqlite;
+	/**
+	 * Whether the author has thought of this database, by its name or as in
+	 * {@code !postgresql}.
+	 */
+	private final boolean providesForDqlite;
 
 	private final Map<String, RanChangeSet> history = new HashMap<>();
 
@@ -67,12 +73,12 @@ final class PostgreSqlReading {
 		ResourceAccessor files = Scope.getCurrentScope().getResourceAccessor();
 		DatabaseChangeLog theirs = Scope.child(Map.of(Scope.Attr.database.name(), database),
 				() -> ChangeLogParserFactory.getInstance().getParser(path, files).parse(path, this.parameters, files));
-		this.namesDqlite = Stream
+		this.providesForDqlite = Stream
 			.concat(Stream.of(theirs.getChangeSets(), ours.getChangeSets(), ours.getSkippedChangeSets())
 				.flatMap(List::stream)
 				.flatMap(PostgreSqlReading::conditions),
 					this.parameters.properties().stream().map(PostgreSqlParameters.Property::dbms))
-			.anyMatch(PostgreSqlReading::namesDqlite);
+			.anyMatch((dbms) -> namesDqlite(dbms) || isAdded(dbms));
 		ChangeSetFilter dbms = new DbmsChangeSetFilter(this.postgreSql);
 		this.changeSets = selected(theirs).stream()
 			.filter((changeSet) -> dbms.accepts(changeSet).isAccepted())
@@ -132,7 +138,7 @@ final class PostgreSqlReading {
 			if ((isLeftOut(property.dbms()) || isAdded(property.dbms())) && this.parameters.differs(property)
 					&& !isDeclaredForDqlite(property.name())) {
 				omissions.add(new Omission(property.file().getFilePath(), "property " + property.name(),
-						isAdded(property.dbms()), isNew && !this.namesDqlite));
+						isAdded(property.dbms()), isNew && !this.providesForDqlite && !hasFallback(property.name())));
 			}
 		}
 		for (int i = 0; i < this.changeSets.size(); i++) {
@@ -142,17 +148,23 @@ final class PostgreSqlReading {
 			isNew |= isPending && i > lastRan;
 			if (conditions(changeSet).anyMatch(PostgreSqlReading::isLeftOut) && (ran == null
 					|| ran.getExecType() == ChangeSet.ExecType.MARK_RAN || !ranOnPostgreSql(changeSet, ran))) {
-				omissions.add(Omission.of(changeSet, false, (isNew || isPending) && !this.namesDqlite));
+				omissions.add(Omission.of(changeSet, false, (isNew || isPending) && !this.providesForDqlite));
 			}
 		}
 		for (ChangeSet changeSet : selected(this.ours)) {
 			if (!this.history.containsKey(key(changeSet)) && applies(changeSet.getDbmsSet())
 					&& conditions(changeSet).anyMatch(PostgreSqlReading::isAdded)) {
-				omissions.add(Omission.of(changeSet, true, !this.namesDqlite));
+				omissions.add(Omission.of(changeSet, true, false));
 			}
 		}
 		// the parser of YAML declares each property twice
 		return omissions.stream().distinct().toList();
+	}
+
+	private boolean hasFallback(String name) {
+		return this.parameters.properties()
+			.stream()
+			.anyMatch((property) -> name.equalsIgnoreCase(property.name()) && applies(property.dbms()));
 	}
 
 	private boolean isDeclaredForDqlite(String name) {
@@ -184,6 +196,14 @@ final class PostgreSqlReading {
 	}
 
 	private static Stream<Set<String>> conditions(@Nullable Precondition precondition) {
+		if (precondition instanceof NotPrecondition not) {
+			return not.getNestedPreconditions()
+				.stream()
+				.flatMap(PostgreSqlReading::conditions)
+				.map((dbms) -> dbms.stream()
+					.map((name) -> name.startsWith("!") ? name.substring(1) : "!" + name)
+					.collect(Collectors.toSet()));
+		}
 		if (precondition instanceof PreconditionLogic logic) {
 			return logic.getNestedPreconditions().stream().flatMap(PostgreSqlReading::conditions);
 		}
@@ -227,8 +247,8 @@ final class PostgreSqlReading {
 	 * @param file the file of the change log
 	 * @param subject the change set or the property
 	 * @param added whether it is PostgreSQL that leaves it out
-	 * @param stops whether the update must stop: the change log does not know dqlite, and
-	 * the database has not lived without it yet
+	 * @param stops whether the update must stop: the change log does not provide for
+	 * dqlite, and the database has not lived without it yet
 	 */
 	record Omission(String file, String subject, boolean added, boolean stops) {
 
