@@ -185,10 +185,9 @@ class DeclaredMeaningTests {
 	}
 
 	@Test
-	void strictRefusesBitsAndKeepsTheNameOfAPrimaryKey() throws SQLException {
+	void strictKeepsTheNameOfAPrimaryKey() throws SQLException {
 		Connection connection = node.connect("?strict=true");
-		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> execute(connection, "create table t (a bit(8))"))
-			.withMessageContaining("leading zeros");
+
 		execute(connection, "create table t (id serial primary key, a bit(1))", "alter table t rename to u");
 		assertThat(Sql.rows(connection, "select conname from pg_constraint")).containsExactly("t_pkey");
 	}

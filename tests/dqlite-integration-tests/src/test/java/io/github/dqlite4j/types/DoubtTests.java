@@ -15,12 +15,14 @@ import ch.qos.logback.core.read.ListAppender;
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.testing.Nodes;
 import io.github.dqlite4j.testing.Sql;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
@@ -74,6 +76,44 @@ class DoubtTests {
 			.asString()
 			.startsWith("INTERSECT behind UNION")
 			.endsWith("as once where ? <> ?");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '"',
+			textBlock = """
+					create table u (cost money check (cost / 4 > 2))                                           | u.cost
+					create table u (a int, b int generated always as (~a + 1))                                 | order of operators
+					create table u (doc jsonb unique)                                                          | A key compares the text
+					create table u (bits bit(8))                                                               | leading zeros
+					create table u (a int, b int, foreign key (a, b) references t match full)                  | MATCH FULL
+					create table u (a int not null, b int not null, foreign key (a, b) references t match full) |
+					create unique index quarter on t ((cost / 4))                                              | t.cost
+					alter table t add check (doc <> '[1]')                                                     | the texts of JSON
+					create trigger g after insert on t begin delete from t where name like new.name; end       | write GLOB
+					create view v as select later from t                                                       | no such column: later
+					create view v as select 1; create view w as select * from v; drop view v                   | w selects from it
+					alter table t add check (p * 2 > 1); alter table t alter p type numeric(9,4)               |
+					alter table t add check (p % 2 > 1); alter table t alter p type numeric(9,4)               | rules of the old type
+					alter table t add h numeric(9,2) as (p / 3); alter table t alter h type numeric(9,4)       | no longer rounds to 2
+					update t set gone = false                                                                  | gone IN (0, 'f')
+					create schema shop; set search_path = shop; delete from t                                  | public.t SET SCHEMA shop
+					""")
+	void strictOnlyWarnsOfWhatAnAppliedScriptMayHave(String script, @Nullable String warning) throws SQLException {
+		String url = cluster + "applied" + Integer.toHexString(script.hashCode()) + "?strict=true";
+		Sql.execute(url,
+				"create table t (a int, b int, cost money, doc jsonb, name text, p numeric(9,2), gone boolean, primary key (a, b))",
+				"/* verbatim */ create unique index kept on t (name) where gone = 'f'");
+		Logger definitions = (Logger) LoggerFactory.getLogger("io.github.dqlite4j.jdbc.internal.definitions");
+		definitions.addAppender(this.log);
+		try {
+			Sql.execute(url, script);
+		}
+		finally {
+			definitions.detachAppender(this.log);
+		}
+		assertThat(this.log.list).map(ILoggingEvent::getFormattedMessage)
+			.hasSize((warning != null) ? 1 : 0)
+			.allSatisfy((message) -> assertThat(message).contains(warning));
 	}
 
 	@Test

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.definitions;
 
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -9,6 +10,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -113,30 +115,11 @@ final class Clause {
 	}
 
 	/**
-	 * Return whether it is a CHECK or a generated column with arithmetic on a column.
+	 * Replace the expression of a CHECK or a generated column.
 	 */
-	boolean calculatesWith(String column) {
-		Expression expression = this.node.expression();
-		return !is(Kind.DEFAULT) && expression != null
-				&& expression.walk()
-					.stream()
-					.anyMatch((part) -> part instanceof Expression.Binary operation
-							&& "+-*/%".contains(operation.operator()) && part.uses(column));
-	}
-
-	/**
-	 * Return whether it is a CHECK or a generated column that compares a column with
-	 * another value.
-	 */
-	boolean compares(String column) {
-		Expression expression = this.node.expression();
-		return !is(Kind.DEFAULT) && expression != null
-				&& expression.walk().stream().anyMatch((part) -> isComparison(part) && part.uses(column));
-	}
-
-	private static boolean isComparison(Expression part) {
-		return part instanceof Expression.Between || part instanceof Expression.In
-				|| part instanceof Expression.Binary operation && "<=>".indexOf(operation.operator().charAt(0)) >= 0;
+	void setExpression(String sql) throws SQLException {
+		String text = new Splice(this.node.body()).put(Objects.requireNonNull(this.node.expression()), sql).text();
+		this.node = (columns().isEmpty() ? ofTable(text) : of(columns().get(0), text)).node;
 	}
 
 	/**

@@ -9,8 +9,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
@@ -22,9 +20,8 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.SqlToken;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds, changes and drops columns.
@@ -264,7 +261,7 @@ final class ColumnActions {
 		boolean staysRowid = column == alteration.draft().rowidAlias()
 				&& SqlType.declared(translated.type()).kind() == SqlType.Kind.INTEGER;
 		boolean converts = using != null || !staysRowid && !column.type().equalsIgnoreCase(translated.type());
-		requireNoCalculation(alteration, column, translated);
+		Retranslation dependents = Retranslation.before(alteration, column, translated.type());
 		if (converts && !column.isGenerated()) {
 			alteration.convert(column, (using != null) ? using : Conversion.value(column, translated.type()));
 		}
@@ -274,45 +271,8 @@ final class ColumnActions {
 			}
 			Identities.drop(alteration, column);
 			column.takeType(translated);
+			dependents.run();
 			alteration.needsRebuild();
-		}
-	}
-
-	/**
-	 * The stored form of a calculation has the scale that its decimals had, and no longer
-	 * tells how it was written. That of a comparison tells a date from its midnight.
-	 */
-	private static void requireNoCalculation(Alteration alteration, Column column, Column translated)
-			throws SQLException {
-		SqlType old = SqlType.declared(column.type());
-		SqlType type = SqlType.declared(translated.type());
-		boolean decimals = (old.kind() == SqlType.Kind.DECIMAL || type.kind() == SqlType.Kind.DECIMAL)
-				&& (old.kind() != type.kind() || old.scale() != type.scale());
-		boolean days = old.kind().isTemporal() && type.kind().isTemporal()
-				&& (old.kind() == SqlType.Kind.DATE) != (type.kind() == SqlType.Kind.DATE);
-		for (SchemaObject trigger : (decimals || days) ? alteration.catalog().all("trigger")
-				: List.<SchemaObject>of()) {
-			// these are the calls by which a translated trigger rounds a decimal, or cuts
-			// a time
-			List<String> words = SqlTokens.all(trigger.sql()).stream().map(SqlToken::name).toList();
-			if (!trigger.isOfVersions() && !trigger.sql().contains(TimeTrigger.MARK)
-					&& Name.isAmong(alteration.name(), words)
-					&& trigger.sql().matches(days ? "(?s).*(\\bdate\\(|, 1, 10\\)).*" : "(?s).*round\\(round\\(.*")) {
-				Refusals.unlessTolerated(alteration.session().isStrict(),
-						"Changing the type of " + column.name() + " while the trigger " + trigger.name()
-								+ " converts such values",
-						"that keeps the rules of the old type: drop it first, and create it again afterwards");
-			}
-		}
-		for (Clause clause : alteration.draft().clauses()) {
-			if (decimals && clause.calculatesWith(column.name()) || days && clause.compares(column.name())) {
-				String part = clause.is(Kind.CHECK) ? "constraint " + ConstraintNames.of(alteration.draft()).get(clause)
-						: "generated column " + clause.columns().get(0);
-				Refusals.unlessTolerated(alteration.session().isStrict(),
-						"Changing the " + (days ? "type" : "decimals") + " of " + column.name() + " while the " + part
-								+ (days ? " compares it" : " calculates with it"),
-						"that keeps the rules of the old type: drop it first, and add it again afterwards");
-			}
 		}
 	}
 

@@ -223,14 +223,25 @@ final class ConstraintActions {
 			drop(alteration, clause);
 		}
 		else if (!ifExists) {
-			// the table that had the plain name may be gone, or have lost it
-			Clause key = name.matches("(?i).*_pkey\\d+")
-					? ConstraintNames.find(alteration.draft(), name.replaceFirst("\\d+$", "")) : null;
-			if (key == null || !key.name().isEmpty()) {
+			Clause other = underOtherName(alteration, name);
+			if (other == null) {
 				throw missing(alteration, name);
 			}
-			drop(alteration, key);
+			drop(alteration, other);
 		}
+	}
+
+	/**
+	 * Find the primary key for a statement that would fail otherwise. After {@code a} was
+	 * renamed to {@code b}, earlier releases also called it {@code b_pkey}. It may be
+	 * {@code b_pkey1} in PostgreSQL, if the table that had the plain name is gone or has
+	 * lost it.
+	 */
+	private static @Nullable Clause underOtherName(Alteration alteration, String name) throws SQLException {
+		Clause key = alteration.draft().primaryKey();
+		return (key != null && !Identities.isProvisional(key) && (key.name().isEmpty() || key.name().endsWith("_pkey"))
+				&& name.replaceFirst("\\d+$", "")
+					.equalsIgnoreCase(ConstraintNames.choose(alteration.draft(), key, List.of()))) ? key : null;
 	}
 
 	static void dropPrimaryKey(Alteration alteration) throws SQLException {
@@ -272,7 +283,10 @@ final class ConstraintActions {
 		SchemaObject index = uniqueIndex(alteration, name);
 		Clause clause = (index == null) ? find(alteration, name) : null;
 		if (index == null && clause == null) {
-			throw missing(alteration, name);
+			clause = underOtherName(alteration, name);
+			if (clause == null) {
+				throw missing(alteration, name);
+			}
 		}
 		Clause other = ConstraintNames.find(alteration.draft(), newName);
 		if (other != null && other != clause || uniqueIndex(alteration, newName) != null) {
@@ -284,8 +298,9 @@ final class ConstraintActions {
 		}
 		else if (clause != null && other != clause) {
 			// the others keep their implicit names
+			Kind kind = clause.kind();
 			ConstraintNames.of(alteration.draft()).forEach((each, implicit) -> {
-				if (each.is(clause.kind())) {
+				if (each.is(kind)) {
 					each.rename(implicit);
 				}
 			});

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,7 @@ record Parents(Catalog catalog) {
 	 * @param indexes the indexes of that table
 	 */
 	void require(Reference key, Draft own, List<SchemaObject> indexes) throws SQLException {
-		requireSimpleMatch(key);
+		warnOfFullMatch(key, own);
 		SQLException fault = key.parent().equalsIgnoreCase(own.table().name()) ? fault(key, own, indexes) : fault(key);
 		if (fault != null) {
 			throw fault;
@@ -70,7 +71,7 @@ record Parents(Catalog catalog) {
 	 * later, so only a strict connection refuses that.
 	 */
 	void checkDeclared(Reference key) throws SQLException {
-		requireSimpleMatch(key);
+		warnOfFullMatch(key, new Draft(key.child()));
 		SQLException fault = fault(key);
 		if (fault != null && (this.catalog.session().isStrict() || "42703".equals(fault.getSQLState()))) {
 			throw fault;
@@ -125,9 +126,13 @@ record Parents(Catalog catalog) {
 		}
 	}
 
-	private void requireSimpleMatch(Reference key) throws SQLException {
-		if (key.columns().size() > 1 && key.clause().node().reference().matchesFully()) {
-			Refusals.unlessTolerated(this.catalog.session().isStrict(), "MATCH FULL in the foreign key " + key,
+	private static void warnOfFullMatch(Reference key, Draft child) {
+		if (key.columns().size() > 1 && key.clause().node().reference().matchesFully()
+				&& !key.columns()
+					.stream()
+					.map(child::find)
+					.allMatch((column) -> column != null && column.has(Constraint.Kind.NOT_NULL))) {
+			Refusals.warn("MATCH FULL in the foreign key " + key,
 					"a key with one NULL is never checked: remove MATCH FULL, and add CHECK ((a IS NULL) = (b IS NULL))");
 		}
 	}

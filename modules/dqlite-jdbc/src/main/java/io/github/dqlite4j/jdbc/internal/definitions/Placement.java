@@ -146,6 +146,11 @@ public final class Placement {
 				|| this.schema.equals(this.path.schemas().alias()) && actual.equals(Schemas.PUBLIC)) {
 			return;
 		}
+		String unrecorded = this.path.unrecorded(this.schema, object);
+		if (unrecorded != null) {
+			this.warnings.accept(unrecorded);
+			return;
+		}
 		if (!this.path.finds(this.schema, actual)) {
 			throw SqlExceptions.syntax(wanted + " can't exist beside " + actual + "." + object.name()
 					+ ": a name is unique across the schemas of a database. Rename one, or give each tenant a database of its own. If they are the same, write its schema or set spring.datasource.hikari.schema"
@@ -163,6 +168,13 @@ public final class Placement {
 		if (written.isEmpty() && this.path.names().isEmpty() && !this.path.finds(Schemas.PUBLIC, actual)) {
 			throw SqlExceptions.syntax("IF EXISTS " + name + " may or may not mean " + actual + "." + name
 					+ ": write that name or public." + name + ", or set the search_path", "42P09");
+		}
+		for (String asked : written.isEmpty() ? this.path.names() : List.of(written)) {
+			if (!this.path.finds(written, actual) && this.path.unrecorded(asked, Member.table(name)) != null) {
+				this.warnings.accept(
+						"IF EXISTS leaves public.%1$s alone. If that is %2$s.%1$s of an earlier release, run ALTER TABLE public.%1$s SET SCHEMA %2$s"
+							.formatted(name, asked));
+			}
 		}
 		return this.path.finds(written, actual);
 	}
@@ -248,7 +260,8 @@ public final class Placement {
 		if (conditional && !exists(written, actual, name)) {
 			return null;
 		}
-		if (indexes.size() > 1 || !this.path.finds(written, actual)) {
+		if (indexes.size() > 1 || !this.path.finds(written, actual) && this.path
+			.unrecorded(written.isEmpty() ? this.schema : written, Member.table(indexes.get(0).table())) == null) {
 			throw SqlExceptions.syntax("The index " + (written.isEmpty() ? this.schema : written) + "." + name
 					+ " does not exist: write " + actual + "." + name + " if that is meant", "42704");
 		}

@@ -30,15 +30,12 @@ final class Refusals {
 	}
 
 	/**
-	 * Refuse a construct that has another effect than in PostgreSQL, or without
-	 * {@code strict} warn of it.
+	 * Warn of a construct that has another effect than in PostgreSQL. Not even
+	 * {@code strict} refuses it, because a release has accepted it, and an applied script
+	 * can't be edited.
 	 */
-	static void unlessTolerated(boolean strict, String construct, String remedy) throws SQLException {
-		SQLException refusal = unsupported(construct, remedy);
-		if (strict) {
-			throw refusal;
-		}
-		logger.warn("{}. The statement runs all the same, which strict=true prevents", refusal.getMessage());
+	static void warn(String construct, String remedy) {
+		logger.warn("{} has another effect than in PostgreSQL. {}{}", construct, ForeignSql.PREFIX, remedy);
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,12 +35,22 @@ public record SchemaCommands(SchemaSession session, SearchPath path) {
 	 * {@code public} keeps that meaning.
 	 */
 	public void create(Definition.CreateSchema create) throws SQLException {
-		if (create.name().equals("temp") || create.name().equals("main")) {
-			Refusals.unlessTolerated(this.session.isStrict() || create.name().equals("temp"),
-					"A schema " + create.name(),
-					"main means every schema, and temp the temporary tables: choose another name");
+		String remedy = "main means every schema, and temp the temporary tables: choose another name";
+		if (create.name().equals("temp")) {
+			throw Refusals.unsupported("A schema temp", remedy);
 		}
-		create(create.name());
+		if (create.name().equals("main")) {
+			Refusals.warn("A schema main", remedy);
+		}
+		String name = create.name();
+		create(name);
+		// if it exists but is empty, an earlier release may have created it without this
+		// row
+		if (schemas().hasPublicObjects() && !isPublic(name) && !schemas().isFirst(name)
+				&& !this.path.announced().contains(name) && Set.of(name).containsAll(schemas().names())
+				&& schemas().in(name).isEmpty()) {
+			new Remembered(this.session, Schemas.FIRST).put(name, "CREATE SCHEMA " + Quoting.name(name));
+		}
 	}
 
 	private void create(String name) throws SQLException {
@@ -162,6 +173,9 @@ public record SchemaCommands(SchemaSession session, SearchPath path) {
 	}
 
 	private void forget(String name) throws SQLException {
+		if (schemas().isFirst(name)) {
+			new Remembered(this.session, Schemas.FIRST).remove(name);
+		}
 		if (schemas().isCreated(name)) {
 			new Remembered(this.session, Schemas.CREATED).remove(name);
 			new Remembered(this.session, Schemas.FORMER).put(name, "DROP SCHEMA " + Quoting.name(name));

@@ -44,6 +44,11 @@ public interface SchemaSession {
 	String translate(TableDefinition part, Map<String, String> others) throws SQLException;
 
 	/**
+	 * Return the text to store for a trigger.
+	 */
+	String translate(String definition) throws SQLException;
+
+	/**
 	 * Run a query as it is written.
 	 * @param query the query
 	 * @param parameters texts and {@code Long}s

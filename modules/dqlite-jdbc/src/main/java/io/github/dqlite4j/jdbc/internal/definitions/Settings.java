@@ -81,8 +81,10 @@ final class Settings {
 					"a backslash is only an escape in E'…': write the texts that way, and remove the statement");
 		}
 		else if (name.equals("DATESTYLE")) {
-			require(restores || written.matches("(?i)(ISO|MDY|US|['\", ])++"), name, written,
-					"a date has its month first, unless the year is: write dates like 2026-11-21, and remove the statement");
+			if (!restores && !written.matches("(?i)(ISO|MDY|DMY|YMD|US|(NON)?EURO(PEAN)?|['\", ])++")) {
+				return (session) -> Refusals.warn("SET datestyle " + written,
+						"a date as a text is always like 2026-11-21: use to_char");
+			}
 		}
 		else if (name.equals("SQL_MODE")) {
 			require(!value.matches(".*(EMPTY_STRING_IS_NULL|ORACLE).*"), name, written, "remove the statement");

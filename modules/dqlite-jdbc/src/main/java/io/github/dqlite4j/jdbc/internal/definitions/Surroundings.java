@@ -23,13 +23,10 @@ interface Surroundings {
 	boolean isStrict();
 
 	/**
-	 * Refuse a construct on a strict connection, and warn of it on others.
+	 * Warn of a construct when the statement runs.
 	 */
-	default void tolerate(String construct, String remedy) throws SQLException {
-		boolean strict = isStrict();
-		if (!(this instanceof Unknown)) {
-			Refusals.unlessTolerated(strict, construct, remedy);
-		}
+	default void tolerate(String construct, String remedy) {
+		Refusals.warn(construct, remedy);
 	}
 
 	static Surroundings of(SchemaSession session) {
@@ -62,6 +59,11 @@ interface Surroundings {
 
 		boolean wasAsked() {
 			return this.asked;
+		}
+
+		@Override
+		public void tolerate(String construct, String remedy) {
+			this.asked = true;
 		}
 
 		@Override

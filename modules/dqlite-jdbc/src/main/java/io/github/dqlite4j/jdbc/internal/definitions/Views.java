@@ -58,8 +58,9 @@ final class Views {
 	}
 
 	/**
-	 * SQLite does not look at a new view. Its programs may create a view before the
-	 * tables.
+	 * SQLite does not look at a new view. Applied scripts may create one before its
+	 * tables and columns, or with SQL that only {@code strict} refuses. The statements
+	 * that use such a view fail.
 	 */
 	private static void requireRunnable(SchemaSession session, String name) throws SQLException {
 		try {
@@ -68,11 +69,13 @@ final class Views {
 		catch (SQLSyntaxErrorException ex) {
 			String reason = String.valueOf(ex.getMessage());
 			String message = "The view " + name + " can't run: " + reason;
-			if (session.isStrict() || !reason.startsWith("no such table") || reason.contains(ForeignSql.PREFIX)
-					|| CatalogViews.mayBeAsked(reason)) {
+			boolean comesLater = (reason.startsWith("no such table") || reason.startsWith("no such column"))
+					&& !reason.contains(ForeignSql.PREFIX) && !CatalogViews.mayBeAsked(reason);
+			SchemaObject view = new Catalog(session).named(new Name("", name));
+			if (!comesLater && !(session.isStrict() && view != null && isReadable(session, view))) {
 				throw new SQLSyntaxErrorException(message, ex.getSQLState(), ex.getErrorCode(), ex);
 			}
-			logger.warn("{}. It is created all the same, which strict=true prevents", message);
+			logger.warn("{}. It is created all the same", message);
 		}
 	}
 
@@ -101,9 +104,8 @@ final class Views {
 				List<String> before = List.copyOf(columnsOfViews(session, name.text()).keySet());
 				session.executeWithoutRules(DROP + (drop.conditional() ? " IF EXISTS " : " ") + name.place().text());
 				if (!before.isEmpty() && columnsOfViews(session, name.text()).size() < before.size()) {
-					Refusals.unlessTolerated(session.isStrict(),
-							"Dropping the view " + name.text() + " while " + before.get(0) + " selects from it",
-							"drop that first, or write CASCADE");
+					Refusals.warn("Dropping the view " + name.text() + " while " + before.get(0) + " selects from it",
+							"that view fails until this one is created again");
 				}
 			};
 		}

@@ -277,6 +277,10 @@ public final class Runner {
 		if (QueryPlan.isAskedBy(statement)) {
 			return QueryPlan.run(this, statement, call);
 		}
+		SqlStatement chosenPath = this.schemas.setConfig(statement, call);
+		if (chosenPath != null) {
+			return translateAndSend(chosenPath, call);
+		}
 		if (this.schemas.concerns(statement) && this.schemas.run(statement, call)) {
 			return Result.NO_CHANGES;
 		}

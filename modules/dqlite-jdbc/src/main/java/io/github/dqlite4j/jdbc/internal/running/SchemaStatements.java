@@ -251,6 +251,11 @@ final class SchemaStatements implements SchemaSession {
 	}
 
 	@Override
+	public String translate(String definition) throws SQLException {
+		return this.runner.translations().ofCurrentSchema(SqlParser.parse(definition).get(0)).statement().sql();
+	}
+
+	@Override
 	public List<List<String>> rows(String query, Object... parameters) throws SQLException {
 		return rows(this.executor, this.deadline, query, parameters);
 	}

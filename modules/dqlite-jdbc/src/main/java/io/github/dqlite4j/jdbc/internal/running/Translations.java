@@ -12,8 +12,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.FailureKind;
@@ -32,6 +30,7 @@ import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the statements of one connection, and keeps the results until the schema
@@ -119,7 +118,8 @@ final class Translations {
 			refresh(call.deadline());
 			Reading catalog = new Reading(this.tables, call.deadline());
 			catalog.earlier = earlier;
-			Translation translation = translator(catalog).translate(part, call.arguments(), null);
+			Translation translation = this.schemas.dateStyle()
+				.translate(translator(catalog), part, call.arguments(), null);
 			Doubt doubt = translation.doubt();
 			if (doubt != null) {
 				throw doubt.refusal();
@@ -151,6 +151,13 @@ final class Translations {
 	Translator.Catalog catalog(Deadline deadline) throws SQLException {
 		refresh(deadline);
 		return new Reading(this.tables, deadline);
+	}
+
+	/**
+	 * Forget the translations, because a setting has changed.
+	 */
+	void forget() {
+		this.cache.clear();
 	}
 
 	long generation() {
@@ -236,7 +243,12 @@ final class Translations {
 		this.tables.check(deadline);
 		Translator translator = new Translator(new Reading(this.tables, deadline), this.sessions.hasFunctions(), true,
 				this.sessions.cluster().options().strict(), true);
-		return accept(translator.translate(statement, new Object[0], null), statement, -1);
+		Translation translation = translator.translate(statement, new Object[0], null);
+		Doubt doubt = translation.doubt();
+		if (doubt != null && translator.needsTypes()) {
+			throw doubt.refusal();
+		}
+		return accept(translation, statement, -1);
 	}
 
 	/**
@@ -271,8 +283,8 @@ final class Translations {
 			Deadline deadline) throws SQLException {
 		Reading catalog = new Reading(this.tables, deadline);
 		SqlStatement answered = this.schemas.withCatalog(statement, deadline);
-		Translation translation = translator(catalog).translate(answered, arguments,
-				earlier.isEmpty() ? null : earlier.get(0).translation);
+		Translation translation = this.schemas.dateStyle()
+			.translate(translator(catalog), answered, arguments, earlier.isEmpty() ? null : earlier.get(0).translation);
 		Translated translated = accept(translation, statement,
 				(catalog.used && this.functions) ? (int) this.tables.version() : -1);
 		if (statement.sql().length() <= MAX_CACHED_LENGTH && statement.kind() != StatementKind.DEFINITION
@@ -287,11 +299,12 @@ final class Translations {
 	}
 
 	/**
-	 * Refuse a translation with a doubt if the connection is strict.
+	 * Refuse a translation with a doubt if the connection is strict. A definition only
+	 * gets a warning: a release has accepted it, and an applied script can't be edited.
 	 */
 	private Translated accept(Translation translation, SqlStatement original, int schemaVersion) throws SQLException {
 		Doubt doubt = translation.doubt();
-		if (doubt != null && this.sessions.cluster().options().strict()) {
+		if (doubt != null && this.sessions.cluster().options().strict() && !Translator.isStored(original)) {
 			throw doubt.refusal();
 		}
 		SqlStatement sent = translation.statement();

@@ -44,6 +44,11 @@ public final class Schemas {
 	 */
 	public static final String ALIAS = "schema alias";
 
+	/**
+	 * The kind of the row for the first schema of a database that already had objects.
+	 */
+	public static final String FIRST = "first schema";
+
 	private static final String TABLES = """
 			SELECT name, 'table' FROM main.sqlite_schema WHERE type IN ('table', 'view')
 			UNION ALL SELECT name, 'temporary' FROM sqlite_temp_schema WHERE type IN ('table', 'view')""";
@@ -63,6 +68,8 @@ public final class Schemas {
 	private final Map<Member, String> recorded = new LinkedHashMap<>();
 
 	private @Nullable String alias;
+
+	private @Nullable String first;
 
 	private Schemas() {
 	}
@@ -96,6 +103,9 @@ public final class Schemas {
 		else if (rowKind.equals(ALIAS)) {
 			this.alias = name;
 		}
+		else if (rowKind.equals(FIRST)) {
+			this.first = name;
+		}
 		else if (rowKind.equals(FORMER)) {
 			this.former.add(name);
 		}
@@ -127,6 +137,13 @@ public final class Schemas {
 	 */
 	public boolean isCreated(String schema) {
 		return this.created.contains(schema);
+	}
+
+	/**
+	 * Return whether a schema has the row {@link #FIRST}.
+	 */
+	public boolean isFirst(String schema) {
+		return schema.equals(this.first);
 	}
 
 	/**

@@ -101,6 +101,12 @@ public record SearchPath(Schemas schemas, List<String> names, Set<String> announ
 				|| written.isEmpty() && (object.isHistory() || this.mapped.contains(object))) {
 			return null;
 		}
+		for (String schema : written.isEmpty() ? this.names : List.of(written)) {
+			String warning = unrecorded(schema, object);
+			if (warning != null) {
+				return warning;
+			}
+		}
 		String asked = written.isEmpty() ? current() : written;
 		String problem = "The " + object.kind().word() + " " + asked + "." + object.name() + " does not exist, only "
 				+ actual + "." + object.name();
@@ -111,6 +117,23 @@ public record SearchPath(Schemas schemas, List<String> names, Set<String> announ
 		throw SqlExceptions.syntax(problem + ": write that name" + (written.isEmpty() ? ", or add " + actual
 				+ " to the search_path. Without search_path and spring.datasource.hikari.schema, all schemas are searched"
 				: "") + earlierRelease(asked, actual), "42P01");
+	}
+
+	/**
+	 * Let the first schema of the database find an object without a recorded one, if it
+	 * is on the path and the database had objects before it. Earlier releases ignored
+	 * {@code CREATE SCHEMA shop; SET search_path = shop}, so the tables of such a program
+	 * are in {@code public}. IF EXISTS does not ask this, and so never drops them by
+	 * mistake.
+	 * @return a warning if the object is found in this way, otherwise {@code null}
+	 */
+	public @Nullable String unrecorded(String schema, Schemas.Member object) {
+		if (!this.schemas.isFirst(schema) || !this.names.contains(schema)
+				|| !Schemas.PUBLIC.equals(this.schemas.of(object))) {
+			return null;
+		}
+		return "The %1$s public.%2$s is taken for %3$s.%2$s, because earlier releases recorded no schemas. If it belongs there, run ALTER %4$s public.%2$s SET SCHEMA %3$s"
+			.formatted(object.kind().word(), object.name(), schema, object.kind());
 	}
 
 	/**

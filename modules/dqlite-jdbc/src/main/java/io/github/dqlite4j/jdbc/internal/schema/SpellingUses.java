@@ -7,21 +7,29 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The places where a table tells the {@linkplain OtherSpellings spellings} of a value
  * apart. Its keys and its stored SQL compare what is stored, by the rules of SQLite.
  */
 public final class SpellingUses {
+
+	private static final Logger logger = LoggerFactory.getLogger("io.github.dqlite4j.sql");
+
+	private static final Set<String> warned = ConcurrentHashMap.newKeySet();
 
 	private static final Set<String> ABOUT_SPELLING = Set.of("DATETIME", "TIME", "STRFTIME", "LENGTH", "UPPER",
 			"TYPEOF", "GLOB", "LIKE");
@@ -45,6 +53,8 @@ public final class SpellingUses {
 	private final Map<String, Set<String>> neighbours = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
 	private final Map<String, String> texts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+
+	private final Map<String, Set<String>> warnings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
 	/**
 	 * Find the uses.
@@ -124,8 +134,8 @@ public final class SpellingUses {
 			int first = (i > 1 && tokens.get(i - 1).is('.')) ? i - 2 : i;
 			if (column != null && hasSpellings(column) && !assigned && (first == i
 					|| Stream.of("new", "old", column.table()).anyMatch(tokens.get(first).name()::equalsIgnoreCase))) {
-				noteText(column, operand(tokens, i, 1));
-				noteText(column, operand(tokens, first, -1));
+				noteText(column, operand(tokens, i, 1), tokens);
+				noteText(column, operand(tokens, first, -1), tokens);
 			}
 		}
 	}
@@ -148,13 +158,34 @@ public final class SpellingUses {
 		return null;
 	}
 
-	private void noteText(Table.Column column, @Nullable SqlToken token) throws SQLException {
+	private void noteText(Table.Column column, @Nullable SqlToken token, List<SqlToken> definition)
+			throws SQLException {
 		if (token != null && token.text().startsWith("'")) {
 			Object stored = new StoredValues(column.type(), column.fullName(), false).apply(token.name());
 			if (!token.name().equals(String.valueOf(stored))) {
 				this.texts.putIfAbsent(column.name(), token.name());
+				this.warnings.computeIfAbsent(column.name(), (name) -> new TreeSet<>())
+					.add("%1$s compares %2$s with %3$s, and misses that value in its stored form %4$s. Drop it, and define it again with %5$s IN (%4$s, %3$s)"
+						.formatted(describe(definition), column.fullName(), token.text(),
+								(stored instanceof String text) ? Quoting.literal(text) : stored, column.name()));
 			}
 		}
+	}
+
+	private static String describe(List<SqlToken> definition) {
+		if (!definition.get(0).is("CREATE")) {
+			return "A CHECK or generated column";
+		}
+		return definition.get(1).is("UNIQUE")
+				? "The unique index " + definition.get(3).name() + " admits duplicates: it"
+				: (definition.get(1).is("INDEX") ? "The index " : "The trigger ") + definition.get(2).name();
+	}
+
+	/**
+	 * Name the definitions that have a {@link #comparedText} for a column, once in a JVM.
+	 */
+	public void warnOfComparedText(String column) {
+		this.warnings.getOrDefault(column, Set.of()).stream().filter(warned::add).forEach(logger::warn);
 	}
 
 	/**

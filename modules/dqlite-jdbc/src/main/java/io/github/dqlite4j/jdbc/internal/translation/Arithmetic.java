@@ -40,7 +40,9 @@ final class Arithmetic {
 		}
 		boolean approximate = left.is(Kind.DOUBLE) || right.is(Kind.DOUBLE);
 		if (!approximate && (isDecimalBeside(left, right) || isDecimalBeside(right, left))) {
-			if (left.column() != null && left.is(Kind.DECIMAL) || right.column() != null && right.is(Kind.DECIMAL)) {
+			boolean translated = context.isStrictTrigger() && !left.is(Form.DIGITS) && !right.is(Form.DIGITS);
+			if (!translated && (left.column() != null && left.is(Kind.DECIMAL)
+					|| right.column() != null && right.is(Kind.DECIMAL))) {
 				context.doubtIfLeftAsWritten(
 						"SQLite calculates with a decimal as a double, or as an integer if it has no fraction",
 						"cast it, which makes the driver translate this part: price::numeric / 4");

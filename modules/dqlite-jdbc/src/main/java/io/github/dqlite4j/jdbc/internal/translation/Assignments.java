@@ -70,8 +70,8 @@ final class Assignments {
 	}
 
 	String sql(Table.@Nullable Column column, Value given) throws SQLException {
-		Value value = (column != null && column.type().kind().isTemporal()) ? TimeLiterals.forColumn(given, column)
-				: given;
+		Value value = (column != null && column.type().kind().isTemporal())
+				? TimeLiterals.forColumn(this.context, given, column) : given;
 		if (column == null) {
 			ArrayValues.refuse(value, "A view or an unknown column that is given");
 			return DecimalSql.loose(this.context, value);
@@ -144,7 +144,7 @@ final class Assignments {
 		Map<String, String> values = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 		for (Statement.Assignment assignment : assignments) {
 			List<String> names = assignment.columns();
-			this.spellings.doubt(names, assignment.value().place());
+			this.spellings.warnOfComparedTexts(names);
 			List<Expression> items = (names.size() > 1 && assignment.value() instanceof Expression.Group row)
 					? row.items() : List.of(assignment.value());
 			if (items.size() == names.size()) {

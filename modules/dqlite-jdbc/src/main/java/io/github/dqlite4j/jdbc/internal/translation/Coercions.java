@@ -14,7 +14,6 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
-import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
@@ -138,11 +137,8 @@ final class Coercions {
 		int digits = StoredValues.digits(type, context.isStrict());
 		boolean shifts = value.kind().isTemporal() && value.is(Kind.INSTANT) != (type.kind() == Kind.INSTANT)
 				|| value.sql().contains("'now'") && !value.is(Kind.INSTANT);
-		if (context.isStrictTrigger() && !casts && shifts && !value.is(Form.SPELLED) && !context.isInUtc()) {
-			context.doubt(
-					"A trigger would store the time of UTC in " + name + ", and a statement that of " + context.zone(),
-					new Place("", 0, 0),
-					"declare the columns as TIMESTAMP WITH TIME ZONE, or write datetime('now') for UTC");
+		if (context.isStrictTrigger() && !casts && shifts && !value.is(Form.SPELLED)) {
+			context.needsZone();
 		}
 		if (type.kind() == Kind.INSTANT) {
 			String utc = TimeSql.utc(context, value);

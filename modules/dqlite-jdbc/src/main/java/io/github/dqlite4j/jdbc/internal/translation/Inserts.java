@@ -94,7 +94,7 @@ final class Inserts {
 		}
 		this.context.sequences().number(SequenceCalls.ONCE);
 		this.defaultNotes = this.assignments.spellings().takeNotes();
-		this.assignments.spellings().doubt(allNames(), this.insert.target().place());
+		this.assignments.spellings().warnOfComparedTexts(allNames());
 		if (list != null && !this.defaults.isEmpty()) {
 			this.text.put((query != null) ? list.behind() : list, (query != null) ? ", " + added
 					: "(" + added + ") VALUES (" + String.join(", ", adopted(row(List.of(), -1))) + ")");

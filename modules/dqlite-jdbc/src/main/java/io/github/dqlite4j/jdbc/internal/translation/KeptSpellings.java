@@ -12,11 +12,9 @@ import java.util.TreeMap;
 import io.github.dqlite4j.jdbc.internal.schema.OtherSpellings;
 import io.github.dqlite4j.jdbc.internal.schema.SpellingUses;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
-import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
@@ -50,21 +48,12 @@ final class KeptSpellings {
 	}
 
 	/**
-	 * Note a doubt if stored SQL compares a written column with a text. No spelling then
-	 * serves both that SQL and a query such as {@code WHERE active}.
+	 * Warn if stored SQL compares a written column with a text. No spelling then serves
+	 * both that SQL and a query such as {@code WHERE active}.
 	 */
-	void doubt(Collection<String> written, Place place) throws SQLException {
-		for (String name : written) {
-			String text = (this.table != null) ? uses().comparedText(name) : null;
-			Table.Column column = (this.table != null && text != null) ? this.table.column(name) : null;
-			if (column != null && text != null) {
-				String stored = Literals.of(new StoredValues(column.type(), name, false).apply(text));
-				this.context.doubt(
-						"A trigger, index, CHECK or generated column compares " + column.fullName() + " with "
-								+ Quoting.literal(text) + ", and misses that value in its stored form " + stored,
-						place, "define it again with " + column.name() + " IN (" + stored + ", " + Quoting.literal(text)
-								+ ")");
-			}
+	void warnOfComparedTexts(Collection<String> written) {
+		if (this.table != null) {
+			written.forEach(uses()::warnOfComparedText);
 		}
 	}
 

@@ -1,5 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -11,6 +13,8 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,17 +63,62 @@ final class StoredMeaning {
 	}
 
 	/**
-	 * Return the first comparison of a boolean with a text, or {@code null}. No
-	 * translation would be right for both new and old rows.
+	 * Return a part of an index in which the texts beside booleans mean their values:
+	 * {@code gone = 'f'} becomes {@code (gone = false OR gone IN (0, 'f'))}. The engine
+	 * uses the index for a query with the first half. The second one keeps the rows that
+	 * have stored the text.
 	 */
-	@Nullable Doubt booleanAsText(Expression expression) {
-		return expression.walk()
-			.stream()
-			.filter((part) -> comparesSpellings(part, SqlType.Kind.BOOLEAN::equals))
-			.findFirst()
-			.map((part) -> new Doubt("An index compares a boolean with a text", part.place(),
-					"write true or false, or IN (1, 'Y') if old rows have such a text"))
-			.orElse(null);
+	String withBooleans(Expression expression) throws SQLException {
+		Splice text = new Splice(expression.place());
+		for (Expression part : expression.walk()) {
+			String translated = comparesSpellings(part, SqlType.Kind.BOOLEAN::equals) ? ofBoolean(part) : null;
+			if (translated != null) {
+				text.put(part, translated);
+			}
+		}
+		return text.text();
+	}
+
+	private @Nullable String ofBoolean(Expression comparison) throws SQLException {
+		if (comparison instanceof Expression.In in) {
+			return ofBoolean(in.value(), in.negated(), in.items());
+		}
+		if (comparison instanceof Expression.Binary test && Set.of("=", "<>").contains(test.operator())) {
+			boolean first = kind(test.left()) == SqlType.Kind.BOOLEAN;
+			return ofBoolean(first ? test.left() : test.right(), test.operator().equals("<>"),
+					List.of(first ? test.right() : test.left()));
+		}
+		return null;
+	}
+
+	private static @Nullable String ofBoolean(Expression column, boolean negated, List<Expression> texts)
+			throws SQLException {
+		List<String> values = new ArrayList<>();
+		for (Expression text : texts) {
+			if (!(text.bare() instanceof Expression.Literal literal
+					&& Conversions.convert(literal.value(), "boolean", -1, null) instanceof Long number)) {
+				return null;
+			}
+			values.addAll(List.of(number.toString(), literal.place().text()));
+		}
+		String name = column.place().text();
+		String list = " IN (" + String.join(", ", values) + ")";
+		return negated ? name + " NOT" + list
+				: "(" + name + " = " + values.get(0).equals("1") + " OR " + name + list + ")";
+	}
+
+	/**
+	 * Return the first comparison of a boolean with a text that {@link #withBooleans}
+	 * leaves, or {@code null}.
+	 */
+	@Nullable Doubt booleanAsText(Expression expression) throws SQLException {
+		for (Expression part : expression.walk()) {
+			if (comparesSpellings(part, SqlType.Kind.BOOLEAN::equals) && ofBoolean(part) == null) {
+				return new Doubt("An index compares a boolean with a text", part.place(),
+						"write true or false, or IN (1, 'Y') if old rows have such a text");
+			}
+		}
+		return null;
 	}
 
 	static boolean hasOtherPattern(Expression.Like like) {

@@ -8,8 +8,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredDefault;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -27,6 +25,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the expressions that a schema keeps. The result has only the functions that
@@ -239,10 +238,17 @@ final class StoredSql {
 	static boolean needsTables(Parsed<Statement> parsed) {
 		Statement tree = parsed.tree();
 		return tree instanceof Definition.Trigger
-				|| tree instanceof Statement.Index index && (index.unique()
+				|| tree instanceof Statement.Index index && (index.unique() || hasText(index.where())
 						|| index.terms().stream().anyMatch((term) -> IndexedExpressions.target(term) != null))
 				|| (tree instanceof Statement.Derived || tree instanceof Statement.Index)
 						&& (!parsed.spellings().isEmpty() || ForeignCalls.occurIn(parsed.sql()));
+	}
+
+	private static boolean hasText(@Nullable Expression condition) {
+		return condition != null && condition.walk()
+			.stream()
+			.anyMatch((part) -> part instanceof Expression.Literal literal
+					&& literal.kind() == Expression.Literal.Kind.TEXT);
 	}
 
 	/**
@@ -294,7 +300,7 @@ final class StoredSql {
 			this.doubt = (this.doubt != null) ? this.doubt : new StoredMeaning(table).booleanAsText(part);
 			String cast = (index.unique() || part == index.where()) ? null
 					: IndexedExpressions.ofCast(part, scope(table.name(), Relation.of(table)));
-			text.put(part, (cast != null) ? cast : ofIndex(part.place(), table, index.unique()));
+			text.put(part, (cast != null) ? cast : ofIndex(part, table, index.unique()));
 		}
 		this.doubt = index.unique() ? this.doubt : null;
 	}
@@ -324,7 +330,14 @@ final class StoredSql {
 		}
 	}
 
-	private String ofIndex(Place part, Table table, boolean unique) throws SQLException {
+	private String ofIndex(Expression expression, Table table, boolean unique) throws SQLException {
+		String written = expression.place().text();
+		StoredMeaning meaning = new StoredMeaning(table);
+		// what is translated as a whole gets its booleans that way
+		boolean whole = isForeign(written, Respelling.expression(written))
+				|| unique && this.strict && meaning.in(expression) != null;
+		String sql = whole ? written : meaning.withBooleans(expression);
+		Place part = sql.equals(written) ? expression.place() : new Place(sql, 0, sql.length());
 		String exact = unique ? exact(Context.stored(NO_TABLES, NOW_IN_CHECK), part.text(), part, table, null) : null;
 		return (exact != null) ? exact
 				: condition(Context.stored(NO_TABLES, NOW_IN_CHECK), part, scope(table.name(), Relation.of(table)));
@@ -347,7 +360,7 @@ final class StoredSql {
 				continue;
 			}
 			try {
-				String sql = new StoredSql(NO_TABLES, true).ofIndex(part.place(), table, true);
+				String sql = new StoredSql(NO_TABLES, true).ofIndex(part, table, true);
 				Expression stored = StatementParser.expression(sql);
 				if (stored != null && isInUniqueIndex(stored, table)) {
 					text.put(part, sql);

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
 import org.jspecify.annotations.Nullable;
 
@@ -60,10 +61,10 @@ final class TimeLiterals {
 	}
 
 	/**
-	 * Like {@link #standard}, but refuse a literal that could not be read from a column
+	 * Like {@link #standard}, but warn of a literal that could not be read from a column
 	 * of times. A number can, and words are left to {@link Coercions}.
 	 */
-	static Value forColumn(Value given, Table.Column column) throws SQLException {
+	static Value forColumn(Context context, Value given, Table.Column column) throws SQLException {
 		Value value = standard(given);
 		String text = value.text();
 		// an earlier release may have stored such a default
@@ -71,7 +72,11 @@ final class TimeLiterals {
 				&& !text.strip()
 					.matches("(?i)-?infinity|epoch|today|tomorrow|yesterday|now(\\(\\))?|-?\\d++(\\.\\d++)?")
 				&& !String.valueOf(column.defaultValue()).contains(value.sql())) {
-			new TimeValue(text).stored(column.type().kind(), -1, column.fullName());
+			if (context.isStrict()) {
+				new TimeValue(text).stored(column.type().kind(), -1, column.fullName());
+			}
+			context.doubt("A text that is no valid date or time is stored in " + column.fullName(), new Place("", 0, 0),
+					"write NULL, or a date such as 2026-11-21");
 		}
 		return value;
 	}

@@ -70,6 +70,13 @@ public record Translator(Catalog catalog, boolean functions, boolean strict, boo
 	}
 
 	/**
+	 * Return whether a statement is a definition that runs no query.
+	 */
+	public static boolean isStored(SqlStatement statement) {
+		return statement.kind() == StatementKind.DEFINITION && !definesByQuery(statement);
+	}
+
+	/**
 	 * Return whether the translation of a definition needs the tables that exist before
 	 * it.
 	 */
@@ -91,7 +98,7 @@ public record Translator(Catalog catalog, boolean functions, boolean strict, boo
 	 */
 	public Translation translate(SqlStatement statement, @Nullable Object[] arguments, @Nullable Translation earlier)
 			throws SQLException {
-		if (statement.kind() == StatementKind.DEFINITION && !definesByQuery(statement)) {
+		if (isStored(statement)) {
 			Definitions definitions = new Definitions(this);
 			return new Translation(statement.withSql(definitions.translate(statement)),
 					Translation.slots(arguments.length), definitions.doubt());
