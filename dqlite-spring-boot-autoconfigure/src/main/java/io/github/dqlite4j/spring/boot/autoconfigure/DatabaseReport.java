@@ -1,23 +1,36 @@
 package io.github.dqlite4j.spring.boot.autoconfigure;
 
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
+import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.jdbc.DqliteDataSource;
+import io.github.dqlite4j.jdbc.internal.schema.ComparedTexts;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.Leftover;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.EnvironmentAware;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.StandardEnvironment;
@@ -25,12 +38,16 @@ import org.springframework.core.env.StandardEnvironment;
 /**
  * Logs which database the application uses, and warns of settings for another one. The
  * warnings come before any bean is created, because these settings often make one fail.
+ * Once the migrations have run, it also names the indexes that miss their rows.
  */
-final class DatabaseReport implements BeanFactoryPostProcessor, BeanPostProcessor, EnvironmentAware {
+final class DatabaseReport implements BeanFactoryPostProcessor, BeanPostProcessor, EnvironmentAware,
+		ApplicationListener<ApplicationReadyEvent> {
 
 	private static final Logger logger = LoggerFactory.getLogger(DatabaseReport.class);
 
 	private Environment environment = new StandardEnvironment();
+
+	private volatile @Nullable ConnectionOptions used;
 
 	@Override
 	public void setEnvironment(Environment environment) {
@@ -93,11 +110,37 @@ final class DatabaseReport implements BeanFactoryPostProcessor, BeanPostProcesso
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		if (bean instanceof DqliteConnectionDetails details) {
 			ConnectionOptions options = details.getConnectionOptions();
+			this.used = options;
 			logger.info("Using the dqlite database {} {} {}, {}", options.database().value(),
 					(details instanceof EmbeddedNodeConnectionDetails) ? "with an embedded node, at" : "at",
 					options.nodes(), options.strict() ? "strict" : "not strict");
 		}
 		return bean;
+	}
+
+	/**
+	 * An application may start without its database, so this waits only briefly. The
+	 * first write to such an index names it too.
+	 */
+	@Override
+	public void onApplicationEvent(ApplicationReadyEvent event) {
+		ConnectionOptions options = this.used;
+		if (options == null) {
+			return;
+		}
+		DqliteDataSource source = new DqliteDataSource(options);
+		try {
+			// a connection would wait for the quorum
+			new ClusterAdministration(Cluster.shared(options), Duration.ofSeconds(1)).leader();
+			source.setLoginTimeout(1);
+			try (Connection connection = source.getConnection(); Statement statement = connection.createStatement()) {
+				statement.setQueryTimeout(1);
+				ComparedTexts.warn(statement);
+			}
+		}
+		catch (IOException | SQLException ex) {
+			logger.debug("The indexes were not checked at the start", ex);
+		}
 	}
 
 }

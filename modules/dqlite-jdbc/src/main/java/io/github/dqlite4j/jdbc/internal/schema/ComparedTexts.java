@@ -1,0 +1,35 @@
+package io.github.dqlite4j.jdbc.internal.schema;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+
+/**
+ * Searches a whole database for the indexes that {@linkplain SpellingUses#comparedText
+ * compare a column with a text}, as in {@code WHERE deleted = 'false'}.
+ */
+public final class ComparedTexts {
+
+	private static final String PARTIAL_INDEXES = SqlParser.verbatim("""
+			SELECT t.sql, i.sql FROM sqlite_schema i JOIN sqlite_schema t ON t.name = i.tbl_name AND t.type = 'table'
+			WHERE i.type = 'index' AND i.sql LIKE '%WHERE%''%'""");
+
+	private ComparedTexts() {
+	}
+
+	/**
+	 * Log each such index with its repair.
+	 */
+	public static void warn(Statement statement) throws SQLException {
+		try (ResultSet rows = statement.executeQuery(PARTIAL_INDEXES)) {
+			while (rows.next()) {
+				Table table = new Table(rows.getString(1), List.of(rows.getString(2)));
+				table.columns().forEach((column) -> table.spellingUses().warnOfComparedText(column.name()));
+			}
+		}
+	}
+
+}
