@@ -73,21 +73,22 @@ class DbmsTests {
 			"><preConditions onFail='MARK_RAN'><not><dbms type='postgresql'/></not></preConditions><sql>" })
 	void runsWhatIsMeantForOtherDatabases(String start) throws Exception {
 		List<String> log = new ArrayList<>();
-Logger logger = new AbstractLogger() {
-@Override
-public void log(Level level, String message, Throwable failure) {
-log.add(level + " " + message);
-}
-};
-LogService service = new JavaLogService() {
-@Override
-@SuppressWarnings("rawtypes")
-public Logger getLog(Class type) {
-return logger;
-}
-};
-		Scope.child(Scope.Attr.logService.name(), service, () -> update(JOB + ONLY + "<changeSet id='others' author='ada' "
-				+ start + "create index other on job (owner)</sql></changeSet>"));
+		Logger logger = new AbstractLogger() {
+			@Override
+			public void log(Level level, String message, Throwable failure) {
+				log.add(level + " " + message);
+			}
+		};
+		LogService service = new JavaLogService() {
+			@Override
+			@SuppressWarnings("rawtypes")
+			public Logger getLog(Class type) {
+				return logger;
+			}
+		};
+		Scope.child(Scope.Attr.logService.name(), service,
+				() -> update(JOB + ONLY + "<changeSet id='others' author='ada' " + start
+						+ "create index other on job (owner)</sql></changeSet>"));
 		assertThat(objects()).containsExactly("job", "other");
 		assertThat(log.toString()).contains("WARNING Left out on dqlite: The change set only",
 				"WARNING Applied on dqlite: The change set others");
