@@ -82,6 +82,12 @@
 			<artifactId>archunit-junit5</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<!-- build/record-sql.sh -->
+		<dependency>
+			<groupId>org.junit.platform</groupId>
+			<artifactId>junit-platform-launcher</artifactId>
+			<scope>test</scope>
+		</dependency>
 		<!-- the superclasses of the dialects -->
 		<dependency>
 			<groupId>org.hibernate.orm</groupId>
