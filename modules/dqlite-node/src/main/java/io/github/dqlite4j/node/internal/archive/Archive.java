@@ -92,6 +92,15 @@ public final class Archive {
 		return new HistoryStore(this.store, historyId).isBlank(directory);
 	}
 
+	/**
+	 * Return the older clusters that are known to have run after a history had begun.
+	 */
+	public List<String> stillRunningAt(String history) throws IOException {
+		List<HistoryName> names = HistoryName.list(this.store);
+		HistoryName name = names.stream().filter((each) -> each.id().equals(history)).findFirst().orElse(null);
+		return (name != null) ? new HistoryChoice(this.store).stillRunningAt(name, names) : List.of();
+	}
+
 	private HistoryStore named(String id) throws IOException {
 		List<String> ids = historyIds();
 		if (!ids.contains(id)) {

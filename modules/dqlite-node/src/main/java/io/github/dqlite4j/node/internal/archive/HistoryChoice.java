@@ -98,6 +98,14 @@ final class HistoryChoice {
 
 	private boolean hasCommittedSince(HistoryStore older, HistoryName newer, Origin origin) throws IOException {
 		List<String> pair = List.of(older.id(), newer.id());
+		if (origin.describe().isEmpty() && origin.endOf(older.id()).isPresent()) {
+			// it was not founded from this archive, and may have run long before it wrote
+			// here
+			long first = times(newer).findFirst().orElse(newer.begun());
+			if (older.tail().logs().stream().anyMatch((log) -> log.latest() > first)) {
+				return true;
+			}
+		}
 		Long end = origin.endOf(older.id()).orElse(this.compared.get(pair));
 		if (end != null) {
 			return older.list(Item.Kind.LOG, end + 1).stream().anyMatch(Item::hasData);

@@ -72,6 +72,10 @@ final class OverlapWatch {
 	}
 
 	private void look(List<HistoryName> names, int place) throws IOException {
+		if (this.recovered != null) {
+			Origin.noteRecovery(this.history, this.recovered, this.spool.temporary());
+			this.recovered = null;
+		}
 		List<String> others = new ArrayList<>(this.choice.stillRunningAt(names.get(place), names));
 		for (HistoryName newer : names.subList(place + 1, names.size())) {
 			others.add(newer.id());
@@ -88,10 +92,6 @@ final class OverlapWatch {
 			logger.warn("{}", found);
 		}
 		this.problem = found;
-		if (this.recovered != null) {
-			Origin.noteRecovery(this.history, this.recovered, this.spool.temporary());
-			this.recovered = null;
-		}
 	}
 
 	/**

@@ -27,14 +27,18 @@ record RestoreRecord(ArchiveStore store, RestoreSource source) {
 
 	/**
 	 * Return one of the histories that has begun with this source. A start that failed
-	 * has a record, but no history, or one with nothing in it.
+	 * has a record, but no history, or one with nothing in it. A rehearsal does not count
+	 * either: the history that the source names has gone on beside it.
 	 * @param directory a place for downloads
 	 */
 	Optional<String> findAmong(List<String> histories, Path directory) throws IOException {
 		Set<String> names = new HashSet<>();
 		this.store.list(FOLDER, "", (name, size) -> names.add(name));
 		for (String history : histories) {
-			if (names.contains(name(history)) && !new Archive(this.store).isBlank(history, directory)) {
+			if (names.contains(name(history)) && !new Archive(this.store).isBlank(history, directory)
+					&& new Archive(this.store).stillRunningAt(history)
+						.stream()
+						.noneMatch((older) -> older.equals(this.source.history()))) {
 				return Optional.of(history);
 			}
 		}

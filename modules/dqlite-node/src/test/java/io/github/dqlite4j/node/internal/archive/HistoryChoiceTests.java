@@ -100,6 +100,24 @@ class HistoryChoiceTests {
 	}
 
 	@Test
+	void rehearsalFromANamedHistoryDoesNotUseThatNameUp() throws Exception {
+		live("staging", "latest@" + id(0));
+		live("production", "latest");
+		assertAmbiguous(Moment.LATEST);
+		assertThat(live("second", "latest@" + id(0))).containsExactly("first", "production");
+	}
+
+	@Test
+	void rehearsalThatBeginsToWriteLaterIsNoSuccessor() throws Exception {
+		try (DqliteNode staging = restored("staging", "latest").setting(NodeKey.ARCHIVE_READ_ONLY, "true").start()) {
+			Sql.execute(url(staging, "app"), "DELETE FROM t");
+		}
+		live("production", "latest");
+		live("staging", "latest");
+		assertAmbiguous(Moment.LATEST);
+	}
+
+	@Test
 	void readOnlyRehearsalChangesNothing() throws Exception {
 		List<Path> before = files();
 		String time = Instant.now().toString();
