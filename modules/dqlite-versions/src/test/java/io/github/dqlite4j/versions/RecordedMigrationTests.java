@@ -98,6 +98,7 @@ class RecordedMigrationTests {
 					CREATE TEMP TABLE ids AS SELECT id FROM admins; DELETE FROM orders WHERE person IN (SELECT id FROM ids); DROP TABLE ids ! DEMOTE ! person
 					CREATE TABLE idle AS SELECT p.id FROM person p LEFT JOIN orders o ON o.person = p.id WHERE o.id IS NULL ! UPDATE orders SET person = 3 ! orders
 					TRUNCATE orders ! SELL ! orders
+					UPDATE orders SET id = id + 100 WHERE state = 'NEW' ! DELETE FROM orders WHERE id = 1 ! orders
 					DO $$ BEGIN IF EXISTS (SELECT 1 FROM admins) THEN CENTS; END IF; END $$ ! DEMOTE ! person
 					CREATE TABLE bin (id INT); WITH d AS (DELETE FROM orders WHERE qty = 1 RETURNING id) INSERT INTO bin SELECT id FROM d ! SELL ! orders
 					INSERT INTO person (id, role) VALUES (2, 'admin') ON CONFLICT (id) DO UPDATE SET role = excluded.role ! DEMOTE ! person
@@ -182,11 +183,13 @@ class RecordedMigrationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '!', quoteCharacter = '"', textBlock = """
-			ROLES ! SELECT 1 ! DEMOTE ! INSERT INTO person_role VALUES (1, 'editor')
-			ROLES ! HIRE ! DEMOTE ! SELECT 1
-			TOTAL ! UPDATE orders SET price = 2 ! UPDATE orders SET qty = 7 ! SELECT 1
-			""")
+	@CsvSource(delimiter = '!', quoteCharacter = '"',
+			textBlock = """
+					ROLES ! SELECT 1 ! DEMOTE ! INSERT INTO person_role VALUES (1, 'editor')
+					ROLES ! HIRE ! DEMOTE ! SELECT 1
+					CREATE TABLE stat (n INT PRIMARY KEY); INSERT INTO stat SELECT count(*) FROM person ! HIRE ! INSERT INTO person (id) VALUES (7) ! SELECT 1
+					TOTAL ! UPDATE orders SET price = 2 ! UPDATE orders SET qty = 7 ! SELECT 1
+					""")
 	void resultsThatCannotBeToldFromEditsAreRefused(String script, String before, String onMain, String inSameCommit)
 			throws SQLException {
 		run(this.branch, sql(before));
@@ -198,15 +201,48 @@ class RecordedMigrationTests {
 			.hasMessageContainingAll("both sides have run V2.sql", "new branch");
 	}
 
-	@Test
-	void generatedValuesOfMainStand() throws SQLException {
-		String script = "CREATE TABLE token (id SERIAL PRIMARY KEY, secret UUID); INSERT INTO token (secret) VALUES (gen_random_uuid())";
+	@ParameterizedTest
+	@ValueSource(strings = { "ALTER TABLE person ADD secret UUID DEFAULT gen_random_uuid()",
+			"ALTER TABLE person ADD nr SERIAL", "CREATE SEQUENCE s",
+			"CREATE TABLE token (id SERIAL PRIMARY KEY, secret UUID); INSERT INTO token (secret) VALUES (gen_random_uuid())" })
+	void generatedValuesOfMainStand(String script) throws SQLException {
 		migrate(this.branch, script);
 		migrate(this.main, script);
 		List<String> expected = content(this.main);
 		run(this.branch, "CALL dolt_merge('main')");
 		run(this.main, "CALL dolt_merge('f~1')", "CALL dolt_merge('f')");
 		assertThat(content(this.main)).isEqualTo(content(this.branch)).isEqualTo(expected);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "UPDATE orders SET state_id = 2 WHERE id = 2",
+			"UPDATE state SET code = 'OPEN' WHERE code = 'NEW'", "DELETE FROM state WHERE code = 'NEW'",
+			"INSERT INTO note VALUES (2)" })
+	void editThatUsesAKeyOfAnotherMeaningIsRefused(String edit) throws SQLException {
+		String script = """
+				CREATE TABLE state (id SERIAL PRIMARY KEY, code TEXT); CREATE TABLE note (state INT REFERENCES state);
+				INSERT INTO state (code) SELECT DISTINCT state FROM orders ORDER BY 1;
+				ALTER TABLE orders ADD state_id INT; UPDATE orders SET state_id = (SELECT id FROM state WHERE code = orders.state)""";
+		String write = "INSERT INTO orders (id, state) VALUES (3, 'LOST')";
+		String harmless = "UPDATE orders SET state_id = 1 WHERE id = 1; UPDATE orders SET qty = 9 WHERE id = 2";
+		migrate(this.branch, script);
+		commit(this.branch, edit);
+		run(this.main, write);
+		migrate(this.main, script);
+		assertThatThrownBy(() -> run(this.main, "CALL dolt_merge('f')"))
+			.hasMessageContaining("both sides have run V2.sql");
+		commit(this.branch, "CALL dolt_revert('HEAD'); " + harmless);
+		run(this.main, "CALL dolt_merge('f', '--theirs')");
+		assertThat(content(this.main)).isEqualTo(inARow(write, script, harmless));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "DELETE FROM log", "UPDATE log SET b = 2" })
+	void rowWithoutAKeyIsReadWhole(String write) throws SQLException {
+		commit(this.main, "CREATE TABLE log (a INT, b INT); INSERT INTO log VALUES (1, 1)");
+		run(this.branch, "CALL dolt_merge('main')");
+		migrate(this.branch, "UPDATE log SET a = 2");
+		assertThatThrownBy(() -> run(this.main, write, "CALL dolt_merge('f')")).hasMessageContaining("V2.sql");
 	}
 
 	@Test

@@ -164,7 +164,7 @@ final class MigrationStatements {
 		List<DataAccess.Read> reads = new ArrayList<>();
 		for (DataAccess.Read read : write.reads()) {
 			reads.add(!read.target() ? read
-					: new DataAccess.Read(read.table(), read.alias(), true,
+					: new DataAccess.Read(read.table(), read.alias(), true, read.combined(),
 							Stream.concat(read.columns().stream(), known.columns.stream()).distinct().toList(),
 							read.filters()));
 		}
@@ -192,7 +192,7 @@ final class MigrationStatements {
 			Table other = catalog.table(null, name);
 			if (other != null && !other.columns().isEmpty() && IntStream.range(1, tokens.size())
 				.anyMatch((i) -> tokens.get(i).name().equalsIgnoreCase(name) && !tokens.get(i - 1).is("INTO"))) {
-				reads.add(new DataAccess.Read(name, name, false, named(other, tokens), List.of()));
+				reads.add(new DataAccess.Read(name, name, false, true, named(other, tokens), List.of()));
 			}
 		}
 		return new Effects(List.copyOf(tables), named(table, tokens), reads);

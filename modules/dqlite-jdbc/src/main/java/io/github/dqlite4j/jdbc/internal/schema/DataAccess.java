@@ -21,10 +21,9 @@ public record DataAccess(Kind kind, String table, List<String> assigned, List<St
 	 * Return this access as if the statement had no WHERE.
 	 */
 	public DataAccess unfiltered() {
-		return new DataAccess(this.kind, this.table, this.assigned, this.sideEffects,
-				this.reads.stream()
-					.map((read) -> new Read(read.table, read.table, read.target, read.allColumns(), List.of()))
-					.toList());
+		return new DataAccess(this.kind, this.table, this.assigned, this.sideEffects, this.reads.stream()
+			.map((read) -> new Read(read.table, read.table, read.target, read.combined, read.allColumns(), List.of()))
+			.toList());
 	}
 
 	/**
@@ -47,10 +46,12 @@ public record DataAccess(Kind kind, String table, List<String> assigned, List<St
 	 * @param table the name of the table
 	 * @param alias its name in the filters
 	 * @param target whether these are the rows that it updates or deletes
+	 * @param combined whether a result may depend on several rows, as with count or LIMIT
 	 * @param columns the columns whose values it uses outside of the filters
 	 * @param filters the conditions that a row must all meet to be read
 	 */
-	public record Read(String table, String alias, boolean target, List<String> columns, List<Filter> filters) {
+	public record Read(String table, String alias, boolean target, boolean combined, List<String> columns,
+			List<Filter> filters) {
 
 		/**
 		 * Return the columns together with those of the filters.

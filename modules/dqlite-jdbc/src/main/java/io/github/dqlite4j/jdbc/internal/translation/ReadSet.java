@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.schema.DataAccess;
 import io.github.dqlite4j.jdbc.internal.schema.StoredType;
@@ -34,6 +35,9 @@ final class ReadSet {
 
 	private static final Set<String> OUTER = Set.of("LEFT", "RIGHT", "FULL");
 
+	private static final Pattern AGGREGATE = Pattern
+		.compile("COUNT|SUM|TOTAL|AVG|MIN|MAX|EVERY|MEDIAN|MODE|(BOOL_|BIT_|STDDEV|VAR|PERCENTILE).*|.*(AGG|GROUP_).*");
+
 	private final Translator.Catalog catalog;
 
 	private final DataAccesses.Conditions conditions;
@@ -49,13 +53,19 @@ final class ReadSet {
 
 	private final Set<String> openViews = new HashSet<>();
 
+	private boolean combined;
+
 	ReadSet(Translator.Catalog catalog, DataAccesses.Conditions conditions) {
 		this.catalog = catalog;
 		this.conditions = conditions;
 	}
 
 	List<DataAccess.Read> reads() {
-		return this.sources.stream().filter((source) -> source.table != null).map(Source::toRead).distinct().toList();
+		return this.sources.stream()
+			.filter((source) -> source.table != null)
+			.map((source) -> source.toRead(this.combined))
+			.distinct()
+			.toList();
 	}
 
 	/**
@@ -87,8 +97,21 @@ final class ReadSet {
 			condition(changesRow, List.of(target), uses);
 		}
 		expressions(change.order(), uses);
+		this.combined |= !change.order().isEmpty();
 		items(change.returning(), false, uses);
 		leave(uses);
+		List<String> key = (target.table != null) ? target.table.key(null) : List.of();
+		if (key.isEmpty() || change.assignments()
+			.stream()
+			.flatMap((assignment) -> assignment.columns().stream())
+			.anyMatch((column) -> key.stream().anyMatch(column::equalsIgnoreCase))) {
+			// without a key that lasts, a changed row is a new one that is made from all
+			// values of the old
+			Source whole = new Source(target.name, target.table, target.alias, false);
+			whole.readAll();
+			whole.filters.addAll(target.filters);
+			this.sources.add(whole);
+		}
 	}
 
 	void with(List<Query.CommonTable> with) throws SQLException {
@@ -109,6 +132,7 @@ final class ReadSet {
 	 */
 	private void query(Query query, boolean exists, Uses uses) throws SQLException {
 		with(query.with(), uses);
+		this.combined |= query.comparesRows() || !query.limit().isEmpty();
 		for (Query.Part part : query.parts()) {
 			if (part instanceof Query.Values values) {
 				expressions(values.rows(), uses);
@@ -118,6 +142,7 @@ final class ReadSet {
 				from(select.from(), select.where(), uses);
 				items(select.items(), exists && !query.comparesRows(), uses);
 				expressions(select.groups(), uses);
+				this.combined |= select.distinct() || !select.groups().isEmpty();
 				expression(select.having(), uses);
 				for (Expression.Window window : select.windows()) {
 					window(window, uses);
@@ -276,12 +301,15 @@ final class ReadSet {
 				resolve(name, uses);
 			}
 			else if (part instanceof Expression.Subquery subquery) {
+				this.combined = true;
 				query(subquery.query(), subquery.exists(), uses);
 			}
 			else if (part instanceof Expression.In in && in.query() != null) {
+				this.combined = true;
 				query(in.query(), false, uses);
 			}
 			else if (part instanceof Expression.Call call) {
+				this.combined |= call.window() != null || AGGREGATE.matcher(call.name()).matches();
 				expressions(call.order(), uses);
 				expression(call.filter(), uses);
 				window(call.window(), uses);
@@ -381,8 +409,8 @@ final class ReadSet {
 			return Quoting.name(column) + " " + type(column).declared() + type(column).collation();
 		}
 
-		DataAccess.Read toRead() {
-			return new DataAccess.Read(this.name, this.alias, this.target, List.copyOf(this.columns),
+		DataAccess.Read toRead(boolean combined) {
+			return new DataAccess.Read(this.name, this.alias, this.target, combined, List.copyOf(this.columns),
 					List.copyOf(this.filters));
 		}
 

@@ -123,7 +123,10 @@ final class Incoming implements MigrationRule.Timeline {
 
 	@Override
 	public Difference between(String from, String to, Set<String> tables) throws SQLException {
-		return this.states.difference(from, to, tables::contains);
+		Predicate<String> wanted = (table) -> tables.stream().anyMatch(table::equalsIgnoreCase);
+		Difference changes = this.states.difference(from, to, wanted);
+		changes.rows().keySet().removeIf(wanted.negate());
+		return changes;
 	}
 
 	@Override

@@ -52,7 +52,7 @@ record MigratingSide(String head, Difference changes, List<Alteration> log, List
 		return List.of(migration.name(), migration.checksum());
 	}
 
-	private Stream<MigrationRecord.Step> steps() {
+	Stream<MigrationRecord.Step> steps() {
 		return this.records.stream().flatMap((record) -> record.steps().stream());
 	}
 
@@ -75,7 +75,7 @@ record MigratingSide(String head, Difference changes, List<Alteration> log, List
 	}
 
 	/**
-	 * Return the tables whose rows a data statement may meet.
+	 * Return the tables whose rows a data statement or a calculated default may meet.
 	 */
 	Set<String> accessedTables() {
 		return accessedTables(this.log);
@@ -92,6 +92,10 @@ record MigratingSide(String head, Difference changes, List<Alteration> log, List
 			tables.addAll(access.sideEffects());
 			access.reads().forEach((read) -> tables.add(read.table()));
 		});
+		steps.stream()
+			.filter((step) -> step.change() != null && step.change().kind() == ColumnChange.Kind.ADD
+					&& step.change().calculates())
+			.forEach((step) -> tables.add(step.table()));
 		if (!tables.isEmpty()) {
 			Stream
 				.concat(steps.stream().flatMap((step) -> Stream.ofNullable(step.change())),

@@ -37,6 +37,11 @@ public final class MigrationRecorder implements MigrationObserver {
 	 */
 	private static final int MAX_FILTERED = 1000;
 
+	/**
+	 * The driver's table of sequences, whose rows differ from run to run of the same DDL.
+	 */
+	static final String SEQUENCES = "dqlite_sequence";
+
 	private final Database database;
 
 	private final Repository repository;
@@ -164,6 +169,10 @@ public final class MigrationRecorder implements MigrationObserver {
 	 * script.
 	 */
 	private void end(String history, Migration last) throws SQLException {
+		if (this.parent != null && last.rank() > this.lastRank && uncommittedTables().contains(SEQUENCES)) {
+			this.steps.add(new Step(SEQUENCES,
+					new DataAccess(DataAccess.Kind.INSERT, SEQUENCES, List.of(), List.of(), List.of()), null));
+		}
 		if (last.rank() > this.lastRank && !this.steps.isEmpty()) {
 			String head = this.repository.log().head().hash();
 			Map<String, String> digests = new TreeMap<>();

@@ -96,7 +96,7 @@ public final class MigrationRule {
 					"%s has run on " + this.branch.replace("%", "%%") + " without the incoming changes of %s",
 					"Run the script on the branch of these changes too, commit, and merge that branch; or make the changes again here");
 			refuse(shared.unresolved(),
-					"both sides have run %s on different rows of %s, and its results can't be told from other changes",
+					"both sides have run %s, and its results can't be separated from other changes of %s",
 					"Make the other changes again on a new branch from main, and delete the old one");
 		}
 		return new Sides.Recorded(forced, this.ours.recordedTables(), this.theirs.recordedTables(), shared.bases(),

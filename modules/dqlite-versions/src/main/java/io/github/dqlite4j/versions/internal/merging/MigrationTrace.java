@@ -2,6 +2,7 @@ package io.github.dqlite4j.versions.internal.merging;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -117,7 +118,11 @@ final class MigrationTrace {
 	 */
 	private void follow(String script, DataAccess access, Set<Hit> queried) throws SQLException {
 		Set<Hit> hits = (access.kind() == DataAccess.Kind.QUERY) ? queried : new LinkedHashSet<>(queried);
-		for (DataAccess.Read read : access.reads()) {
+		// the target comes last, because the other reads see its rows as they were
+		for (DataAccess.Read read : access.reads()
+			.stream()
+			.sorted(Comparator.comparing(DataAccess.Read::target))
+			.toList()) {
 			read(script, access, read, hits);
 		}
 		Table target = table(access.table());
@@ -151,7 +156,10 @@ final class MigrationTrace {
 	private void read(String script, DataAccess access, DataAccess.Read read, Set<Hit> hits) throws SQLException {
 		Table table = table(read.table());
 		boolean inPlace = read.target() && access.kind() != DataAccess.Kind.QUERY;
-		table.hits.stream().filter((hit) -> !hit.inPlace).forEach(hits::add);
+		boolean separate = access.reads().size() == 1 && !read.combined() && access.kind() != DataAccess.Kind.QUERY;
+		table.hits.stream()
+			.filter((hit) -> !hit.inPlace)
+			.forEach((hit) -> hits.add(new Hit(hit.script, hit.table, hit.change, false, hit.additive && separate)));
 		if (table.untraced) {
 			hits.add(new Hit(script, read.table(), null, inPlace, false));
 		}
@@ -170,8 +178,7 @@ final class MigrationTrace {
 			boolean matters = row.differsIn(both ? read.columns() : allColumns) || row.diverged && !inPlace;
 			// the merge itself sees to a row that is deleted
 			if (matters && !(inPlace && row.to == null && access.sideEffects().isEmpty())) {
-				hits.add(new Hit(script, row.change.table(), row.change, inPlace,
-						row.from == null && access.reads().size() == 1));
+				hits.add(new Hit(script, row.change.table(), row.change, inPlace, row.from == null && separate));
 			}
 			row.diverged |= matters && inPlace;
 			row.deletable |= inPlace && access.kind() == DataAccess.Kind.DELETE && without.get(i) != Match.NO;
@@ -222,6 +229,9 @@ final class MigrationTrace {
 				.filter((state) -> state.containsKey(column))
 				.forEach((state) -> state.put(change.to(), state.remove(column)));
 			case ADD -> {
+				// a default such as now() differs from run to run, like the result of a
+				// backfill
+				table.written |= change.calculates();
 				Object value = (states.isEmpty() || change.calculates()) ? TracedRow.unknown()
 						: Converter.convert(this.database, name, change, List.of(List.of())).get(0);
 				states.stream()
@@ -272,7 +282,8 @@ final class MigrationTrace {
 	 * @param table the changed table
 	 * @param change the row, or {@code null} if it is not known
 	 * @param inPlace whether it only matters for what becomes of this row itself
-	 * @param additive whether it is a new row for a statement that reads nothing else
+	 * @param additive whether it is a new row for a statement that takes each row by
+	 * itself
 	 */
 	record Hit(String script, String table, @Nullable RowChange change, boolean inPlace, boolean additive) {
 	}
@@ -306,6 +317,13 @@ final class MigrationTrace {
 		private boolean written;
 
 		private boolean rowsChanged;
+
+		/**
+		 * Return whether a statement may have inserted or deleted rows.
+		 */
+		boolean hasOtherRows() {
+			return this.rowsChanged;
+		}
 
 		private boolean isUntouched(String name, DataAccess.Filter filter) {
 			return name.equalsIgnoreCase(this.origin) && !this.untraced && !this.rowsChanged

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.internal.merging.MigrationTrace.Hit;
 import io.github.dqlite4j.versions.internal.storage.Alteration;
 import io.github.dqlite4j.versions.internal.storage.Database;
@@ -22,7 +23,6 @@ import io.github.dqlite4j.versions.internal.storage.History;
 import io.github.dqlite4j.versions.internal.storage.MigrationRecord;
 import io.github.dqlite4j.versions.internal.storage.Row;
 import io.github.dqlite4j.versions.internal.storage.RowChanges;
-import io.github.dqlite4j.versions.internal.storage.RowsDigest;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 import org.jspecify.annotations.Nullable;
 
@@ -46,9 +46,9 @@ final class SharedMigrations {
 
 	private final MigratingSide theirs;
 
-	private final Run yielding;
+	private final MigrationRun yielding;
 
-	private @Nullable Run prevailing;
+	private @Nullable MigrationRun prevailing;
 
 	private final Map<String, Sides.Base> bases = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
@@ -64,7 +64,7 @@ final class SharedMigrations {
 		this.timeline = timeline;
 		this.ours = ours;
 		this.theirs = theirs;
-		this.yielding = new Run(yielding);
+		this.yielding = new MigrationRun(database, timeline, yielding, other(yielding));
 		List<MigrationRecord> others = other(yielding).sharedWith(yielding);
 		boolean recorded = others.stream().allMatch((record) -> yielding.records().stream().anyMatch(record::isRunOf));
 		Set<String> tables = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
@@ -81,7 +81,27 @@ final class SharedMigrations {
 					.filter((hit) -> !hit.additive())
 					.forEach(this.unresolved::add);
 			}
+			else if (this.yielding.hasEdits()) {
+				findEditsOfUnmatchedRows(table);
+			}
 		}
+	}
+
+	private void findEditsOfUnmatchedRows(String table) throws SQLException {
+		List<Map<String, @Nullable Object>> inserted = this.yielding.inserted(table);
+		if (inserted.isEmpty()) {
+			return;
+		}
+		TableContent others = this.timeline
+			.tables(this.timeline.has(prevailing().commit) ? prevailing().commit : prevailing().side.head())
+			.read(table);
+		UnmatchedRows unmatched = new UnmatchedRows(table, inserted, others, this.yielding.side);
+		for (RowChange edit : this.yielding.laterEdits()) {
+			if (unmatched.areMeantBy(edit)) {
+				this.unresolved.add(new Hit(this.yielding.script(table), edit.table(), edit, false, false));
+			}
+		}
+		unmatched.derivedTables().forEach((name) -> this.unresolved.addAll(this.yielding.hits(name)));
 	}
 
 	Map<String, Sides.Base> bases() {
@@ -114,9 +134,10 @@ final class SharedMigrations {
 		return (side == this.ours) ? this.theirs : this.ours;
 	}
 
-	private Run prevailing() throws SQLException {
+	private MigrationRun prevailing() throws SQLException {
 		if (this.prevailing == null) {
-			this.prevailing = new Run(other(this.yielding.side));
+			this.prevailing = new MigrationRun(this.database, this.timeline, other(this.yielding.side),
+					this.yielding.side);
 		}
 		return this.prevailing;
 	}
@@ -126,6 +147,12 @@ final class SharedMigrations {
 	}
 
 	private boolean rebase(String table) throws SQLException {
+		if (table.equals(MigrationRecorder.SEQUENCES) && this.yielding.laterEdits()
+			.stream()
+			.anyMatch((edit) -> edit.from() == null && !edit.table().startsWith("dqlite_"))) {
+			// new rows may have numbers that the other side's sequence has yet to give
+			return false;
+		}
 		TableContent migrated = this.yielding.content(table);
 		if (migrated == null
 				|| !this.yielding.hits(table).isEmpty() && !prevailing().hits(table).stream().allMatch(Hit::inPlace)) {
@@ -178,7 +205,7 @@ final class SharedMigrations {
 			return null;
 		}
 		Map<List<@Nullable Object>, Map<String, @Nullable Object>> rows = byKey(migrated, key);
-		TableContent other = edits.stream().anyMatch((edit) -> edit.diverged && edit.from != null)
+		TableContent other = edits.stream().anyMatch((edit) -> (edit.diverged || edit.to == null) && edit.from != null)
 				? prevailing().content(table) : null;
 		Map<List<@Nullable Object>, Map<String, @Nullable Object>> twins = (other != null) ? byKey(other, key)
 				: Map.of();
@@ -232,109 +259,6 @@ final class SharedMigrations {
 			rows.put(RowChanges.values(key, TracedRow.cells(row)), row);
 		}
 		return rows;
-	}
-
-	/**
-	 * The shared scripts on one side, with the trace of its own edits before and between
-	 * them.
-	 */
-	private final class Run {
-
-		private final MigratingSide side;
-
-		private final List<MigrationRecord> records;
-
-		private final MigrationTrace trace;
-
-		private final Map<String, List<Hit>> hits;
-
-		/**
-		 * The commit of the last script.
-		 */
-		private String commit = "";
-
-		Run(MigratingSide side) throws SQLException {
-			this.side = side;
-			this.records = side.sharedWith(other(side));
-			this.trace = new MigrationTrace(SharedMigrations.this.database, side.changes().before(),
-					(table, changed) -> !side.changes().changes(table) && !other(side).changes().changes(table));
-			Set<String> accessed = side.accessedTables();
-			for (String parent : accessed.isEmpty() ? List.<String>of()
-					: this.records.stream().map(MigrationRecord::parent).distinct().toList()) {
-				follow(side.records().stream().filter((record) -> record.parent().equals(parent)).toList(), accessed);
-			}
-			this.hits = this.trace.hits();
-		}
-
-		/**
-		 * Follow the scripts of one commit. A table is untraced if the commit has other
-		 * changes of it too.
-		 */
-		private void follow(List<MigrationRecord> scripts, Set<String> accessed) throws SQLException {
-			MigrationRule.Timeline commits = SharedMigrations.this.timeline;
-			MigrationRecord last = scripts.get(scripts.size() - 1);
-			boolean readable = commits.has(last.parent()) && commits.has(last.commit())
-					&& (this.commit.isEmpty() || commits.has(this.commit));
-			if (readable) {
-				this.trace.add(this.commit.isEmpty() ? commits.sinceBase(last.parent(), accessed)
-						: commits.between(this.commit, last.parent(), accessed), accessed::contains);
-			}
-			accessed.forEach((table) -> this.trace.table(table).untraced |= !readable);
-			for (MigrationRecord script : scripts) {
-				boolean shared = this.records.contains(script);
-				for (MigrationRecord.Step step : script.steps()) {
-					this.trace.table(step.table()).untraced |= !shared
-							|| step.access() == null && step.change() == null;
-					if (!shared && step.access() != null) {
-						step.access().sideEffects().forEach((table) -> this.trace.table(table).untraced = true);
-					}
-				}
-				if (shared) {
-					this.trace.follow(script);
-				}
-			}
-			this.commit = last.commit();
-			if (readable) {
-				findLaterEdits(last, accessed);
-			}
-		}
-
-		private void findLaterEdits(MigrationRecord last, Set<String> accessed) throws SQLException {
-			MigrationRule.Timeline commits = SharedMigrations.this.timeline;
-			Set<String> tables = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-			tables.addAll(accessed);
-			tables.removeIf(last.digests()::containsKey);
-			Difference committed = commits.between(last.parent(), last.commit(), tables);
-			tables.removeIf((table) -> !committed.changes(table));
-			last.digests().keySet().stream().filter(accessed::contains).forEach(tables::add);
-			for (String table : tables) {
-				TableContent content = commits.tables(last.commit()).read(table);
-				if (content != null) {
-					RowsDigest digest = new RowsDigest();
-					content.rows().forEach(digest::add);
-					this.trace.table(table).untraced |= !digest.toString().equals(last.digests().get(table));
-				}
-			}
-		}
-
-		List<Hit> hits(String table) {
-			return this.hits.getOrDefault(table, List.of());
-		}
-
-		String script(String table) {
-			return hits(table).isEmpty() ? this.records.get(0).script() : hits(table).get(0).script();
-		}
-
-		/**
-		 * Return a table just after the scripts, or {@code null} unless all that this
-		 * side's edits have done to it is in the traced rows.
-		 */
-		@Nullable TableContent content(String table) throws SQLException {
-			return (this.commit.isEmpty() || this.trace.table(table).untraced
-					|| !hits(table).stream().allMatch(Hit::inPlace)) ? null
-							: SharedMigrations.this.timeline.tables(this.commit).read(table);
-		}
-
 	}
 
 }

@@ -82,7 +82,8 @@ public record MigrationRecord(String name, String checksum, String script, Strin
 			parts = Stream.of(access.kind(), access.table(), access.assigned(), access.sideEffects(), access.reads());
 		}
 		else if (value instanceof DataAccess.Read read) {
-			parts = Stream.of(read.table(), read.alias(), read.target(), read.columns(), read.filters());
+			parts = Stream.of(read.table(), read.alias(), read.target(), read.combined(), read.columns(),
+					read.filters());
 		}
 		else if (value instanceof DataAccess.Filter filter) {
 			parts = Stream.of(filter.sql(), filter.columns(), filter.definitions(), filter.tables());
@@ -114,8 +115,9 @@ public record MigrationRecord(String name, String checksum, String script, Strin
 		return new DataAccess(DataAccess.Kind.valueOf(access.text(0)), access.text(1), access.texts(2), access.texts(3),
 				access.list(4,
 						(read) -> new DataAccess.Read(read.text(0), read.text(1), Boolean.parseBoolean(read.text(2)),
-								read.texts(3), read.list(4, (filter) -> new DataAccess.Filter(filter.text(0),
-										filter.texts(1), filter.texts(2), filter.texts(3))))));
+								Boolean.parseBoolean(read.text(3)), read.texts(4),
+								read.list(5, (filter) -> new DataAccess.Filter(filter.text(0), filter.texts(1),
+										filter.texts(2), filter.texts(3))))));
 	}
 
 	private static ColumnChange change(Node change) {
