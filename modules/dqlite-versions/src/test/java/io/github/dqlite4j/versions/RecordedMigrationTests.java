@@ -246,6 +246,14 @@ class RecordedMigrationTests {
 	}
 
 	@Test
+	void insertForgetsTheSequenceOfAScriptThatIsReset() throws SQLException {
+		migrate(this.main, "ALTER TABLE person ADD nr SERIAL");
+		run(this.main, "SELECT * FROM person", "CALL dolt_reset('--hard', 'HEAD~1')",
+				"INSERT INTO person (id) VALUES (9)");
+		assertThat(query(this.main, "SELECT id FROM person")).hasSize(4);
+	}
+
+	@Test
 	void scriptHasSeenTheEarlierEditsOfItsOwnSide() throws SQLException {
 		run(this.branch, "UPDATE orders SET state = 'NEW'");
 		migrate(this.branch, "UPDATE orders SET price = price * qty WHERE state = 'NEW'");

@@ -342,7 +342,7 @@ final class Translations {
 	private static boolean isRefusal(SQLException failure) {
 		String state = String.valueOf(failure.getSQLState());
 		return !(failure instanceof BatchUpdateException)
-				&& (state.startsWith("22") || state.startsWith("23") || state.equals("42883"));
+				&& (state.startsWith("22") || state.startsWith("23") || state.equals("42883") || state.equals("42P01"));
 	}
 
 	/**
