@@ -98,6 +98,7 @@ class RecordedMigrationTests {
 					CREATE TEMP TABLE ids AS SELECT id FROM admins; DELETE FROM orders WHERE person IN (SELECT id FROM ids); DROP TABLE ids ! DEMOTE ! person
 					CREATE TABLE idle AS SELECT p.id FROM person p LEFT JOIN orders o ON o.person = p.id WHERE o.id IS NULL ! UPDATE orders SET person = 3 ! orders
 					TRUNCATE orders ! SELL ! orders
+					ALTER TABLE orders ADD g INT GENERATED ALWAYS AS (qty * 2) STORED; UPDATE orders SET state = 'BIG' WHERE g > 3 ! UPDATE orders SET qty = 5 ! orders
 					UPDATE orders SET id = id + 100 WHERE state = 'NEW' ! DELETE FROM orders WHERE id = 1 ! orders
 					DO $$ BEGIN IF EXISTS (SELECT 1 FROM admins) THEN CENTS; END IF; END $$ ! DEMOTE ! person
 					CREATE TABLE bin (id INT); WITH d AS (DELETE FROM orders WHERE qty = 1 RETURNING id) INSERT INTO bin SELECT id FROM d ! SELL ! orders
@@ -124,9 +125,12 @@ class RecordedMigrationTests {
 	@CsvSource(delimiter = '!', quoteCharacter = '"',
 			textBlock = """
 					ROLES ! UPDATE person SET name = 'Bobby' WHERE id = 2; SELL
+					ALTER TABLE orders ADD nr SERIAL ! SELECT * FROM orders; UPDATE orders SET qty = 9
 					FLAG ! HIRE; UPDATE person SET fax = '2'; UPDATE person SET role = 'guest' WHERE id = 1
 					TOTAL ! UPDATE orders SET state = 'SENT'; DELETE FROM orders WHERE id = 2
 					PURGE ! SELL; HIRE
+					UPDATE orders SET qty = 0 WHERE price > (SELECT avg(price) FROM orders) ! UPDATE orders SET qty = 5 WHERE id = 1
+					ALTER TABLE orders ADD g INT GENERATED ALWAYS AS (qty * 2) STORED; UPDATE orders SET state = 'BIG' WHERE g > 3 ! UPDATE orders SET price = 5
 					BUYER ! HIRE; UPDATE person SET name = 'Cyd' WHERE id = 3
 					UPDATE orders SET state = 'OPEN' WHERE state = 'NEW'; UPDATE orders SET state = 'SHUT' WHERE state = 'DONE' ! SELL
 					UPDATE person SET role = lower(role) ! HIRE

@@ -289,6 +289,21 @@ public final class Table {
 	}
 
 	/**
+	 * Return the stored columns from which a column is generated, or else the column
+	 * itself.
+	 */
+	public Stream<String> inputsOf(String columnName) {
+		return this.definition.columns()
+			.stream()
+			.filter((column) -> column.name().equalsIgnoreCase(columnName))
+			.flatMap((column) -> {
+				Expression generated = column.generated();
+				return (generated == null) ? Stream.of(column.name())
+						: this.columns.stream().map(Column::name).filter(generated::uses).flatMap(this::inputsOf);
+			});
+	}
+
+	/**
 	 * Return the indexes that CREATE INDEX has made.
 	 */
 	public List<Statement.Index> indexes() {

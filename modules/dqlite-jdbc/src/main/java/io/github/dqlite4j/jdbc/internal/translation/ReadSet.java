@@ -283,8 +283,10 @@ final class ReadSet {
 
 	private boolean filter(Source source, String condition, Set<String> columns, List<String> tables)
 			throws SQLException {
-		String sql = (source.table == null || tables.stream().anyMatch(this.commonTables::contains)) ? null
-				: this.conditions.translate(condition, Quoting.name(source.name) + " AS " + Quoting.name(source.alias));
+		String sql = (source.table == null || columns.stream().anyMatch(source::isGenerated)
+				|| tables.stream().anyMatch(this.commonTables::contains)) ? null
+						: this.conditions.translate(condition,
+								Quoting.name(source.name) + " AS " + Quoting.name(source.alias));
 		return sql != null && source.filters.add(new DataAccess.Filter(sql, List.copyOf(columns),
 				columns.stream().map(source::definition).toList(), tables));
 	}
@@ -401,6 +403,10 @@ final class ReadSet {
 			}
 		}
 
+		boolean isGenerated(String column) {
+			return Objects.requireNonNull(Objects.requireNonNull(this.table).column(column)).generated();
+		}
+
 		StoredType type(String column) {
 			return Objects.requireNonNull(Objects.requireNonNull(this.table).storedTypes().get(column));
 		}
@@ -410,7 +416,8 @@ final class ReadSet {
 		}
 
 		DataAccess.Read toRead(boolean combined) {
-			return new DataAccess.Read(this.name, this.alias, this.target, combined, List.copyOf(this.columns),
+			return new DataAccess.Read(this.name, this.alias, this.target, combined,
+					this.columns.stream().flatMap(Objects.requireNonNull(this.table)::inputsOf).distinct().toList(),
 					List.copyOf(this.filters));
 		}
 

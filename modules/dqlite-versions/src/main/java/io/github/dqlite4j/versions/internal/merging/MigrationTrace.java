@@ -197,10 +197,19 @@ final class MigrationTrace {
 	private List<Match> match(DataAccess.Read read, Table table, boolean changed) throws SQLException {
 		List<@Nullable Map<String, @Nullable Object>> rows = new ArrayList<>();
 		table.rows.forEach((row) -> rows.add(changed ? row.to : row.from));
-		return new RowFilter(this.database).match(read, rows,
-				(filter) -> filter.tables()
-					.stream()
-					.allMatch((name) -> this.present.test(name, changed) && table(name).isUntouched(name, filter)));
+		return new RowFilter(this.database).match(read, rows, (filter) -> {
+			boolean exact = isAnswered(filter, changed);
+			// if a subquery has another result without the changes, its own rows show
+			// that
+			boolean afterwards = isAnswered(filter, true);
+			return (i) -> exact || afterwards && !table.rows.get(i).differsIn(filter.columns());
+		});
+	}
+
+	private boolean isAnswered(DataAccess.Filter filter, boolean changed) {
+		return filter.tables()
+			.stream()
+			.allMatch((name) -> this.present.test(name, changed) && table(name).isUntouched(name, filter));
 	}
 
 	/**

@@ -6,7 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,20 +29,21 @@ record RowFilter(Database database) {
 	/**
 	 * Return for each row whether the statement reads it.
 	 * @param rows the rows, with {@code null} for one that does not exist
-	 * @param usable whether the present tables answer the subqueries of a filter
+	 * @param usable for which of the rows the present tables answer the subqueries of a
+	 * filter
 	 */
 	List<Match> match(DataAccess.Read read, List<@Nullable Map<String, @Nullable Object>> rows,
-			Predicate<DataAccess.Filter> usable) throws SQLException {
+			Function<DataAccess.Filter, IntPredicate> usable) throws SQLException {
 		List<Match> matches = new ArrayList<>();
 		rows.forEach((row) -> matches.add((row != null) ? Match.YES : Match.NO));
 		for (DataAccess.Filter filter : read.filters()) {
-			boolean evaluated = usable.test(filter);
+			IntPredicate evaluated = usable.apply(filter);
 			Map<Integer, List<@Nullable Object>> open = new LinkedHashMap<>();
 			for (int i = 0; i < rows.size(); i++) {
 				if (matches.get(i) != Match.NO) {
 					List<@Nullable Object> values = TracedRow.values(Objects.requireNonNull(rows.get(i)),
 							filter.columns());
-					if (evaluated && Unknown.among(values) == null) {
+					if (evaluated.test(i) && Unknown.among(values) == null) {
 						values.add(i);
 						open.put(i, values);
 					}

@@ -55,7 +55,7 @@ final class TracedRow {
 	}
 
 	/**
-	 * Return some values. That of a missing column, such as a generated one, is unknown.
+	 * Return some values. That of a missing column is unknown.
 	 */
 	static List<@Nullable Object> values(Map<String, @Nullable Object> state, List<String> columns) {
 		List<@Nullable Object> values = new ArrayList<>();
