@@ -327,12 +327,12 @@ public class DqlitePreparedStatement extends DqliteStatement implements Prepared
 	@Override
 	public void setObject(int parameter, @Nullable Object value) throws SQLException {
 		set(parameter, (value != null && DqliteArray.isArray(value)) ? DqliteArray.parameter(value)
-				: TypedText.of(value, ParameterConverter.convert(value)));
+				: PgObjects.typed(value, TypedText.of(value, ParameterConverter.convert(value))));
 	}
 
 	@Override
 	public void setObject(int parameter, @Nullable Object value, int type) throws SQLException {
-		if ((type == Types.ARRAY || type == Types.OTHER) && DqliteArray.isArray(value)) {
+		if (type == Types.OTHER || type == Types.ARRAY && DqliteArray.isArray(value)) {
 			setObject(parameter, value);
 			return;
 		}
@@ -341,7 +341,8 @@ public class DqlitePreparedStatement extends DqliteStatement implements Prepared
 
 	@Override
 	public void setObject(int parameter, @Nullable Object value, int type, int scaleOrLength) throws SQLException {
-		set(parameter, TypedText.of(value, ParameterConverter.convert(value, type, scaleOrLength), type));
+		Object converted = TypedText.of(value, ParameterConverter.convert(value, type, scaleOrLength), type);
+		set(parameter, (type == Types.OTHER) ? PgObjects.typed(value, converted) : converted);
 	}
 
 	@Override
