@@ -85,6 +85,10 @@ public enum OptionKey {
 			"Whether a generated key has the label GENERATED_KEY instead of the name of its column: true or false",
 			SettingText::flag, false, ConnectionOptions::legacyKeyLabel),
 
+	TYPED_KEYS("typedKeys",
+			"Whether generated keys have the Java classes of their columns, such as UUID: true or false",
+			SettingText::flag, false, ConnectionOptions::typedKeys),
+
 	VERBATIM("verbatim", "Whether all statements run by the rules of SQLite, without translation: true or false",
 			SettingText::flag, false, ConnectionOptions::verbatim),
 

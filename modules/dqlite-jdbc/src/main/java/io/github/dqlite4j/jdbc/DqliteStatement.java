@@ -440,7 +440,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	@Override
 	public ResultSet getGeneratedKeys() throws SQLException {
 		requireOpen();
-		return open(null, this.generatedKeys.rows(), 0, GeneratedKeys.ROWID_LABEL);
+		return open(this.generatedKeys.types(), this.generatedKeys.rows(), 0, GeneratedKeys.ROWID_LABEL);
 	}
 
 	final void useKeys(GeneratedKeys keys) throws SQLException {

@@ -128,6 +128,40 @@ class GeneratedKeysTests {
 		}
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			uuid default gen_random_uuid() | java.lang.String | java.util.UUID
+			timestamptz default now()      | java.lang.String | java.sql.Timestamp
+			time default '10:00'           | java.lang.String | java.sql.Time
+			numeric(5,2) default 1         | java.lang.Long   | java.math.BigDecimal
+			boolean default true           | java.lang.Long   | java.lang.Boolean
+			""")
+	void optionGivesKeysTheClassesOfTheirColumns(String column, Class<?> stored, Class<?> declared)
+			throws SQLException {
+		Sql.execute(this.connection, "create table typed (n int, k " + column + ")");
+		for (boolean typed : List.of(false, true)) {
+			Connection strict = node.connect("?strict=true&typedKeys=" + typed);
+			for (String end : List.of("", ", (2)", " returning k")) {
+				try (PreparedStatement insert = strict.prepareStatement("insert into typed (n) values (1)" + end,
+						new String[] { "k" })) {
+					insert.executeUpdate();
+					assertThat(firstKey(insert)).as(end).isInstanceOf(typed ? declared : stored);
+					insert.addBatch();
+					insert.addBatch();
+					insert.executeBatch();
+					assertThat(firstKey(insert)).as(end).isInstanceOf(typed ? declared : stored);
+				}
+			}
+		}
+	}
+
+	private static Object firstKey(Statement statement) throws SQLException {
+		try (ResultSet keys = statement.getGeneratedKeys()) {
+			keys.next();
+			return keys.getObject("k");
+		}
+	}
+
 	@Test
 	void rowIdIsStillAvailable() throws SQLException {
 		Sql.execute(this.connection, "create virtual table words using fts5(word)");

@@ -242,6 +242,9 @@ final class ConnectionOptionsFactory {
 		map.from(this.properties::getLegacyKeyLabel)
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("legacyKeyLabel", value));
+		map.from(this.properties::getTypedKeys)
+			.as(String::valueOf)
+			.to((value) -> settings.setProperty("typedKeys", value));
 		map.from(this.properties::getVerbatim)
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("verbatim", value));

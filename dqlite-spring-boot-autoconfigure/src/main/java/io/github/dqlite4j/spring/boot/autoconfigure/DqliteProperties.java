@@ -111,6 +111,11 @@ public class DqliteProperties {
 	private @Nullable Boolean legacyKeyLabel;
 
 	/**
+	 * Whether generated keys have the Java classes of their columns, such as UUID.
+	 */
+	private @Nullable Boolean typedKeys;
+
+	/**
 	 * Whether all statements run by the rules of SQLite, without translation.
 	 */
 	private @Nullable Boolean verbatim;
@@ -301,6 +306,14 @@ public class DqliteProperties {
 
 	public void setLegacyKeyLabel(@Nullable Boolean legacyKeyLabel) {
 		this.legacyKeyLabel = legacyKeyLabel;
+	}
+
+	public @Nullable Boolean getTypedKeys() {
+		return this.typedKeys;
+	}
+
+	public void setTypedKeys(@Nullable Boolean typedKeys) {
+		this.typedKeys = typedKeys;
 	}
 
 	public boolean isMysqlScripts() {

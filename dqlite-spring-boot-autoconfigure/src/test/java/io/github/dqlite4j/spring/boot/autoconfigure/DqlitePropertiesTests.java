@@ -143,6 +143,7 @@ class DqlitePropertiesTests {
 			.containsEntry("strict", options.strict())
 			.containsEntry("abort-on-error", options.abortOnError())
 			.containsEntry("legacy-key-label", options.legacyKeyLabel())
+			.containsEntry("typed-keys", options.typedKeys())
 			.containsEntry("verbatim", options.verbatim())
 			.containsEntry("rewrite-batched-inserts", options.rewriteBatchedInserts())
 			.containsEntry("group-commit", options.groupCommit())

@@ -13,6 +13,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.metadata.CatalogQuery;
 import io.github.dqlite4j.jdbc.sql.Insertion;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -84,6 +85,8 @@ public final class GeneratedKeys {
 	 */
 	private boolean legacyLabel;
 
+	private @Nullable Translation types;
+
 	private GeneratedKeys(boolean requested, List<String> columnNames, List<Integer> columnIndexes) {
 		this.requested = requested;
 		this.columnNames = columnNames;
@@ -154,7 +157,11 @@ public final class GeneratedKeys {
 		Insertion insertion = this.requested ? Insertion.of(statement) : null;
 		this.singleRow = insertion != null && insertion.singleRow();
 		this.lookup = null;
+		boolean typed = runner.options().typedKeys();
 		if (insertion == null) {
+			if (typed && statement.kind() == StatementKind.RETURNING) {
+				this.types = translated.translation();
+			}
 			return statement;
 		}
 		Table table = target(translated, insertion, runner, deadline);
@@ -173,6 +180,9 @@ public final class GeneratedKeys {
 		String rowid = columns.isEmpty() ? ROWID_LABEL
 				: (this.singleRow && table != null) ? asRowid(columns, table) : null;
 		label((rowid != null) ? List.of(rowid) : columns);
+		this.types = (typed && rowid == null && table != null) ? Translation.ofColumns(
+				SqlStatement.ofCatalog("SELECT " + quoted(columns, "") + " FROM " + tableName(insertion), 0), table,
+				columns) : null;
 		return (rowid != null) ? statement : new SqlStatement(statement.sql() + " RETURNING " + quoted(columns, ""),
 				StatementKind.RETURNING, statement.words(), null, statement.parameterCount(), Set.of());
 	}
@@ -276,10 +286,14 @@ public final class GeneratedKeys {
 		if (insertion == null || names(runner.executor(), deadline, HAS_ROWID, insertion.table()).isEmpty()) {
 			return adapted;
 		}
-		String schema = (insertion.schema() != null) ? quoted(List.of(insertion.schema()), "") + "." : "";
-		this.lookup = "SELECT " + quoted(this.names, "t.") + " FROM " + quoted(List.of(insertion.table()), schema)
+		this.lookup = "SELECT " + quoted(this.names, "t.") + " FROM " + tableName(insertion)
 				+ " t JOIN json_each(?) j ON t.rowid = j.value ORDER BY j.key";
 		return statement;
+	}
+
+	private static String tableName(Insertion insertion) {
+		String schema = insertion.schema();
+		return quoted(List.of(insertion.table()), (schema != null) ? Quoting.identifier(schema) + "." : "");
 	}
 
 	/**
@@ -338,6 +352,13 @@ public final class GeneratedKeys {
 			}
 			return this.keys.size() - (long) before;
 		});
+	}
+
+	/**
+	 * Return how to read the keys, or {@code null} to read them as they are stored.
+	 */
+	public @Nullable Translation types() {
+		return this.types;
 	}
 
 	/**

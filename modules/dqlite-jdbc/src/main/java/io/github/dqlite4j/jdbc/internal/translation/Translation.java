@@ -10,6 +10,7 @@ import io.github.dqlite4j.jdbc.internal.schema.OtherSpellings;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
@@ -66,10 +67,15 @@ public final class Translation {
 	 * Create a translation that fits all values.
 	 */
 	Translation(SqlStatement statement, List<Slot> slots, @Nullable Doubt doubt) {
+		this(statement, slots, doubt, List.of(), false);
+	}
+
+	private Translation(SqlStatement statement, List<Slot> slots, @Nullable Doubt doubt, List<Result> results,
+			boolean strict) {
 		this.statement = statement;
 		this.slots = slots.toArray(Slot[]::new);
-		this.results = List.of();
-		this.strict = false;
+		this.results = results;
+		this.strict = strict;
 		this.relabels = false;
 		this.kinds = new Kind[0];
 		this.zone = null;
@@ -87,6 +93,20 @@ public final class Translation {
 	 */
 	public static Translation none(SqlStatement statement, int values) {
 		return new Translation(statement, slots(values), null);
+	}
+
+	/**
+	 * Return how to read a query of plain columns, with the classes of {@code strict}.
+	 */
+	public static Translation ofColumns(SqlStatement query, Table table, List<String> names) {
+		List<Result> results = names.stream().map((name) -> {
+			Table.Column column = table.column(name);
+			SqlType type = (column != null) ? column.type() : SqlType.UNKNOWN;
+			boolean time = type.kind().isTemporal();
+			boolean typed = time || List.of(Kind.DECIMAL, Kind.BOOLEAN, Kind.UUID, Kind.ARRAY).contains(type.kind());
+			return new Result(typed ? type : null, time, false, null);
+		}).toList();
+		return new Translation(query, List.of(), null, results, true);
 	}
 
 	static List<Slot> slots(int values) {
