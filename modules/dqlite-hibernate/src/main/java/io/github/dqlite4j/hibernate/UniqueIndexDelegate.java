@@ -37,7 +37,11 @@ final class UniqueIndexDelegate implements UniqueDelegate {
 	@Override
 	public String getAlterTableToAddUniqueKeyCommand(UniqueKey uniqueKey, Metadata metadata,
 			SqlStringGenerationContext context) {
-		return "create unique index " + this.dialect.quote(uniqueKey.getName()) + " on "
+		String name = this.dialect.quote(uniqueKey.getName());
+		// On PostgreSQL, only an update keeps the name that Hibernate has made up. The
+		// driver reports such a name if it has quotes.
+		boolean kept = context.isMigration() && name.matches("UK\\w+");
+		return "create unique index " + (kept ? this.dialect.toQuotedIdentifier(name) : name) + " on "
 				+ context.format(uniqueKey.getTable().getQualifiedTableName()) + " (" + columns(uniqueKey) + ")";
 	}
 

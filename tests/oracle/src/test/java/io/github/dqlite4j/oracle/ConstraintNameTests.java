@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -32,6 +33,7 @@ class ConstraintNameTests {
 			alter table desk add constraint FK_Pair foreign key (a, b) references team (a, b);
 			alter table desk add unique (n);
 			create table lamp (desk int references desk);
+			create table span (a int constraint uq unique check (a > 0), b int, check (a < b), team int constraint fk_span references team);
 			create table seat (team int references team on delete restrict);
 			create table late (team int references team deferrable initially deferred,
 				u bigint constraint late_user references u deferrable initially deferred);
@@ -64,6 +66,8 @@ class ConstraintNameTests {
 			update u set m = 7 | 23514 | "u_check"
 			update u set price = 60 | 23514 | "u_price_check"
 			update u set n = 100 | 23514 | "small"
+			insert into span (a) values (0) | 23514 | "span_a_check"
+			insert into span (a, b) values (2, 1) | 23514 | "span_check"
 			update u set n = null | 23502 | null value in column "n" of relation "u" violates not-null constraint
 			insert into lamp values (9) | 23503 | "lamp_desk_fkey"
 			insert into u (id, team) values (3, 9) | 23503 | insert or update on table "u" violates foreign key constraint "fk_team"
@@ -92,6 +96,16 @@ class ConstraintNameTests {
 			Sql.execute(connection, SCHEMA);
 			checkCases(connection);
 			checkBatch(connection);
+		}
+	}
+
+	@Test
+	void listsChecksThatSqliteGivesOneName() throws SQLException {
+		try (Connection connection = connect("")) {
+			Sql.execute(connection, "create table pair (b int constraint positive check (b > 0) check (b < 10))");
+			assertThatExceptionOfType(SQLException.class)
+				.isThrownBy(() -> Sql.execute(connection, "insert into pair values (11)"))
+				.withMessageEndingWith("it is among the constraints positive, pair_b_check");
 		}
 	}
 

@@ -28,7 +28,8 @@ public final class ViolatedConstraints {
 
 	/**
 	 * The name that Hibernate makes up for the index of a unique key. In PostgreSQL, it
-	 * leaves that key without a name.
+	 * leaves that key without a name, except with {@code ddl-auto=update}. Our dialect
+	 * then quotes it.
 	 */
 	private static final Pattern HASHED = Pattern.compile("UK[0-9a-y]{22,25}");
 
@@ -110,7 +111,8 @@ public final class ViolatedConstraints {
 			// it has got this prefix because its name was taken
 			return name(index.name().substring(index.table().length() + 1));
 		}
-		return (index.isConstraint() || !HASHED.matcher(index.name()).matches()) ? name(index.name()) : name(
+		boolean madeUp = HASHED.matcher(index.name()).matches() && index.sql().contains(" " + index.name() + " ");
+		return (index.isConstraint() || !madeUp) ? name(index.name()) : name(
 				ConstraintNames.shortened(index.table(), String.join("_", index.columns()), "key"), index.name());
 	}
 
@@ -129,11 +131,12 @@ public final class ViolatedConstraints {
 		List<String> found = new ArrayList<>();
 		String relation = "";
 		for (SchemaObject table : tables.stream().filter(SchemaObject::isPlainTable).toList()) {
-			for (Map.Entry<Clause, String> each : names(this.catalog, new Draft(table)).entrySet()) {
-				if (each.getKey().is(Kind.CHECK) && subject.equals(subjectOf(each.getKey()))) {
-					found.add(each.getValue());
-					relation = table.name();
-				}
+			Draft draft = new Draft(table);
+			Map<Clause, String> names = names(this.catalog, draft);
+			List<Clause> checks = checksReportedAs(subject, draft);
+			if (checks.stream().anyMatch(names::containsKey)) {
+				checks.forEach((check) -> found.add(names.getOrDefault(check, check.name())));
+				relation = table.name();
 			}
 		}
 		return (found.size() != 1) ? oneOf(found)
@@ -141,13 +144,35 @@ public final class ViolatedConstraints {
 	}
 
 	/**
+	 * SQLite gives a check without a name the last name in its column, so that it reports
+	 * {@code a INT CONSTRAINT uq UNIQUE CHECK (a > 0)} as {@code uq}. The first
+	 * constraint of the table counts as a part of the last column.
+	 */
+	private static List<Clause> checksReportedAs(String subject, Draft table) {
+		List<List<Clause>> groups = new ArrayList<>();
+		table.columns().forEach((column) -> groups.add(new ArrayList<>(column.clauses())));
+		for (Clause constraint : table.constraints()) {
+			groups.get(groups.size() - 1).add(constraint);
+			groups.add(new ArrayList<>());
+		}
+		List<Clause> checks = new ArrayList<>();
+		for (List<Clause> group : groups) {
+			String name = "";
+			for (Clause clause : group) {
+				name = clause.name().isEmpty() ? name : clause.name();
+				if (clause.is(Kind.CHECK) && subject.equals(name.isEmpty() ? subjectOf(clause) : name)) {
+					checks.add(clause);
+				}
+			}
+		}
+		return checks;
+	}
+
+	/**
 	 * SQLite unquotes a condition like a name, so that it reports {@code "n" > 0} as
 	 * {@code n}.
 	 */
 	private static String subjectOf(Clause check) {
-		if (!check.name().isEmpty()) {
-			return check.name();
-		}
 		String body = check.body();
 		String condition = body.substring(body.indexOf('(') + 1, body.lastIndexOf(')')).strip();
 		return ("\"'`[".indexOf(condition.charAt(0)) >= 0) ? new SqlTokens(condition).takeName() : condition;
