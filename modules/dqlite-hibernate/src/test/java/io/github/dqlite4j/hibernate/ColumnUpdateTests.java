@@ -14,6 +14,7 @@ import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import org.hibernate.SessionFactory;
+import org.hibernate.exception.ConstraintViolationException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * {@code ddl-auto=update} widens columns, and leaves all others alone.
@@ -70,6 +72,32 @@ class ColumnUpdateTests {
 		database.execute("create table rate (id integer not null, zip varchar(255), note text, share real, " + columns
 				+ ", primary key (id))");
 		assertKeepsTheSchema(database, strict, Wide.class);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void aLongDecimalLosesItsScaleForADouble(boolean strict, TestDatabase database) {
+		database.execute(
+				"create table rate (id integer primary key, hits bigint, share decimal_text(38,2)); insert into rate values (1, 0, '12345678901234567890.12')");
+		SessionFactory factory = start(database, strict, Wide.class);
+		Wide wide = new Wide();
+		wide.share = 1.23456;
+		factory.inTransaction((session) -> session.persist(wide));
+		factory.inSession((session) -> assertThat(
+				session.createQuery("select share from rate where share < 10", Double.class).list())
+			.containsExactly(1.23456));
+		assertThat(database.query("select share from rate where id = 1")).containsExactly("12345678901234567890.12");
+		assertKeepsTheSchema(database, strict, Wide.class);
+	}
+
+	@Test
+	void aViolatedKeyHasTheNameThatTheUpdateGaveIt(TestDatabase database) {
+		start(database, true, Narrow.class).inTransaction((session) -> session.persist(new Narrow()));
+		SessionFactory factory = start(database, true, Narrow.class);
+		assertThatExceptionOfType(ConstraintViolationException.class)
+			.isThrownBy(() -> factory.inTransaction((session) -> session.persist(new Narrow())))
+			.satisfies((ex) -> assertThat(database.query("select lower(name) from pragma_index_list('rate')"))
+				.containsExactly(ex.getConstraintName()));
 	}
 
 	@Test

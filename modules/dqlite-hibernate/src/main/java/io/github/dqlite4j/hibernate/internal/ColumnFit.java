@@ -74,11 +74,14 @@ record ColumnFit(Column column, String mappedName, String storedName, boolean st
 		if (mapped.kind() == Kind.DECIMAL && isFixedPoint(stored)) {
 			return widerDecimal(mapped, stored);
 		}
+		if (mapped.kind() == Kind.DOUBLE && isFixedPoint(stored) && stored.keepsText()) {
+			// a double has too few digits for the stored values
+			return "decimal_text";
+		}
 		boolean narrow = switch (mapped.kind()) {
 			case TEXT -> isNumber(stored) || stored.kind() == Kind.BOOLEAN || isShorterText(stored, mapped);
 			case INTEGER -> this.strict && stored.kind() == Kind.INTEGER && stored.size() < mapped.size();
-			// a double has too few digits for the values of a long decimal
-			case DOUBLE -> isFixedPoint(stored) && !stored.keepsText();
+			case DOUBLE -> isFixedPoint(stored);
 			case TIMESTAMP, INSTANT -> stored.kind() == Kind.DATE;
 			default -> false;
 		};
