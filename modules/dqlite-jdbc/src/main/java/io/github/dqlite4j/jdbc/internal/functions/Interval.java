@@ -47,6 +47,9 @@ public record Interval(String months, String days, String microseconds) {
 	 */
 	public static @Nullable Interval parse(String given) {
 		String text = given.strip().toLowerCase(Locale.ROOT);
+		if (text.equals(NONE)) {
+			return new Interval(NONE, NONE, NONE);
+		}
 		Matcher iso = ISO.matcher(text);
 		if (iso.matches()) {
 			text = Objects.toString(iso.group(1), "") + ((iso.group(2) != null) ? iso.group(2) + "mon" : "")

@@ -175,7 +175,7 @@ final class Arithmetic {
 		}
 		if (isInHand(value) || context.isStored() && value.column() == null) {
 			throw SqlExceptions.syntax("A time can't be calculated with as a number. Add an interval, as in "
-					+ "now() + interval '1 day', or whole days to a date", "42883");
+					+ "now() + interval '1 day' or now() + ?::interval, or whole days to a date", "42883");
 		}
 		String name = (value.column() != null) ? value.column().fullName() : "a time";
 		return context.hasFunctions()
