@@ -59,6 +59,7 @@ class DifferenceTests {
 					false | update item set seen = ?[text 2024-03-01T03:00+02:00]                 | item.seen: A String
 					false | update item set seen = ?[text 2024-03-01 03:00:00+00]                 |
 					true  | create table t (n num); select sum(n) from t                          | t.n: Fractions
+					true  | create table saved as select name from item                           | saved: A table from
 					true  | select cast(data as text) from tree                                   | tree.data: A BLOB
 					true  | select name ~ '[[:alpha:]]' from item                                 | know only ASCII
 					true  | create table t (a text, b text generated always as (lower(a)) stored) | case of ASCII letters

@@ -43,7 +43,7 @@ public enum CatalogType {
 	/**
 	 * Without a size, it has the precision of the engine's non-integer numbers.
 	 */
-	NUMERIC(Kind.DECIMAL, Types.NUMERIC, 15, "NUMERIC", "NUMBER"),
+	NUMERIC(Kind.DECIMAL, Types.NUMERIC, 15, "NUMERIC", "NUMBER", SqlType.COPIED_NUMERIC),
 
 	DECIMAL(Kind.DECIMAL, Types.DECIMAL, 15, "DECIMAL", "DEC"),
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind what the values are
  * @param size the length of a text, the precision of a decimal, the bits of an integer,
- * or the digits after the seconds; -1 if there is no limit
+ * or the digits after the seconds; negative if there is no limit
  * @param scale the scale of a decimal, or -1 if it is not fixed
  * @param keepsText whether a column of this type stores a numeric text as text
  * @param array the type of an array, or {@code null}; also for a bound array, which gets
@@ -30,6 +30,15 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 	 * The type of integers that PostgreSQL gives 32 bits.
 	 */
 	public static final SqlType INTEGER = new SqlType(Kind.INTEGER, Integer.SIZE, -1, false);
+
+	/**
+	 * The declared type of a decimal in a table from {@code CREATE TABLE … AS}. It rounds
+	 * where a {@code NUMERIC} refuses. Earlier drivers treat it like SQLite's
+	 * {@code NUM}.
+	 */
+	public static final String COPIED_NUMERIC = "COPIED_NUMERIC";
+
+	private static final int SIZE_OF_COPY = -2;
 
 	private static final Pattern SIZE = Pattern.compile("\\(\\s*+(\\d{1,9})\\s*+(?:,\\s*+(\\d{1,4})\\s*+)?\\)");
 
@@ -71,6 +80,9 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 		int size = sized ? Integer.parseInt(sizes.group(1)) : -1;
 		int scale = (sized && sizes.group(2) != null) ? Integer.parseInt(sizes.group(2)) : Math.min(size, 0);
 		String name = sizes.replaceFirst(" ").replaceAll("[\\s\"'`]+", " ").strip().toUpperCase(Locale.ROOT);
+		if (name.equals(COPIED_NUMERIC)) {
+			return new SqlType(Kind.DECIMAL, SIZE_OF_COPY, scale, false);
+		}
 		boolean keepsText = !name.contains("INT") && TEXT.matcher(name).find();
 		CatalogType listed = CatalogType.named(name);
 		Kind kind = switch (name) {
@@ -97,6 +109,13 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 	 */
 	public int leastScale() {
 		return Math.max(this.scale, 0);
+	}
+
+	/**
+	 * Return whether this is a {@link #COPIED_NUMERIC}.
+	 */
+	public boolean isCopiedNumeric() {
+		return this.size == SIZE_OF_COPY;
 	}
 
 	/**

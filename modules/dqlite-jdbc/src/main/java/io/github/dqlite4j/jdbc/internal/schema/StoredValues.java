@@ -129,6 +129,10 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 
 	private Object decimal(Object value) throws SQLException {
 		Object plain = TypedText.plain(value);
+		if (this.type.isCopiedNumeric()) {
+			return (this.type.scale() < 0 || !isNumber(plain)) ? plain
+					: Decimals.number(Decimals.fit(Decimals.of(plain), 0, this.type.scale(), "near", this.name));
+		}
 		boolean asText = this.type.keepsText();
 		if (!this.strict && !(value instanceof TypedText typed && typed.kind() == Kind.DECIMAL) && (!isNumber(plain)
 				|| !asText && (plain instanceof Long || plain instanceof Double && this.type.scale() < 0))) {

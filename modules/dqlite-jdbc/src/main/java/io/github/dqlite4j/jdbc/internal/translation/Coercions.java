@@ -108,6 +108,10 @@ final class Coercions {
 	}
 
 	private static String decimal(Context context, Value value, SqlType type, String name) throws SQLException {
+		if (type.isCopiedNumeric()) {
+			return (type.scale() < 0 || value.is(Kind.TEXT)) ? DecimalSql.loose(context, value)
+					: DecimalSql.fit(context, value, type, "near", name).sql();
+		}
 		boolean asText = type.keepsText();
 		if (!context.isStrict() && (value.is(Kind.TEXT)
 				|| !asText && (value.is(Kind.INTEGER) || type.scale() < 0 && !value.is(Form.DIGITS)))) {

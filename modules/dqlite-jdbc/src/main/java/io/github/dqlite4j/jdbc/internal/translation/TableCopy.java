@@ -19,6 +19,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -37,6 +38,8 @@ import org.jspecify.annotations.Nullable;
 public record TableCopy(String schema, String name, String definition, int queryStart) {
 
 	private static final Pattern KEPT_BY_SQLITE = Pattern.compile("(?i)|INT|TEXT|REAL|NUM|BLOB");
+
+	private static final String MAX_PRECISION = "1000";
 
 	/**
 	 * Return the steps, or {@code null} if SQLite's own statement must do.
@@ -58,7 +61,7 @@ public record TableCopy(String schema, String name, String definition, int query
 				return null;
 			}
 			Expression aliased = aliased(table.query(), output.name());
-			StoredType type = type(context, value, rows.hasOnePart() ? aliased : null);
+			StoredType type = withoutLimit(type(context, value, rows.hasOnePart() ? aliased : null), plainName);
 			Table.Column column = value.column();
 			definition.add(
 					type.definition((aliased == null && column != null && column.name().equalsIgnoreCase(output.name()))
@@ -101,6 +104,9 @@ public record TableCopy(String schema, String name, String definition, int query
 		if (cast != null && value.is(Kind.DECIMAL) && SqlType.declared(cast).scale() >= 0) {
 			return StoredType.of(cast);
 		}
+		if (cast != null && value.kind().isTemporal() && SqlType.declared(cast).size() >= 0 && context.isStrict()) {
+			return StoredType.of(calculated(context, value) + "(" + SqlType.declared(cast).size() + ")");
+		}
 		if (column == null || cast != null) {
 			return StoredType.of(calculated(context, value));
 		}
@@ -110,6 +116,26 @@ public record TableCopy(String schema, String name, String definition, int query
 		// outside of a STRICT table, ANY makes numbers of texts
 		return new StoredType(column.declaredType().equalsIgnoreCase("ANY") ? "" : column.declaredType(),
 				column.labels(), context.collation(column));
+	}
+
+	/**
+	 * The copies of earlier releases had no limits. An applied script may rely on that,
+	 * and must still set up a new database.
+	 */
+	private static StoredType withoutLimit(StoredType stored, String table) {
+		SqlType type = SqlType.declared(stored.declared());
+		String declared = switch (type.kind()) {
+			case TEXT -> (type.size() >= 0 || !stored.labels().isEmpty()) ? "TEXT" : stored.declared();
+			case INTEGER -> (type.size() < Integer.SIZE) ? "INT" : stored.declared();
+			case DECIMAL -> type.keepsText() ? stored.declared().replaceFirst("\\d+", MAX_PRECISION)
+					: stored.declared().replaceFirst("[^(]+", SqlType.COPIED_NUMERIC);
+			default -> stored.declared();
+		};
+		if (declared.equals(stored.declared())) {
+			return stored;
+		}
+		Difference.COPY.appliesTo(table);
+		return new StoredType(declared, List.of(), stored.collation());
 	}
 
 	/**
