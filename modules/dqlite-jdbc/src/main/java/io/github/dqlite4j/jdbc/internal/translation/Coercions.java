@@ -214,7 +214,8 @@ final class Coercions {
 				&& (value.text() != null || value.is(Kind.TEXT) && value.column() != null)
 				&& EnumOrder.forSorting(value) == null) {
 			// an index on the column or on lower(column) still fits
-			return value;
+			return (value.known() != null && declared.equalsIgnoreCase("text"))
+					? Value.of(value.sql(), type, value.form()).knownAs(value.known()) : value;
 		}
 		return context.strictly(() -> {
 			boolean number = value.is(Kind.INTEGER) || value.is(Kind.DECIMAL) || value.is(Kind.BOOLEAN);

@@ -61,6 +61,10 @@ final class PaddedTexts {
 	 * Return whether a column may hold a literal or parameter with other blanks.
 	 */
 	static boolean apply(Context context, Value column, Value value) throws SQLException {
+		if (value.type().keepsText() && String.valueOf(value.text()).endsWith(" ")) {
+			// the blanks of 'AB '::text count
+			return false;
+		}
 		int width = width(context, column);
 		return width > 0 && value.is(Kind.TEXT) && value.known() != null && context.leavesBlanks(value.known(), width)
 				&& !selectsPartialIndex(context, Objects.requireNonNull(column.column()), value);
