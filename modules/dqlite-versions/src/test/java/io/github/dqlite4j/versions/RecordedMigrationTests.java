@@ -155,6 +155,7 @@ class RecordedMigrationTests {
 	@CsvSource(delimiter = '!', quoteCharacter = '"',
 			textBlock = """
 					ROLES ! UPDATE person SET name = 'Bobby' WHERE id = 2 ! DEMOTE ! INSERT INTO person_role VALUES (1, 'editor')
+					INSERT INTO person (id) VALUES (9); CENTS ! SELECT 1 ! SELECT 1 ! HIRE
 					ROLES ! INSERT INTO person VALUES (5, 'Ed', 'admin', '') ! HIRE ! SELECT 1
 					FLAG ! UPDATE person SET role = 'admin' WHERE id = 3; HIRE ! DEMOTE ! UPDATE person SET is_admin = true WHERE id = 1
 					FLAG ! DEMOTE; DELETE FROM person WHERE id = 3 ! UPDATE person SET name = 'Bobby' WHERE id = 2 ! SELECT 1
@@ -170,6 +171,15 @@ class RecordedMigrationTests {
 		run(this.main, sql(onMain));
 		migrate(this.main, script);
 		assertMergesBothWays(before, onMain, script, after);
+	}
+
+	@Test
+	void editInTheCommitOfAScriptWithEqualResultsIsMerged() throws SQLException {
+		String edit = "UPDATE person SET fax = '1'; INSERT INTO person_role VALUES (1, 'editor')";
+		script(this.branch, 2, "FLAG; ROLES");
+		commit(this.branch, edit);
+		migrate(this.main, "FLAG; ROLES");
+		assertMergesBothWays("FLAG; ROLES", edit);
 	}
 
 	@Test
@@ -247,6 +257,26 @@ class RecordedMigrationTests {
 		run(this.branch, "CALL dolt_merge('main')");
 		migrate(this.branch, "UPDATE log SET a = 2");
 		assertThatThrownBy(() -> run(this.main, write, "CALL dolt_merge('f')")).hasMessageContaining("V2.sql");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '!', quoteCharacter = '"', textBlock = """
+			id SERIAL PRIMARY KEY, person INT ! HIRE ! SELECT 1 ! DELETE FROM perm WHERE person < 4
+			id SERIAL PRIMARY KEY, person INT ! HIRE ! SELECT 1 ! SELECT 1
+			person INT PRIMARY KEY ! HIRE ! SELECT 1 ! DELETE FROM perm WHERE person = 2
+			person INT PRIMARY KEY ! SELECT 1 ! DELETE FROM perm WHERE person = 2 ! SELECT 1
+			person INT PRIMARY KEY ! SELECT 1 ! UPDATE person SET role = 'user' WHERE id = 1 ! SELECT 1
+			""")
+	void resultOfMainThatTheBranchLacksIsNotPassedOver(String columns, String before, String inSameCommit, String after)
+			throws SQLException {
+		String script = "INSERT INTO perm (person) SELECT id FROM person; UPDATE person SET role = 'admin'";
+		commit(this.main, "CREATE TABLE perm (" + columns + ")");
+		run(this.branch, "CALL dolt_merge('main')", sql(before));
+		script(this.branch, 2, script);
+		commit(this.branch, inSameCommit);
+		commit(this.branch, after);
+		migrate(this.main, script);
+		assertThatThrownBy(() -> run(this.main, "CALL dolt_merge('f')")).hasMessageContaining("can't be separated");
 	}
 
 	@Test

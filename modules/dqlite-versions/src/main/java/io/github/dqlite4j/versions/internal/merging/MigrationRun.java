@@ -141,15 +141,23 @@ final class MigrationRun {
 	 */
 	List<Map<String, @Nullable Object>> inserted(String table) throws SQLException {
 		List<Map<String, @Nullable Object>> rows = new ArrayList<>();
-		for (MigrationRecord script : this.trace.table(table).hasOtherRows() ? this.lastScripts
-				: List.<MigrationRecord>of()) {
-			for (RowChange change : this.timeline.between(script.parent(), script.commit(), Set.of(table)).changes()) {
-				if (change.from() == null && change.table().equalsIgnoreCase(table)) {
-					rows.add(Decisions.orEmpty(change.to()));
-				}
+		for (RowChange change : this.trace.table(table).hasOtherRows() ? results(table) : List.<RowChange>of()) {
+			if (change.from() == null) {
+				rows.add(Decisions.orEmpty(change.to()));
 			}
 		}
 		return rows;
+	}
+
+	/**
+	 * Return what the commits of the scripts have changed in a table.
+	 */
+	List<RowChange> results(String table) throws SQLException {
+		List<RowChange> changes = new ArrayList<>();
+		for (MigrationRecord script : this.lastScripts) {
+			changes.addAll(this.timeline.between(script.parent(), script.commit(), Set.of(table)).changes());
+		}
+		return changes;
 	}
 
 	List<Hit> hits(String table) {

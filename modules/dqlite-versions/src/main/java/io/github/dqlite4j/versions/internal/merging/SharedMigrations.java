@@ -80,9 +80,55 @@ final class SharedMigrations {
 				Stream.concat(this.yielding.hits(table).stream(), prevailing().hits(table).stream())
 					.filter((hit) -> !hit.additive())
 					.forEach(this.unresolved::add);
+				if (recorded && !table.equals(MigrationRecorder.SEQUENCES)) {
+					findUndoneResults(table);
+				}
 			}
 			else if (this.yielding.hasEdits()) {
 				findEditsOfUnmatchedRows(table);
+			}
+		}
+	}
+
+	/**
+	 * Against the usual merge base, an edit that undoes a result of the script is no
+	 * change, and would be lost. So the yielding side must still have each result of the
+	 * other, except for those that come from the other's own new rows. Under generated
+	 * keys, the two can't be told apart.
+	 */
+	private void findUndoneResults(String table) throws SQLException {
+		TableContent last = this.timeline.tables(this.yielding.side.head()).read(table);
+		if (last == null) {
+			return;
+		}
+		TableDefinition definition = TableDefinition.parse(last.sql());
+		List<String> key = definition.primaryColumns().isEmpty() ? last.columns() : definition.primaryColumns();
+		boolean generated = definition.rowidAlias() != null || definition.columns()
+			.stream()
+			.anyMatch((column) -> key.contains(column.name()) && column.defaultValue() != null);
+		boolean mayLack = !generated && !this.yielding.trace.table(table).untraced;
+		Map<List<@Nullable Object>, Map<String, @Nullable Object>> rows = byKey(last, key);
+		Set<List<@Nullable Object>> inserted = new HashSet<>();
+		for (Map<String, @Nullable Object> row : this.yielding.inserted(table)) {
+			inserted.add(RowChanges.values(key, TracedRow.cells(row)));
+		}
+		for (RowChange result : prevailing().results(table)) {
+			Map<String, @Nullable Object> from = Decisions.orEmpty(result.from());
+			Map<String, @Nullable Object> to = Decisions.orEmpty(result.to());
+			List<@Nullable Object> id = RowChanges.values(key, TracedRow.cells(to.isEmpty() ? from : to));
+			Map<String, @Nullable Object> row = rows.get(id);
+			boolean undone;
+			if (from.isEmpty()) {
+				undone = (row == null) ? !mayLack || inserted.contains(id) : generated && !RowChanges.areEqual(row, to);
+			}
+			else {
+				undone = row != null && (to.isEmpty() || to.keySet()
+					.stream()
+					.anyMatch((column) -> !Objects.deepEquals(from.get(column), to.get(column))
+							&& Objects.deepEquals(from.get(column), row.get(column))));
+			}
+			if (undone) {
+				this.unresolved.add(new Hit(this.yielding.script(table), table, result, false, false));
 			}
 		}
 	}
