@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.ClusterAdministration;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -113,13 +115,22 @@ class ClusterAlarmTests {
 		Monitored.application("nodes=" + addresses()).run((application) -> {
 			JdbcTemplate jdbc = Monitored.jdbc(application);
 			jdbc.execute("CREATE TABLE note (number INTEGER)");
+			administration().add(99, NodeAddress.parse(FreePort.address()));
 			stalled.awaitSilence(application);
 			follower.pause();
+			// A write only reaches the log while the lease lasts. A change of members
+			// needs none.
+			FutureTask<Boolean> removal = new FutureTask<>(() -> {
+				administration().remove(99);
+				return true;
+			});
+			new Thread(removal).start();
 			CompletableFuture<Integer> write = CompletableFuture
 				.supplyAsync(() -> jdbc.update("INSERT INTO note VALUES (1)"), (task) -> new Thread(task).start());
 			stalled.awaitFiring(application);
 			Monitored.awaitHealth(application, Monitored.BLOCKED, "has applied none");
 			follower.resume();
+			assertThat(removal).succeedsWithin(Awaiting.DEADLINE);
 			assertThat(write).succeedsWithin(Awaiting.DEADLINE);
 			stalled.awaitSilence(application);
 			Monitored.awaitHealth(application, Status.UP, "");
