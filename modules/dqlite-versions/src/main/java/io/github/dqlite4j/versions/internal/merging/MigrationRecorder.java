@@ -169,22 +169,29 @@ public final class MigrationRecorder implements MigrationObserver {
 	 * script.
 	 */
 	private void end(String history, Migration last) throws SQLException {
-		if (this.parent != null && last.rank() > this.lastRank && uncommittedTables().contains(SEQUENCES)) {
+		if (last.rank() > this.lastRank) {
+			store(history, last);
+		}
+		if (last.rank() != this.lastRank) {
+			clear();
+		}
+	}
+
+	private void store(String history, Migration last) throws SQLException {
+		List<String> uncommitted = (this.parent != null) ? uncommittedTables() : List.of();
+		if (uncommitted.contains(SEQUENCES)) {
 			this.steps.add(new Step(SEQUENCES,
 					new DataAccess(DataAccess.Kind.INSERT, SEQUENCES, List.of(), List.of(), List.of()), null));
 		}
-		if (last.rank() > this.lastRank && !this.steps.isEmpty()) {
+		if (!this.steps.isEmpty()) {
 			String head = this.repository.log().head().hash();
 			Map<String, String> digests = new TreeMap<>();
-			for (String table : (this.branched && head.equals(this.parent)) ? uncommittedTables() : List.<String>of()) {
+			for (String table : (this.branched && head.equals(this.parent)) ? uncommitted : List.<String>of()) {
 				digests.put(table, digest(table));
 			}
 			MigrationRecord record = new MigrationRecord(last.name(), last.checksum(), last.label(),
 					Objects.requireNonNullElse(this.parent, head), "", this.steps, digests);
 			this.repository.alterations().add(List.of(record.toEntry(history)));
-		}
-		if (last.rank() != this.lastRank) {
-			clear();
 		}
 	}
 

@@ -88,11 +88,8 @@ public final class Database {
 	 */
 	public void insertTranslated(String table, List<String> columns, List<@Nullable Object> values)
 			throws SQLException {
-		try (PreparedStatement statement = this.connection.prepareStatement("INSERT INTO " + quote(table) + " ("
-				+ quote(columns) + ") VALUES (?" + ", ?".repeat(values.size() - 1) + ")")) {
-			for (int i = 0; i < values.size(); i++) {
-				statement.setObject(i + 1, values.get(i));
-			}
+		try (PreparedStatement statement = prepareAsWritten("INSERT INTO " + quote(table) + " (" + quote(columns)
+				+ ") VALUES (?" + ", ?".repeat(values.size() - 1) + ")", values.toArray())) {
 			statement.executeUpdate();
 		}
 	}
@@ -211,7 +208,11 @@ public final class Database {
 	}
 
 	private PreparedStatement prepare(String sql, @Nullable Object... parameters) throws SQLException {
-		PreparedStatement statement = this.connection.prepareStatement(SqlParser.verbatim(sql));
+		return prepareAsWritten(SqlParser.verbatim(sql), parameters);
+	}
+
+	private PreparedStatement prepareAsWritten(String sql, @Nullable Object... parameters) throws SQLException {
+		PreparedStatement statement = this.connection.prepareStatement(sql);
 		for (int i = 0; i < parameters.length; i++) {
 			statement.setObject(i + 1, parameters[i]);
 		}
