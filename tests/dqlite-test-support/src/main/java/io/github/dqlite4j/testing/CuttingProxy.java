@@ -7,8 +7,16 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * A proxy for a node that can drop data without an error on either side. When it is
@@ -29,6 +37,8 @@ public final class CuttingProxy implements AutoCloseable {
 	private static final long NO_NODE = 0;
 
 	private final Relay<LossyLink> relay;
+
+	private final AtomicInteger broken = new AtomicInteger();
 
 	private volatile LongPredicate losesRequestsOf = (peer) -> false;
 
@@ -101,6 +111,33 @@ public final class CuttingProxy implements AutoCloseable {
 	}
 
 	/**
+	 * Let open connections break at one of their next requests. The client's side is
+	 * closed, but the node does not notice that, and gets the request afterwards.
+	 * @param ports selects the connections by their source port
+	 * @param breaks returns the plan for each of them
+	 */
+	public void breakPorts(IntPredicate ports, Supplier<Break> breaks) {
+		this.relay.links()
+			.stream()
+			.filter((link) -> ports.test(link.port))
+			.forEach((link) -> link.planned.set(breaks.get()));
+	}
+
+	/**
+	 * Return the number of connections that have broken as planned.
+	 */
+	public int broken() {
+		return this.broken.get();
+	}
+
+	/**
+	 * Return whether the node's side of a broken connection is still open.
+	 */
+	public boolean isHoldingRequests() {
+		return this.relay.links().stream().anyMatch((link) -> link.isBroken);
+	}
+
+	/**
 	 * Wait until a connection that is still open has lost data.
 	 */
 	public void awaitLoss() {
@@ -113,12 +150,23 @@ public final class CuttingProxy implements AutoCloseable {
 	public void heal() {
 		cutFrom((peer) -> false);
 		cutPorts((port) -> false);
+		this.relay.links().forEach((link) -> link.planned.set(null));
 		this.relay.cut((link) -> link.hasLostData);
 	}
 
 	@Override
 	public void close() throws IOException {
 		this.relay.close();
+	}
+
+	/**
+	 * How a connection breaks.
+	 *
+	 * @param passing the number of requests that still pass
+	 * @param delay for how long the next one is held back
+	 * @param linger for how long the node's side stays open after that
+	 */
+	public record Break(int passing, Duration delay, Duration linger) {
 	}
 
 	/**
@@ -131,6 +179,10 @@ public final class CuttingProxy implements AutoCloseable {
 		private volatile boolean hasLostData;
 
 		private volatile int port;
+
+		private final AtomicReference<@Nullable Break> planned = new AtomicReference<>();
+
+		private volatile boolean isBroken;
 
 		@Override
 		public Socket accept(Socket client) {
@@ -158,9 +210,35 @@ public final class CuttingProxy implements AutoCloseable {
 		private void forward(InputStream in, OutputStream out, boolean requests) throws IOException {
 			byte[] buffer = new byte[16 * 1024];
 			for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-				if (!loses(requests ? CuttingProxy.this.losesRequestsOf : CuttingProxy.this.losesResponsesTo)) {
+				Break due = requests ? countDown() : null;
+				if (due != null) {
+					deliverLate(due, Arrays.copyOf(buffer, count), in, out);
+					return;
+				}
+				if (!this.isBroken
+						&& !loses(requests ? CuttingProxy.this.losesRequestsOf : CuttingProxy.this.losesResponsesTo)) {
 					out.write(buffer, 0, count);
 				}
+			}
+		}
+
+		private @Nullable Break countDown() {
+			Break plan = this.planned
+				.getAndUpdate((old) -> (old != null) ? new Break(old.passing() - 1, old.delay(), old.linger()) : null);
+			return (plan != null && plan.passing() == 0) ? plan : null;
+		}
+
+		private void deliverLate(Break plan, byte[] request, InputStream client, OutputStream node) throws IOException {
+			this.isBroken = true;
+			CuttingProxy.this.broken.incrementAndGet();
+			client.close();
+			try {
+				TimeUnit.NANOSECONDS.sleep(plan.delay().toNanos());
+				node.write(request);
+				TimeUnit.NANOSECONDS.sleep(plan.linger().toNanos());
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
 			}
 		}
 
