@@ -18,6 +18,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 import io.github.dqlite4j.client.internal.ClusterIdentity;
+import io.github.dqlite4j.client.internal.FailoverCounts;
 import io.github.dqlite4j.client.leader.LeaderProbe;
 import io.github.dqlite4j.client.leader.LeaderSearch;
 import io.github.dqlite4j.client.leader.NoLeaderException;
@@ -76,6 +77,8 @@ public final class Cluster {
 	private final LockWatch lockWatch;
 
 	private final WriteQueue writeQueue = new WriteQueue();
+
+	private final FailoverCounts failovers = new FailoverCounts();
 
 	private final GroupingRules groupingRules;
 
@@ -191,6 +194,14 @@ public final class Cluster {
 	 */
 	public GroupingRules groupingRules() {
 		return this.groupingRules;
+	}
+
+	/**
+	 * Return what became of commits and transactions that lost their leader.
+	 * @return the counts
+	 */
+	public FailoverCounts failovers() {
+		return this.failovers;
 	}
 
 	LeaderWatch leaderWatch() {

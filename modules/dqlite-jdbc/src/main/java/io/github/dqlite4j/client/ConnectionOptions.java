@@ -55,14 +55,17 @@ import org.jspecify.annotations.Nullable;
  * @param abortOnError whether a transaction can only be rolled back after an error
  * @param legacyKeyLabel whether a generated key has the label {@code GENERATED_KEY}
  * @param typedKeys whether generated keys have the Java classes of their columns
+ * @param replay whether an open transaction continues on the next leader if its
+ * statements give the same results there
+ * @param replayLocked whether that includes transactions that took an explicit lock
  */
 public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
 		Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
 		int statementCacheSize, int maxMessageSize, int maxBufferedResult, boolean declaredTypeGuard,
 		boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
 		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName, boolean strict,
-		boolean verbatim, Duration slowQueryThreshold, boolean abortOnError, boolean legacyKeyLabel,
-		boolean typedKeys) {
+		boolean verbatim, Duration slowQueryThreshold, boolean abortOnError, boolean legacyKeyLabel, boolean typedKeys,
+		boolean replay, boolean replayLocked) {
 
 	private static final Duration MAX_DURATION = Duration.ofDays(1);
 
@@ -118,7 +121,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode,
 				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
 				groupCommit, allowList, dataVersion, tls, applicationName, strict, verbatim, slowQueryThreshold, false,
-				false, false);
+				false, false, true, false);
 	}
 
 	/**
@@ -535,7 +538,8 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 					versions ? new DataVersion(get(OptionKey.BRANCH), get(OptionKey.AT)) : null,
 					(this.tls != null) ? this.tls.build() : null, get(OptionKey.APPLICATION_NAME),
 					get(OptionKey.STRICT), get(OptionKey.VERBATIM), get(OptionKey.SLOW_QUERY_THRESHOLD),
-					get(OptionKey.ABORT_ON_ERROR), get(OptionKey.LEGACY_KEY_LABEL), get(OptionKey.TYPED_KEYS));
+					get(OptionKey.ABORT_ON_ERROR), get(OptionKey.LEGACY_KEY_LABEL), get(OptionKey.TYPED_KEYS),
+					get(OptionKey.REPLAY), get(OptionKey.REPLAY_LOCKED));
 		}
 
 	}

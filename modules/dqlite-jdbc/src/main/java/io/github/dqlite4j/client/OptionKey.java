@@ -89,6 +89,15 @@ public enum OptionKey {
 			"Whether generated keys have the Java classes of their columns, such as UUID: true or false",
 			SettingText::flag, false, ConnectionOptions::typedKeys),
 
+	REPLAY("replay",
+			"Whether an open transaction continues on the next leader if its statements give the same "
+					+ "results there: true or false",
+			SettingText::flag, true, ConnectionOptions::replay),
+
+	REPLAY_LOCKED("replayLocked",
+			"Whether transactions that took an explicit lock, such as FOR UPDATE, are replayed too: true or false",
+			SettingText::flag, false, ConnectionOptions::replayLocked),
+
 	VERBATIM("verbatim", "Whether all statements run by the rules of SQLite, without translation: true or false",
 			SettingText::flag, false, ConnectionOptions::verbatim),
 
