@@ -530,6 +530,46 @@
 			</build>
 		</profile>
 		<profile>
+			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pprevious-release: this build beside the last release -->
+			<id>previous-release</id>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>exec-maven-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>copy-release</id>
+								<phase>package</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+								<configuration>
+									<executable>sh</executable>
+									<arguments>
+										<argument>${project.basedir}/src/build/copy-release.sh</argument>
+										<argument>${project.build.directory}/release</argument>
+										<classpath/>
+									</arguments>
+								</configuration>
+							</execution>
+							<execution>
+								<id>run-release-comparison</id>
+								<phase>verify</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+								<configuration>
+									<executable>java</executable>
+									<commandlineArgs>-Dfile.encoding=UTF-8 -cp %classpath io.github.dqlite4j.benchmarks.ReleaseComparison ${project.build.directory}/release ${comparison.args}</commandlineArgs>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
 			<!-- mvn verify -pl :benchmarks -am -DskipTests -Pjmh: microbenchmarks of the driver -->
 			<id>jmh</id>
 			<build>

@@ -4,9 +4,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +12,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.benchmarks.Results.Ratio;
-import io.github.dqlite4j.testing.Sql;
 
 /**
  * Measures what each edit of the engine for speed or memory gains. Three nodes with all
@@ -84,8 +80,8 @@ public final class EditComparison {
 		out.println("|---|---|---|---:|---:|---:|");
 		for (Edit edit : this.edits) {
 			try (Servers with = start(without(Edit.NONE)); Servers without = start(without(edit))) {
-				fill(with, edit);
-				fill(without, edit);
+				with.fill(edit.tables, edit.megabytes);
+				without.fill(edit.tables, edit.megabytes);
 				for (String workload : this.workloads.isEmpty() ? edit.workloads : this.workloads) {
 					compare(edit, workload, List.of(with, without), out);
 				}
@@ -99,25 +95,6 @@ public final class EditComparison {
 
 	private static Servers start(Path library) throws IOException {
 		return new Servers(Peer.JDBC, Duration.ZERO, "", Map.of("library", library.toString()));
-	}
-
-	/**
-	 * Add what the edit is meant for, and use up the first log files, which a node
-	 * prepares in another way than all later ones.
-	 */
-	private static void fill(Servers servers, Edit edit) throws SQLException {
-		try (Connection connection = DriverManager.getConnection(servers.url(Route.DIRECT, 0))) {
-			connection.setAutoCommit(false);
-			for (int i = 0; i < edit.tables; i++) {
-				Sql.execute(connection, "CREATE TABLE other" + i + " (id INTEGER PRIMARY KEY, a TEXT, b TEXT UNIQUE)");
-			}
-			connection.setAutoCommit(true);
-			Sql.execute(connection, "CREATE TABLE ballast (id INTEGER PRIMARY KEY, content BLOB)");
-			for (int i = 0; i < Math.max(32, edit.megabytes); i++) {
-				Sql.execute(connection, "INSERT OR REPLACE INTO ballast VALUES (" + Math.min(i, edit.megabytes)
-						+ ", randomblob(1000000))");
-			}
-		}
 	}
 
 	private void compare(Edit edit, String workload, List<Servers> clusters, PrintStream out) throws Exception {
@@ -158,7 +135,7 @@ public final class EditComparison {
 				servers.memory() / 1e6 };
 	}
 
-	private static double[] column(double[][] rounds, int kind) {
+	static double[] column(double[][] rounds, int kind) {
 		return Stream.of(rounds).mapToDouble((costs) -> costs[kind]).toArray();
 	}
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 
 import io.github.dqlite4j.testing.FreePort;
+import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.testing.TemporaryDirectory;
 import org.jspecify.annotations.Nullable;
 
@@ -97,6 +98,25 @@ final class Servers implements AutoCloseable {
 		// without allowedNodes, the driver would leave the route for the address that the
 		// leader advertises
 		return Database.url(hosts, process) + "&allowedNodes=";
+	}
+
+	/**
+	 * Add further tables and megabytes, and use up the first log files, which a node
+	 * prepares in another way than all later ones.
+	 */
+	void fill(int tables, int megabytes) throws SQLException {
+		try (Connection connection = connect(url(Route.DIRECT, 0))) {
+			connection.setAutoCommit(false);
+			for (int i = 0; i < tables; i++) {
+				Sql.execute(connection, "CREATE TABLE other" + i + " (id INTEGER PRIMARY KEY, a TEXT, b TEXT UNIQUE)");
+			}
+			connection.setAutoCommit(true);
+			Sql.execute(connection, "CREATE TABLE ballast (id INTEGER PRIMARY KEY, content BLOB)");
+			for (int i = 0; i < Math.max(32, megabytes); i++) {
+				Sql.execute(connection,
+						"INSERT OR REPLACE INTO ballast VALUES (" + Math.min(i, megabytes) + ", randomblob(1000000))");
+			}
+		}
 	}
 
 	/**
