@@ -245,6 +245,10 @@ final class ConnectionOptionsFactory {
 		map.from(this.properties::getTypedKeys)
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("typedKeys", value));
+		map.from(this.properties::getReplay).as(String::valueOf).to((value) -> settings.setProperty("replay", value));
+		map.from(this.properties::getReplayLocked)
+			.as(String::valueOf)
+			.to((value) -> settings.setProperty("replayLocked", value));
 		map.from(this.properties::getVerbatim)
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("verbatim", value));

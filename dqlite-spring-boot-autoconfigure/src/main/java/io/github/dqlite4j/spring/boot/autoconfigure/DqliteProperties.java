@@ -116,6 +116,18 @@ public class DqliteProperties {
 	private @Nullable Boolean typedKeys;
 
 	/**
+	 * Whether an open transaction continues on the next leader if its statements give the
+	 * same results there.
+	 */
+	private @Nullable Boolean replay;
+
+	/**
+	 * Whether transactions that took an explicit lock, such as FOR UPDATE, are replayed
+	 * too. Others may have held the lock in between.
+	 */
+	private @Nullable Boolean replayLocked;
+
+	/**
 	 * Whether all statements run by the rules of SQLite, without translation.
 	 */
 	private @Nullable Boolean verbatim;
@@ -314,6 +326,22 @@ public class DqliteProperties {
 
 	public void setTypedKeys(@Nullable Boolean typedKeys) {
 		this.typedKeys = typedKeys;
+	}
+
+	public @Nullable Boolean getReplay() {
+		return this.replay;
+	}
+
+	public void setReplay(@Nullable Boolean replay) {
+		this.replay = replay;
+	}
+
+	public @Nullable Boolean getReplayLocked() {
+		return this.replayLocked;
+	}
+
+	public void setReplayLocked(@Nullable Boolean replayLocked) {
+		this.replayLocked = replayLocked;
 	}
 
 	public boolean isMysqlScripts() {

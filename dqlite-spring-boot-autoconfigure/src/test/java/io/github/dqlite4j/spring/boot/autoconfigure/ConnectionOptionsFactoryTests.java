@@ -1,5 +1,6 @@
 package io.github.dqlite4j.spring.boot.autoconfigure;
 
+import java.net.URL;
 import java.time.Duration;
 import java.util.List;
 
@@ -9,6 +10,7 @@ import io.github.dqlite4j.client.OptionKey;
 import io.github.dqlite4j.client.net.NodeAddress;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.util.unit.DataSize;
 
@@ -53,6 +55,15 @@ class ConnectionOptionsFactoryTests {
 		setEverything();
 		assertThat(forCluster(URL))
 			.isEqualTo(everything("app", new NodeAddress("10.0.0.1", 9001), new NodeAddress("10.0.0.2", 9001)));
+	}
+
+	@Test
+	void mapsThePropertiesOfReplay() {
+		this.properties.setReplayLocked(true);
+		assertThat(forCluster(URL)).returns(true, ConnectionOptions::replay)
+			.returns(true, ConnectionOptions::replayLocked);
+		this.properties.setReplay(false);
+		assertThat(forCluster(URL).replay()).isFalse();
 	}
 
 	@Test

@@ -144,6 +144,8 @@ class DqlitePropertiesTests {
 			.containsEntry("abort-on-error", options.abortOnError())
 			.containsEntry("legacy-key-label", options.legacyKeyLabel())
 			.containsEntry("typed-keys", options.typedKeys())
+			.containsEntry("replay", options.replay())
+			.containsEntry("replay-locked", options.replayLocked())
 			.containsEntry("verbatim", options.verbatim())
 			.containsEntry("rewrite-batched-inserts", options.rewriteBatchedInserts())
 			.containsEntry("group-commit", options.groupCommit())

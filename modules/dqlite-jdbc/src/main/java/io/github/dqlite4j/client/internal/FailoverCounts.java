@@ -9,6 +9,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
  */
 public final class FailoverCounts {
 
+	private static final FailoverCounts total = new FailoverCounts();
+
 	private final AtomicLongArray commits = new AtomicLongArray(CommitOutcome.values().length);
 
 	private final AtomicLong replays = new AtomicLong();
@@ -16,10 +18,19 @@ public final class FailoverCounts {
 	private final AtomicLongArray refusals = new AtomicLongArray(Refusal.values().length);
 
 	/**
+	 * Return the sums of all counts in this JVM. Each branch, and each pool with other
+	 * options, has counts of its own, which are gone with its last connection.
+	 */
+	public static FailoverCounts total() {
+		return total;
+	}
+
+	/**
 	 * Count a commit or auto-commit write whose answer was lost.
 	 */
 	public void commitResolved(CommitOutcome outcome) {
 		this.commits.incrementAndGet(outcome.ordinal());
+		total.commits.incrementAndGet(outcome.ordinal());
 	}
 
 	/**
@@ -27,6 +38,7 @@ public final class FailoverCounts {
 	 */
 	public void replayed() {
 		this.replays.incrementAndGet();
+		total.replays.incrementAndGet();
 	}
 
 	/**
@@ -34,16 +46,26 @@ public final class FailoverCounts {
 	 */
 	public void replayRefused(Refusal refusal) {
 		this.refusals.incrementAndGet(refusal.ordinal());
+		total.refusals.incrementAndGet(refusal.ordinal());
 	}
 
+	/**
+	 * Return how many commits without an answer had an outcome.
+	 */
 	public long commits(CommitOutcome outcome) {
 		return this.commits.get(outcome.ordinal());
 	}
 
+	/**
+	 * Return how many transactions continued on a new session.
+	 */
 	public long replays() {
 		return this.replays.get();
 	}
 
+	/**
+	 * Return how many transactions could not continue for a reason.
+	 */
 	public long refusals(Refusal refusal) {
 		return this.refusals.get(refusal.ordinal());
 	}

@@ -96,6 +96,11 @@ public final class DqliteClusterAutoConfiguration {
 			return new WriteMetrics(monitor);
 		}
 
+		@Bean
+		MeterBinder dqliteFailoverMetrics() {
+			return new FailoverMetrics();
+		}
+
 		/**
 		 * The node is resolved when the meters are bound, and only if it is running.
 		 */

@@ -1,14 +1,20 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.cluster;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
 import javax.sql.DataSource;
 
+import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.internal.FailoverCounts;
+import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.alarm.Alarm;
 import io.github.dqlite4j.spring.boot.autoconfigure.backup.DqliteBackupAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.health.DqliteHealthContributorAutoConfiguration;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.junit.jupiter.api.Test;
@@ -106,6 +112,32 @@ class MetricsTests {
 			.run((context) -> {
 				assertThat(context.getBean(MeterRegistry.class).find("dqlite.node.leader").gauge()).isNull();
 				assertThat(gauge(context.getBean(MeterRegistry.class), "dqlite.cluster.leader.known")).isNaN();
+			});
+	}
+
+	@Test
+	void failoversOfAllDatabasesAreCounted() {
+		this.contextRunner
+			.withPropertyValues("spring.datasource.dqlite.nodes=127.0.0.1:1",
+					"spring.datasource.dqlite.monitor-interval=0")
+			.run((context) -> {
+				MeterRegistry meters = context.getBean(MeterRegistry.class);
+				List<FunctionCounter> counters = List.of(
+						meters.get("dqlite.failover.commits").tag("outcome", "not_applied").functionCounter(),
+						meters.get("dqlite.failover.replays").functionCounter(),
+						meters.get("dqlite.failover.replays.refused").tag("reason", "too_large").functionCounter());
+				List<Double> expected = counters.stream().map((counter) -> counter.count() + 2).toList();
+				for (String database : List.of("app", "other")) {
+					FailoverCounts counts = Cluster.shared(DqliteUrl.parse("jdbc:dqlite://127.0.0.1:1/" + database))
+						.failovers();
+					counts.commitResolved(FailoverCounts.CommitOutcome.NOT_APPLIED);
+					counts.replayed();
+					counts.replayRefused(FailoverCounts.Refusal.TOO_LARGE);
+				}
+				assertThat(counters).map(FunctionCounter::count).isEqualTo(expected);
+				String page = Files.readString(Path.of("../docs/monitoring.md"));
+				assertThat(meters.get("dqlite.failover.replays.refused").meters())
+					.allSatisfy((meter) -> assertThat(page).contains("`" + meter.getId().getTag("reason") + "`"));
 			});
 	}
 
