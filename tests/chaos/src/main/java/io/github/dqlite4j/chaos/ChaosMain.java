@@ -88,7 +88,9 @@ public final class ChaosMain {
 						&& (topology != Topology.SMALL_DISKS || SmallDisk.isSupported(options.directory()))) {
 					scenarios.add(options.isSoak()
 							? new Scenario(topology, size, Scenario.LIGHT_WORKLOADS, faults, options.duration())
-							: new Scenario(topology, size, Scenario.ALL_WORKLOADS, faults, options.round()));
+							: new Scenario(topology, size,
+									(topology == Topology.FAILOVER) ? Scenario.WITHOUT_RETRIES : Scenario.ALL_WORKLOADS,
+									faults, options.round()));
 				}
 			}
 		}

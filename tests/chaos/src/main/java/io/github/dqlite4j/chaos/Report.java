@@ -17,6 +17,9 @@ final class Report {
 
 	private static final int PRINTED = 20;
 
+	/** How many more violations get one line each. */
+	private static final int LISTED = 1_000;
+
 	private final Results results;
 
 	private final StringBuilder text = new StringBuilder();
@@ -36,7 +39,8 @@ final class Report {
 		report.summary(seed, engine);
 		report.faults();
 		report.outcomes();
-		report.exceptions();
+		report.counts("exceptions, each attempt counted", results.exceptions());
+		report.counts("failovers", results.failovers());
 		report.usage();
 		report.violations();
 		return report.text.toString();
@@ -92,12 +96,10 @@ final class Report {
 		line("");
 	}
 
-	private void exceptions() {
-		line("| exceptions, each attempt counted | times |");
+	private void counts(String title, Map<String, Long> counts) {
+		line("| %s | times |", title);
 		line("|---|---:|");
-		for (Map.Entry<String, Long> exception : this.results.exceptions().entrySet()) {
-			line("| %s | %d |", exception.getKey(), exception.getValue());
-		}
+		counts.forEach((what, count) -> line("| %s | %d |", what, count));
 		line("");
 	}
 
@@ -109,6 +111,11 @@ final class Report {
 
 	private void violations() {
 		this.results.violations().stream().limit(PRINTED).forEach((violation) -> line("%s", violation));
+		this.results.violations()
+			.stream()
+			.skip(PRINTED)
+			.limit(LISTED)
+			.forEach((violation) -> line("%s", violation.toString().lines().findFirst().orElseThrow()));
 	}
 
 	private void line(String format, Object... arguments) {

@@ -26,6 +26,8 @@ final class Results {
 
 	private final Map<String, Long> exceptions = new TreeMap<>();
 
+	private final Map<String, Long> failovers = new TreeMap<>();
+
 	private final List<Violation> violations = new ArrayList<>();
 
 	private long nanos;
@@ -45,6 +47,7 @@ final class Results {
 	void add(Scenario scenario, Incidents incidents) {
 		this.rounds.merge(scenario.cluster(), 1L, Long::sum);
 		incidents.exceptions().forEach((what, count) -> this.exceptions.merge(what, count, Long::sum));
+		incidents.failovers().forEach((what, count) -> this.failovers.merge(what, count, Long::sum));
 		this.violations.addAll(incidents.violations());
 		this.longestNanos = Math.max(this.longestNanos, incidents.longestNanos());
 	}
@@ -122,6 +125,10 @@ final class Results {
 
 	Map<String, Long> exceptions() {
 		return this.exceptions;
+	}
+
+	Map<String, Long> failovers() {
+		return this.failovers;
 	}
 
 	List<Violation> violations() {

@@ -12,6 +12,7 @@ import io.github.dqlite4j.chaos.workload.AppendWorkload;
 import io.github.dqlite4j.chaos.workload.BankWorkload;
 import io.github.dqlite4j.chaos.workload.NestedWorkload;
 import io.github.dqlite4j.chaos.workload.SetWorkload;
+import io.github.dqlite4j.chaos.workload.ShopWorkload;
 import io.github.dqlite4j.chaos.workload.VersionsWorkload;
 import io.github.dqlite4j.chaos.workload.Workload;
 
@@ -37,6 +38,12 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 	static final List<Supplier<Workload>> LIGHT_WORKLOADS = List.of(SetWorkload::new, BankWorkload::new,
 			() -> new AppendWorkload(2), VersionsWorkload::new, NestedWorkload::new);
 
+	/**
+	 * Two databases, because a fault finds only one open writer in each.
+	 */
+	static final List<Supplier<Workload>> WITHOUT_RETRIES = List.of(() -> new ShopWorkload("shop-1"),
+			() -> new ShopWorkload("shop-2"));
+
 	Scenario(Topology topology, int size, List<Supplier<Workload>> workloads, List<FaultKind> faults,
 			Duration duration) {
 		this(topology, size, workloads, faults, duration, SharedCommit.ON);
@@ -47,6 +54,10 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 	 * @param topology the topology
 	 */
 	static List<FaultKind> faults(Topology topology) {
+		if (topology == Topology.FAILOVER) {
+			// slow disks cause timeouts, which no driver can hide
+			return ownFaults(topology);
+		}
 		return Stream.concat(ownFaults(topology).stream(), Stream.of(FaultKind.SLOW_DISK)).toList();
 	}
 
@@ -55,8 +66,11 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 			case PLAIN -> List.of(FaultKind.KILL, FaultKind.KILL_ALL, FaultKind.STOP, FaultKind.PAUSE,
 					FaultKind.TRANSFER, FaultKind.SLOW_QUERY, FaultKind.KILLED_READER, FaultKind.MEMBERSHIP,
 					FaultKind.DAMAGE, FaultKind.DAMAGED_QUORUM);
-			case PROXIED -> List.of(FaultKind.PARTITION, FaultKind.PARTITION, FaultKind.ISOLATED_LEADER,
-					FaultKind.SLEEPING_LEADER, FaultKind.KILL, FaultKind.PAUSE, FaultKind.TRANSFER);
+			case PROXIED ->
+				List.of(FaultKind.PARTITION, FaultKind.PARTITION, FaultKind.ISOLATED_LEADER, FaultKind.SLEEPING_LEADER,
+						FaultKind.KILL, FaultKind.PAUSE, FaultKind.TRANSFER, FaultKind.LATE_REQUESTS);
+			case FAILOVER -> List.of(FaultKind.KILLED_LEADER, FaultKind.FROZEN_LEADER, FaultKind.CUT_OFF_LEADER,
+					FaultKind.TWO_LEADERS, FaultKind.CUT_CLIENTS, FaultKind.LATE_REQUESTS);
 			case SMALL_DISKS -> List.of(FaultKind.DISK_FULL, FaultKind.DISK_FULL, FaultKind.KILL, FaultKind.PAUSE);
 			case WRITE_CACHES -> List.of(FaultKind.POWER, FaultKind.POWER, FaultKind.POWER, FaultKind.LOST_MACHINE,
 					FaultKind.LOST_MACHINE, FaultKind.DAMAGE, FaultKind.DAMAGED_QUORUM);
@@ -76,6 +90,14 @@ record Scenario(Topology topology, int size, List<Supplier<Workload>> workloads,
 	 */
 	Duration spared() {
 		return (this.topology == Topology.SOAK) ? this.duration.multipliedBy(3).dividedBy(4) : Duration.ZERO;
+	}
+
+	/**
+	 * Return whether the errors of the clients are checked after each fault. Such a round
+	 * lasts until it has had each of its faults.
+	 */
+	boolean checksErrors() {
+		return this.topology == Topology.FAILOVER;
 	}
 
 	/**

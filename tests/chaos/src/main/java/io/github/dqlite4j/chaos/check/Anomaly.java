@@ -56,6 +56,18 @@ public enum Anomaly {
 	/** The driver threw an exception that is not documented. */
 	UNEXPECTED_EXCEPTION,
 
+	/** A row has another key or value than its writer was told. */
+	WRONG_RESULT,
+
+	/** A write was reported as in doubt although a majority returned in time. */
+	IN_DOUBT,
+
+	/** A client that never retries got an error that the driver should have spared it. */
+	NOTICED_FAILOVER,
+
+	/** No fault has hit a commit or an open transaction, so the run proves nothing. */
+	NOT_EXERCISED,
+
 	/** A client had no service although all nodes were running. */
 	HANG,
 

@@ -149,7 +149,7 @@ public final class ChaosCluster implements AutoCloseable {
 
 	private Member launch(int number) throws IOException {
 		List<String> arguments = new ArrayList<>(options(number));
-		if (this.topology == Topology.PROXIED || this.topology == Topology.SOAK) {
+		if (this.topology == Topology.PROXIED || this.topology == Topology.FAILOVER || this.topology == Topology.SOAK) {
 			NodeAddress bind = new NodeAddress("127.0.0.1", FreePort.next());
 			this.binds.add(bind);
 			arguments.addAll(List.of("--address", this.links.add(bind)));
@@ -336,6 +336,23 @@ public final class ChaosCluster implements AutoCloseable {
 			.filter((member) -> member.address().equals(address))
 			.findFirst()
 			.orElseThrow(() -> new IOException("The leader " + address + " is not one of " + this.members));
+	}
+
+	/**
+	 * Wait for a leader of a later term. A former leader that returns may claim to lead
+	 * for a moment. Unlike {@link #mark()}, this commits nothing.
+	 * @param term the earlier term of Raft, or 0 for any leader
+	 */
+	public Leadership awaitLeaderAfter(long term) {
+		List<Leadership> found = new ArrayList<>();
+		Awaiting.until("there is a leader after term " + term, () -> {
+			Member leader = leader();
+			try (NodeProbe probe = new NodeProbe(leader.address(), this.setup.tls())) {
+				long own = probe.termAsLeader();
+				return own > term && found.add(new Leadership(leader, own));
+			}
+		});
+		return found.get(0);
 	}
 
 	/**
@@ -529,6 +546,12 @@ public final class ChaosCluster implements AutoCloseable {
 		this.members.forEach((member) -> member.process().close());
 		this.disks.forEach(SmallDisk::close);
 		this.links.close();
+	}
+
+	/**
+	 * A leader and its term of Raft, which rises with each election.
+	 */
+	public record Leadership(Member member, long term) {
 	}
 
 }

@@ -61,6 +61,33 @@ public final class Links implements AutoCloseable {
 	}
 
 	/**
+	 * Let each open connection of this process break at one of its next requests, until
+	 * the links are healed.
+	 * @param breaks returns the plan for each connection
+	 */
+	public void breakClients(Supplier<CuttingProxy.Break> breaks) {
+		SocketOwner owner = new SocketOwner(List.of(ProcessHandle.current().pid()));
+		for (CuttingProxy proxy : this.proxies) {
+			int to = NodeAddress.parse(proxy.address()).port();
+			proxy.breakPorts((from) -> owner.of(from, to) >= 0, breaks);
+		}
+	}
+
+	/**
+	 * Return the number of connections of clients that were broken.
+	 */
+	public int broken() {
+		return this.proxies.stream().mapToInt(CuttingProxy::broken).sum();
+	}
+
+	/**
+	 * Return whether a request of a broken connection may still arrive.
+	 */
+	public boolean isHoldingRequests() {
+		return this.proxies.stream().anyMatch(CuttingProxy::isHoldingRequests);
+	}
+
+	/**
 	 * Restore all links. Connections that have lost data are closed.
 	 */
 	public void heal() {

@@ -17,6 +17,12 @@ public enum Topology {
 	PROXIED("behind proxies"),
 
 	/**
+	 * Regular nodes behind proxies. Their clients never retry, and a majority always
+	 * returns soon.
+	 */
+	FAILOVER("with clients that never retry"),
+
+	/**
 	 * Regular nodes, each with its data on a small file system that can be filled.
 	 */
 	SMALL_DISKS("on small disks"),

@@ -35,6 +35,24 @@ public enum FaultKind {
 	/** Pauses the leader, and lets it go on where only clients reach it. */
 	SLEEPING_LEADER("paused and isolated leader"),
 
+	/** Kills the leader while all clients are busy. */
+	KILLED_LEADER("killed leader"),
+
+	/** Pauses the leader while all clients are busy, until it has a successor. */
+	FROZEN_LEADER("frozen leader"),
+
+	/** Cuts the leader off while all clients are busy, until it has a successor. */
+	CUT_OFF_LEADER("cut-off leader"),
+
+	/** Kills, pauses or cuts off the leader, and then its successor. */
+	TWO_LEADERS("two leaders in a row"),
+
+	/** Breaks the connections of clients between a request and its response. */
+	CUT_CLIENTS("cut connections"),
+
+	/** Breaks the connections of clients, and delivers their last requests later. */
+	LATE_REQUESTS("late requests"),
+
 	/** Fills the disk of a node for a while. */
 	DISK_FULL("disk full"),
 
@@ -79,8 +97,8 @@ public enum FaultKind {
 	 */
 	boolean endsNodes() {
 		return switch (this) {
-			case KILL, KILL_ALL, STOP, KILLED_READER, DISK_FULL, MEMBERSHIP, DAMAGE, DAMAGED_QUORUM, POWER,
-					LOST_MACHINE ->
+			case KILL, KILL_ALL, KILLED_LEADER, TWO_LEADERS, STOP, KILLED_READER, DISK_FULL, MEMBERSHIP, DAMAGE,
+					DAMAGED_QUORUM, POWER, LOST_MACHINE ->
 				true;
 			default -> false;
 		};

@@ -11,6 +11,7 @@ import java.util.Random;
 import io.github.dqlite4j.chaos.check.Anomaly;
 import io.github.dqlite4j.chaos.cluster.ChaosCluster;
 import io.github.dqlite4j.chaos.cluster.Member;
+import io.github.dqlite4j.chaos.fault.LostLeaderFault.Loss;
 import io.github.dqlite4j.chaos.workload.Incidents;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,8 @@ public final class Nemesis {
 
 	private final Incidents incidents;
 
+	private final Runnable burst;
+
 	private final List<FaultKind> kinds;
 
 	private final List<FaultKind> deck = new ArrayList<>();
@@ -44,8 +47,10 @@ public final class Nemesis {
 	 * @param kinds the kinds of faults, at least one
 	 * @param random the source of all random decisions
 	 * @param incidents records violations
+	 * @param burst makes all clients busy for a moment
 	 */
-	public Nemesis(ChaosCluster cluster, List<FaultKind> kinds, Random random, Incidents incidents) {
+	public Nemesis(ChaosCluster cluster, List<FaultKind> kinds, Random random, Incidents incidents, Runnable burst) {
+		this.burst = burst;
 		this.cluster = cluster;
 		this.kinds = new ArrayList<>(kinds);
 		this.random = random;
@@ -96,6 +101,13 @@ public final class Nemesis {
 	}
 
 	/**
+	 * Return whether each kind of fault has been injected.
+	 */
+	public boolean hasUsedAllKinds() {
+		return this.counts.keySet().containsAll(this.kinds);
+	}
+
+	/**
 	 * Record crashed nodes.
 	 * @param when the time, for messages
 	 */
@@ -117,6 +129,12 @@ public final class Nemesis {
 			case PARTITION -> new PartitionFault();
 			case ISOLATED_LEADER -> new IsolatedLeaderFault(false);
 			case SLEEPING_LEADER -> new IsolatedLeaderFault(true);
+			case KILLED_LEADER -> new LostLeaderFault(this.burst, Loss.KILLED);
+			case FROZEN_LEADER -> new LostLeaderFault(this.burst, Loss.FROZEN);
+			case CUT_OFF_LEADER -> new LostLeaderFault(this.burst, Loss.CUT_OFF);
+			case TWO_LEADERS -> new LostLeaderFault(this.burst, Loss.any(this.random), Loss.any(this.random));
+			case CUT_CLIENTS -> new BrokenConnectionFault(this.burst, false);
+			case LATE_REQUESTS -> new BrokenConnectionFault(this.burst, true);
 			case DISK_FULL -> new DiskFullFault();
 			case SLOW_DISK -> SlowDiskFault.alone();
 			case MEMBERSHIP -> new MembershipFault();

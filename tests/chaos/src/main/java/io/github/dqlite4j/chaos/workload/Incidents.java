@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 import io.github.dqlite4j.chaos.check.Anomaly;
 import io.github.dqlite4j.chaos.check.Violation;
+import io.github.dqlite4j.client.internal.FailoverCounts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +28,8 @@ public final class Incidents {
 	private final ConcurrentLinkedQueue<Violation> violations = new ConcurrentLinkedQueue<>();
 
 	private final Map<String, LongAdder> exceptions = new ConcurrentHashMap<>();
+
+	private final Map<String, Long> failovers = new ConcurrentHashMap<>();
 
 	private final AtomicLong longestNanos = new AtomicLong();
 
@@ -69,6 +72,37 @@ public final class Incidents {
 	 */
 	void exception(String what) {
 		this.exceptions.computeIfAbsent(what, (key) -> new LongAdder()).increment();
+	}
+
+	/**
+	 * Count outages, or what became of the operations that they hit.
+	 * @param what the row of the report
+	 * @param times the number to add
+	 */
+	public void failover(String what, long times) {
+		this.failovers.merge(what, times, Long::sum);
+	}
+
+	/**
+	 * Add what the driver of an application has counted.
+	 */
+	public void failovers(FailoverCounts counts) {
+		for (FailoverCounts.CommitOutcome outcome : FailoverCounts.CommitOutcome.values()) {
+			failover("resolved commits: " + outcome, counts.commits(outcome));
+		}
+		failover("replays", counts.replays());
+		for (FailoverCounts.Refusal refusal : FailoverCounts.Refusal.values()) {
+			if (counts.refusals(refusal) > 0) {
+				failover("replays refused: " + refusal, counts.refusals(refusal));
+			}
+		}
+	}
+
+	/**
+	 * Return the sums of {@link #failover}.
+	 */
+	public Map<String, Long> failovers() {
+		return Map.copyOf(this.failovers);
 	}
 
 	/**

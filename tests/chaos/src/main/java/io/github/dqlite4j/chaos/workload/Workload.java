@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.chaos.check.Outage;
 import io.github.dqlite4j.chaos.check.Violation;
 import io.github.dqlite4j.chaos.history.Outcome;
 import io.github.dqlite4j.chaos.setup.Setup;
@@ -24,6 +25,22 @@ public interface Workload {
 	 */
 	default String urlOptions() {
 		return "";
+	}
+
+	/**
+	 * Return whether its clients repeat what has failed. If not, their timeouts grow with
+	 * the patience of the run.
+	 */
+	default boolean retries() {
+		return true;
+	}
+
+	/**
+	 * Check the errors that clients without retries have got since the last call.
+	 * @param outage what has failed in that time
+	 * @param incidents records violations
+	 */
+	default void checkErrors(Outage outage, Incidents incidents) {
 	}
 
 	/**

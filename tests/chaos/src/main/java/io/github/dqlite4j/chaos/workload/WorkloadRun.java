@@ -6,15 +6,23 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.dqlite4j.chaos.check.Anomaly;
+import io.github.dqlite4j.chaos.check.Outage;
 import io.github.dqlite4j.chaos.check.Violation;
 import io.github.dqlite4j.chaos.history.Outcome;
 import io.github.dqlite4j.chaos.setup.Setup;
+import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.internal.FailoverCounts;
+import io.github.dqlite4j.jdbc.DqliteUrl;
+import io.github.dqlite4j.testing.Awaiting;
 
 /**
  * Runs a workload with one thread for each client and a connection pool for each
@@ -25,6 +33,8 @@ public final class WorkloadRun implements AutoCloseable {
 	private static final int PAUSE_MILLIS = 20;
 
 	private static final Duration END = Duration.ofMinutes(4);
+
+	private static final int BURST_PER_CLIENT = 6;
 
 	private final Workload workload;
 
@@ -39,6 +49,12 @@ public final class WorkloadRun implements AutoCloseable {
 	private final List<Thread> threads = new ArrayList<>();
 
 	private final List<Thread> observers = new ArrayList<>();
+
+	/** Each permit lets a client skip a pause. */
+	private final Semaphore burst = new Semaphore(0);
+
+	/** The clients that are in an operation, with its start. */
+	private final Map<Client, Long> busySince = new ConcurrentHashMap<>();
 
 	private volatile boolean stopped;
 
@@ -81,6 +97,12 @@ public final class WorkloadRun implements AutoCloseable {
 		int threads = this.workload.clients() / this.workload.applications();
 		pool.setMaximumPoolSize(this.setup.smallPools() ? threads - 1 : threads);
 		pool.setInitializationFailTimeout(-1);
+		if (!this.workload.retries()) {
+			ConnectionOptions usual = DqliteUrl.parse(pool.getJdbcUrl());
+			pool.addDataSourceProperty("busyTimeout", this.setup.deadline(usual.busyTimeout()).toSeconds() + "s");
+			pool.addDataSourceProperty("leaderTimeout", this.setup.deadline(usual.leaderTimeout()).toSeconds() + "s");
+			pool.setConnectionTimeout(pool.getConnectionTimeout() * this.setup.patience());
+		}
 		return new Pool(pool);
 	}
 
@@ -109,9 +131,49 @@ public final class WorkloadRun implements AutoCloseable {
 
 	private void run(Client client, Random random) throws InterruptedException {
 		while (!this.stopped) {
-			this.workload.step(client, random);
-			TimeUnit.MILLISECONDS.sleep(random.nextLong(this.setup.pauseMillis()) * this.workload.pauseFactor());
+			this.busySince.put(client, System.nanoTime());
+			try {
+				this.workload.step(client, random);
+			}
+			finally {
+				this.busySince.remove(client);
+			}
+			this.burst.tryAcquire(random.nextLong(this.setup.pauseMillis()) * this.workload.pauseFactor(),
+					TimeUnit.MILLISECONDS);
 		}
+	}
+
+	/**
+	 * Let the clients run a few operations without pauses, so that a fault meets commits
+	 * and open transactions even at a slow pace.
+	 */
+	public void startBurst() {
+		this.burst.drainPermits();
+		this.burst.release(BURST_PER_CLIENT * this.clients.size());
+	}
+
+	/**
+	 * Return whether the clients have begun two operations of the burst each, on average.
+	 */
+	public boolean isBurstUnderWay() {
+		return this.burst.availablePermits() <= (BURST_PER_CLIENT - 2) * this.clients.size();
+	}
+
+	/**
+	 * Wait for the end of the operations that are running now.
+	 */
+	public void awaitOperations() {
+		long now = System.nanoTime();
+		Awaiting.until("the operations of " + name() + " end",
+				() -> this.busySince.values().stream().allMatch((start) -> start - now > 0));
+	}
+
+	/**
+	 * Check the errors since the last call.
+	 * @param outage what has failed in that time
+	 */
+	public void checkErrors(Outage outage) {
+		this.workload.checkErrors(outage, this.incidents);
 	}
 
 	/**
@@ -177,6 +239,13 @@ public final class WorkloadRun implements AutoCloseable {
 			this.incidents
 				.violation(new Violation(violation.anomaly(), this.workload.name() + ": " + violation.description()));
 		}
+	}
+
+	/**
+	 * Return what the driver of each application has counted.
+	 */
+	public Stream<FailoverCounts> failovers() {
+		return this.pools.stream().map(Pool::failovers);
 	}
 
 	/**

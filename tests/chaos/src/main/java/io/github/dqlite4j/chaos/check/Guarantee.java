@@ -1,0 +1,48 @@
+package io.github.dqlite4j.chaos.check;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which errors an operation is spared while a majority returns in time. None is ever in
+ * doubt, and the only error is 40001.
+ */
+public enum Guarantee {
+
+	/** An auto-commit write never fails. */
+	AUTO_COMMIT,
+
+	/**
+	 * A transaction on rows of its own survives one failure, since it is replayed once.
+	 */
+	OWN_ROWS,
+
+	/**
+	 * One that has also read a generated key survives one lost leader. If only its
+	 * connection breaks, the identity counters do not jump, and another writer may take
+	 * the key.
+	 */
+	GENERATED_KEY,
+
+	/** A transaction on shared rows, or with an explicit lock, may fail in any outage. */
+	SHARED_ROWS;
+
+	/**
+	 * Check an error.
+	 * @param state its SQLState
+	 * @param outage what has failed during the operation
+	 * @return the anomaly, or {@code null} if the error is allowed
+	 */
+	public @Nullable Anomaly check(@Nullable String state, Outage outage) {
+		if ("08007".equals(state)) {
+			return Anomaly.IN_DOUBT;
+		}
+		boolean mayFail = switch (this) {
+			case AUTO_COMMIT -> false;
+			case OWN_ROWS -> !outage.isSingle();
+			case GENERATED_KEY -> !outage.isSingle() || outage.brokenConnections();
+			case SHARED_ROWS -> true;
+		};
+		return (mayFail && "40001".equals(state)) ? null : Anomaly.NOTICED_FAILOVER;
+	}
+
+}
