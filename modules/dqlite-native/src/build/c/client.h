@@ -8,6 +8,7 @@
 #include <stdint.h>
 
 #include "client_machine.h"
+#include "commit_outcome.h"
 #include "data_quota.h"
 #include "reader.h"
 #include "schema_mark.h"
@@ -32,6 +33,8 @@ struct client {
 	char address[CLIENT_ADDRESS_SIZE];
 	struct client_machine machine;
 	bool is_introduced;
+	uint64_t session; /* the random number in its receipts, or 0 */
+	struct outcome_barrier barrier;
 	bool may_idle;
 	uint64_t lock_wait; /* the longest that it wants to wait for the write lock */
 	uint64_t connected_at;

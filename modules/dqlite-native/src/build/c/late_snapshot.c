@@ -15,7 +15,7 @@ int late_snapshot_offer(struct raft *r, const struct raft_snapshot *snapshot)
 {
 	struct late_snapshot *late = &r->snapshot.late;
 	raft_free(late->data);
-	*late = (struct late_snapshot){ 0 };
+	*late = (struct late_snapshot){ .index = snapshot->index };
 	const int rv = r->fsm->restore(r->fsm, &snapshot->bufs[0]);
 	if (rv == RAFT_BUSY) {
 		*late = (struct late_snapshot){ snapshot->bufs[0].base, snapshot->bufs[0].len, snapshot->index };
@@ -36,7 +36,7 @@ int late_snapshot_load(struct raft *r)
 	const int rv = r->fsm->restore(r->fsm, &(struct raft_buffer){ .base = late->data, .len = late->size });
 	if (rv == 0) {
 		r->last_applied = late->index;
-		*late = (struct late_snapshot){ 0 };
+		*late = (struct late_snapshot){ .index = late->index };
 	} else if (rv != RAFT_BUSY) {
 		explain(r, late->index, "loaded");
 	}

@@ -15,7 +15,7 @@ struct raft_snapshot;
 struct late_snapshot {
 	void *data; /* NULL if none waits */
 	size_t size;
-	uint64_t index;
+	uint64_t index; /* of the last one that was offered, also after it is loaded */
 };
 
 /* Loads a snapshot now or later, in place of one that waits. Unless this fails, it takes over the data. */

@@ -14,7 +14,7 @@
 #include "statement_text.h"
 
 /* The bits of the answer to an introduction */
-enum { FEATURE_SHARED_COMMIT = 1, FEATURE_FUNCTIONS_AND_MARKS = 2, FEATURE_RESERVATIONS = 4 };
+enum { FEATURE_SHARED_COMMIT = 1, FEATURE_FUNCTIONS_AND_MARKS = 2, FEATURE_RESERVATIONS = 4, FEATURE_RECEIPTS = 8 };
 
 /* Returns NULL unless the connection has a database. */
 static struct gateway *open_gateway(queue *item)
@@ -193,7 +193,7 @@ int handle_introduce(struct gateway *g, struct handle *req)
 	if (uint64__decode(&req->cursor, &g->client.lock_wait) != 0) {
 		g->client.lock_wait = UINT64_MAX;
 	}
-	respond_word(req, FEATURE_FUNCTIONS_AND_MARKS | FEATURE_RESERVATIONS |
+	respond_word(req, FEATURE_FUNCTIONS_AND_MARKS | FEATURE_RESERVATIONS | FEATURE_RECEIPTS |
 				  (g->config->limits.shared_commit != 0 ? FEATURE_SHARED_COMMIT : 0));
 	return 0;
 }

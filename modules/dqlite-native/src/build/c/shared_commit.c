@@ -5,6 +5,7 @@
 #include "../utils.h"
 #include "../vfs.h"
 #include "entry_time.h"
+#include "receipts.h"
 #include "statement_text.h"
 
 /* A larger commit gets an entry of its own, so that it does not delay earlier ones. */
@@ -84,6 +85,29 @@ static void entry_ended(struct raft_apply *apply, int status)
 	shared_commit_proceed_soon(&db->commit);
 }
 
+static size_t size_of_receipts(queue *sent)
+{
+	size_t size = 0;
+	queue *link;
+	QUEUE_FOREACH(link, sent)
+	{
+		const struct exec *exec = QUEUE_DATA(link, struct exec, commit.link);
+		size += exec->commit.has_pages ? receipt_size(exec) : 0;
+	}
+	return size;
+}
+
+static void encode_receipts(queue *sent, struct raft_buffer *entry)
+{
+	char *end = (char *)entry->base + entry->len;
+	queue *link;
+	QUEUE_FOREACH(link, sent)
+	{
+		const struct exec *exec = QUEUE_DATA(link, struct exec, commit.link);
+		end = exec->commit.has_pages ? receipt_encode_before(exec, end) : end;
+	}
+}
+
 static int encode(struct db *db, struct raft_buffer *entry)
 {
 	struct vfsTransaction pages;
@@ -96,9 +120,13 @@ static int encode(struct db *db, struct raft_buffer *entry)
 			.frames = { .n_pages = pages.n_pages,
 				    .page_size = (uint16_t)db->config->vfs.page_size,
 				    .page_numbers = pages.page_numbers,
-				    .pages = pages.pages },
+				    .pages = pages.pages,
+				    .receipts_size = size_of_receipts(&db->commit.sent) },
 		};
 		rv = command__encode(COMMAND_FRAMES, &command, entry);
+	}
+	if (rv == RAFT_OK) {
+		encode_receipts(&db->commit.sent, entry);
 	}
 	sqlite3_free(pages.page_numbers);
 	sqlite3_free(pages.pages);

@@ -65,8 +65,9 @@ class ReaderRequestTests {
 				Request.prepare("SELECT 1 WHERE 0"), Request.execute(0, Parameters.NONE),
 				Request.query(0, Parameters.NONE), Request.close(0), Request.execute("BEGIN", Parameters.NONE),
 				Request.query("SELECT 1", Parameters.NONE), ofType(10), Request.members(), Request.status(),
-				Request.databases());
+				Request.databases(), Request.session(7));
 		try (NodeConnection reader = connect()) {
+			reader.expectAppliedIndex();
 			for (Request request : allowed) {
 				assertThat(ask(reader, request)).as("request %d", request.type())
 					.isNotInstanceOf(Response.Failure.class);
