@@ -110,15 +110,15 @@ final class SequenceCounters {
 	}
 
 	/**
-	 * Set the last value of a new counter.
+	 * Set the last value of a new counter. A request that arrives late, after its
+	 * repetition, must not set the counter back.
 	 * @param name the name of the counter
 	 * @param last the value
 	 * @param deadline when to give up
 	 * @throws SQLException if it can't be set
 	 */
 	void set(String name, long last, Deadline deadline) throws SQLException {
-		execute("INSERT OR REPLACE INTO counter_" + name + " (value, one) VALUES (?, 1)", Parameters.of(last),
-				deadline);
+		execute("INSERT OR IGNORE INTO counter_" + name + " (value, one) VALUES (?, 1)", Parameters.of(last), deadline);
 	}
 
 	/**
