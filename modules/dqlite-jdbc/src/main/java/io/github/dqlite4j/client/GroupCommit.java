@@ -1,11 +1,13 @@
 package io.github.dqlite4j.client;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
+import io.github.dqlite4j.client.internal.Resolution;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
@@ -15,6 +17,7 @@ import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.protocol.ValueType;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the writes of several connections in one transaction on one session, and reports
@@ -23,8 +26,8 @@ import io.github.dqlite4j.protocol.ValueType;
  * All writes are sent before the first response is received. If a write violates a
  * constraint, only that write is undone, and its connection repeats it alone to get the
  * error. Any other failure rolls back the group. If a failure has ended the transaction,
- * later writes may have committed separately and are in doubt. All writes are in doubt if
- * the connection breaks.
+ * later writes may have committed separately and are in doubt. If the connection breaks,
+ * the receipt of the COMMIT decides for all writes.
  * <p>
  * If a write is cancelled, the bundled engine rolls back the group and confirms that. The
  * other connections then repeat their writes.
@@ -41,6 +44,11 @@ public final class GroupCommit {
 	 * Whether the writes have been answered. Guarded by the lock.
 	 */
 	private boolean answered;
+
+	/**
+	 * Settles the writes as committed. Set just before the COMMIT is sent.
+	 */
+	private @Nullable Runnable whenCommitted;
 
 	/**
 	 * Create a group.
@@ -84,8 +92,9 @@ public final class GroupCommit {
 	 * trip.
 	 */
 	private long beginWithSchemaVersion() throws IOException, EngineException {
-		RowStream rows = this.session.read(List.of(Request.execute("BEGIN IMMEDIATE", Parameters.NONE),
-				Request.query("PRAGMA schema_version", Parameters.NONE)), 0, this.deadlines);
+		RowStream rows = this.session.pipeline(this.deadlines)
+			.read(List.of(Request.execute("BEGIN IMMEDIATE", Parameters.NONE),
+					Request.query("PRAGMA schema_version", Parameters.NONE)), 0);
 		long version = rows.next() ? rows.row().getLong(0) : 0;
 		rows.close();
 		return version;
@@ -96,6 +105,7 @@ public final class GroupCommit {
 	 * @param writes the writes; all are settled when this method returns
 	 */
 	public void run(List<GroupedWrite> writes) {
+		long before = this.session.appliedIndex();
 		try (NodeConnection.Committing committing = this.session.connection().committing(true)) {
 			writes.forEach((write) -> write.runsIn(this));
 			List<GroupedWrite> group = prepare(writes);
@@ -106,8 +116,7 @@ public final class GroupCommit {
 			unsettled(writes).forEach(GroupedWrite::notExecuted);
 		}
 		catch (IOException | EngineException ex) {
-			this.session.close();
-			unsettled(writes).forEach((write) -> write.inDoubt(ex));
+			resolve(unsettled(writes), before, ex);
 		}
 		finally {
 			markAnswered();
@@ -119,8 +128,29 @@ public final class GroupCommit {
 		}
 	}
 
+	private void resolve(List<GroupedWrite> writes, long before, Exception failure) {
+		boolean overdue = this.session.isOverdue();
+		Resolution outcome = this.session.outcomeAfter(before,
+				overdue ? Deadline.within(Duration.ZERO) : Deadline.NEVER);
+		if (outcome instanceof Resolution.Applied && this.whenCommitted != null) {
+			this.whenCommitted.run();
+			return;
+		}
+		if (failure instanceof IOException) {
+			writes.forEach(GroupedWrite::connectionLost);
+		}
+		if (outcome instanceof Resolution.Never) {
+			writes.forEach(overdue ? GroupedWrite::timedOut : GroupedWrite::notExecuted);
+		}
+		else {
+			Resolution.Unknown why = (outcome instanceof Resolution.Unknown unknown) ? unknown : Resolution.INCOMPLETE;
+			Exception doubt = EngineException.withReason(failure, why.reason());
+			writes.forEach((write) -> write.inDoubt(doubt));
+		}
+	}
+
 	private List<Response> exchange(List<GroupedWrite> group) throws IOException {
-		List<Response> responses = this.session.exchange(requests(group), this.deadlines);
+		List<Response> responses = this.session.pipeline(this.deadlines).exchange(requests(group));
 		markAnswered();
 		return responses;
 	}
@@ -192,12 +222,7 @@ public final class GroupCommit {
 		if (!failures.isEmpty() && !isOpen()) {
 			settleEnded(group, responses);
 		}
-		else if (failures.stream().allMatch(FailureKind.CONSTRAINT::equals) && commit()) {
-			for (int i = 0; i < group.size(); i++) {
-				settle(group.get(i), responses.get(i));
-			}
-		}
-		else {
+		else if (!failures.stream().allMatch(FailureKind.CONSTRAINT::equals) || !commit(group, responses)) {
 			rollBack();
 			group.forEach(GroupedWrite::notExecuted);
 		}
@@ -230,13 +255,19 @@ public final class GroupCommit {
 	}
 
 	/**
-	 * Commit the transaction.
+	 * Commit the transaction, and settle its writes if that succeeds.
 	 * @return whether it was committed; if not, nothing was
 	 * @throws IOException if the outcome is unknown
 	 */
-	private boolean commit() throws IOException, EngineException {
+	private boolean commit(List<GroupedWrite> group, List<Response> responses) throws IOException, EngineException {
+		this.whenCommitted = () -> {
+			for (int i = 0; i < group.size(); i++) {
+				settle(group.get(i), responses.get(i));
+			}
+		};
 		try {
 			this.session.commit(this.deadlines.get());
+			this.whenCommitted.run();
 			return true;
 		}
 		catch (EngineException ex) {

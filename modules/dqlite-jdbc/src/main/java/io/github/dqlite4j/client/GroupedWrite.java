@@ -36,6 +36,8 @@ public final class GroupedWrite {
 
 	private boolean overdue;
 
+	private boolean connectionLost;
+
 	private Response.@Nullable Result result;
 
 	private @Nullable Exception doubt;
@@ -95,6 +97,18 @@ public final class GroupedWrite {
 	 */
 	public boolean isTimedOut() {
 		return this.overdue;
+	}
+
+	void connectionLost() {
+		this.connectionLost = true;
+	}
+
+	/**
+	 * Return whether the connection of the group broke, and no receipt shows that the
+	 * write ran to its end.
+	 */
+	public boolean mayHaveEndedNode() {
+		return this.connectionLost;
 	}
 
 	void committed(Response.Result response, long nodeId) {

@@ -150,7 +150,7 @@ final class JoinedWrites {
 					throw this.session.failed(failure);
 				}
 			}
-			for (Response response : this.session.exchange(List.of(UNDO, RELEASE), this.deadlines)) {
+			for (Response response : this.session.pipeline(this.deadlines).exchange(List.of(UNDO, RELEASE))) {
 				this.session.expect(Response.Result.class, response);
 			}
 		}

@@ -2,11 +2,12 @@ package io.github.dqlite4j.client;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import io.github.dqlite4j.client.internal.Resolution;
+import io.github.dqlite4j.client.internal.SessionIdentity;
 import io.github.dqlite4j.client.internal.Tenure;
 import io.github.dqlite4j.client.internal.Write;
 import io.github.dqlite4j.client.net.Deadline;
@@ -93,6 +94,55 @@ public final class Session implements Closeable {
 	 */
 	public @Nullable Tenure tenure() {
 		return this.offered.tenure();
+	}
+
+	/**
+	 * Return whether a leader can tell the {@linkplain #outcomeAfter outcome} of commits.
+	 */
+	public boolean hasReceipts() {
+		return this.offered.identity() != null;
+	}
+
+	/**
+	 * Return the leader's Raft term when the session was opened, or -1 without receipts.
+	 */
+	public long term() {
+		SessionIdentity identity = this.offered.identity();
+		return (identity != null) ? identity.term() : -1;
+	}
+
+	/**
+	 * End a lost session if this node still has it, so that it gives up its locks. A
+	 * reader is not allowed to, and leaves that to the node's limits.
+	 */
+	public void fence(Session lost, Deadline deadline) throws IOException, EngineException {
+		SessionIdentity identity = lost.offered.identity();
+		if (identity != null && hasReceipts() && !this.cluster.isReader()) {
+			expect(Response.Empty.class, exchange(Request.fence(identity.id()), deadline));
+		}
+	}
+
+	/**
+	 * Return an index of the log between the session's last commit and its next.
+	 */
+	public long appliedIndex() {
+		return this.connection.appliedIndex();
+	}
+
+	/**
+	 * End the session, and ask whether it has committed after an {@link #appliedIndex}.
+	 */
+	public Resolution outcomeAfter(long index, Deadline deadline) {
+		this.inTransaction = false;
+		this.connection.close();
+		return new ReceiptLookup(this.cluster).find(this.offered.identity(), index, deadline);
+	}
+
+	/**
+	 * Return whether an exchange has passed its deadline.
+	 */
+	public boolean isOverdue() {
+		return this.connection.isOverdue();
 	}
 
 	/**
@@ -276,7 +326,7 @@ public final class Session implements Closeable {
 		int id = this.statements.prepareIfUsedAgain(sql, this, deadline);
 		Request request = (id >= 0) ? Request.query(id, parameters) : Request.query(sql, parameters);
 		if (begins) {
-			return read(List.of(this.begin, request), 0, deadlines);
+			return pipeline(deadlines).read(List.of(this.begin, request), 0);
 		}
 		this.unread.settle(deadline);
 		Response response = this.connection.exchange(request, deadline);
@@ -305,60 +355,28 @@ public final class Session implements Closeable {
 			checkSchema(deadline);
 			return stream(exchange(query, deadline), deadlines);
 		}
-		boolean begins = takeBegin();
-		boolean alone = !begins && !this.inTransaction;
-		List<Request> requests = new ArrayList<>();
-		if (begins || alone) {
-			requests.add(alone ? BEGIN : this.begin);
-		}
-		requests.add(SchemaCheck.request());
-		requests.add(query);
-		if (alone) {
-			requests.add(COMMIT);
-		}
-		return read(requests, alone ? 1 : 0, deadlines);
+		return pipeline(deadlines).readWithSchemaCheck(takeBegin() ? this.begin : null, query);
 	}
 
 	/**
-	 * Send read-only requests, one of which returns the rows. They may be sent before all
-	 * outstanding responses were received. If one of those is a failure, the session is
-	 * closed, which loses nothing.
-	 * @param requests an optional BEGIN, other requests, the query, and its followers
-	 * @param followers the number of requests after the query, for which no caller waits
+	 * Begin a transaction with a write that returns rows, in one round trip. If only the
+	 * BEGIN fails, the write commits by itself.
+	 * @param star whether its columns {@linkplain #queryWithStar depend on the schema}
 	 */
-	RowStream read(List<Request> requests, int followers, Supplier<Deadline> deadlines)
+	public RowStream beginWithReturning(String sql, boolean star, Parameters parameters, Supplier<Deadline> deadlines)
 			throws IOException, EngineException {
-		Deadline deadline = deadlines.get();
-		this.unread.bufferOpenResult();
-		this.connection.append(requests);
-		this.connection.send(deadline);
-		this.unread.receiveUnclaimed(deadline);
-		EngineException failure = null;
-		for (int i = 0; i < requests.size() - 1 - followers; i++) {
-			Response response = this.connection.receive(deadline);
-			if (response instanceof RowBatch none) {
-				new RowStream(this, none, deadlines).close();
-			}
-			else if (response instanceof Response.Failure refused) {
-				failure = (failure != null) ? failure : failed(refused);
-			}
-			else {
-				expect(Response.Result.class, response);
-				this.inTransaction = followers == 0;
-			}
-		}
-		Response rows = receive(deadline);
-		this.unread.addUnclaimed(followers);
-		if (failure != null) {
-			if (rows instanceof RowBatch batch) {
-				new RowStream(this, batch, deadlines).close();
-			}
-			throw failure;
-		}
-		return stream(rows, deadlines);
+		return pipeline(deadlines).write(sql, star, parameters);
 	}
 
-	private RowStream stream(Response response, Supplier<Deadline> deadlines) throws IOException, EngineException {
+	Pipeline pipeline(Supplier<Deadline> deadlines) {
+		return new Pipeline(this, this.unread, deadlines);
+	}
+
+	void setInTransaction(boolean inTransaction) {
+		this.inTransaction = inTransaction;
+	}
+
+	RowStream stream(Response response, Supplier<Deadline> deadlines) throws IOException, EngineException {
 		RowStream stream = new RowStream(this, expect(RowBatch.class, response), deadlines);
 		this.unread.opened(stream);
 		return stream;
@@ -495,22 +513,6 @@ public final class Session implements Closeable {
 		Response response = this.connection.exchange(request, deadline);
 		this.lastAnswerAt = System.nanoTime();
 		return response;
-	}
-
-	/**
-	 * Send requests and wait for their responses.
-	 */
-	List<Response> exchange(List<Request> requests, Supplier<Deadline> deadlines) throws IOException {
-		Deadline deadline = deadlines.get();
-		this.unread.settle(deadline);
-		this.connection.append(requests);
-		this.connection.send(deadline);
-		List<Response> responses = new ArrayList<>(requests.size());
-		for (int i = 0; i < requests.size(); i++) {
-			// each response gets the deadline that it would have alone
-			responses.add(receive(deadlines.get()));
-		}
-		return responses;
 	}
 
 	Response receive(Deadline deadline) throws IOException {

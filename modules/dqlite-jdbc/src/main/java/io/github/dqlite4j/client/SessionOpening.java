@@ -1,8 +1,10 @@
 package io.github.dqlite4j.client;
 
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.util.List;
 
+import io.github.dqlite4j.client.internal.SessionIdentity;
 import io.github.dqlite4j.client.internal.Tenure;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
@@ -20,8 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The first exchange of a session. It introduces the client, opens the database, warms up
  * the connection, prepares the {@link SchemaCheck} and rejects engines that are too old,
- * all in one round trip. A leader that shares commits is then asked for its
- * {@link Tenure}.
+ * all in one round trip. A second one names the session for its receipts, and asks a
+ * leader that shares commits for its {@link Tenure}.
  */
 final class SessionOpening {
 
@@ -61,6 +63,13 @@ final class SessionOpening {
 	 * The bit for reservations of the write lock.
 	 */
 	private static final long RESERVATIONS = 4;
+
+	/**
+	 * The bit for receipts of commits.
+	 */
+	private static final long RECEIPTS = 8;
+
+	private static final SecureRandom random = new SecureRandom();
 
 	private SessionOpening() {
 	}
@@ -122,10 +131,23 @@ final class SessionOpening {
 					"it runs a version of dqlite before 1.18.3, which can lose data or stop after a change of leader."
 							+ " Upgrade the nodes"));
 		}
-		Tenure tenure = ((offered & SHARED_COMMIT) != 0)
-				? Tenure.read(connection.identity().id(), connection.exchange(Request.status(), deadline)) : null;
+		long id = ((offered & RECEIPTS) != 0) ? random.nextLong(1, Long.MAX_VALUE) : 0;
+		boolean sharesCommits = (offered & SHARED_COMMIT) != 0;
+		if (sharesCommits) {
+			connection.append(Request.status());
+		}
+		if (id != 0) {
+			connection.expectAppliedIndex();
+			connection.append(Request.session(id));
+		}
+		if (connection.pendingBytes() > 0) {
+			connection.send(deadline);
+		}
+		Tenure tenure = sharesCommits ? Tenure.read(connection.identity().id(), connection.receive(deadline)) : null;
+		SessionIdentity identity = (id != 0 && connection.receive(deadline) instanceof RowBatch named)
+				? SessionIdentity.read(id, named) : null;
 		return new Outcome((listed instanceof Response.Members members) ? members.nodes() : List.of(), tenure,
-				(offered & FUNCTIONS) != 0, (offered & RESERVATIONS) != 0);
+				(offered & FUNCTIONS) != 0, (offered & RESERVATIONS) != 0, identity);
 	}
 
 	/**
@@ -148,8 +170,10 @@ final class SessionOpening {
 	 * @param hasFunctions whether it has the functions of translated statements, and
 	 * checks the version of their schema
 	 * @param reservesLock whether it can reserve the write lock for inner transactions
+	 * @param identity the identity of the session, if its commits get receipts
 	 */
-	record Outcome(List<NodeInfo> members, @Nullable Tenure tenure, boolean hasFunctions, boolean reservesLock) {
+	record Outcome(List<NodeInfo> members, @Nullable Tenure tenure, boolean hasFunctions, boolean reservesLock,
+			@Nullable SessionIdentity identity) {
 	}
 
 }

@@ -59,7 +59,7 @@ final class StatementCache {
 		List<Request> requests = new ArrayList<>(List.of(request));
 		takeEvicted().forEach((id) -> requests.add(Request.close(id)));
 		try {
-			Response response = session.exchange(requests, () -> deadline).get(0);
+			Response response = session.pipeline(() -> deadline).exchange(requests).get(0);
 			if (Session.mayHaveOutdatedSchema(response)) {
 				session.checkSchema(deadline);
 				response = session.exchange(request, deadline);

@@ -17,6 +17,11 @@ public final class FrameReader {
 	private static final int HEADER = 8;
 
 	/**
+	 * The byte of the header that is 1 if the last word of the body is the applied index.
+	 */
+	private static final int HAS_INDEX = 6;
+
+	/**
 	 * The length of an alert.
 	 */
 	private static final int TLS_ALERT = 7;
@@ -49,6 +54,10 @@ public final class FrameReader {
 	 */
 	private long remaining;
 
+	private boolean expectsIndex;
+
+	private long appliedIndex;
+
 	/**
 	 * Create a reader.
 	 * @param maxMessageSize the largest body of a message in bytes, at most 1 GiB
@@ -67,7 +76,8 @@ public final class FrameReader {
 	 */
 	public Frame read(InputStream in) throws IOException {
 		FrameHead head = fillHead(in);
-		if (head.length() > this.maxMessageSize) {
+		int trailer = (this.expectsIndex && this.buffer[this.position + HAS_INDEX] == 1) ? Words.WORD : 0;
+		if (head.length() - trailer > this.maxMessageSize) {
 			throw new ProtocolException("a message of " + head.length() + " bytes is larger than the limit of "
 					+ this.maxMessageSize + " bytes: read the data in smaller parts or raise maxMessageSize");
 		}
@@ -76,9 +86,25 @@ public final class FrameReader {
 			moveTo(this.ordinary);
 		}
 		fill(in, HEADER + length);
-		Frame frame = new Frame(head.type(), head.schema(), this.buffer, this.position + HEADER, length);
+		Frame frame = new Frame(head.type(), head.schema(), this.buffer, this.position + HEADER, length - trailer);
 		this.position += HEADER + length;
+		this.appliedIndex = (trailer > 0) ? Words.getLong(this.buffer, this.position - trailer) : 0;
 		return frame;
+	}
+
+	/**
+	 * Take the applied index off the messages that follow a {@link Request#session}.
+	 */
+	public void expectAppliedIndex() {
+		this.expectsIndex = true;
+	}
+
+	/**
+	 * Return the index of the last log entry that the node had applied when it sent the
+	 * last message, or 0 if it did not tell.
+	 */
+	public long appliedIndex() {
+		return this.appliedIndex;
 	}
 
 	/**

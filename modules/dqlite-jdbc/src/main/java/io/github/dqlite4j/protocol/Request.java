@@ -253,6 +253,35 @@ public record Request(int type, int schema, Consumer<FrameWriter> body) {
 	}
 
 	/**
+	 * Name the session with a random number, so that its commits get receipts. Only
+	 * accepted by an engine that offers them. Answered by one {@link RowBatch}. From then
+	 * on, responses carry the {@linkplain FrameReader#appliedIndex() applied index}.
+	 */
+	public static Request session(long id) {
+		return new Request(108, (writer) -> writer.putLong(id));
+	}
+
+	/**
+	 * End a {@link #session} if the node has it. Answered by {@link Response.Empty}.
+	 */
+	public static Request fence(long session) {
+		return new Request(109, (writer) -> writer.putLong(session));
+	}
+
+	/**
+	 * End a {@link #session}, and ask whether it has committed after an index of the log.
+	 * Only accepted by the leader. Answered by one {@link RowBatch}.
+	 */
+	public static Request outcome(long session, long term, long cluster, long after) {
+		return new Request(110, (writer) -> {
+			writer.putLong(session);
+			writer.putLong(term);
+			writer.putLong(cluster);
+			writer.putLong(after);
+		});
+	}
+
+	/**
 	 * Ask for the members of the cluster with their roles. Any node answers with
 	 * {@link Response.Members}.
 	 */

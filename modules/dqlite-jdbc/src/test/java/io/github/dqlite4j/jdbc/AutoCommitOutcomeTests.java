@@ -102,8 +102,8 @@ class AutoCommitOutcomeTests extends ScriptedTests {
 		DqliteConnection connection = connect(server);
 		server.on("INSERT", Fault.LEADERSHIP_LOST.answer());
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> execute(connection, "INSERT INTO t VALUES (1)"))
-			.withMessage("The outcome of the write is unknown: disk I/O error. It may have been applied. "
-					+ "Do not simply repeat it: check the data first")
+			.withMessage("The outcome of the write is unknown: disk I/O error, and the node gives no receipts."
+					+ " It may have been applied. " + "Do not simply repeat it: check the data first")
 			.satisfies((ex) -> assertThat(ex.getErrorCode()).isEqualTo(10506));
 	}
 

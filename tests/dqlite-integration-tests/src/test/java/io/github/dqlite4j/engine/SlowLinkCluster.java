@@ -64,6 +64,14 @@ final class SlowLinkCluster implements AutoCloseable {
 	}
 
 	/**
+	 * Let all links go through a trap instead. Call this before the start.
+	 */
+	SlowLinkCluster behind(RequestTrap trap) {
+		this.links = (node) -> trap.link();
+		return this;
+	}
+
+	/**
 	 * Encrypt all links. Call this before the start.
 	 */
 	void useSecret() {

@@ -79,7 +79,9 @@ final class Frames {
 	 * Return whether a response contains rows and is followed by more.
 	 */
 	static boolean isContinued(byte[] answer) {
-		return type(answer) == ROWS && words(answer).getLong(answer.length - Long.BYTES) == MORE;
+		// the header says whether the applied index follows the rows
+		int end = answer.length - answer[6] * Long.BYTES;
+		return type(answer) == ROWS && words(answer).getLong(end - Long.BYTES) == MORE;
 	}
 
 	private static ByteBuffer words(byte[] bytes) {

@@ -16,6 +16,14 @@ final class NamedRows {
 		this.rows = rows;
 	}
 
+	static NamedRows first(RowBatch rows) throws ProtocolException {
+		NamedRows named = new NamedRows(rows);
+		if (!named.next()) {
+			throw new ProtocolException("the report of a node has no row");
+		}
+		return named;
+	}
+
 	boolean next() throws ProtocolException {
 		if (this.rows.next()) {
 			return true;

@@ -1,5 +1,7 @@
 package io.github.dqlite4j.client.net;
 
+import java.io.IOException;
+
 import io.github.dqlite4j.protocol.Response;
 
 /**
@@ -24,6 +26,17 @@ public class EngineException extends Exception {
 		super(printable(failure.message()), null, false, false);
 		this.code = (int) failure.code();
 		this.kind = FailureKind.of(failure);
+	}
+
+	/**
+	 * Add to a failure why the outcome of its request stays unknown.
+	 * @param failure an {@link EngineException}, whose code is kept, or the failure of
+	 * the connection
+	 */
+	public static Exception withReason(Exception failure, String reason) {
+		String message = failure.getMessage() + ", and " + reason;
+		return (failure instanceof EngineException ex) ? new EngineException(new Response.Failure(ex.code(), message))
+				: new IOException(message, failure);
 	}
 
 	private static String printable(String message) {

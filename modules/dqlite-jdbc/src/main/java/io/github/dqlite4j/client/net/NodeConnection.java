@@ -151,6 +151,20 @@ public final class NodeConnection implements Closeable {
 	}
 
 	/**
+	 * Prepare for the responses to a {@link Request#session} and all later requests.
+	 */
+	public void expectAppliedIndex() {
+		this.reader.expectAppliedIndex();
+	}
+
+	/**
+	 * Return the {@linkplain FrameReader#appliedIndex() index} of the last response.
+	 */
+	public long appliedIndex() {
+		return this.reader.appliedIndex();
+	}
+
+	/**
 	 * Return the identity of the connected node.
 	 * @return its identifier and the address that it advertises
 	 * @throws IllegalStateException if it was not determined

@@ -12,12 +12,12 @@ import java.util.concurrent.TimeoutException;
 import io.github.dqlite4j.client.GroupCommit;
 import io.github.dqlite4j.client.GroupedWrite;
 import io.github.dqlite4j.client.GroupingRules;
+import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.WriteQueue;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
-import io.github.dqlite4j.client.net.NodeConnection;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
@@ -50,29 +50,30 @@ final class AutoCommitWrites {
 
 	private final RowCounters counters;
 
+	private final CommitResolver resolver;
+
 	AutoCommitWrites(SessionHolder sessions, WritePermits permits, Retry retry, RowCounters counters) {
 		this.sessions = sessions;
 		this.permits = permits;
 		this.retry = retry;
 		this.counters = counters;
+		this.resolver = new CommitResolver(sessions, retry.fatalStatements());
 	}
 
 	/**
-	 * Run a write alone.
+	 * Run a write that returns rows, and read all of them.
 	 * @param sql the SQL text to send
-	 * @param parameters the parameter values
-	 * @param deadline when to give up
-	 * @param exchange the exchange with the engine
-	 * @return its result
-	 * @throws SQLException if it fails
 	 */
-	<T> T run(String sql, Parameters parameters, Deadline deadline, Exchange<T> exchange) throws SQLException {
+	RowStream query(SqlStatement statement, String sql, Parameters parameters, Deadline deadline) throws SQLException {
+		ReturningWrite write = new ReturningWrite(statement, sql, parameters,
+				() -> this.sessions.exchangeDeadline(deadline), this.counters);
+		return runAlone(sql, parameters, deadline, this.resolver.resolving(deadline, write, write));
+	}
+
+	private <T> T runAlone(String sql, Parameters parameters, Deadline deadline, Exchange<T> exchange)
+			throws SQLException {
 		try (WriteQueue.Permit permit = this.permits.acquire(deadline)) {
-			return this.retry.run(sql, parameters, true, deadline, (session) -> {
-				try (NodeConnection.Committing committing = session.committing()) {
-					return exchange.run(session);
-				}
-			});
+			return this.retry.run(sql, parameters, true, deadline, exchange);
 		}
 	}
 
@@ -87,11 +88,10 @@ final class AutoCommitWrites {
 	 */
 	Response.Result run(SqlStatement statement, String sql, Parameters parameters, Deadline deadline)
 			throws SQLException {
-		Exchange<Response.Result> alone = (session) -> {
-			try (NodeConnection.Committing committing = session.committing()) {
-				return session.execute(sql, parameters, this.sessions.exchangeDeadline(deadline));
-			}
-		};
+		Exchange<Response.Result> alone = this.resolver.resolving(deadline,
+				(session) -> counted(statement,
+						session.execute(sql, parameters, this.sessions.exchangeDeadline(deadline))),
+				(receipt) -> counted(statement, receipt));
 		GroupedWrite write = isSuitable(statement, deadline) && !this.retry.fatalStatements().isSuspect(sql, parameters)
 				? GroupedWrite.offer(this.sessions.session(deadline), sql, parameters) : null;
 		try (WriteQueue.Permit permit = this.permits.acquire(write, deadline)) {
@@ -99,7 +99,7 @@ final class AutoCommitWrites {
 				if (permit != null && permit.hasFollowers()) {
 					lead(permit, write, deadline);
 				}
-				if (write.doubt() instanceof IOException) {
+				if (write.mayHaveEndedNode()) {
 					this.retry.fatalStatements().suspect(sql, parameters);
 				}
 				Response.Result result = outcome(statement, write);
@@ -108,11 +108,11 @@ final class AutoCommitWrites {
 				}
 			}
 			if (permit != null) {
-				return counted(statement, this.retry.run(sql, parameters, true, deadline, alone));
+				return this.retry.run(sql, parameters, true, deadline, alone);
 			}
 		}
 		// the write was not executed by the group
-		return counted(statement, run(sql, parameters, deadline, alone));
+		return runAlone(sql, parameters, deadline, alone);
 	}
 
 	private Response.Result counted(SqlStatement statement, Response.Result result) {

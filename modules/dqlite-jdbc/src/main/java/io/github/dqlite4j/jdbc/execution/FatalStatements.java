@@ -95,6 +95,17 @@ final class FatalStatements {
 	private @Nullable RowStream arriving;
 
 	/**
+	 * Whether the loss of the node is counted, and the receipt of the statement is
+	 * awaited.
+	 */
+	private boolean counted;
+
+	/**
+	 * The exception that this loss leads to, unless there is a receipt.
+	 */
+	private @Nullable SQLException verdict;
+
+	/**
 	 * The session that was open when the next statement was found to be no suspect. That
 	 * can change while another one is opened.
 	 */
@@ -208,34 +219,43 @@ final class FatalStatements {
 	}
 
 	/**
+	 * Count a lost connection before the receipt is asked for. Afterwards, a crashed node
+	 * may be back, and look as if only the connection had been cut. A receipt counts as
+	 * an answer, and so clears the statement.
+	 */
+	void lostInCommit(Exception failure) {
+		this.verdict = count(failure);
+		this.counted = true;
+	}
+
+	/**
 	 * Note that the connection was lost during the exchange.
 	 * @return the exception if its statement has now ended several nodes, or {@code null}
 	 */
 	@Nullable SQLException lost(Exception failure) {
+		SQLException ended = this.counted ? this.verdict : count(failure);
+		forget(false);
+		if (ended != null) {
+			logger.error(ended.getMessage());
+		}
+		return ended;
+	}
+
+	private @Nullable SQLException count(Exception failure) {
 		String sent = this.sql;
-		List<Parameters> values = this.parameters;
 		NodeAddress address = this.node;
 		List<Trial> failed = this.trials;
 		if (sent == null || address == null || !failed.isEmpty() && this.sessions.cluster().answers(address)) {
-			forget(false);
 			return null;
 		}
 		if (this.arriving != null) {
 			failed = failed.stream().map((trial) -> allowForRestarts(trial, address)).toList();
 		}
 		this.trials = List.of();
-		forget(false);
-		suspects.lost(keys(sent, values), failed, address.toString());
-		if (failed.isEmpty()) {
-			return null;
-		}
-		SQLException refusal = refusal(sent, values);
-		if (refusal == null) {
-			return null;
-		}
-		String message = "The dqlite node at " + address + " is lost. " + refusal.getMessage();
-		logger.error(message);
-		return SqlExceptions.endsNodes(message, failure);
+		suspects.lost(keys(sent, this.parameters), failed, address.toString());
+		SQLException refusal = failed.isEmpty() ? null : refusal(sent, this.parameters);
+		return (refusal != null) ? SqlExceptions
+			.endsNodes("The dqlite node at " + address + " is lost. " + refusal.getMessage(), failure) : null;
 	}
 
 	/**
@@ -266,6 +286,11 @@ final class FatalStatements {
 	}
 
 	private void forget(boolean answered) {
+		if (this.counted && answered && this.sql != null && this.trials.isEmpty()) {
+			this.trials = trials(this.sql, this.parameters);
+		}
+		this.counted = false;
+		this.verdict = null;
 		if (!this.trials.isEmpty()) {
 			suspects.survived(this.trials, answered);
 			this.trials = List.of();

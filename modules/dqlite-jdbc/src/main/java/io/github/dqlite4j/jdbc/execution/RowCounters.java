@@ -89,6 +89,15 @@ final class RowCounters {
 		this.rowidWrongInSession = true;
 	}
 
+	/**
+	 * Keep the values of a session that was lost after a commit.
+	 * @param receipt its values after that commit
+	 */
+	void sessionLost(Response.Result receipt) {
+		set(this.rowidWrongInSession ? this.rowid : receipt.lastInsertId(),
+				this.changesWrongInSession ? this.changes : receipt.rowsAffected());
+	}
+
 	private void count(SqlStatement statement, Response.Result result) {
 		this.changes = result.rowsAffected();
 		if (hasInserted(statement, result)) {

@@ -232,11 +232,7 @@ public final class StatementExecutor {
 			this.recording.told(rows);
 		}
 		else {
-			rows = this.autoCommitWrites.run(sql, parameters, deadline, (session) -> {
-				RowStream returned = exchange.run(session);
-				returned.bufferWrite();
-				return returned;
-			});
+			return this.autoCommitWrites.query(statement, sql, parameters, deadline);
 		}
 		this.counters.ranAlone(statement);
 		return rows;
@@ -551,10 +547,8 @@ public final class StatementExecutor {
 				resume(deadline);
 			}
 			if (this.transaction.hasPermit() && this.transaction.isBegun()) {
-				this.retry.run(true, deadline, (session) -> {
-					session.commit(this.sessions.exchangeDeadline(deadline));
-					return true;
-				});
+				this.retry.run(true, deadline,
+						new CommitResolver(this.sessions, this.retry.fatalStatements()).commit(deadline));
 			}
 			this.transaction.tellEnd(true);
 		}
