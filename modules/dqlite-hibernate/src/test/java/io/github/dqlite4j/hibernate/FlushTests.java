@@ -89,7 +89,7 @@ class FlushTests {
 		try (Relay<Turns> relay = new Relay<>(new InetSocketAddress("127.0.0.1", 0), () -> Relay.socketAddress(node),
 				Turns::new);
 				SessionFactory factory = FlushModel.create(database, Map.of("hibernate.connection.url",
-						database.url(true).replace(node, relay.address()) + "&allowedNodes="))) {
+						database.url(true).replace(node, relay.address()) + "&allowedNodes=&replay=false"))) {
 			factory.inTransaction((session) -> plant(session, 0));
 			assertThatExceptionOfType(PersistenceException.class).isThrownBy(() -> factory.inTransaction((session) -> {
 				session.persist(new Note());

@@ -122,26 +122,29 @@ class TransactionTests {
 	}
 
 	@Test
-	void commitInDoubtIsNotTransient() throws Exception {
+	void commitInDoubtIsNotTransient() {
 		String node = DqliteUrl.parse(this.database.jdbcUrl()).nodes().get(0).toString();
-		try (CuttingProxy proxy = new CuttingProxy(node)) {
-			Connection behind = this.database
-				.connect(this.database.url().replace(node, proxy.address()) + "&allowedNodes=");
-			// after a pause, the driver asks the node first, and nothing is in doubt
-			Awaiting.until("a commit is in doubt", () -> {
+		// after a pause, the driver asks the node first, and nothing is in doubt
+		Awaiting.until("a commit is in doubt", () -> {
+			Connection behind;
+			CompletableFuture<Void> commit;
+			// once the proxy is closed, nobody can be asked for the outcome
+			try (CuttingProxy proxy = new CuttingProxy(node)) {
+				behind = this.database.connect(this.database.url()
+					.replace(node, proxy.address())
+					.replace("leaderTimeout=4m", "leaderTimeout=1s") + "&allowedNodes=");
 				await(Flux.concat(behind.beginTransaction(), update(behind, INSERT)));
 				proxy.loseResponses();
-				CompletableFuture<Void> commit = Mono.from(behind.commitTransaction()).toFuture();
+				commit = Mono.from(behind.commitTransaction()).toFuture();
 				proxy.awaitLoss();
-				proxy.heal();
-				Throwable failure = catchThrowable(commit::join).getCause();
-				assertThat(behind.isAutoCommit()).isTrue();
-				boolean inDoubt = ((R2dbcException) failure).getSqlState().equals("08007");
-				assertThat(failure)
-					.isInstanceOf(inDoubt ? R2dbcNonTransientResourceException.class : R2dbcRollbackException.class);
-				return inDoubt;
-			});
-		}
+			}
+			Throwable failure = catchThrowable(commit::join).getCause();
+			assertThat(behind.isAutoCommit()).isTrue();
+			boolean inDoubt = ((R2dbcException) failure).getSqlState().equals("08007");
+			assertThat(failure)
+				.isInstanceOf(inDoubt ? R2dbcNonTransientResourceException.class : R2dbcRollbackException.class);
+			return inDoubt;
+		});
 	}
 
 	@ParameterizedTest
@@ -150,7 +153,7 @@ class TransactionTests {
 		String node = DqliteUrl.parse(this.database.jdbcUrl()).nodes().get(0).toString();
 		try (CuttingProxy proxy = new CuttingProxy(node)) {
 			Connection behind = this.database
-				.connect(this.database.url().replace(node, proxy.address()) + "&allowedNodes=");
+				.connect(this.database.url().replace(node, proxy.address()) + "&replay=false&allowedNodes=");
 			await(Flux.concat(behind.beginTransaction(), update(behind, INSERT)));
 			proxy.loseResponses();
 			CompletableFuture<Void> rollback = Flux
@@ -173,7 +176,7 @@ class TransactionTests {
 		try (CuttingProxy proxy = new CuttingProxy(node)) {
 			ConnectionPool pool = (ConnectionPool) ConnectionFactories
 				.get(this.database.url().replace("r2dbc:", "r2dbc:pool:").replace(node, proxy.address())
-						+ "&allowedNodes=&initialSize=1&maxSize=1");
+						+ "&replay=false&allowedNodes=&initialSize=1&maxSize=1");
 			try {
 				Connection first = await(pool.create());
 				await(Flux.concat(begins ? first.beginTransaction() : first.setAutoCommit(false),
@@ -199,7 +202,7 @@ class TransactionTests {
 		String node = DqliteUrl.parse(this.database.jdbcUrl()).nodes().get(0).toString();
 		try (CuttingProxy proxy = new CuttingProxy(node)) {
 			Connection behind = this.database
-				.connect(this.database.url().replace(node, proxy.address()) + "&allowedNodes=");
+				.connect(this.database.url().replace(node, proxy.address()) + "&replay=false&allowedNodes=");
 			await(Flux.concat(behind.beginTransaction(), update(behind, INSERT)));
 			proxy.loseResponses();
 			CompletableFuture<Void> closed = Mono.from(behind.close()).toFuture();

@@ -57,7 +57,7 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for the documented {@code @Retryable} with the starter's pool, when the process
- * of the leader is killed.
+ * of the leader is killed under a transaction that is not replayed.
  */
 @Timeout(180)
 @Tag("slow")
@@ -199,7 +199,7 @@ class KilledLeaderTests {
 	}
 
 	/**
-	 * The connection ends with the COMMIT, as when the leader is killed just then.
+	 * The connection ends with the COMMIT, and no leader can be asked what became of it.
 	 */
 	@ParameterizedTest
 	@EnumSource
@@ -208,7 +208,7 @@ class KilledLeaderTests {
 		try (Relay<CommitCutter> relay = new Relay<>(Relay.socketAddress("127.0.0.1:0"),
 				() -> Relay.socketAddress(leader().address()), () -> cutter)) {
 			Till till = start(access, "spring.datasource.url=jdbc:dqlite://" + relay.address() + "/db"
-					+ (databases.get() + 1) + "?allowedNodes=");
+					+ (databases.get() + 1) + "?allowedNodes=&leaderTimeout=2s");
 			assertThatExceptionOfType(DataAccessResourceFailureException.class)
 				.isThrownBy(() -> till.transact((attempt) -> {
 					addCoin();
@@ -232,7 +232,7 @@ class KilledLeaderTests {
 				"insert into wallet values (1, 0)");
 		this.context = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.properties("spring.datasource.url=" + this.url, "spring.flyway.enabled=false",
-					"spring.autoconfigure.exclude=" + access.excluded,
+					"spring.datasource.dqlite.replay=false", "spring.autoconfigure.exclude=" + access.excluded,
 					"spring.data.jpa.repositories.enabled=" + (access == Access.JPA))
 			.properties(properties)
 			.run();
@@ -300,11 +300,15 @@ class KilledLeaderTests {
 
 		private volatile boolean armed;
 
+		private volatile boolean cut;
+
 		@Override
 		public void forwardRequests(InputStream client, OutputStream node) throws IOException {
 			byte[] bytes = new byte[8192];
 			for (int count = client.read(bytes); count > 0; count = client.read(bytes)) {
-				if (this.armed && new String(bytes, 0, count, StandardCharsets.ISO_8859_1).contains("COMMIT")) {
+				if (this.cut
+						|| this.armed && new String(bytes, 0, count, StandardCharsets.ISO_8859_1).contains("COMMIT")) {
+					this.cut = true;
 					return;
 				}
 				node.write(bytes, 0, count);
