@@ -57,7 +57,7 @@ class ArchitectureTests {
 					"jdbc.internal.syntax jdbc.internal.schema protocol jdbc.internal.hook jdbc.sql "
 							+ "jdbc.internal.text"),
 			Map.entry("jdbc.internal.nesting",
-					"jdbc.internal.syntax protocol client.net client jdbc.type jdbc.sql jdbc.internal.text"),
+					"jdbc.internal.syntax protocol client.net client client.internal jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.script",
 					"jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.syntax jdbc.internal.schema"),
 			Map.entry("jdbc.internal.syntax", "jdbc.type jdbc.sql jdbc.internal.text"),

@@ -131,6 +131,13 @@ public final class CuttingProxy implements AutoCloseable {
 	}
 
 	/**
+	 * Close the connections of all clients, and leave those of other nodes.
+	 */
+	public void closeClients() {
+		this.relay.cut((link) -> link.peer == NO_NODE);
+	}
+
+	/**
 	 * Return whether the node's side of a broken connection is still open.
 	 */
 	public boolean isHoldingRequests() {

@@ -11,7 +11,9 @@ import io.github.dqlite4j.jdbc.internal.nesting.Recording;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
+import io.github.dqlite4j.protocol.ProtocolException;
 import io.github.dqlite4j.protocol.Response;
 
 /**
@@ -61,7 +63,7 @@ final class Beginning {
 	 * Return whether the next write can begin the transaction, and take the lock itself.
 	 */
 	boolean isLeftToWrite() {
-		return this.transaction.needsBegin() && !this.transaction.hasEarlySavepoints();
+		return this.transaction.needsBegin() && !this.transaction.earlySavepoints().exist();
 	}
 
 	/**
@@ -84,13 +86,36 @@ final class Beginning {
 		}
 	}
 
+	/**
+	 * Run the first write of a transaction together with its BEGIN.
+	 */
+	Response.Result executeFirst(String sql, Parameters parameters, Deadline deadline) throws SQLException {
+		try {
+			return this.retry.run(sql, parameters, false, deadline, (session) -> {
+				if (!session.isInTransaction()) {
+					withNext(session);
+				}
+				return session.execute(sql, parameters, this.sessions.exchangeDeadline(deadline));
+			});
+		}
+		catch (SQLException ex) {
+			if (ex.getCause() instanceof ProtocolException malformed) {
+				throw SqlExceptions.outcomeUnknown("the write", malformed);
+			}
+			throw ex;
+		}
+		finally {
+			this.transaction.releaseUnlessBegun();
+		}
+	}
+
 	void sendWithoutSavepoints(Deadline deadline) throws SQLException {
 		if (!this.transaction.needsBegin()) {
 			return;
 		}
 		try {
 			this.retry.run(false, deadline, (session) -> {
-				begin(session, this.sessions.exchangeDeadline(deadline));
+				begin(this.transaction, session, this.sessions.exchangeDeadline(deadline));
 				return true;
 			});
 		}
@@ -100,7 +125,7 @@ final class Beginning {
 	}
 
 	void sendSavepoints(Deadline deadline) throws SQLException {
-		for (String name : this.transaction.takeEarlySavepoints()) {
+		for (String name : this.transaction.earlySavepoints().take()) {
 			SqlStatement savepoint = SqlParser.parse("SAVEPOINT " + Quoting.name(name)).get(0);
 			Response.Result result = this.retry.run(false, deadline, (session) -> session.execute(savepoint.sql(),
 					Parameters.NONE, this.sessions.exchangeDeadline(deadline)));
@@ -108,11 +133,11 @@ final class Beginning {
 		}
 	}
 
-	private void begin(Session session, Deadline deadline) throws IOException, EngineException {
-		if (!this.transaction.recording().isStarted()) {
-			session.begin(this.transaction.hasPermit() ? LOCK : "BEGIN", deadline);
+	static void begin(Transaction transaction, Session session, Deadline deadline) throws IOException, EngineException {
+		if (!transaction.recording().isStarted()) {
+			session.begin(transaction.hasPermit() ? LOCK : "BEGIN", deadline);
 		}
-		else if (this.transaction.hasPermit()) {
+		else if (transaction.hasPermit()) {
 			lockAfterSavepoint(session, deadline);
 		}
 		else {

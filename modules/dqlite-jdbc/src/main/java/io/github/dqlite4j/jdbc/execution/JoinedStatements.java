@@ -8,8 +8,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.github.dqlite4j.client.Session;
+import io.github.dqlite4j.client.internal.FailoverCounts.Refusal;
 import io.github.dqlite4j.client.internal.Write;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.internal.nesting.Recording;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -79,6 +83,35 @@ final class JoinedStatements {
 		return true;
 	}
 
+	List<Response> batch(SqlStatement statement, String sql, List<Parameters> batch, Deadline deadline)
+			throws SQLException {
+		List<Response> outcomes = this.retry.run(sql, batch, false, deadline, (session) -> {
+			try {
+				return requireLeader(session,
+						session.executeBatch(sql, batch, this.sessions.exchangeDeadline(deadline)));
+			}
+			catch (IllegalArgumentException ex) {
+				this.recording.refuse(Refusal.FAILED_STATEMENT, "a batch has failed after some of its executions");
+				throw ex;
+			}
+		});
+		this.recording.add(statement, sql, batch, outcomes);
+		return outcomes;
+	}
+
+	/**
+	 * Fail as a whole if the node has lost leadership, so that the batch runs again after
+	 * a replay. All executions after such a failure have failed too.
+	 */
+	private List<Response> requireLeader(Session session, List<Response> outcomes) throws EngineException {
+		if (session.hasReceipts() && this.sessions.cluster().options().replay() && !outcomes.isEmpty()
+				&& outcomes.get(outcomes.size() - 1) instanceof Response.Failure last
+				&& FailureKind.of(RewrittenBatch.gravest(last, outcomes)).isLossOfLeader()) {
+			throw new EngineException(RewrittenBatch.gravest(last, outcomes));
+		}
+		return outcomes;
+	}
+
 	List<Response.Result> write(List<SqlStatement> statements, List<Parameters> values, BitSet oneRow,
 			Deadline deadline) throws SQLException {
 		if (IntStream.range(0, values.size())
@@ -90,7 +123,7 @@ final class JoinedStatements {
 			this.executor.prepareContext(statements.get(i), deadline);
 			sent.add(new Write(this.executor.text(statements.get(i)), values.get(i), oneRow.get(i)));
 		}
-		if (this.transaction.hasEarlySavepoints()) {
+		if (this.transaction.earlySavepoints().exist()) {
 			this.beginning.send(deadline);
 		}
 		List<Response.Result> results = send(sent, values, deadline);

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.concurrent.locks.Lock;
 
 import io.github.dqlite4j.client.Session;
+import io.github.dqlite4j.client.internal.FailoverCounts.Refusal;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
@@ -87,6 +88,14 @@ final class Nesting {
 		this.permit = this.sessions.writers().permit(this.transaction);
 	}
 
+	/**
+	 * Return whether another transaction of the thread has the write permit or is aside.
+	 */
+	boolean isInner() {
+		Transaction writer = this.sessions.writers().permitted();
+		return writer != null && writer != this.transaction || !outerOnes().isEmpty();
+	}
+
 	void forbid() {
 		this.forbidden = true;
 	}
@@ -124,6 +133,7 @@ final class Nesting {
 
 	private void suspend() {
 		register();
+		this.transaction.recording().refuseReplay(Refusal.OTHER_CONNECTION, "it has had an inner transaction");
 		this.transaction.steppedAside();
 	}
 

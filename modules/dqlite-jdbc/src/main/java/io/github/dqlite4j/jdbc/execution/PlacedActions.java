@@ -10,6 +10,7 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.internal.nesting.Bookkeeping;
 import io.github.dqlite4j.jdbc.internal.nesting.Exchanges;
+import io.github.dqlite4j.jdbc.internal.nesting.FailoverReplay;
 import io.github.dqlite4j.jdbc.internal.nesting.RepeatableAction;
 import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
 import io.github.dqlite4j.jdbc.internal.nesting.TrialWrite;
@@ -81,6 +82,26 @@ final class PlacedActions implements TransactionActions {
 		if (this.waiting == action) {
 			this.waiting = null;
 		}
+	}
+
+	@Override
+	public void countersRead() {
+		this.transaction.recording().countersRead();
+	}
+
+	@Override
+	public void idsTaken(long first, long last) {
+		this.transaction.recording().idsTaken(first, last);
+	}
+
+	@Override
+	public void takingIds(String table) {
+		this.sessions.identityGaps().inserting(table);
+	}
+
+	@Override
+	public void onMovedKeys(FailoverReplay.KeyListener listener) {
+		this.transaction.failover().onMovedKeys(listener);
 	}
 
 	private boolean mayHaveWritten() {

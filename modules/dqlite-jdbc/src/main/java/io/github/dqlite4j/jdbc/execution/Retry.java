@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <li>outside a transaction, an exchange that was not executed or writes nothing is
  * repeated on the next leader;
  * <li>a write or COMMIT with an unknown outcome is never repeated;
- * <li>a transaction is lost with its session, except in the exchange that begins it;
+ * <li>a transaction that has lost its session goes on if {@link Failover} can replay it;
  * <li>what the node has ended on purpose is never repeated;
  * <li>a statement that {@linkplain FatalStatements ends nodes} is not sent again.
  * </ul>
@@ -96,6 +96,9 @@ final class Retry {
 					waitingOn = session;
 					busy = this.sessions.takeBusyDeadline();
 				}
+				if (!inside && (commits || this.transaction.mayWrite())) {
+					this.transaction.failover().makeGaps(session, busy, deadline);
+				}
 				session.limitLockWait(busy, this.sessions.exchangeDeadline(deadline));
 				this.fatal.sending(sql, parameters, session, deadline);
 				T result = exchange.run(session);
@@ -136,7 +139,7 @@ final class Retry {
 		// connection
 		boolean broke = kind == FailureKind.CONNECTION_LOST
 				|| kind == FailureKind.NOT_SENT && failure.getCause() != null;
-		if (broke && !this.sessions.isClosed() && !isGivenUp(failure, deadline)) {
+		if (broke && !this.sessions.isClosed() && !this.sessions.isGivenUp(failure, deadline)) {
 			SQLException ended = this.fatal.lost(failure);
 			if (ended != null) {
 				this.sessions.discard();
@@ -192,9 +195,14 @@ final class Retry {
 				return awaitLock(kind, session, busy.earlier(deadline), backoff);
 			}
 			this.sessions.discard();
-			boolean repeatable = !inside && kind != FailureKind.MALFORMED_RESPONSE && !kind.isDeliberate()
-					&& (!commits || kind.isNotExecuted());
-			return repeatable && !isGivenUp(failure, deadline) && backoff.awaitLeader();
+			if (commits && !kind.isNotExecuted()) {
+				return false;
+			}
+			if (inside) {
+				return this.transaction.failover().replay(failure, backoff, deadline);
+			}
+			boolean repeatable = kind != FailureKind.MALFORMED_RESPONSE && !kind.isDeliberate();
+			return repeatable && !this.sessions.isGivenUp(failure, deadline) && backoff.awaitLeader();
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -225,11 +233,6 @@ final class Retry {
 		}
 	}
 
-	private boolean isGivenUp(Exception failure, Deadline deadline) {
-		return this.sessions.isCancelled()
-				|| failure instanceof IOException ex && (SqlExceptions.isTimeout(ex) || deadline.isOver());
-	}
-
 	private SQLException report(boolean commits, boolean inside, Exception failure, Deadline deadline) {
 		if (!FailureKind.of(failure).endsSession()) {
 			EngineException refused = (EngineException) failure;
@@ -254,11 +257,11 @@ final class Retry {
 				&& FailureKind.of(failure) != FailureKind.MALFORMED_RESPONSE) {
 			lost = this.transaction.lost(broke);
 		}
-		return inside ? this.transaction.broken(lost) : lost;
+		return inside ? this.transaction.broken(this.transaction.failover().explain(lost)) : lost;
 	}
 
 	private SQLException lost(boolean inside, Exception failure, Deadline deadline) {
-		if (isGivenUp(failure, deadline) || FailureKind.of(failure) == FailureKind.CANCELLED) {
+		if (this.sessions.isGivenUp(failure, deadline) || FailureKind.of(failure) == FailureKind.CANCELLED) {
 			return SqlExceptions
 				.timedOut(inside ? "The transaction was rolled back because a statement timed out or was cancelled"
 						: "The statement timed out or was cancelled; nothing was written", failure);
@@ -288,6 +291,7 @@ final class Retry {
 			if (FailureKind.of(ex).endsSession()) {
 				this.sessions.discard();
 			}
+			this.transaction.failover().lostWithResult(ex);
 			throw report(false, this.transaction.isBegun(), ex, Deadline.NEVER);
 		}
 	}

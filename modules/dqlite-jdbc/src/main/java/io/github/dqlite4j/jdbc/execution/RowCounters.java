@@ -33,6 +33,8 @@ final class RowCounters {
 
 	private boolean rowidWrongInSession;
 
+	private Response.@Nullable Result lastInsert;
+
 	private long changes;
 
 	private boolean changesWrongInSession;
@@ -102,7 +104,18 @@ final class RowCounters {
 		this.changes = result.rowsAffected();
 		if (hasInserted(statement, result)) {
 			this.rowid = result.lastInsertId();
+			this.lastInsert = result;
 			this.rowidKnown = true;
+		}
+	}
+
+	/**
+	 * Note that a replay has given an INSERT another rowid.
+	 */
+	void moved(Response.Result before, Response.Result now) {
+		if (before == this.lastInsert) {
+			this.lastInsert = now;
+			this.rowid = now.lastInsertId();
 		}
 	}
 

@@ -12,8 +12,10 @@ import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.UnsentException;
 import io.github.dqlite4j.jdbc.internal.nesting.Exchanges;
+import io.github.dqlite4j.jdbc.internal.nesting.IdentityGaps;
 import io.github.dqlite4j.jdbc.internal.nesting.NotRepeatableException;
 import io.github.dqlite4j.jdbc.internal.session.SessionCheck;
+import io.github.dqlite4j.jdbc.internal.session.ThreadUse;
 import io.github.dqlite4j.jdbc.internal.session.Writers;
 import io.github.dqlite4j.jdbc.sql.Pragma;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -64,6 +66,10 @@ public final class SessionHolder {
 
 	private final SessionState state = new SessionState();
 
+	private final ThreadUse threadUse = new ThreadUse();
+
+	private IdentityGaps gaps;
+
 	private @Nullable String applicationName;
 
 	private @Nullable SessionCheck check;
@@ -83,6 +89,7 @@ public final class SessionHolder {
 	public SessionHolder(Cluster cluster, Writers<Transaction> writers) {
 		this.cluster = cluster;
 		this.writers = writers;
+		this.gaps = IdentityGaps.of(cluster);
 		this.readTimeout = cluster.options().readTimeout();
 		this.busyTimeout = cluster.options().busyTimeout();
 		this.initialBusyTimeout = this.busyTimeout;
@@ -107,6 +114,7 @@ public final class SessionHolder {
 		this.state.defined(false);
 		this.cluster = other.cluster;
 		this.writers = other.writers;
+		this.gaps = other.gaps;
 		this.check = other.check;
 	}
 
@@ -211,6 +219,14 @@ public final class SessionHolder {
 		return nanos;
 	}
 
+	public ThreadUse threadUse() {
+		return this.threadUse;
+	}
+
+	IdentityGaps identityGaps() {
+		return this.gaps;
+	}
+
 	RowCounters counters() {
 		return this.counters;
 	}
@@ -272,6 +288,7 @@ public final class SessionHolder {
 			this.session = opened;
 			this.functions = opened.hasFunctions();
 			this.state.sessionOpened();
+			this.gaps.sessionOpened(this.cluster, opened);
 			if (this.closed) {
 				opened.close();
 			}
@@ -286,7 +303,7 @@ public final class SessionHolder {
 	private Session checked(Session opened) throws SQLException {
 		try {
 			if (this.check != null) {
-				this.check.check();
+				ThreadUse.runUncounted(this.check);
 			}
 			return opened;
 		}
@@ -528,6 +545,11 @@ public final class SessionHolder {
 	 */
 	boolean isCancelled() {
 		return this.cancelled;
+	}
+
+	boolean isGivenUp(Exception failure, Deadline deadline) {
+		return this.cancelled
+				|| failure instanceof IOException ex && (SqlExceptions.isTimeout(ex) || deadline.isOver());
 	}
 
 	/**

@@ -114,6 +114,10 @@ final class SessionState {
 		return this.settings.isEmpty() && !this.temporary;
 	}
 
+	boolean mayDeferForeignKeys() {
+		return this.deferred;
+	}
+
 	boolean hasTemporaryTables() {
 		return this.temporary;
 	}

@@ -22,7 +22,6 @@ import io.github.dqlite4j.jdbc.sql.StatementGuard;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
-import io.github.dqlite4j.protocol.ProtocolException;
 import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.protocol.RowBatch;
 import org.jspecify.annotations.Nullable;
@@ -270,7 +269,7 @@ public final class StatementExecutor {
 		if (recorded) {
 			this.recording.add(statement, sql, parameters);
 		}
-		Response.Result result = bringsBegin ? beginWith(sql, parameters, deadline)
+		Response.Result result = bringsBegin ? this.beginning.executeFirst(sql, parameters, deadline)
 				: this.retry.run(sql, parameters, false, deadline,
 						(session) -> session.execute(sql, parameters, this.sessions.exchangeDeadline(deadline)));
 		if (recorded) {
@@ -279,29 +278,6 @@ public final class StatementExecutor {
 		this.counters.ranAlone(statement, result);
 		changed(statement);
 		return result;
-	}
-
-	/**
-	 * Run the first write of a transaction together with its BEGIN.
-	 */
-	private Response.Result beginWith(String sql, Parameters parameters, Deadline deadline) throws SQLException {
-		try {
-			return this.retry.run(sql, parameters, false, deadline, (session) -> {
-				if (!session.isInTransaction()) {
-					this.beginning.withNext(session);
-				}
-				return session.execute(sql, parameters, this.sessions.exchangeDeadline(deadline));
-			});
-		}
-		catch (SQLException ex) {
-			if (ex.getCause() instanceof ProtocolException malformed) {
-				throw SqlExceptions.outcomeUnknown("the write", malformed);
-			}
-			throw ex;
-		}
-		finally {
-			this.transaction.releaseUnlessBegun();
-		}
 	}
 
 	/**
@@ -331,6 +307,12 @@ public final class StatementExecutor {
 
 	private void changed(SqlStatement statement) {
 		this.sessions.state().ran(statement, this.transaction.isBegun());
+		if (statement.pragma() != null && this.transaction.isBegun()) {
+			this.recording.addPragma();
+		}
+		else if (statement.kind() == StatementKind.DEFINITION) {
+			this.sessions.identityGaps().schemaChanged();
+		}
 	}
 
 	private RowCounters.Answers answers(SqlStatement statement) {
@@ -354,17 +336,7 @@ public final class StatementExecutor {
 			throws SQLException {
 		prepareContext(statement, deadline);
 		this.beginning.send(deadline);
-		String sql = text(statement);
-		List<Response> outcomes = this.retry.run(sql, batch, false, deadline, (session) -> {
-			try {
-				return session.executeBatch(sql, batch, this.sessions.exchangeDeadline(deadline));
-			}
-			catch (IllegalArgumentException ex) {
-				this.recording.refuse("a batch has failed after some of its executions");
-				throw ex;
-			}
-		});
-		this.recording.add(statement, sql, batch, outcomes);
+		List<Response> outcomes = this.joined.batch(statement, text(statement), batch, deadline);
 		this.counters.ranAlone(statement);
 		if (outcomes.stream().anyMatch(Response.Result.class::isInstance)) {
 			changed(statement);
@@ -424,6 +396,10 @@ public final class StatementExecutor {
 		if (!this.readOnly) {
 			this.recording.start(snapshot || locks || level >= Connection.TRANSACTION_REPEATABLE_READ);
 		}
+		recordForReplay();
+		if (locks) {
+			this.recording.lockedExplicitly();
+		}
 		if (!snapshot && (locks || level == Connection.TRANSACTION_SERIALIZABLE)) {
 			lock(deadline);
 		}
@@ -438,6 +414,7 @@ public final class StatementExecutor {
 	public void lock(Deadline deadline) throws SQLException {
 		boolean locked = false;
 		this.transaction.open(false);
+		recordForReplay();
 		try {
 			this.transaction.nesting().makeRoom(deadline);
 			acquirePermit(deadline);
@@ -506,6 +483,12 @@ public final class StatementExecutor {
 			throw ex;
 		}
 		this.transaction.nesting().resume(deadline);
+	}
+
+	private void recordForReplay() {
+		if (this.sessions.cluster().options().replay()) {
+			this.recording.startForReplay();
+		}
 	}
 
 	private void acquirePermit(Deadline deadline) throws SQLException {

@@ -4,12 +4,8 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransactionRollbackException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
-
-import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.WriteQueue;
@@ -19,8 +15,8 @@ import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.internal.nesting.Recording;
 import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The transaction of one connection: whether it has begun on the server, whether it may
@@ -75,14 +71,13 @@ public final class Transaction {
 
 	private final SessionHolder sessions;
 
-	/**
-	 * The savepoints that were not sent yet.
-	 */
-	private final List<String> savepoints = new ArrayList<>();
+	private final EarlySavepoints savepoints = new EarlySavepoints();
 
 	private final Recording recording = new Recording();
 
 	private final Nesting nesting;
+
+	private final Failover failover;
 
 	private final PlacedActions actions;
 
@@ -116,6 +111,7 @@ public final class Transaction {
 	Transaction(SessionHolder sessions, RowCounters counters, Lock connectionLock) {
 		this.sessions = sessions;
 		this.actions = new PlacedActions(sessions, this);
+		this.failover = new Failover(sessions, this);
 		this.nesting = new Nesting(sessions, this, counters, connectionLock);
 	}
 
@@ -151,6 +147,10 @@ public final class Transaction {
 
 	Nesting nesting() {
 		return this.nesting;
+	}
+
+	Failover failover() {
+		return this.failover;
 	}
 
 	PlacedActions actions() {
@@ -275,6 +275,13 @@ public final class Transaction {
 		this.beforeWriting = listener;
 	}
 
+	/**
+	 * Return whether the transaction writes, or may do so on its snapshot.
+	 */
+	boolean mayWrite() {
+		return hasPermit() || this.state != State.OPEN && this.recording.isStarted();
+	}
+
 	boolean hasPermit() {
 		return this.permit != null;
 	}
@@ -297,6 +304,7 @@ public final class Transaction {
 	void updateFrom(Session session) {
 		if (session.isInTransaction() && !isBegun()) {
 			this.state = (this.permit != null) ? State.WRITING : State.READING;
+			this.failover.begun(session);
 		}
 		if (this.state == State.WRITING && session.tenure() != null) {
 			this.unconfirmed = session;
@@ -322,8 +330,7 @@ public final class Transaction {
 	}
 
 	/**
-	 * Set, release or roll back to a savepoint before the first write. There is nothing
-	 * to undo until then, so savepoints are sent together with the first write.
+	 * Set, release or roll back to a savepoint before the first write.
 	 * @param statement SAVEPOINT, RELEASE or ROLLBACK TO
 	 * @return whether the statement was handled; if not, it must be sent
 	 * @throws SQLException if the savepoint does not exist
@@ -332,44 +339,12 @@ public final class Transaction {
 		if (this.state != State.OPEN) {
 			return false;
 		}
-		String name = lastName(statement.sql());
-		String verb = statement.words().get(0);
-		if (verb.equals("SAVEPOINT")) {
-			this.savepoints.add(name);
-			return true;
-		}
-		int index = this.savepoints.size() - 1;
-		while (index >= 0 && !this.savepoints.get(index).equalsIgnoreCase(name)) {
-			index--;
-		}
-		if (index < 0) {
-			throw SqlExceptions.state("Unknown savepoint: " + name, "3B001");
-		}
-		this.savepoints.subList(verb.equals("RELEASE") ? index : index + 1, this.savepoints.size()).clear();
+		this.savepoints.run(statement);
 		return true;
 	}
 
-	private static String lastName(String sql) {
-		SqlTokens tokens = new SqlTokens(sql);
-		int last = 0;
-		while (!tokens.isAtEnd()) {
-			last = tokens.position();
-			tokens.skipOne();
-		}
-		return tokens.name(last);
-	}
-
-	/**
-	 * Return and clear the savepoints that have to be sent.
-	 */
-	List<String> takeEarlySavepoints() {
-		List<String> taken = List.copyOf(this.savepoints);
-		this.savepoints.clear();
-		return taken;
-	}
-
-	boolean hasEarlySavepoints() {
-		return !this.savepoints.isEmpty();
+	EarlySavepoints earlySavepoints() {
+		return this.savepoints;
 	}
 
 	/**
@@ -380,6 +355,7 @@ public final class Transaction {
 	 */
 	SQLException failed(EngineException ex, Deadline deadline) {
 		SQLException refused = SqlExceptions.refused(ex, this.sessions.busyTimeout());
+		this.recording.failed(ex);
 		return switch (ex.kind()) {
 			case STALE_SNAPSHOT ->
 				broken(SqlExceptions.restart("another transaction wrote to the database after its first read", ex));
@@ -392,7 +368,6 @@ public final class Transaction {
 				yield broken(refused);
 			}
 			case CONSTRAINT -> {
-				this.recording.violated();
 				checkStillOpen(refused, deadline);
 				yield refused;
 			}
@@ -494,12 +469,21 @@ public final class Transaction {
 	 * stays so; it has ended then too
 	 */
 	public void rollBackAsAsked(Deadline deadline) throws SQLException {
+		rollBackAsAsked(true, deadline);
+	}
+
+	private void rollBackAsAsked(boolean mayReplay, Deadline deadline) throws SQLException {
 		Session seenOn = this.unconfirmed;
 		boolean knowsOfEnd = !this.untold && (!isUsable() || this.sessions.wasClosedByCancel());
 		Exception lost = this.untold ? this.failure : null;
 		try {
 			if (lost == null && seenOn != null) {
 				lost = seenOn.isClosed() ? endOfSession() : undo(deadline);
+				// an equal replay confirms what it has read
+				if (lost != null && mayReplay
+						&& this.failover.replay(lost, new Backoff(this.sessions.leaderDeadline(deadline)), deadline)) {
+					lost = undo(deadline);
+				}
 			}
 		}
 		finally {
@@ -507,8 +491,9 @@ public final class Transaction {
 		}
 		if (lost != null && !(knowsOfEnd && seenOn != null
 				&& PendingCommits.areDurable(seenOn, this.sessions.cluster(), deadline))) {
-			throw SqlExceptions.restart("it lost the leader while it had the write lock, so what it has read may "
-					+ "include commits that are lost. Do not act on it", lost);
+			throw this.failover.explain(
+					SqlExceptions.restart("it lost the leader while it had the write lock, so what it has read may "
+							+ "include commits that are lost. Do not act on it", lost));
 		}
 	}
 
@@ -520,7 +505,7 @@ public final class Transaction {
 	 * Like {@link #rollBackAsAsked}, for a connection that is being closed.
 	 */
 	public void rollBackToClose() throws SQLException {
-		rollBackAsAsked(Deadline.within(PendingCommits.PATIENCE));
+		rollBackAsAsked(false, Deadline.within(PendingCommits.PATIENCE));
 	}
 
 	/**

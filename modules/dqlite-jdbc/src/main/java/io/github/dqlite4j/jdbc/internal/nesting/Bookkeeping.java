@@ -19,9 +19,41 @@ public final class Bookkeeping {
 
 	private List<Step> steps;
 
+	private long firstId;
+
+	private long lastId;
+
 	Bookkeeping(String table, List<Step> steps) {
 		this.table = table;
 		this.steps = steps;
+	}
+
+	String table() {
+		return this.table;
+	}
+
+	void took(long first, long last) {
+		this.firstId = first;
+		this.lastId = last;
+	}
+
+	/**
+	 * Return the first ID that it has taken for {@code nextval}, or 0 if it had another
+	 * purpose.
+	 */
+	long firstId() {
+		return this.firstId;
+	}
+
+	long lastId() {
+		return this.lastId;
+	}
+
+	/**
+	 * Drop the statements, because the counter is already past their IDs.
+	 */
+	void skip() {
+		this.steps = List.of();
 	}
 
 	boolean isSettled() {

@@ -1,5 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.nesting;
 
+import io.github.dqlite4j.client.internal.FailoverCounts.Refusal;
+
 /**
  * Thrown if a transaction can't be repeated with the same effect. The message is a clause
  * that gives the reason.
@@ -10,12 +12,30 @@ public final class NotRepeatableException extends Exception {
 
 	private static final int MOST_SHOWN = 200;
 
-	NotRepeatableException(String reason) {
+	private final Refusal refusal;
+
+	/**
+	 * Create the exception for a replay after a failover.
+	 * @param refusal the kind of reason, for the meters
+	 */
+	public NotRepeatableException(Refusal refusal, String reason) {
 		super(reason);
+		this.refusal = refusal;
+	}
+
+	NotRepeatableException(String reason) {
+		this(Refusal.DIFFERENT_RESULT, reason);
 	}
 
 	NotRepeatableException(Step step, String problem) {
-		super("'" + shortened(step.statement().sql()) + "' " + problem);
+		this("'" + shortened(step.statement().sql()) + "' " + problem);
+	}
+
+	/**
+	 * Return the kind of reason.
+	 */
+	public Refusal refusal() {
+		return this.refusal;
 	}
 
 	private static String shortened(String sql) {

@@ -4,8 +4,11 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.RowStream;
+import io.github.dqlite4j.client.internal.FailoverCounts.Refusal;
+import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.protocol.Parameters;
@@ -14,8 +17,9 @@ import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statements of the open transaction of a connection. This is the only class of its
- * package on the path of a statement: it copies parameters, and sends nothing.
+ * The statements of the open transaction of a connection, for stepping aside and for a
+ * replay after a failover. It is on the path of each statement: it copies parameters, and
+ * sends nothing.
  */
 public final class Recording {
 
@@ -49,6 +53,8 @@ public final class Recording {
 
 	private static final int VALUE_LENGTH = 8;
 
+	private static final String MANY_ROWS = "it has changed more than " + MAX_ROWS + " rows";
+
 	private List<Step> steps = new ArrayList<>();
 
 	/**
@@ -57,6 +63,12 @@ public final class Recording {
 	private @Nullable List<Step> own;
 
 	private boolean started;
+
+	private boolean replayOnly;
+
+	private boolean explicitLock;
+
+	private boolean countersRead;
 
 	private boolean isolated;
 
@@ -68,6 +80,10 @@ public final class Recording {
 
 	private @Nullable String refusal;
 
+	private @Nullable Refusal replayRefusal;
+
+	private String replayClause = "";
+
 	/**
 	 * Start to record a transaction that may write.
 	 * @param isolated whether it is more than READ COMMITTED
@@ -78,6 +94,17 @@ public final class Recording {
 		this.locked = isolated;
 	}
 
+	/**
+	 * Start to record a transaction that never steps aside: a read-only one, or one that
+	 * the driver begins for a batch.
+	 */
+	public void startForReplay() {
+		this.replayOnly = true;
+	}
+
+	/**
+	 * Return whether the transaction may step aside, and so begins with {@link #START}.
+	 */
 	public boolean isStarted() {
 		return this.started;
 	}
@@ -93,6 +120,10 @@ public final class Recording {
 			this.own.clear();
 		}
 		this.started = false;
+		this.replayOnly = false;
+		this.explicitLock = false;
+		this.countersRead = false;
+		this.replayRefusal = null;
 		this.length = 0;
 		this.refusal = null;
 	}
@@ -109,15 +140,17 @@ public final class Recording {
 		}
 		this.length += sql.length() + parameters.length() + (long) VALUE_LENGTH * parameters.count();
 		if (this.steps.size() >= MAX_STATEMENTS) {
-			refuse("it has run more than " + MAX_STATEMENTS + " statements");
+			refuse(Refusal.TOO_LARGE, "it has run more than " + MAX_STATEMENTS + " statements");
 		}
 		else if (this.length > MAX_LENGTH) {
-			refuse("its statements and parameters exceed " + MAX_LENGTH + " bytes");
+			refuse(Refusal.TOO_LARGE, "its statements and parameters exceed " + MAX_LENGTH + " bytes");
 		}
 		else {
 			this.locked |= statement.has(SqlStatement.Trait.LOCKS_ROWS);
+			this.explicitLock |= statement.has(SqlStatement.Trait.LOCKS_ROWS);
 			current().add(new Step(sql.equals(statement.sql()) ? statement : statement.withSql(sql), copy(parameters),
 					this.locked));
+			last().schemaVersion(parameters.schemaVersion());
 		}
 	}
 
@@ -139,7 +172,7 @@ public final class Recording {
 	 */
 	public void addDefinitions(List<SqlStatement> statements, List<String> texts, boolean defined) {
 		if (!defined) {
-			refuse("a text with several definitions has failed after some of them");
+			refuse(Refusal.DDL, "a text with several definitions has failed after some of them");
 		}
 		for (int i = 0; i < statements.size(); i++) {
 			add(statements.get(i), texts.get(i), Parameters.NONE);
@@ -205,7 +238,7 @@ public final class Recording {
 	}
 
 	private boolean isRecording() {
-		return this.started && !this.paused && this.refusal == null;
+		return (this.started || this.replayOnly) && !this.paused && this.refusal == null;
 	}
 
 	private static Parameters copy(Parameters parameters) {
@@ -224,8 +257,8 @@ public final class Recording {
 		if (isRecording() && outcome instanceof Response.Result result) {
 			last().told(result);
 		}
-		else if (outcome instanceof Response.Failure failure && FailureKind.of(failure) == FailureKind.CONSTRAINT) {
-			violated();
+		else if (outcome instanceof Response.Failure failure) {
+			failed(new EngineException(failure));
 		}
 	}
 
@@ -239,11 +272,61 @@ public final class Recording {
 	}
 
 	/**
-	 * Note that the last statement has violated a constraint, unless it has succeeded.
+	 * Note that a statement has failed. A violated constraint belongs to the last one,
+	 * unless that has succeeded.
 	 */
-	public void violated() {
-		if (!this.paused && !current().isEmpty()) {
-			last().violated();
+	public void failed(EngineException failure) {
+		if (failure.kind() == FailureKind.CONSTRAINT && !this.paused && !current().isEmpty()) {
+			last().violated(String.valueOf(failure.getMessage()));
+		}
+		// these two do not depend on rows, and the driver causes them itself
+		else if (failure.code() != FailureKind.SCHEMA_CHANGED_CODE
+				&& !String.valueOf(failure.getMessage()).startsWith("no such table")) {
+			refuseReplay(Refusal.FAILED_STATEMENT, "one of its statements has failed");
+		}
+	}
+
+	/**
+	 * Note a lock that no recorded statement shows, such as {@code BEGIN IMMEDIATE}.
+	 */
+	public void lockedExplicitly() {
+		this.explicitLock = true;
+	}
+
+	/**
+	 * Return whether the application has asked for a lock.
+	 */
+	public boolean hasExplicitLock() {
+		return this.explicitLock;
+	}
+
+	/**
+	 * Note a PRAGMA, which is not recorded as a step.
+	 */
+	public void addPragma() {
+		if (this.own == null) {
+			refuseReplay(Refusal.DDL, "it has run a PRAGMA");
+		}
+	}
+
+	/**
+	 * Note that the application has asked for an earlier ID, as with {@code currval}.
+	 */
+	public void countersRead() {
+		this.countersRead = isRecording();
+	}
+
+	boolean areCountersRead() {
+		return this.countersRead;
+	}
+
+	/**
+	 * Note that the last {@link Bookkeeping} has taken IDs for the application.
+	 */
+	public void idsTaken(long first, long last) {
+		Bookkeeping taking = (isRecording() && !current().isEmpty()) ? last().bookkeeping() : null;
+		if (taking != null) {
+			taking.took(first, last);
 		}
 	}
 
@@ -266,12 +349,17 @@ public final class Recording {
 
 	/**
 	 * Return the last key that the transaction has inserted into a table, if it has
-	 * stepped aside since. The counter of the table may then have that of an inner one.
+	 * stepped aside or was replayed since. The counter of the table may then have that of
+	 * another one.
 	 */
 	public OptionalLong lastKeyBeforeAside(String table) {
 		for (int i = this.steps.size() - 1; i >= 0; i--) {
 			Step step = this.steps.get(i);
-			if (step.count() > 0 && step.insertsInto(table)) {
+			if (table.equalsIgnoreCase(step.insertedTable())) {
+				Long replayed = step.replayedKey();
+				if (replayed != null) {
+					return OptionalLong.of(replayed);
+				}
 				Effect effect = step.effect();
 				Table.Name target = (effect != null) ? effect.target() : null;
 				return (effect != null && target != null) ? effect.insertedKeys(target).max() : OptionalLong.empty();
@@ -284,11 +372,44 @@ public final class Recording {
 	 * Stop recording, because the transaction can't be repeated.
 	 * @param reason a clause that says why
 	 */
-	public void refuse(String reason) {
+	public void refuse(Refusal kind, String reason) {
+		refuseReplay(kind, reason);
 		if (isRecording()) {
 			this.refusal = reason;
 			this.steps = new ArrayList<>();
 		}
+	}
+
+	/**
+	 * Rule out a replay after a failover. The transaction can still step aside.
+	 * @param reason a clause that says why
+	 */
+	public void refuseReplay(Refusal kind, String reason) {
+		if (isRecording() && this.replayRefusal == null) {
+			this.replayRefusal = kind;
+			this.replayClause = reason;
+		}
+	}
+
+	/**
+	 * Return the steps, with those of bookkeeping that is running.
+	 * @throws NotRepeatableException if they are not all that the transaction has done
+	 */
+	List<Step> stepsToReplay() throws NotRepeatableException {
+		if (this.replayRefusal != null) {
+			throw new NotRepeatableException(this.replayRefusal, this.replayClause);
+		}
+		if (!isRecording()) {
+			throw new NotRepeatableException(Refusal.VERSIONS, "it has called versions");
+		}
+		if (hasManyRows()) {
+			throw new NotRepeatableException(Refusal.TOO_LARGE, MANY_ROWS);
+		}
+		return (this.own != null) ? Stream.concat(this.steps.stream(), this.own.stream()).toList() : this.steps;
+	}
+
+	private boolean hasManyRows() {
+		return this.steps.stream().mapToLong(Step::count).sum() > MAX_ROWS;
 	}
 
 	boolean isIsolated() {
@@ -304,8 +425,7 @@ public final class Recording {
 		if (!this.started) {
 			return "it is not recorded";
 		}
-		boolean large = this.steps.stream().mapToLong(Step::count).sum() > MAX_ROWS;
-		return large ? "it has changed more than " + MAX_ROWS + " rows" : this.refusal;
+		return hasManyRows() ? MANY_ROWS : this.refusal;
 	}
 
 	List<Step> steps() {

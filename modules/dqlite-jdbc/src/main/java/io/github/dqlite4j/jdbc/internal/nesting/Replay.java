@@ -7,9 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.EngineException;
-import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;
@@ -83,28 +81,7 @@ final class Replay {
 			statement = this.counters.answer(statement, (this.rowid != null) ? this.rowid : 0,
 					(this.changes != null) ? this.changes : 0);
 		}
-		try {
-			if (statement.kind().returnsRows()) {
-				try (RowStream rows = this.exchanges.session()
-					.query(statement.sql(), step.parameters(), this.exchanges.deadlines())) {
-					step.told(rows);
-					while (rows.next()) {
-						// a failure may follow the rows
-					}
-				}
-			}
-			else {
-				step.told(this.exchanges.session()
-					.execute(statement.sql(), step.parameters(), this.exchanges.deadlines().get()));
-			}
-			return null;
-		}
-		catch (EngineException ex) {
-			if (ex.kind() != FailureKind.CONSTRAINT) {
-				throw ex;
-			}
-			return String.valueOf(ex.getMessage());
-		}
+		return step.execute(statement.sql(), step.parameters(), this.exchanges);
 	}
 
 	private void count(Step step, Step repeated, Effect effect) {
@@ -146,9 +123,7 @@ final class Replay {
 		}
 
 		boolean hasSameRows(Step step) {
-			RowsDigest first = step.rows();
-			RowsDigest second = this.repeated.rows();
-			return first == null || step.hasViolated() || second != null && first.matches(second);
+			return step.hasSameRows(this.repeated);
 		}
 
 		boolean hasSameKey(Step step) {

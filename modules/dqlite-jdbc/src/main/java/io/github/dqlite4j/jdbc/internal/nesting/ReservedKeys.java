@@ -3,15 +3,12 @@ package io.github.dqlite4j.jdbc.internal.nesting;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.stream.IntStream;
 
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
  * Keeps inner transactions from generating the keys of one that has stepped aside.
@@ -91,64 +88,29 @@ public final class ReservedKeys {
 		if (reservations.isEmpty()) {
 			return sql;
 		}
-		SqlTokens tokens = new SqlTokens(sql);
-		tokens.skipTo(Set.of("INTO"));
-		tokens.next();
-		String name = tokens.takeQualifiedName();
+		String name = InsertText.target(sql);
 		Reservation highest = null;
 		for (Reservation each : reservations) {
 			if (each.table().id().name().equalsIgnoreCase(name) && (highest == null || each.key() > highest.key())) {
 				highest = each;
 			}
 		}
-		return (highest != null) ? withKey(sql, tokens, highest) : sql;
+		return (highest != null) ? withKey(sql, highest) : sql;
 	}
 
 	/**
 	 * Give the first row a key after the reserved ones, if it has none. Further rows
 	 * follow by themselves.
-	 * @param tokens positioned after the name of the table
 	 */
-	private static String withKey(String sql, SqlTokens tokens, Reservation reservation) {
+	private static String withKey(String sql, Reservation reservation) {
 		String column = reservation.table().column(0);
 		// an inner transaction may have taken a range of IDs for its branch
 		String counted = "EXISTS (SELECT 1 FROM main.sqlite_schema WHERE name = "
 				+ Quoting.literal(reservation.table().id().name()) + " AND instr(sql, " + Survey.BRANCH_COUNTER + "))";
 		String next = "(SELECT iif(max(" + column + ") >= " + reservation.key() + " OR " + counted + ", NULL, "
 				+ (reservation.key() + 1) + ") FROM " + reservation.table().quoted() + ")";
-		if (tokens.skip("AS")) {
-			tokens.next();
-		}
-		int list = tokens.start();
-		if (tokens.skip("DEFAULT", "VALUES")) {
-			return sql.substring(0, list) + "(" + column + ") VALUES (" + next + ")"
-					+ sql.substring(tokens.previousEnd());
-		}
-		List<String> columns = new ArrayList<>(tokens.is('(') ? tokens.takeNames() : reservation.columns());
-		List<String> names = IntStream.range(0, columns.size()).mapToObj((i) -> "c" + i).toList();
-		List<String> values = new ArrayList<>(names);
-		String key = "iif(row_number() OVER () = 1, " + next + ", NULL)";
-		int position = columns.stream().map(Quoting::name).map(ReservedKeys::folded).toList().indexOf(folded(column));
-		if (position >= 0) {
-			values.set(position, "coalesce(c" + position + ", " + key + ")");
-		}
-		else {
-			columns.add(reservation.table().columns().get(0));
-			values.add(key);
-		}
-		int start = tokens.start();
-		int end = start;
-		while (!tokens.isAtEnd() && !tokens.skip("ON", "CONFLICT") && !tokens.skip("RETURNING")) {
-			tokens.skipOne();
-			end = tokens.previousEnd();
-		}
-		return sql.substring(0, list) + " (" + String.join(", ", columns.stream().map(Quoting::name).toList())
-				+ ") WITH dqlite4j_rows (" + String.join(", ", names) + ") AS (" + sql.substring(start, end)
-				+ ") SELECT " + String.join(", ", values) + " FROM dqlite4j_rows WHERE 1 " + sql.substring(end);
-	}
-
-	private static String folded(String name) {
-		return name.toLowerCase(Locale.ROOT);
+		return InsertText.withValues(sql, reservation.columns(), Map.of(reservation.table().columns().get(0),
+				InsertText.unlessGiven("iif(row_number() OVER () = 1, " + next + ", NULL)")));
 	}
 
 	/**

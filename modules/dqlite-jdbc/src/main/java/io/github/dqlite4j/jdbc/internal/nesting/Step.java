@@ -1,10 +1,12 @@
 package io.github.dqlite4j.jdbc.internal.nesting;
 
-import java.util.Set;
+import java.io.IOException;
+import java.util.stream.IntStream;
 
 import io.github.dqlite4j.client.RowStream;
+import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Response;
@@ -15,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Step {
 
-	private final SqlStatement statement;
+	private final SqlStatement original;
+
+	private SqlStatement statement;
 
 	private final Parameters parameters;
 
@@ -25,7 +29,11 @@ final class Step {
 
 	private @Nullable RowsDigest rows;
 
-	private boolean violated;
+	private @Nullable String violation;
+
+	private int schemaVersion = -1;
+
+	private @Nullable Long replayedKey;
 
 	private boolean keyRead;
 
@@ -44,6 +52,7 @@ final class Step {
 	 * @param locked whether the application relies on what it reads to stay as it is
 	 */
 	Step(SqlStatement statement, Parameters parameters, boolean locked) {
+		this.original = statement;
 		this.statement = statement;
 		this.parameters = parameters;
 		this.locked = locked;
@@ -86,6 +95,19 @@ final class Step {
 		return this.parameters;
 	}
 
+	void schemaVersion(int version) {
+		this.schemaVersion = version;
+	}
+
+	/**
+	 * Return the parameters with the version of the schema that the text was translated
+	 * for.
+	 */
+	Parameters markedParameters() {
+		return Parameters.forSchema(this.schemaVersion,
+				IntStream.range(0, this.parameters.count()).mapToObj(this.parameters::value).toArray());
+	}
+
 	boolean isLocked() {
 		return this.locked;
 	}
@@ -94,14 +116,72 @@ final class Step {
 		return this.statement.kind().countsRows() || this.statement.kind() == StatementKind.RETURNING;
 	}
 
-	boolean insertsInto(String table) {
-		SqlTokens tokens = new SqlTokens(this.statement.sql());
-		tokens.skipTo(Set.of("INTO"));
-		return tokens.skip("INTO") && tokens.takeQualifiedName().equalsIgnoreCase(table);
+	/**
+	 * Return the table to which the statement has added rows, or {@code null}.
+	 */
+	@Nullable String insertedTable() {
+		return (count() > 0) ? InsertText.target(this.statement.sql()) : null;
+	}
+
+	/**
+	 * Return the last ID that a replay has given it explicitly, or {@code null}.
+	 */
+	@Nullable Long replayedKey() {
+		return this.replayedKey;
+	}
+
+	void replayedKey(long key) {
+		this.replayedKey = key;
+	}
+
+	/**
+	 * Replace the text for a replay, and for stepping aside after it.
+	 */
+	void rewrite(String sql) {
+		this.statement = this.original.withSql(sql);
+	}
+
+	/**
+	 * Undo what a replay has changed, since the next one must check its keys again.
+	 */
+	void restore() {
+		this.statement = this.original;
+		this.replayedKey = null;
 	}
 
 	boolean onlyReads() {
 		return this.statement.kind().returnsRows() && !changesRows();
+	}
+
+	/**
+	 * Run the statement, and note its outcome.
+	 * @return the message of a violated constraint, or {@code null}
+	 */
+	@Nullable String execute(String sql, Parameters values, Exchanges exchanges) throws IOException, EngineException {
+		try {
+			if (this.statement.kind().returnsRows()) {
+				try (RowStream stream = exchanges.session().query(sql, values, exchanges.deadlines())) {
+					told(stream);
+					while (stream.next()) {
+						// a failure may follow the rows
+					}
+				}
+			}
+			else {
+				told(exchanges.session().execute(sql, values, exchanges.deadlines().get()));
+			}
+			return null;
+		}
+		catch (EngineException ex) {
+			if (ex.kind() != FailureKind.CONSTRAINT) {
+				throw ex;
+			}
+			return String.valueOf(ex.getMessage());
+		}
+	}
+
+	boolean hasSameRows(Step repeated) {
+		return this.rows == null || hasViolated() || repeated.rows != null && this.rows.matches(repeated.rows);
 	}
 
 	void told(Response.Result result) {
@@ -109,7 +189,7 @@ final class Step {
 	}
 
 	void told(RowStream stream) {
-		RowsDigest digest = new RowsDigest();
+		RowsDigest digest = new RowsDigest(changesRows());
 		stream.observe(digest);
 		this.rows = digest;
 	}
@@ -143,8 +223,14 @@ final class Step {
 		return (this.result != null) ? this.result.rowsAffected() : (this.rows != null) ? this.rows.rows() : 0;
 	}
 
-	void violated() {
-		this.violated = !hasSucceeded();
+	void violated(String message) {
+		if (!hasSucceeded() && this.violation == null) {
+			this.violation = message;
+		}
+	}
+
+	@Nullable String violation() {
+		return this.violation;
 	}
 
 	/**
@@ -152,7 +238,7 @@ final class Step {
 	 * changed rows, unlike others that fail.
 	 */
 	boolean hasViolated() {
-		return this.violated;
+		return this.violation != null;
 	}
 
 	void keyRead() {

@@ -67,7 +67,7 @@ final class Survey {
 		}
 		this.savepoints = new Savepoints(recording.steps());
 		this.steps = this.savepoints.steps();
-		this.versions = this.steps.stream().anyMatch((step) -> step.changesRows() && mentions(step, VERSION_TABLE));
+		this.versions = this.steps.stream().anyMatch(Survey::writesVersions);
 		if (this.versions && this.steps.stream().anyMatch((step) -> step.action() != null)) {
 			// the actions would make commits with other hashes than those it builds on
 			throw new NotRepeatableException("it has both @VersionCommit and a commit of a version by other means");
@@ -102,14 +102,26 @@ final class Survey {
 		if (step.changesRows() && mentions(step, ENGINE_TABLE)) {
 			throw new NotRepeatableException(step, "uses a table of the engine, as restarting the ids of a table does");
 		}
-		if (step.changesRows() && statement.has(SqlStatement.Trait.ASKS_CONNECTION)
-				&& (!followsWrite || statement.sql().toLowerCase(Locale.ROOT).contains("total_changes"))) {
-			throw new NotRepeatableException(step, "depends on writes before the transaction");
-		}
+		requireOwnCounters(step, followsWrite);
 		Insertion insertion = step.footprint().writesVirtualTable() ? Insertion.of(statement) : null;
 		if (step.footprint().writesVirtualTable() && (insertion == null || !insertion.singleRow())) {
 			throw new NotRepeatableException(step, "changes rows of a virtual table");
 		}
+	}
+
+	/**
+	 * Refuse a write that uses {@code changes()} or the like of an earlier transaction.
+	 */
+	static void requireOwnCounters(Step step, boolean followsWrite) throws NotRepeatableException {
+		SqlStatement statement = step.statement();
+		if (step.changesRows() && statement.has(SqlStatement.Trait.ASKS_CONNECTION)
+				&& (!followsWrite || statement.sql().toLowerCase(Locale.ROOT).contains("total_changes"))) {
+			throw new NotRepeatableException(step, "depends on writes before the transaction");
+		}
+	}
+
+	static boolean writesVersions(Step step) {
+		return step.changesRows() && mentions(step, VERSION_TABLE);
 	}
 
 	private static boolean createsEmptyObject(SqlStatement statement) {

@@ -36,6 +36,11 @@ record Table(Name id, Rowid rowid, List<String> columns, List<Integer> key, Set<
 	private static final int OPERANDS = 40;
 
 	/**
+	 * Selects the names and definitions of the stored tables that are not virtual.
+	 */
+	static final String ORDINARY = "SELECT name, sql FROM main.sqlite_schema WHERE type = 'table' AND rootpage > 0";
+
+	/**
 	 * Read the definition of a table.
 	 * @param rowidSeen whether the application may know rowids that are not a column
 	 */

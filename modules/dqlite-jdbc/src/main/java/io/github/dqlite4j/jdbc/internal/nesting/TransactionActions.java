@@ -57,8 +57,28 @@ public interface TransactionActions {
 
 	/**
 	 * Return the last key that the transaction has inserted into a table, if it has
-	 * stepped aside since.
+	 * stepped aside or was replayed since.
 	 */
 	OptionalLong lastKeyBeforeAside(String table);
+
+	/**
+	 * Note that the application has asked for an earlier ID, which a replay must keep.
+	 */
+	void countersRead();
+
+	/**
+	 * Note that the last bookkeeping has taken IDs for the application.
+	 */
+	void idsTaken(long first, long last);
+
+	/**
+	 * Note that a statement is about to take IDs from the counter of a table.
+	 */
+	void takingIds(String table);
+
+	/**
+	 * Set who is told when a replay generates other IDs.
+	 */
+	void onMovedKeys(FailoverReplay.KeyListener listener);
 
 }

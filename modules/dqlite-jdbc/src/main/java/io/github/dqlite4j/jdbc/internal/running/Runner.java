@@ -141,6 +141,7 @@ public final class Runner {
 	 * @param results receives the result of each one that has run, and must be empty
 	 */
 	public void run(List<SqlStatement> text, Call call, List<Result> results) throws SQLException {
+		this.sessions.threadUse().countStatement();
 		if (!commitsTogether(text, call)) {
 			runEach(text, call, results);
 			return;
@@ -418,6 +419,7 @@ public final class Runner {
 	 * @return the update counts
 	 */
 	public long[] runBatch(int size, Deadline deadline, Action<long[]> action) throws SQLException {
+		this.sessions.threadUse().countStatement();
 		boolean ownTransaction = Atomically.isAlone(this.executor);
 		return Atomically.run(this.executor, deadline, () -> {
 			try {

@@ -12,14 +12,13 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.SequenceDefinition;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.execution.Transaction;
 import io.github.dqlite4j.jdbc.internal.identity.IdentityCounters;
+import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Generation;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
@@ -33,6 +32,7 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.protocol.RowsEncoder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes, repeats and sets the values of sequences for one connection. The name of a
@@ -54,10 +54,10 @@ final class SequenceValues {
 	private final Map<String, Long> taken = new HashMap<>();
 
 	/**
-	 * The ids that this connection was given last, by table; {@code null} if the engine
-	 * has not told it.
+	 * The results with the ids that this connection was given last, by table;
+	 * {@code null} if the engine has not told it.
 	 */
-	private final Map<String, @Nullable Long> ids = new HashMap<>();
+	private final Map<String, Response.@Nullable Result> ids = new HashMap<>();
 
 	/**
 	 * What {@code lastval} repeats: the id of this table, or else the last value.
@@ -66,11 +66,19 @@ final class SequenceValues {
 
 	private @Nullable Long lastValue;
 
-	private @Nullable Long firstId;
+	private Response.@Nullable Result lastInsert;
 
 	SequenceValues(StatementExecutor executor, SequenceStatements definitions) {
 		this.executor = executor;
 		this.definitions = definitions;
+		actions().onMovedKeys((before, now) -> {
+			this.ids.replaceAll((table, result) -> (result == before) ? now : result);
+			this.lastInsert = (this.lastInsert == before) ? now : this.lastInsert;
+		});
+	}
+
+	private TransactionActions actions() {
+		return this.executor.transaction().betweenStatements();
 	}
 
 	/**
@@ -224,13 +232,18 @@ final class SequenceValues {
 	private Block nextIds(String name, long count, Deadline deadline) throws SQLException {
 		IdentityCounters identities = new IdentityCounters(this.executor, deadline);
 		IdentityCounters.Counter counter = counter(identities, name);
+		actions().takingIds(key(counter));
 		long first = Atomically.writing(this.executor, WRITE, deadline, () -> {
-			long next = identities.last(counter.schema(), counter.table()) + 1;
-			identities.restart(counter, next + count);
+			long next = actions().asBookkeeping(counter.table(), () -> {
+				long id = identities.last(counter.schema(), counter.table()) + 1;
+				identities.restart(counter, id + count);
+				return id;
+			});
+			actions().idsTaken(next, next + count - 1);
 			return next;
 		});
 		if (count > 0) {
-			given(key(counter), first + count - 1);
+			given(key(counter), new Response.Result(first + count - 1, count));
 		}
 		return new Block(first, 1);
 	}
@@ -261,7 +274,7 @@ final class SequenceValues {
 			}
 			return current(name, deadline);
 		}
-		Long value = (action == Generation.Action.FIRST_ID) ? this.firstId
+		Long value = (action == Generation.Action.FIRST_ID) ? firstId()
 				: (this.lastTable != null) ? Long.valueOf(id("main", this.lastTable, deadline)) : this.lastValue;
 		if (value == null) {
 			throw SqlExceptions.state("This connection knows no generated value for "
@@ -269,6 +282,11 @@ final class SequenceValues {
 					+ ": insert a row first, or use the generated keys", "55000");
 		}
 		return value;
+	}
+
+	private @Nullable Long firstId() {
+		actions().countersRead();
+		return (this.lastInsert != null) ? this.lastInsert.lastInsertId() - this.lastInsert.rowsAffected() + 1 : null;
 	}
 
 	private long current(String name, Deadline deadline) throws SQLException {
@@ -292,7 +310,8 @@ final class SequenceValues {
 	 * stepped aside.
 	 */
 	private long id(String schema, String table, Deadline deadline) throws SQLException {
-		Long id = this.ids.get(table);
+		actions().countersRead();
+		Response.Result id = this.ids.get(table);
 		Transaction transaction = this.executor.transaction();
 		OptionalLong beforeAside = (id != null) ? OptionalLong.empty()
 				: transaction.betweenStatements().lastKeyBeforeAside(table);
@@ -304,7 +323,12 @@ final class SequenceValues {
 					+ " is only known in the transaction of its INSERT: use one transaction, or the generated keys",
 					"55000");
 		}
-		return (id != null) ? id : new IdentityCounters(this.executor, deadline).last(schema, table);
+		if (id != null) {
+			return id.lastInsertId();
+		}
+		long counter = new IdentityCounters(this.executor, deadline).last(schema, table);
+		// that query may have led to a replay
+		return actions().lastKeyBeforeAside(table).orElse(counter);
 	}
 
 	private void set(List<@Nullable Object[]> calls, Deadline deadline) throws SQLException {
@@ -321,7 +345,8 @@ final class SequenceValues {
 					this.taken.put(sequence.generation(), number.longValue());
 				}
 				else if (called) {
-					this.ids.put(key(counter(new IdentityCounters(this.executor, deadline), name)), number.longValue());
+					this.ids.put(key(counter(new IdentityCounters(this.executor, deadline), name)),
+							new Response.Result(number.longValue(), 1));
 				}
 			}
 		}
@@ -336,12 +361,15 @@ final class SequenceValues {
 		if (table != null) {
 			Response.Result known = (result != null && statement.onlyInserts() && result.rowsAffected() > 0) ? result
 					: null;
-			given(table, (known != null) ? Long.valueOf(known.lastInsertId()) : null);
-			this.firstId = (known != null) ? Long.valueOf(known.lastInsertId() - known.rowsAffected() + 1) : null;
+			given(table, known);
+			this.lastInsert = known;
+			if (result == null) {
+				actions().takingIds(table);
+			}
 		}
 	}
 
-	private void given(String table, @Nullable Long id) {
+	private void given(String table, Response.@Nullable Result id) {
 		this.ids.put(table, id);
 		this.lastTable = table;
 	}

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.nesting.IdentityGaps;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.IdCounters;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prevents branches from generating the same IDs. The engine continues after the highest
@@ -45,7 +45,7 @@ final class GeneratedIds {
 		}
 		else {
 			database.query((row) -> last.put(row.getString(1), row.getLong(2)),
-					"SELECT name, seq FROM sqlite_sequence");
+					"SELECT name, seq FROM sqlite_sequence WHERE name NOT GLOB ?", IdentityGaps.ROW_PREFIX + "*");
 		}
 		return last;
 	}

@@ -1,0 +1,129 @@
+package io.github.dqlite4j.jdbc.internal.nesting;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads and changes an INSERT as it is sent to the engine.
+ */
+final class InsertText {
+
+	private InsertText() {
+	}
+
+	/**
+	 * Return the table into which a write inserts, or {@code null} if it is no INSERT.
+	 */
+	static @Nullable String target(String sql) {
+		return skipTarget(new SqlTokens(sql));
+	}
+
+	private static @Nullable String skipTarget(SqlTokens tokens) {
+		tokens.skipTo(Set.of("INTO"));
+		return tokens.skip("INTO") ? tokens.takeQualifiedName() : null;
+	}
+
+	/**
+	 * Give other values to columns of an INSERT. With 7 for {@code id},
+	 * {@code INSERT INTO t (a) VALUES (?)} becomes
+	 * {@code INSERT INTO t (a, id) WITH r (c0) AS (VALUES (?)) SELECT c0, 7 FROM r}.
+	 * @param all the columns of an INSERT that names none
+	 * @param given makes the expression of each column from the written one, or from
+	 * NULL. It may use window functions
+	 */
+	static String withValues(String sql, List<String> all, Map<String, UnaryOperator<String>> given) {
+		SqlTokens tokens = new SqlTokens(sql);
+		skipTarget(tokens);
+		if (tokens.skip("AS")) {
+			tokens.next();
+		}
+		String head = sql.substring(0, tokens.start());
+		if (tokens.skip("DEFAULT", "VALUES")) {
+			return head + list(given.keySet()) + " SELECT "
+					+ given.values().stream().map((value) -> value.apply("NULL")).collect(Collectors.joining(", "))
+					+ " " + sql.substring(tokens.previousEnd());
+		}
+		List<String> columns = new ArrayList<>(tokens.is('(') ? tokens.takeNames() : all);
+		List<String> folded = columns.stream().map(InsertText::folded).toList();
+		List<String> names = IntStream.range(0, columns.size()).mapToObj((i) -> "c" + i).toList();
+		List<String> values = new ArrayList<>(names);
+		given.forEach((column, value) -> {
+			int position = folded.indexOf(folded(column));
+			if (position >= 0) {
+				values.set(position, value.apply(names.get(position)));
+			}
+			else {
+				columns.add(column);
+				values.add(value.apply("NULL"));
+			}
+		});
+		int start = tokens.start();
+		int end = start;
+		while (!tokens.isAtEnd() && !tokens.skip("ON", "CONFLICT") && !tokens.skip("RETURNING")) {
+			tokens.skipOne();
+			end = tokens.previousEnd();
+		}
+		return head + list(columns) + " WITH dqlite4j_rows (" + String.join(", ", names) + ") AS ("
+				+ sql.substring(start, end) + ") SELECT " + String.join(", ", values) + " FROM dqlite4j_rows WHERE 1 "
+				+ sql.substring(end);
+	}
+
+	/**
+	 * Return at which position RETURNING has the unchanged value of a column, or -1. The
+	 * label does not tell, because of {@code upper(code) AS code}.
+	 */
+	static int returnedAt(String sql, List<String> labels, String column) {
+		SqlTokens tokens = new SqlTokens(sql);
+		tokens.skipTo(Set.of("RETURNING"));
+		for (int position = 0; !tokens.isAtEnd(); position++) {
+			tokens.next();
+			if (tokens.skip('*')) {
+				return (position == 0 && tokens.isAtEnd()) ? labels.indexOf(column) : -1;
+			}
+			if (!tokens.is('(') && tokens.type() != SqlToken.Type.LITERAL
+					&& tokens.takeQualifiedName().equalsIgnoreCase(column)
+					&& (tokens.isAtEndOfItem() || tokens.isAt("AS"))) {
+				return position;
+			}
+			while (!tokens.isAtEndOfItem()) {
+				tokens.skipOne();
+			}
+		}
+		return -1;
+	}
+
+	/**
+	 * Return whether the stored values may depend on existing rows.
+	 */
+	static boolean readsRows(String sql) {
+		return SqlTokens.all(sql).stream().anyMatch((token) -> token.is("SELECT") || token.is("UPDATE"));
+	}
+
+	/**
+	 * Return a value for {@link #withValues} that yields to a written one.
+	 */
+	static UnaryOperator<String> unlessGiven(String value) {
+		return (written) -> "coalesce(" + written + ", " + value + ")";
+	}
+
+	private static String list(Collection<String> columns) {
+		return columns.stream().map(Quoting::name).collect(Collectors.joining(", ", " (", ")"));
+	}
+
+	private static String folded(String name) {
+		return name.toLowerCase(Locale.ROOT);
+	}
+
+}

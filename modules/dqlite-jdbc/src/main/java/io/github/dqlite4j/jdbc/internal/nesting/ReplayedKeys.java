@@ -1,0 +1,143 @@
+package io.github.dqlite4j.jdbc.internal.nesting;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.protocol.Response;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the inserts of a {@link FailoverReplay} keep the keys that the application was
+ * told. An ID is only taken if nobody else has had it, which {@link IdentityGaps} makes
+ * likely.
+ */
+final class ReplayedKeys {
+
+	private final Exchanges exchanges;
+
+	private final Map<String, Optional<Target>> targets = new HashMap<>();
+
+	ReplayedKeys(Exchanges exchanges) {
+		this.exchanges = exchanges;
+	}
+
+	/**
+	 * Give an INSERT that has added rows the generated values that it can keep.
+	 */
+	void keep(Step step, String name) throws IOException, EngineException, NotRepeatableException {
+		String sql = step.statement().sql();
+		Target target = target(name);
+		if (target == null) {
+			return;
+		}
+		Table table = target.table();
+		Map<String, UnaryOperator<String>> values = new LinkedHashMap<>();
+		Long first = firstId(step, table);
+		if (first != null && areFree(table, first, first + step.count() - 1)) {
+			values.put(table.columns().get(0), InsertText.unlessGiven("row_number() OVER () - 1 + " + first));
+			step.replayedKey(first + step.count() - 1);
+		}
+		if (step.count() == 1 && !InsertText.readsRows(sql)) {
+			// a default such as gen_random_uuid() or now()
+			for (int column : table.varying()) {
+				Object value = returned(step, table.columns().get(column));
+				if (value != null) {
+					values.put(table.columns().get(column), (written) -> literal(value));
+				}
+			}
+		}
+		if (!values.isEmpty()) {
+			step.rewrite(InsertText.withValues(sql, target.columns(), values));
+		}
+	}
+
+	/**
+	 * Return whether an INSERT has taken IDs from a counter without reporting them, as
+	 * one that returns other columns does.
+	 */
+	boolean hasUnknownIds(Step step, String name) throws IOException, EngineException, NotRepeatableException {
+		Target target = target(name);
+		return target != null && target.table().rowid() == Table.Rowid.COUNTED && firstId(step, target.table()) == null;
+	}
+
+	private static @Nullable Long firstId(Step step, Table table) {
+		Response.Result result = step.result();
+		if (table.rowid() == Table.Rowid.NONE) {
+			return null;
+		}
+		if (result != null) {
+			return result.lastInsertId() - step.count() + 1;
+		}
+		return (returned(step, table.columns().get(0)) instanceof Long id) ? id : null;
+	}
+
+	private static @Nullable Object returned(Step step, String column) {
+		RowsDigest rows = step.rows();
+		return (rows != null) ? rows.firstValue(InsertText.returnedAt(step.statement().sql(), rows.labels(), column))
+				: null;
+	}
+
+	private static String literal(Object value) {
+		if (value instanceof byte[] bytes) {
+			return "x'" + HexFormat.of().formatHex(bytes) + "'";
+		}
+		return (value instanceof String text) ? Quoting.literal(text) : value.toString();
+	}
+
+	private boolean areFree(Table table, long first, long last)
+			throws IOException, EngineException, NotRepeatableException {
+		String name = table.id().name();
+		String neverGiven = (table.rowid() != Table.Rowid.COUNTED) ? "1" : IdentityGaps.isAhead(name, first) + " OR "
+				+ IdentityGaps.areSkipped(name, first, last, this.exchanges.session().term());
+		return first > 0 && holds("(" + neverGiven + ") AND NOT EXISTS (SELECT 1 FROM " + table.quoted() + " WHERE "
+				+ table.column(0) + " BETWEEN " + first + " AND " + last + ")");
+	}
+
+	/**
+	 * Take the IDs again that {@code nextval} has taken from the counter of a table.
+	 */
+	void retake(Bookkeeping taking) throws IOException, EngineException, NotRepeatableException {
+		Target target = target(taking.table());
+		if (target == null || !areFree(target.table(), taking.firstId(), taking.lastId())) {
+			throw new NotRepeatableException("another transaction has taken its IDs of " + taking.table());
+		}
+		if (holds(IdentityGaps.isAhead(target.table().id().name(), taking.firstId()))) {
+			taking.repeat(this.exchanges);
+		}
+		else {
+			taking.skip();
+		}
+	}
+
+	private boolean holds(String condition) throws IOException, EngineException, NotRepeatableException {
+		return !this.exchanges.rows("SELECT 1 WHERE " + condition).isEmpty();
+	}
+
+	/**
+	 * Return a table, or {@code null} for a view or a virtual table.
+	 */
+	private @Nullable Target target(String name) throws IOException, EngineException, NotRepeatableException {
+		Optional<Target> target = this.targets.get(name);
+		if (target == null) {
+			String literal = Quoting.literal(name);
+			List<String> stored = this.exchanges.column(Table.ORDINARY + " AND name = " + literal + " COLLATE NOCASE");
+			target = stored.isEmpty() ? Optional.empty()
+					: Optional.of(new Target(Table.read(new Table.Name("main", stored.get(0)), true, this.exchanges),
+							this.exchanges.column("SELECT name FROM pragma_table_info(" + literal + ", 'main')")));
+			this.targets.put(name, target);
+		}
+		return target.orElse(null);
+	}
+
+	private record Target(Table table, List<String> columns) {
+	}
+
+}

@@ -1,0 +1,246 @@
+package io.github.dqlite4j.failover;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.sql.SQLTransactionRollbackException;
+
+import io.github.dqlite4j.client.internal.FailoverCounts.Refusal;
+import io.github.dqlite4j.jdbc.DqliteConnection;
+import io.github.dqlite4j.jdbc.internal.nesting.Recording;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * A transaction fails with 40001, and leaves nothing, where its replay could be wrong.
+ */
+@DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
+@Tag("slow")
+class RefusedReplayTests extends ReplayCluster {
+
+	private static final String WRITE = "INSERT INTO part (name) VALUES ('mine')";
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+			SELECT n FROM counter                              | UPDATE counter SET n = 1
+			SELECT n FROM counter WHERE id = 3                 | INSERT INTO counter VALUES (3, 0)
+			UPDATE counter SET n = 1 WHERE n = 0               | UPDATE counter SET n = 7 WHERE id = 1
+			UPDATE counter SET n = n + 1 RETURNING n           | UPDATE counter SET n = 7
+			INSERT INTO item (name) VALUES ('a')               | INSERT INTO item (name) VALUES ('a')
+			UPDATE counter SET n = n + 1                       | ALTER TABLE counter ALTER n TYPE NUMERIC(9, 2)
+			""")
+	void differentResult(String statement, String interference) throws Exception {
+		run(WRITE, statement);
+		changeLeader();
+		meanwhile(interference);
+		assertCommitRefused(Refusal.DIFFERENT_RESULT);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+			LOCK             | SELECT n FROM counter FOR UPDATE
+			LOCK             | SELECT n FROM counter FOR SHARE
+			LOCK             | LOCK TABLE counter
+			LOCK             | BEGIN IMMEDIATE
+			DDL              | CREATE INDEX names ON part (name)
+			DDL              | SELECT setval('item_id_seq', 50)
+			DDL              | PRAGMA defer_foreign_keys = ON
+			DDL              | DELETE FROM item; PRAGMA user_version
+			TEMPORARY_TABLES | CREATE TEMP TABLE scratch (n INT); COMMIT
+			VERSIONS         | CREATE TABLE vc_staged (n INT); COMMIT; DELETE FROM vc_staged
+			DIFFERENT_RESULT | INSERT INTO item DEFAULT VALUES; COMMIT; UPDATE counter SET n = last_insert_rowid()
+			DIFFERENT_RESULT | INSERT INTO item (name) VALUES ('a') RETURNING name; SELECT currval('item_id_seq')
+			TOO_LARGE        | INSERT INTO part (name) SELECT 'x' FROM generate_series(1, 10001)
+			""")
+	void unsuitableStatement(Refusal reason, String statements) throws Exception {
+		run(statements.split(";"));
+		run(WRITE);
+		changeLeader();
+		assertCommitRefused(reason);
+	}
+
+	@Test
+	void switchedOff() throws Exception {
+		begin("replay=false");
+		run(WRITE);
+		changeLeader();
+		assertCommitRefused(Refusal.DISABLED);
+	}
+
+	@Test
+	void recordHasReachedItsLimit() throws Exception {
+		try (PreparedStatement query = this.connection.prepareStatement("SELECT length(?)")) {
+			run(WRITE);
+			query.setString(1, "x".repeat(Recording.MAX_LENGTH / 8));
+			for (int i = 0; i < 8; i++) {
+				query.execute();
+			}
+		}
+		changeLeader();
+		assertCommitRefused(Refusal.TOO_LARGE);
+	}
+
+	@Test
+	void readOnlyTransactionNeverMixesTwoStates() throws Exception {
+		this.connection.setReadOnly(true);
+		run("SELECT n FROM counter WHERE id = 1");
+		changeLeader();
+		meanwhile("UPDATE counter SET n = n + 1");
+		assertRefused(Refusal.DIFFERENT_RESULT, () -> run("SELECT n FROM counter WHERE id = 2"));
+	}
+
+	@Test
+	void rollbackTellsThatItsReadsDoNotHold() throws Exception {
+		run(WRITE, "SELECT n FROM counter");
+		changeLeader();
+		meanwhile("UPDATE counter SET n = 1");
+		assertRefused(Refusal.DIFFERENT_RESULT, this.connection::rollback);
+	}
+
+	@Test
+	void violationThatIsGone() throws Exception {
+		meanwhile("INSERT INTO item (name) VALUES ('a'), ('b')");
+		run(WRITE);
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run("UPDATE item SET name = 'a'"));
+		changeLeader();
+		meanwhile("DELETE FROM item");
+		assertCommitRefused(Refusal.DIFFERENT_RESULT);
+	}
+
+	@Test
+	void caughtError() throws Exception {
+		run(WRITE);
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run("SELECT 1 / n FROM counter"));
+		changeLeader();
+		meanwhile("UPDATE counter SET n = 1");
+		assertCommitRefused(Refusal.FAILED_STATEMENT);
+	}
+
+	@Test
+	void readOnAnotherConnectionWouldLoseAnUpdate() throws Exception {
+		run(WRITE);
+		long read = Sql.number(this.other, "SELECT n FROM counter WHERE id = 1");
+		changeLeader();
+		meanwhile("UPDATE counter SET n = n + 1");
+		assertRefused(Refusal.OTHER_CONNECTION, () -> run("UPDATE counter SET n = " + (read + 1)));
+	}
+
+	@Test
+	void innerAndOuterTransaction() throws Exception {
+		Connection outer = connect("replay=true");
+		outer.setAutoCommit(false);
+		Sql.execute(outer, WRITE);
+		run(WRITE);
+		changeLeader();
+		assertCommitRefused(Refusal.OTHER_CONNECTION);
+		assertThatExceptionOfType(SQLTransactionRollbackException.class).isThrownBy(outer::commit);
+	}
+
+	@Test
+	void transactionThatHasSteppedAside() throws Exception {
+		run(WRITE);
+		Sql.execute(connect("replay=true"), "UPDATE counter SET n = 1");
+		run(WRITE);
+		changeLeader();
+		assertCommitRefused(Refusal.OTHER_CONNECTION);
+	}
+
+	@Test
+	void actionOfVersions() throws Exception {
+		run(WRITE);
+		this.connection.unwrap(DqliteConnection.class).actions().afterWrites(() -> run("UPDATE counter SET n = 1"));
+		changeLeader();
+		assertCommitRefused(Refusal.VERSIONS);
+	}
+
+	@Test
+	void lossDuringAnActionOfVersions() throws Exception {
+		run(WRITE);
+		assertRefused(Refusal.VERSIONS,
+				() -> this.connection.unwrap(DqliteConnection.class).actions().afterWrites(() -> {
+					run("UPDATE counter SET n = 1");
+					changeLeader();
+					run(WRITE);
+				}));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void halfReadResult(boolean readsOn) throws Exception {
+		run(WRITE);
+		ResultSet rows = this.connection.createStatement()
+			.executeQuery("SELECT zeroblob(10000) FROM generate_series(1, 100000)");
+		rows.next();
+		cutConnections();
+		assertRefused(Refusal.OPEN_RESULT, () -> {
+			while (readsOn && rows.next()) {
+				rows.getBytes(1);
+			}
+			run(WRITE);
+		});
+	}
+
+	@Test
+	void secondBrokenConnection() throws Exception {
+		run(WRITE);
+		cutConnections();
+		run(WRITE);
+		cutConnections();
+		assertRefused(Refusal.SECOND_FAILURE, () -> run(WRITE));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void keyIsNotGivenTwiceAlthoughItsRowIsDeleted(boolean byNextval) throws Exception {
+		run(WRITE);
+		assertThat(byNextval ? Sql.number(this.connection, "SELECT nextval('item_id_seq')") : insertItem("mine"))
+			.isOne();
+		cutConnections();
+		meanwhile("INSERT INTO item (name) VALUES ('other')", "DELETE FROM item");
+		assertCommitRefused(Refusal.DIFFERENT_RESULT);
+	}
+
+	@Test
+	void keptKeyReplacesNoRow() throws Exception {
+		meanwhile("CREATE TABLE plain (id INTEGER PRIMARY KEY ON CONFLICT REPLACE, name TEXT)");
+		run("INSERT INTO plain (name) VALUES ('mine') RETURNING id");
+		changeLeader();
+		meanwhile("INSERT INTO plain (name) VALUES ('other')");
+		assertCommitRefused(Refusal.DIFFERENT_RESULT);
+		assertThat(stored("SELECT name FROM plain")).containsExactly("other");
+	}
+
+	@Test
+	void calculatedResultIsNotStoredInItsColumn() throws Exception {
+		meanwhile("CREATE TABLE token (code TEXT DEFAULT (hex(randomblob(16))))");
+		run("INSERT INTO token DEFAULT VALUES RETURNING substr(code, 1, 20) AS code");
+		changeLeader();
+		assertCommitRefused(Refusal.DIFFERENT_RESULT);
+	}
+
+	@Test
+	void timeoutIsNoFailover() throws Exception {
+		run(WRITE);
+		this.connection.setNetworkTimeout(Runnable::run, 300);
+		assertThatExceptionOfType(SQLTimeoutException.class)
+			.isThrownBy(() -> run("SELECT count(*) FROM generate_series(1, 2000000000)"));
+		assertThat(counts().replays()).isZero();
+	}
+
+	private void assertCommitRefused(Refusal reason) throws Exception {
+		assertRefused(reason, this.connection::commit);
+		meanwhile("INSERT INTO part (name) VALUES ('other')");
+		assertThat(stored("SELECT name FROM part")).containsExactly("other");
+	}
+
+}

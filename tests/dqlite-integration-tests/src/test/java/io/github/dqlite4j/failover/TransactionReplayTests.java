@@ -1,0 +1,244 @@
+package io.github.dqlite4j.failover;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLIntegrityConstraintViolationException;
+import java.util.List;
+
+import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * An open transaction continues on the next leader.
+ */
+@DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
+@Tag("slow")
+class TransactionReplayTests extends ReplayCluster {
+
+	@Test
+	void readOnlyTransactionContinuesOnOneSnapshot() throws Exception {
+		this.connection.setReadOnly(true);
+		run("SELECT n FROM counter WHERE id = 1");
+		changeLeader();
+		assertThat(Sql.number(this.connection, "SELECT count(*) FROM item")).isZero();
+		meanwhile("UPDATE counter SET n = 5");
+		assertThat(Sql.number(this.connection, "SELECT sum(n) FROM counter")).isZero();
+		this.connection.commit();
+		assertThat(counts().replays()).isOne();
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { Connection.TRANSACTION_READ_COMMITTED, Connection.TRANSACTION_REPEATABLE_READ,
+			Connection.TRANSACTION_SERIALIZABLE })
+	void writesAreComputedAgain(int isolation) throws Exception {
+		this.connection.setTransactionIsolation(isolation);
+		run("SELECT n FROM counter WHERE id = 2", "UPDATE counter SET n = n + 1 WHERE id = 1");
+		changeLeader();
+		meanwhile("UPDATE counter SET n = n + 10 WHERE id = 1");
+		run("UPDATE counter SET n = n + 100 WHERE id = 1");
+		assertThat(stored("SELECT sum(n) FROM counter")).containsExactly("10");
+		this.connection.commit();
+		assertThat(stored("SELECT sum(n) FROM counter")).containsExactly("111");
+	}
+
+	@Test
+	void commitSurvivesAKilledLeader() throws Exception {
+		run("INSERT INTO part VALUES (" + insertItem("mine") + ", 'wheel')");
+		NodeProcess leader = this.proxied.cluster().leader();
+		leader.kill();
+		try {
+			meanwhile("INSERT INTO item (name) VALUES ('other')");
+			this.connection.commit();
+			assertThat(stored("SELECT item.name FROM item JOIN part ON id = item")).containsExactly("mine");
+		}
+		finally {
+			leader.restart();
+		}
+	}
+
+	@Test
+	void handoversDoNotUseUpTheReplay() throws Exception {
+		for (int i = 0; i < 3; i++) {
+			run("UPDATE counter SET n = n + 1 WHERE id = 1");
+			changeLeader();
+		}
+		this.connection.commit();
+		assertThat(stored("SELECT sum(n) FROM counter")).containsExactly("3");
+	}
+
+	@Test
+	void savepointsAndViolationsAreRepeated() throws Exception {
+		run("SAVEPOINT early", "INSERT INTO item (name) VALUES ('kept')", "SAVEPOINT late");
+		for (String violation : List.of("INSERT INTO item (name) VALUES ('kept')",
+				"INSERT INTO part VALUES (9, 'x')")) {
+			assertThatExceptionOfType(SQLIntegrityConstraintViolationException.class).isThrownBy(() -> run(violation));
+		}
+		run("INSERT INTO item (name) VALUES ('undone')");
+		changeLeader();
+		run("ROLLBACK TO late", "RELEASE early");
+		this.connection.commit();
+		assertThat(stored("SELECT name FROM item")).containsExactly("kept");
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 2, 10, 100 })
+	void batchesRunOnce(int size) throws Exception {
+		try (PreparedStatement insert = this.connection.prepareStatement("INSERT INTO part (name) VALUES (?)")) {
+			for (int round = 0; round < 2; round++) {
+				for (int i = 0; i < size; i++) {
+					insert.setString(1, "part " + i);
+					insert.addBatch();
+				}
+				assertThat(insert.executeBatch()).hasSize(size).containsOnly(1);
+				changeLeader();
+			}
+		}
+		this.connection.commit();
+		assertThat(stored("SELECT count(*) FROM part")).containsExactly(String.valueOf(2 * size));
+	}
+
+	@Test
+	void rollbackSucceedsIfItsReadsHold() throws Exception {
+		run("INSERT INTO item (name) VALUES ('mine')", "SELECT n FROM counter");
+		changeLeader();
+		this.connection.rollback();
+		meanwhile("INSERT INTO item (name) VALUES ('other')");
+		assertThat(stored("SELECT name FROM item")).containsExactly("other");
+	}
+
+	@Test
+	void lockIsReplayedOnRequest() throws Exception {
+		begin("replayLocked=true");
+		run("SELECT n FROM counter WHERE id = 1 FOR UPDATE");
+		changeLeader();
+		run("UPDATE counter SET n = 1 WHERE id = 1");
+		this.connection.commit();
+		assertThat(stored("SELECT sum(n) FROM counter")).containsExactly("1");
+	}
+
+	@Test
+	void sequencesAreNoOtherConnection() throws Exception {
+		meanwhile("CREATE SEQUENCE numbers");
+		run("UPDATE counter SET n = 0", "UPDATE counter SET n = nextval('numbers') WHERE id = 1");
+		changeLeader();
+		this.connection.commit();
+		assertThat(stored("SELECT sum(n) FROM counter")).containsExactly("1");
+	}
+
+	@Test
+	void transactionCanStepAsideAfterItsReplay() throws Exception {
+		long id = insertItem("outer");
+		changeLeader();
+		meanwhile("INSERT INTO item (name) VALUES ('other')");
+		run("INSERT INTO part VALUES (" + id + ", 'wheel')");
+		Sql.execute(connect("replay=true"), "INSERT INTO item (name) VALUES ('inner')");
+		this.connection.commit();
+		assertThat(stored("SELECT item.name FROM item JOIN part ON id = item")).containsExactly("outer");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "INSERT INTO item (name) VALUES ('a') RETURNING id, name",
+			"INSERT INTO item (name) VALUES ('a'), ('b') RETURNING *",
+			"INSERT INTO Item DEFAULT VALUES RETURNING id AS k, name",
+			"INSERT INTO item VALUES (DEFAULT, 'a') RETURNING id, name",
+			"WITH c AS (SELECT id FROM counter) INSERT INTO item (name) SELECT 'n' || id FROM c ORDER BY id RETURNING id, name",
+			"INSERT INTO item (name) VALUES ('a') ON CONFLICT (name) DO UPDATE SET name = 'b' RETURNING id, name" })
+	void returnedKeysAreKept(String insert) throws Exception {
+		List<String> told = Sql.rows(this.connection, insert);
+		changeLeader();
+		meanwhile("INSERT INTO item (name) VALUES ('other')");
+		this.connection.commit();
+		assertThat(stored("SELECT * FROM item WHERE id <> 1001 ORDER BY id")).isNotEmpty().isEqualTo(told);
+	}
+
+	@Test
+	void returnedDefaultsAreKept() throws Exception {
+		meanwhile(
+				"CREATE TABLE event (id UUID PRIMARY KEY DEFAULT gen_random_uuid(), made TIMESTAMP DEFAULT now(), n INT)");
+		List<String> told = Sql.rows(this.connection, "INSERT INTO event (n) VALUES (1) RETURNING id, made");
+		changeLeader();
+		this.connection.commit();
+		assertThat(stored("SELECT id, made FROM event")).isEqualTo(told);
+	}
+
+	@Test
+	void currvalKnowsAKeptKey() throws Exception {
+		run("INSERT INTO item (name) VALUES ('mine') RETURNING id");
+		changeLeader();
+		meanwhile("INSERT INTO item (name) VALUES ('other')");
+		assertThat(Sql.number(this.connection, "SELECT lastval()")).isOne();
+		assertThat(Sql.number(this.connection, "SELECT currval('item_id_seq')")).isOne();
+	}
+
+	@Test
+	void keyThatLastvalHasReturnedIsKept() throws Exception {
+		run("INSERT INTO part (name) VALUES ('spare')", "INSERT INTO item (name) VALUES ('mine')",
+				"INSERT INTO part VALUES (lastval(), 'wheel')");
+		changeLeader();
+		meanwhile("INSERT INTO item (name) VALUES ('other')");
+		this.connection.commit();
+		assertThat(stored("SELECT item.name FROM item JOIN part ON id = item")).containsExactly("mine");
+	}
+
+	@Test
+	void nextvalOfASerialIsKept() throws Exception {
+		meanwhile("CREATE TABLE s (id BIGSERIAL PRIMARY KEY, name TEXT)");
+		run("INSERT INTO s VALUES (nextval('s_id_seq'), 'mine')");
+		changeLeader();
+		meanwhile("INSERT INTO s VALUES (nextval('s_id_seq'), 'other')", "DELETE FROM s");
+		run("INSERT INTO s (name) VALUES ('next')");
+		this.connection.commit();
+		assertThat(stored("SELECT id FROM s ORDER BY id")).containsExactly("1", "1002");
+	}
+
+	@Test
+	void keyThatNobodyHasReadMayChange() throws Exception {
+		run("INSERT INTO item (name) VALUES ('a')", "INSERT INTO item (name) VALUES ('b')");
+		cutConnections();
+		meanwhile("INSERT INTO item (name) VALUES ('other')");
+		this.connection.commit();
+		assertThat(stored("SELECT name FROM item ORDER BY id")).containsExactly("other", "a", "b");
+		assertThat(Sql.number(this.connection, "SELECT lastval()")).isEqualTo(3);
+		assertThat(Sql.number(this.connection, "SELECT last_insert_rowid()")).isEqualTo(3);
+	}
+
+	@Test
+	void gapIsMadeOnceAndOnlyInTablesThatAreInUse() throws Exception {
+		meanwhile("CREATE TABLE idle (id SMALLSERIAL PRIMARY KEY)", "INSERT INTO idle VALUES (5)");
+		changeLeader();
+		meanwhile("INSERT INTO item (name) VALUES ('other')");
+		assertThat(insertItem("mine")).isEqualTo(1002);
+		this.connection.commit();
+		meanwhile("CREATE TABLE later (id SERIAL PRIMARY KEY)", "INSERT INTO later DEFAULT VALUES");
+		assertThat(stored("SELECT seq FROM sqlite_sequence WHERE name IN ('idle', 'later') ORDER BY name"))
+			.containsExactly("5", "1");
+		assertThat(stored("SELECT name || '=' || seq FROM sqlite_sequence WHERE name LIKE 'dqlite%'")).singleElement()
+			.asString()
+			.matches("dqlite4j gap 1 [0-9]+ item=0");
+	}
+
+	@Test
+	void gapOfFormat1IsForgottenInALaterTerm() throws Exception {
+		meanwhile("INSERT INTO sqlite_sequence VALUES ('item', 1006), ('dqlite4j gap 1 1 item', 6)");
+		changeLeader();
+		assertThat(insertItem("mine")).isEqualTo(2007);
+		assertThat(Sql.rows(this.connection, "SELECT seq FROM sqlite_sequence WHERE name LIKE 'dqlite%'"))
+			.containsExactly("1006");
+	}
+
+	@Test
+	void thereIsNoGapWithoutReplay() throws Exception {
+		begin("replay=false");
+		changeLeader();
+		assertThat(insertItem("mine")).isOne();
+	}
+
+}
