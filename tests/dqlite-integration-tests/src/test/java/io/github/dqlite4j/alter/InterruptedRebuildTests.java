@@ -36,7 +36,7 @@ class InterruptedRebuildTests {
 
 	/**
 	 * The leader dies before it gets the request that fills the new table, or when it
-	 * answers the commit.
+	 * answers the commit. The driver may not ask the other nodes for the outcome.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "INSERT OR ABORT, false, 40001", "COMMIT, true, 08007" })
@@ -51,7 +51,7 @@ class InterruptedRebuildTests {
 		try (Relay<FatalLink> relay = new Relay<>(new InetSocketAddress("127.0.0.1", 0),
 				() -> Relay.socketAddress(leader.address()), () -> new FatalLink(leader, request, answered));
 				Connection connection = DriverManager
-					.getConnection("jdbc:dqlite://" + relay.address() + "/db?allowedNodes=")) {
+					.getConnection("jdbc:dqlite://" + relay.address() + "/db?allowedNodes=&leaderTimeout=10s")) {
 			SQLException failure = catchThrowableOfType(SQLException.class, () -> Sql.execute(connection, ALTER));
 			assertThat(failure.getSQLState()).as(failure.toString()).isEqualTo(state);
 			// its sockets close before the process is gone

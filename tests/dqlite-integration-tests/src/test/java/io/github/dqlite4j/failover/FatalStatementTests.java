@@ -15,10 +15,13 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.ClusterProcesses;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
@@ -97,14 +100,14 @@ class FatalStatementTests {
 	}
 
 	@Test
-	void writeThatTheApplicationRepeatsIsInDoubtTwiceAndThenRefused() throws Exception {
+	void writeIsRepeatedOnceAndThenRefused() throws Exception {
 		startCluster();
-		ThrowingCallable write = () -> Sql.execute(this.url, "INSERT INTO t VALUES ('fatal')");
-		assertThat(failureOf(write).getSQLState()).isEqualTo("08007");
-		SQLException second = failureOf(write);
-		assertThat(second.getSQLState()).isEqualTo("08007");
-		assertThat(second.getMessage()).contains("probably ended 2 nodes");
-		restartTwoEndedNodes();
+		ThrowingCallable write = () -> Sql.execute(this.url + "?leaderTimeout=4m", "INSERT INTO t VALUES ('fatal')");
+		Future<?> restart = restartOnceTwoNodesHaveEnded();
+		SQLException failure = failureOf(write);
+		assertThat(failure.getSQLState()).isEqualTo("58000");
+		assertThat(failure.getMessage()).contains("probably ended 2 nodes");
+		restart.get();
 		assertThat(failureOf(write).getSQLState()).isEqualTo("58000");
 		assertThat(this.ended).hasSize(2);
 	}
@@ -115,21 +118,22 @@ class FatalStatementTests {
 	@Test
 	void nodeThatIsLostDuringAGroupCountsForItsWrites() throws Exception {
 		startCluster("--shared-commit", "false");
+		String patient = this.url + "?leaderTimeout=4m&busyTimeout=4m";
 		List<String> writes = List.of("UPDATE t SET a = 'changed'", "INSERT INTO t VALUES ('fatal')");
-		try (Connection blocker = DriverManager.getConnection(this.url);
-				Connection first = DriverManager.getConnection(this.url);
-				Connection second = DriverManager.getConnection(this.url)) {
+		Future<?> restart = restartOnceTwoNodesHaveEnded();
+		try (Connection blocker = DriverManager.getConnection(patient);
+				Connection first = DriverManager.getConnection(patient);
+				Connection second = DriverManager.getConnection(patient)) {
 			List<Long> states = SimultaneousWrites.run(blocker, "DELETE FROM t WHERE a = 'none'",
-					List.of(first, second), (connection, number) -> Long
-						.parseLong(failureOf(() -> Sql.execute(connection, writes.get(number))).getSQLState()));
-			assertThat(states).containsExactly(8007L, 8007L);
+					List.of(first, second), (connection, number) -> {
+						SQLException failure = catchThrowableOfType(SQLException.class,
+								() -> Sql.execute(connection, writes.get(number)));
+						return (failure != null) ? Long.parseLong(failure.getSQLState()) : 0L;
+					});
+			assertThat(states).containsExactly(0L, 58000L);
 		}
-		assertThat(this.ended).hasSize(1);
-		ThrowingCallable fatal = () -> Sql.execute(this.url, writes.get(1));
-		assertThat(failureOf(fatal).getMessage()).contains("probably ended 2 nodes");
-		restartTwoEndedNodes();
-		assertThat(failureOf(fatal).getSQLState()).isEqualTo("58000");
-		Sql.execute(this.url, writes.get(0));
+		restart.get();
+		assertThat(Sql.rows(this.url, "SELECT a FROM t")).containsExactly("changed");
 		assertThat(this.ended).hasSize(2);
 	}
 
@@ -253,6 +257,16 @@ class FatalStatementTests {
 			rows.next();
 			return rows.getObject(1);
 		}
+	}
+
+	/**
+	 * A write waits for a leader that can tell its outcome.
+	 */
+	private Future<?> restartOnceTwoNodesHaveEnded() {
+		return CompletableFuture.runAsync(() -> {
+			Awaiting.until("two nodes have ended", () -> this.ended.size() == 2);
+			restartTwoEndedNodes();
+		}, (task) -> new Thread(task).start());
 	}
 
 	private void restartTwoEndedNodes() {

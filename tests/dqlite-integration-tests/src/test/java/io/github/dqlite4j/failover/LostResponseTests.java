@@ -31,8 +31,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Requests whose response is lost. Only if the request may have changed data, its outcome
- * is reported as unknown.
+ * Requests whose response is lost, while the node stays out of reach. Only if the request
+ * may have changed data, its outcome is reported as unknown.
  */
 @DisabledIfSystemProperty(named = "dqlite.test.node", matches = "development", disabledReason = "about the engine")
 @Tag("slow")
@@ -157,11 +157,13 @@ class LostResponseTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void writeWithReturningIsInDoubt(boolean executed) throws SQLException {
+	void writeWithReturningIsNotCommittedWithoutItsRows(boolean executed) throws SQLException {
 		cut(executed);
+		// the driver has not heard whether its BEGIN has succeeded
 		fails(UNKNOWN, () -> number(this.connection, "INSERT INTO t VALUES (1) RETURNING a"));
 		proxy.heal();
-		awaitCount(executed ? 1 : 0);
+		execute(this.connection, "INSERT INTO t VALUES (2)");
+		assertThat(count()).isOne();
 	}
 
 	@ParameterizedTest
