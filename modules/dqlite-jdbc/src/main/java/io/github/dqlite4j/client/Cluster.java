@@ -274,9 +274,17 @@ public final class Cluster {
 	 * @throws IOException if the leader could not be used
 	 */
 	public Session openSession(Deadline deadline) throws IOException {
+		return awaitLeader(deadline, (connection, end) -> SessionOpening.openSession(this, connection, end));
+	}
+
+	/**
+	 * Like {@link #openAtLeader}, for a caller that counts as
+	 * {@linkplain #isLookingForLeader looking for the leader}.
+	 */
+	<T> T awaitLeader(Deadline deadline, Opening<T> opening) throws IOException {
 		this.openings.incrementAndGet();
 		try {
-			return openAtLeader(deadline, (connection, end) -> SessionOpening.openSession(this, connection, end));
+			return openAtLeader(deadline, opening);
 		}
 		finally {
 			this.openings.decrementAndGet();

@@ -64,7 +64,7 @@ final class ReceiptLookup {
 		boolean hurries = interrupted || deadline.remainingMillis() < GRACE.toMillis();
 		Request request = Request.outcome(lost.id(), lost.term(), lost.cluster(), after);
 		try {
-			return this.cluster.openAtLeader(hurries ? Deadline.within(GRACE) : deadline,
+			return this.cluster.awaitLeader(hurries ? Deadline.within(GRACE) : deadline,
 					(connection, end) -> ask(connection, request, end));
 		}
 		catch (IOException ex) {
