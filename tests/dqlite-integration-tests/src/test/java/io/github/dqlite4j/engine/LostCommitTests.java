@@ -9,19 +9,25 @@ import java.sql.SQLTimeoutException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.Savepoint;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 
+import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.internal.NodeReport;
+import io.github.dqlite4j.client.internal.Resolution;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.net.NodeConnection;
 import io.github.dqlite4j.client.net.NodeConnector;
+import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.protocol.Request;
@@ -38,6 +44,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.github.dqlite4j.engine.WatchedNode.DONE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -266,6 +274,55 @@ class LostCommitTests {
 			assertThat(Sql.rows(this.node.url(), "SELECT id FROM t")).containsExactly("1", "2");
 			assertThat(Sql.rows(this.node.url(), "PRAGMA integrity_check")).containsExactly("ok");
 		}
+	}
+
+	@Test
+	void leaderThatCannotCommitDoesNotSayNever() throws Exception {
+		useSharedCluster();
+		try (Session session = new Cluster(DqliteUrl.parse(this.node.url(), new Properties()))
+			.openSession(Deadline.NEVER)) {
+			gate.close();
+			long before = session.appliedIndex();
+			assertThat(session.outcomeAfter(before, Deadline.within(Duration.ZERO)))
+				.isInstanceOf(Resolution.Unknown.class);
+			gate.open();
+			assertThat(session.outcomeAfter(before, Deadline.NEVER)).isEqualTo(new Resolution.Never());
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void outcomeOfACommitWithoutAnEntryIsAwaited(boolean refusedByATransfer) throws Exception {
+		startWithClosedGate();
+		try (RawClient sent = this.node.client("sent");
+				RawClient first = this.node.client("first");
+				RawClient second = this.node.client("second");
+				RawClient asking = new RawClient(this.leader.address());
+				RawClient transfer = new RawClient(this.leader.address())) {
+			long before = this.node.status("applied_index");
+			sent.sendExec("INSERT INTO t VALUES (2, 0)");
+			this.node.awaitState("sent", "committing");
+			first.request(108, RawClient.words(1));
+			first.sendExec("INSERT INTO t VALUES (3, 0)");
+			this.node.awaitState("first", "committing");
+			second.request(108, RawClient.words(2));
+			second.sendExec("INSERT INTO t VALUES (4, 0), (5, 0)");
+			this.node.awaitState("second", "committing");
+			long last = this.node.status("last_index");
+			assertThat(asking.outcomeSoFar(1, before)).startsWith("pending");
+			assertThat(this.node.status("last_index")).as("no barrier may overtake the commit").isEqualTo(last);
+			if (refusedByATransfer) {
+				beginTransferThatFails(transfer);
+				assertThat(transfer.receive()).isEqualTo("failure 1 leadership transfer failed");
+				assertThat(asking.outcome(1, before)).startsWith("never");
+			}
+			else {
+				gate.open();
+				assertThat(asking.outcome(1, before)).startsWith("applied", 3L, 1L);
+				assertThat(asking.outcome(2, before)).startsWith("applied", 5L, 2L);
+			}
+		}
+		assertThat(this.node.number("SELECT count(*) FROM t")).isEqualTo(refusedByATransfer ? 2 : 5);
 	}
 
 	@Test

@@ -134,6 +134,25 @@ public final class RawClient implements AutoCloseable {
 		return read().lastWord();
 	}
 
+	/**
+	 * Ask whether a session of this cluster has committed after an index.
+	 * @return the outcome, rowid, count and failure
+	 */
+	public List<Object> outcomeSoFar(long session, long after) throws IOException {
+		send(108, words(0));
+		long cluster = (Long) receiveValues().get(1);
+		send(110, words(session, 0, cluster, after));
+		return receiveValues();
+	}
+
+	/**
+	 * Wait until the {@link #outcomeSoFar} is decided.
+	 */
+	public List<Object> outcome(long session, long after) throws IOException {
+		Awaiting.until("the outcome is decided", () -> !outcomeSoFar(session, after).contains("pending"));
+		return outcomeSoFar(session, after);
+	}
+
 	private static byte[] tuple(Object[] values) {
 		byte[] types = new byte[(values.length + 8) / 8 * 8];
 		types[0] = (byte) values.length;
