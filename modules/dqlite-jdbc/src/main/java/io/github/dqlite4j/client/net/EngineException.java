@@ -1,7 +1,9 @@
 package io.github.dqlite4j.client.net;
 
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 
+import io.github.dqlite4j.protocol.ProtocolException;
 import io.github.dqlite4j.protocol.Response;
 
 /**
@@ -35,8 +37,17 @@ public class EngineException extends Exception {
 	 */
 	public static Exception withReason(Exception failure, String reason) {
 		String message = failure.getMessage() + ", and " + reason;
-		return (failure instanceof EngineException ex) ? new EngineException(new Response.Failure(ex.code(), message))
-				: new IOException(message, failure);
+		if (failure instanceof EngineException ex) {
+			return new EngineException(new Response.Failure(ex.code(), message));
+		}
+		if (failure instanceof ProtocolException) {
+			return failure;
+		}
+		// a timeout must not pass for a lost node
+		IOException explained = (failure instanceof SocketTimeoutException) ? new SocketTimeoutException(message)
+				: new IOException(message);
+		explained.initCause(failure);
+		return explained;
 	}
 
 	private static String printable(String message) {
