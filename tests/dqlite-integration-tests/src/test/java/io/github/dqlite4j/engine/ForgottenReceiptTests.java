@@ -141,8 +141,10 @@ class ForgottenReceiptTests {
 
 	@Test
 	void recoveredClusterCannotTell() {
+		NodeProcess lost = this.nodes.launch("--join", this.node.address()).awaitReady();
 		assertFails("08007", "recovered or restored", () -> this.trap.lose("'a'", false, () -> {
 			this.node.kill();
+			lost.kill();
 			try (ClusterRecovery recovery = ClusterRecovery.of(List.of(this.node.directory()))) {
 				recovery.run(null);
 			}

@@ -445,7 +445,7 @@ class LostCommitTests {
 	}
 
 	private static String url(WatchedNode database, String name) {
-		return database.url() + "?leaderTimeout=5s&applicationName=" + name;
+		return database.url() + "?leaderTimeout=5s&replay=false&applicationName=" + name;
 	}
 
 	/**
