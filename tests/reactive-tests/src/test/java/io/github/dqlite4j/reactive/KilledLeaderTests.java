@@ -1,128 +1,154 @@
 package io.github.dqlite4j.reactive;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 import io.github.dqlite4j.client.ClusterAdministration;
+import io.github.dqlite4j.client.internal.FailoverCounts;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.client.tls.ClientTls;
+import io.github.dqlite4j.client.tls.ClusterSecret;
 import io.github.dqlite4j.protocol.NodeRole;
-import io.github.dqlite4j.testing.Awaiting;
-import io.github.dqlite4j.testing.FreePort;
-import io.github.dqlite4j.testing.NodeProcess;
-import io.r2dbc.spi.R2dbcException;
+import io.github.dqlite4j.testing.FailoverCluster;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
-import reactor.util.retry.Retry;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.dao.DataAccessException;
 import org.springframework.dao.TransientDataAccessException;
-import org.springframework.r2dbc.core.DatabaseClient;
+import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
 
 import static io.github.dqlite4j.reactive.ApplicationTests.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests that transactions are applied once if the leader's process is killed among them.
+ * Kills the leader under an application without retries, in the recommended
+ * configuration: strict, with a secret, an archive and Boot's pool.
  */
 @Tag("slow")
 class KilledLeaderTests {
 
-	private static final int TRANSACTIONS = 200;
+	private static final int TRANSACTIONS = 100;
 
-	private final List<NodeProcess> nodes = new ArrayList<>();
+	private static final ClusterSecret SECRET = ClusterSecret.generate();
 
-	private final AtomicInteger repetitions = new AtomicInteger();
+	private static FailoverCluster cluster;
 
-	private final Set<Integer> inDoubt = ConcurrentHashMap.newKeySet();
+	private static ConfigurableApplicationContext context;
 
-	@TempDir
-	private Path directory;
+	private final ProductRepository products = context.getBean(ProductRepository.class);
+
+	private final TransactionalOperator transactions = context.getBean(TransactionalOperator.class);
+
+	private Connection other;
+
+	@BeforeAll
+	static void start(@TempDir Path directory) throws IOException {
+		cluster = new FailoverCluster(directory, SECRET.text(), (addresses) -> {
+			ClusterAdministration nodes = new ClusterAdministration(addresses.stream().map(NodeAddress::parse).toList(),
+					Duration.ofSeconds(30), new ClientTls(SECRET.forClient(null)));
+			return (nodes.members().stream().filter((node) -> node.role() == NodeRole.VOTER).count() == 3)
+					? nodes.leader().toString() : "";
+		});
+		context = new SpringApplicationBuilder(ShopApplication.class).web(WebApplicationType.NONE)
+			.run("--spring.r2dbc.url=r2dbc:dqlite://" + cluster.relays() + "/shop?leaderTimeout=4m",
+					"--spring.datasource.dqlite.allowed-nodes=", "--spring.datasource.dqlite.strict=true",
+					"--spring.datasource.dqlite.secret=" + SECRET.text());
+	}
+
+	@AfterAll
+	static void stop() throws IOException {
+		if (context != null) {
+			context.close();
+		}
+		cluster.close();
+	}
+
+	@BeforeEach
+	void connect() throws SQLException {
+		cluster.heal();
+		this.other = cluster.connect("shop");
+		Sql.execute(this.other, "delete from product");
+	}
 
 	@AfterEach
-	void stopNodes() {
-		this.nodes.forEach(NodeProcess::kill);
-		this.nodes.forEach(NodeProcess::close);
+	void disconnect() throws SQLException {
+		this.other.close();
+	}
+
+	/**
+	 * At the kill, one transaction has written, some wait for the lock, and the rest for
+	 * the pool.
+	 */
+	@Test
+	void nothingIsLostOrDoubled() throws SQLException {
+		long replays = FailoverCounts.total().replays();
+		AtomicInteger saved = new AtomicInteger();
+		Mono<Void> kill = blocking(() -> {
+			if (saved.incrementAndGet() == TRANSACTIONS / 2) {
+				cluster.killLeaderAndRun(this.other,
+						"insert into product (name, price, version) values ('other', 0, 0)");
+			}
+		});
+		List<String> told = await(Flux.range(0, TRANSACTIONS)
+			.flatMap((number) -> this.products.save(Product.of("p" + number, "1"))
+				.flatMap((product) -> kill.then(this.products.save(product.raisedBy(BigDecimal.ONE))))
+				.as(this.transactions::transactional), TRANSACTIONS)
+			.map((product) -> product.id() + product.name())
+			.collectList());
+		assertThat(Sql.rows(this.other, "select id || name from product where price = 2 and version = 1"))
+			.hasSize(TRANSACTIONS)
+			.containsExactlyInAnyOrderElementsOf(told);
+		assertThat(Sql.number(this.other, "select count(*) from product")).isEqualTo(TRANSACTIONS + 1);
+		assertThat(FailoverCounts.total().replays()).isGreaterThan(replays);
 	}
 
 	@Test
-	void nothingIsLostOrDoubled() throws Exception {
-		String hosts = startCluster();
-		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(ShopApplication.class)
-			.web(WebApplicationType.NONE)
-			.run("--spring.r2dbc.url=r2dbc:dqlite://" + hosts + "/shop?leaderTimeout=4m")) {
-			DatabaseClient client = context.getBean(DatabaseClient.class);
-			TransactionalOperator transactions = context.getBean(TransactionalOperator.class);
-			await(client.sql("create table entry (number integer)").then());
-			AtomicBoolean killed = new AtomicBoolean();
-			await(Flux.range(0, TRANSACTIONS).flatMap((number) -> {
-				Mono<Void> insert = client.sql("insert into entry values (:number)").bind("number", number).then();
-				Mono<Void> kill = Mono.<Void>fromCallable(() -> {
-					if (number >= TRANSACTIONS / 2 && !killed.getAndSet(true)) {
-						killLeader();
-					}
-					return null;
-				}).subscribeOn(Schedulers.boundedElastic());
-				return repeated(number, transactions.transactional(insert.then(kill).then(insert)));
-			}, TRANSACTIONS));
-			Map<Integer, Long> entries = await(client.sql("select number, count(*) from entry group by number")
-				.map((row) -> Map.entry(row.get(0, Integer.class), row.get(1, Long.class)))
-				.all()
-				.collectMap(Map.Entry::getKey, Map.Entry::getValue));
-			assertThat(this.repetitions).hasPositiveValue();
-			assertThat(entries.values()).containsOnly(2L);
-			assertThat(IntStream.range(0, TRANSACTIONS))
-				.allMatch((number) -> entries.containsKey(number) || this.inDoubt.contains(number));
-		}
+	void commitSucceedsWithoutAnAnswer() throws SQLException {
+		cluster.killLeaderOnce(() -> Sql.number(this.other, "select count(*) from product") > 0);
+		Product product = await(this.products.save(Product.of("tea", "1")).as(this.transactions::transactional));
+		assertThat(cluster.hasLostANode()).isTrue();
+		assertThat(Sql.rows(this.other, "select id from product")).containsExactly(product.id().toString());
 	}
 
-	private Mono<Void> repeated(int number, Mono<Void> transaction) {
-		return transaction
-			.retryWhen(Retry.indefinitely()
-				.filter(TransientDataAccessException.class::isInstance)
-				.doBeforeRetry((signal) -> this.repetitions.incrementAndGet()))
-			.onErrorComplete((ex) -> ex instanceof DataAccessException && ex.getCause() instanceof R2dbcException cause
-					&& "08007".equals(cause.getSqlState()) && this.inDoubt.add(number));
+	/**
+	 * What the inner transaction has read may be outdated, although each connection has a
+	 * thread of its own.
+	 */
+	@Test
+	void transactionAroundAnotherOneIsNotReplayed() throws SQLException {
+		TransactionalOperator inner = TransactionalOperator.create(context.getBean(ReactiveTransactionManager.class),
+				new DefaultTransactionDefinition(DefaultTransactionDefinition.PROPAGATION_REQUIRES_NEW));
+		Mono<Void> work = this.products.save(Product.of("tea", "1"))
+			.then(inner.transactional(this.products.count()))
+			.then(blocking(cluster::killLeader));
+		assertThatExceptionOfType(TransientDataAccessException.class)
+			.isThrownBy(() -> await(this.transactions.transactional(work)))
+			.withStackTraceContaining("another connection");
+		assertThat(Sql.rows(this.other, "select id from product")).isEmpty();
 	}
 
-	private String startCluster() throws IOException {
-		String first = FreePort.address();
-		this.nodes.add(NodeProcess.launch(this.directory.resolve("a"), "--address", first).awaitReady());
-		for (String name : List.of("b", "c")) {
-			this.nodes.add(
-					NodeProcess.launch(this.directory.resolve(name), "--address", FreePort.address(), "--join", first));
-		}
-		this.nodes.forEach(NodeProcess::awaitReady);
-		Awaiting.until("all nodes vote",
-				() -> administration().members().stream().filter((node) -> node.role() == NodeRole.VOTER).count() == 3);
-		return this.nodes.stream().map(NodeProcess::address).collect(Collectors.joining(","));
-	}
-
-	private ClusterAdministration administration() {
-		return new ClusterAdministration(this.nodes.stream().map((node) -> NodeAddress.parse(node.address())).toList(),
-				Awaiting.DEADLINE);
-	}
-
-	private void killLeader() throws IOException {
-		String leader = administration().leader().toString();
-		this.nodes.stream().filter((node) -> node.address().equals(leader)).findAny().orElseThrow().kill();
+	private static Mono<Void> blocking(Runnable action) {
+		return Mono.<Void>fromRunnable(action).subscribeOn(Schedulers.boundedElastic());
 	}
 
 }
