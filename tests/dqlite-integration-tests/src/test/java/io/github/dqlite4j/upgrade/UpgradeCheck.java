@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLTransactionRollbackException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,6 +53,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 /**
@@ -193,6 +195,9 @@ class UpgradeCheck {
 		for (NodeProcess instance : order) {
 			awaitProgress(20);
 			upgrade(instance);
+			if (instance == order.get(0) && !BEFORE_FOURTH_RELEASE) {
+				assertNoReplayBetweenVersions(cluster, instance.address(), order.get(2).address());
+			}
 		}
 		awaitProgress(20);
 		endWriters();
@@ -202,7 +207,36 @@ class UpgradeCheck {
 			makeLeader(cluster, member);
 			assertThat(rows(member.address())).as("rows at " + member).isEqualTo(rows);
 		}
+		commitAcrossATransfer(cluster, order.get(0).address(), order.get(1).address());
+		try (Connection connection = connect(leader, "transfers")) {
+			assertThat(Sql.number(connection, "SELECT count(*) FROM note")).as("only the last transaction").isOne();
+		}
 		return rows;
+	}
+
+	/**
+	 * An old node keeps no receipts, so a transaction that loses it or meets it fails.
+	 */
+	private void assertNoReplayBetweenVersions(ClusterAdministration cluster, String upgraded, String old) {
+		for (List<String> way : List.of(List.of(old, upgraded), List.of(upgraded, old))) {
+			assertThatExceptionOfType(SQLTransactionRollbackException.class)
+				.isThrownBy(() -> commitAcrossATransfer(cluster, way.get(0), way.get(1)))
+				.withMessageContaining("does not run the bundled engine of this release");
+		}
+	}
+
+	private void commitAcrossATransfer(ClusterAdministration cluster, String from, String to) throws Exception {
+		Map<String, NodeInfo> members = new HashMap<>();
+		cluster.members().forEach((member) -> members.put(member.address(), member));
+		makeLeader(cluster, members.get(from));
+		try (Connection connection = connect(from, "transfers")) {
+			Sql.execute(connection, "CREATE TABLE IF NOT EXISTS note (id BIGSERIAL PRIMARY KEY, stage INT)");
+			connection.setAutoCommit(false);
+			Sql.execute(connection, "INSERT INTO note (stage) VALUES (1)");
+			makeLeader(cluster, members.get(to));
+			Sql.execute(connection, "UPDATE note SET stage = 2");
+			connection.commit();
+		}
 	}
 
 	/**
