@@ -35,9 +35,7 @@ class ChaosTests {
 	@Test
 	void noDataIsLostDuplicatedOrIncomplete() throws Exception {
 		long seed = Long.getLong("dqlite.chaos.seed", System.currentTimeMillis());
-		// sanitized JVMs are too slow for TLS, of which the engine sees nothing
-		Setup setup = MemoryLimit.ENFORCED ? Setup.RECOMMENDED : new Setup(true, null, true, 512, true, 20, 1);
-		ChaosRun run = new ChaosRun(setup.onBusyMachine(), seed, Path.of("target", "chaos"));
+		ChaosRun run = new ChaosRun(setup(), seed, Path.of("target", "chaos"));
 		run.round(scenario(Topology.PLAIN, FaultKind.KILL, FaultKind.STOP, FaultKind.TRANSFER, FaultKind.SLOW_QUERY,
 				FaultKind.KILLED_READER, FaultKind.MEMBERSHIP));
 		Results results = run.round(scenario(Topology.PROXIED, FaultKind.PARTITION, FaultKind.SLEEPING_LEADER,
@@ -51,6 +49,18 @@ class ChaosTests {
 		}
 	}
 
+	@Test
+	void clientsThatNeverRetryDoNotNoticeFailovers() throws Exception {
+		long seed = Long.getLong("dqlite.chaos.seed", System.currentTimeMillis());
+		List<FaultKind> faults = Scenario.faults(Topology.FAILOVER);
+		Results results = new ChaosRun(setup(), seed, Path.of("target", "chaos", "failover"))
+			.round(new Scenario(Topology.FAILOVER, 3, Scenario.WITHOUT_RETRIES, faults, Duration.ZERO));
+		String report = Report.of(results, seed, LoadedEngine.version());
+		logger.info("{}{}", System.lineSeparator(), report);
+		assertThat(results.violations()).as(report).isEmpty();
+		assertThat(results.faults()).containsOnlyKeys(faults);
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "WRITE_CACHES, POWER", "WRITE_CACHES, LOST_MACHINE", "PLAIN, DAMAGED_QUORUM", "SMALL_LIMITS, RUNAWAY",
 			"SMALL_LIMITS, PAUSED_CLIENT", "SMALL_LIMITS, KILLED_CLIENT", "SMALL_LIMITS, LARGE_TRANSACTION" })
@@ -62,6 +72,12 @@ class ChaosTests {
 			.round(new Scenario(topology, 3, List.of(SetWorkload::new), List.of(fault), Duration.ZERO));
 		assertThat(results.violations()).as(Report.of(results, seed, LoadedEngine.version())).isEmpty();
 		assertThat(results.faults()).containsEntry(fault, 1L);
+	}
+
+	private static Setup setup() {
+		// sanitized JVMs are too slow for TLS, of which the engine sees nothing
+		return (MemoryLimit.ENFORCED ? Setup.RECOMMENDED : new Setup(true, null, true, 512, true, 20, 1))
+			.onBusyMachine();
 	}
 
 	private static Scenario scenario(Topology topology, FaultKind... faults) {
