@@ -128,7 +128,7 @@ final class Round {
 		try (usage) {
 			usage.start(cluster::pids);
 			do {
-				if (left.compareTo(this.scenario.spared()) < 0) {
+				if (!left.isNegative() && left.compareTo(this.scenario.spared()) < 0) {
 					nemesis.spareProcesses();
 				}
 				awaitService(runs);
