@@ -47,21 +47,25 @@ class RefusedReplayTests extends ReplayCluster {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-			LOCK             | SELECT n FROM counter FOR UPDATE
-			LOCK             | SELECT n FROM counter FOR SHARE
-			LOCK             | LOCK TABLE counter
-			LOCK             | BEGIN IMMEDIATE
-			DDL              | CREATE INDEX names ON part (name)
-			DDL              | SELECT setval('item_id_seq', 50)
-			DDL              | PRAGMA defer_foreign_keys = ON
-			DDL              | DELETE FROM item; PRAGMA user_version
-			TEMPORARY_TABLES | CREATE TEMP TABLE scratch (n INT); COMMIT
-			VERSIONS         | CREATE TABLE vc_staged (n INT); COMMIT; DELETE FROM vc_staged
-			DIFFERENT_RESULT | INSERT INTO item DEFAULT VALUES; COMMIT; UPDATE counter SET n = last_insert_rowid()
-			DIFFERENT_RESULT | INSERT INTO item (name) VALUES ('a') RETURNING name; SELECT currval('item_id_seq')
-			TOO_LARGE        | INSERT INTO part (name) SELECT 'x' FROM generate_series(1, 10001)
-			""")
+	@CsvSource(delimiter = '|', quoteCharacter = '"',
+			textBlock = """
+					LOCK             | SELECT n FROM counter FOR UPDATE
+					LOCK             | SELECT n FROM counter FOR SHARE
+					LOCK             | LOCK TABLE counter
+					LOCK             | BEGIN IMMEDIATE
+					DDL              | CREATE INDEX names ON part (name)
+					DDL              | SELECT setval('item_id_seq', 50)
+					DDL              | PRAGMA defer_foreign_keys = ON
+					DDL              | DELETE FROM item; PRAGMA user_version
+					TEMPORARY_TABLES | CREATE TEMP TABLE scratch (n INT); COMMIT
+					VERSIONS         | CREATE TABLE vc_staged (n INT); COMMIT; DELETE FROM vc_staged
+					DIFFERENT_RESULT | INSERT INTO item DEFAULT VALUES; COMMIT; UPDATE counter SET n = last_insert_rowid()
+					DIFFERENT_RESULT | INSERT INTO item (name) VALUES ('a') RETURNING name; SELECT currval('item_id_seq')
+					DIFFERENT_RESULT | INSERT INTO item DEFAULT VALUES RETURNING id; UPDATE counter SET n = (SELECT max(id) FROM item)
+					DIFFERENT_RESULT | INSERT INTO item (name) SELECT 'n' FROM counter LIMIT 1 RETURNING id
+					DIFFERENT_RESULT | INSERT INTO item (name) VALUES ('a'), ('b') ON CONFLICT DO NOTHING RETURNING id
+					TOO_LARGE        | INSERT INTO part (name) SELECT 'x' FROM generate_series(1, 10001)
+					""")
 	void unsuitableStatement(Refusal reason, String statements) throws Exception {
 		run(statements.split(";"));
 		run(WRITE);

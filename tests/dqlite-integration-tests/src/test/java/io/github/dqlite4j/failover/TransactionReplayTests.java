@@ -127,7 +127,7 @@ class TransactionReplayTests extends ReplayCluster {
 	@Test
 	void sequencesAreNoOtherConnection() throws Exception {
 		meanwhile("CREATE SEQUENCE numbers");
-		run("UPDATE counter SET n = 0", "UPDATE counter SET n = nextval('numbers') WHERE id = 1");
+		run("UPDATE counter SET n = 0", "INSERT INTO counter VALUES (3, nextval('numbers'))");
 		changeLeader();
 		this.connection.commit();
 		assertThat(stored("SELECT sum(n) FROM counter")).containsExactly("1");
@@ -149,7 +149,7 @@ class TransactionReplayTests extends ReplayCluster {
 			"INSERT INTO item (name) VALUES ('a'), ('b') RETURNING *",
 			"INSERT INTO Item DEFAULT VALUES RETURNING id AS k, name",
 			"INSERT INTO item VALUES (DEFAULT, 'a') RETURNING id, name",
-			"WITH c AS (SELECT id FROM counter) INSERT INTO item (name) SELECT 'n' || id FROM c ORDER BY id RETURNING id, name",
+
 			"INSERT INTO item (name) VALUES ('a') ON CONFLICT (name) DO UPDATE SET name = 'b' RETURNING id, name" })
 	void returnedKeysAreKept(String insert) throws Exception {
 		List<String> told = Sql.rows(this.connection, insert);

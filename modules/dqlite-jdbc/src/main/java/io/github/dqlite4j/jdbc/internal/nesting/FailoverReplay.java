@@ -9,6 +9,7 @@ import java.util.Objects;
 import io.github.dqlite4j.client.internal.FailoverCounts.Refusal;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +61,21 @@ public final class FailoverReplay {
 			throw new NotRepeatableException(Refusal.OPEN_RESULT, "one of its results has arrived only in part");
 		}
 		Survey.requireOwnCounters(step, followsInsert);
+		if (step.changesRows() && hasUncheckedReads(step)) {
+			throw new NotRepeatableException(step, "may write other rows now, although its result is the same");
+		}
+	}
+
+	/**
+	 * Return whether a write depends on rows that no result shows. With a kept key,
+	 * {@code SELECT max(id)} finds the row of another writer. After {@code DO NOTHING}, a
+	 * returned key may go to another of the rows.
+	 */
+	private static boolean hasUncheckedReads(Step write) {
+		return SqlTokens.all(write.original().sql())
+			.stream()
+			.anyMatch((token) -> token.is("SELECT")
+					|| write.rows() != null && (token.is("NOTHING") || token.is("IGNORE")));
 	}
 
 	/**

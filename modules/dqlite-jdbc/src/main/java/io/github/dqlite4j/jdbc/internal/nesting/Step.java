@@ -87,6 +87,10 @@ final class Step {
 		return this.action;
 	}
 
+	SqlStatement original() {
+		return this.original;
+	}
+
 	SqlStatement statement() {
 		return this.statement;
 	}
