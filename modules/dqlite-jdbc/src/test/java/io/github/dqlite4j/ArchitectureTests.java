@@ -51,8 +51,8 @@ class ArchitectureTests {
 			Map.entry("client.backup", "protocol client.net client client.backup.internal"),
 			Map.entry("client.backup.internal", "protocol client.internal"),
 			Map.entry("jdbc.internal.backup", "jdbc.internal.text"), Map.entry("jdbc.internal.values", "jdbc.type"),
-			Map.entry("jdbc.type", "protocol client.tls client.net client.leader"), Map.entry("jdbc.internal.text", ""),
-			Map.entry("jdbc.sql", "protocol jdbc.type jdbc.internal.text"),
+			Map.entry("jdbc.type", "protocol client.tls client.net client.leader jdbc.internal.text"),
+			Map.entry("jdbc.internal.text", ""), Map.entry("jdbc.sql", "protocol jdbc.type jdbc.internal.text"),
 			Map.entry("jdbc.metadata",
 					"jdbc.internal.syntax jdbc.internal.schema protocol jdbc.internal.hook jdbc.sql "
 							+ "jdbc.internal.text"),

@@ -1,12 +1,13 @@
 package io.github.dqlite4j.jdbc;
 
 import java.sql.SQLException;
-import java.util.Objects;
+import java.util.UUID;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
+import io.github.dqlite4j.jdbc.internal.text.PgObject;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,23 +28,10 @@ final class PgObjects {
 	 */
 	static @Nullable Object typed(@Nullable Object given, @Nullable Object parameter) throws SQLException {
 		if (given != null && given != parameter && parameter instanceof String text) {
-			for (Class<?> type = given.getClass(); type != null; type = type.getSuperclass()) {
-				if (type.getName().equals("org.postgresql.util.PGobject")) {
-					return parse(text, typeName(type, given));
-				}
-			}
+			PgObject object = PgObject.of(given);
+			return (object != null) ? parse(text, object.type()) : text;
 		}
 		return parameter;
-	}
-
-	private static String typeName(Class<?> type, Object given) throws SQLException {
-		try {
-			return Objects.toString(type.getMethod("getType").invoke(given), "");
-		}
-		catch (ReflectiveOperationException ex) {
-			throw new SQLException("The type of a " + given.getClass().getName() + " could not be read: call setType",
-					"22023", ex);
-		}
 	}
 
 	private static @Nullable Object parse(String text, String typeName) throws SQLException {

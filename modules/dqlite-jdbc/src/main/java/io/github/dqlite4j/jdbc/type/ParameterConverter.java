@@ -22,6 +22,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.github.dqlite4j.jdbc.internal.text.PgObject;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,26 +135,11 @@ public final class ParameterConverter {
 		if (value instanceof Reader reader) {
 			return readText(reader, -1);
 		}
-		for (Class<?> type = value.getClass(); type != null; type = type.getSuperclass()) {
-			if (type.getName().equals("org.postgresql.util.PGobject")) {
-				return textOfPgObject(type, value);
-			}
+		PgObject object = PgObject.of(value);
+		if (object == null) {
+			throw unsupported(value);
 		}
-		throw unsupported(value);
-	}
-
-	/**
-	 * The class belongs to PostgreSQL's driver, which only the application may have.
-	 */
-	private static @Nullable String textOfPgObject(Class<?> type, Object value) throws SQLException {
-		try {
-			return (String) type.getMethod("getValue").invoke(value);
-		}
-		catch (ReflectiveOperationException ex) {
-			throw new SQLException(
-					"The value of a " + value.getClass().getName() + " could not be read: bind it as a string", "22023",
-					ex);
-		}
+		return object.value();
 	}
 
 	private static SQLException unsupported(Object value) {
