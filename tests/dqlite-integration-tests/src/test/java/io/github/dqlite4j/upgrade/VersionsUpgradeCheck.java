@@ -133,7 +133,7 @@ class VersionsUpgradeCheck {
 		assertThat(prices(previous, MAIN, "fee")).isEqualTo(Map.of(1, 150, 2, 275));
 	}
 
-	private static URLClassLoader previousClasses() throws IOException {
+	static URLClassLoader previousClasses() throws IOException {
 		List<URL> jars = new ArrayList<>();
 		try (Stream<Path> files = Files.list(Path.of(System.getProperty("dqlite.test.previous")))) {
 			for (Path jar : files.toList()) {

@@ -10,6 +10,7 @@ import io.github.dqlite4j.jdbc.internal.hook.CatalogAdditions;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,7 @@ public final class CatalogColumns {
 				select *, case when type glob '%1$s "*"' then replace(substr(type, %2$d, length(type) - %2$d), '%3$s', '')
 						when type = '%1$s' then 'ENUM' when type in ('OID_BLOB', 'XML_TEXT') then substr(type, 1, 3)
 						when %6$s then '_' || lower(substr(iif(open, substr(type, 1, open - 1), type), %7$d))
+					when type glob '%8$s*' then substr(iif(open, rtrim(substr(type, 1, open - 1)), type), length('%8$s') + 1)
 					when open then rtrim(substr(type, 1, open - 1)) else type end as type_name,
 					iif(open, rtrim(substr(type, open + 1), ') '), '') as arguments
 				from declared
@@ -54,7 +56,7 @@ public final class CatalogColumns {
 			)
 			"""
 		.formatted(EnumColumn.TYPE, EnumColumn.TYPE.length() + 3, EnumColumn.BREAK, CatalogType.BIGINT.jdbcType(),
-				CatalogTypes.numberSql(), CatalogTypes.IS_ARRAY, ArrayType.PREFIX.length() + 1);
+				CatalogTypes.numberSql(), CatalogTypes.IS_ARRAY, ArrayType.PREFIX.length() + 1, SqlType.COPIED);
 
 	private static final String SIZE = "iif(size is null or "
 			+ CatalogTypes.anySql((type) -> !type.isExact() && !type.isCharacter() && !type.isBinary()) + ", "

@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
-import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +80,7 @@ final class CatalogTypes {
 		Arrays.stream(CatalogType.values())
 			.forEach((type) -> type.names()
 				.stream()
-				.filter((name) -> !name.isEmpty() && !name.endsWith("SERIAL") && !name.equals(SqlType.COPIED_NUMERIC))
+				.filter((name) -> !name.isEmpty() && !name.endsWith("SERIAL"))
 				.forEach((name) -> add(rows, type, name)));
 		return rows.toResultSet(connection, "DATA_TYPE");
 	}

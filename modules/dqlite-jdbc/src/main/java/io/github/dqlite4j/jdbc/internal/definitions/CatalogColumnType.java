@@ -33,7 +33,9 @@ record CatalogColumnType(String name, String internal, @Nullable Integer length,
 		if (array != null) {
 			return named("ARRAY", "_" + array.element().name().toLowerCase(Locale.ROOT));
 		}
-		String word = TypeName.parse(declared).name().toLowerCase(Locale.ROOT).replaceFirst("_(text|blob)$", "");
+		String word = SqlType.withoutCopied(TypeName.parse(declared).name())
+			.toLowerCase(Locale.ROOT)
+			.replaceFirst("_(text|blob)$", "");
 		if (ofEnum != null || word.equals("citext")) {
 			return named("USER-DEFINED", Objects.requireNonNullElse(ofEnum, word));
 		}

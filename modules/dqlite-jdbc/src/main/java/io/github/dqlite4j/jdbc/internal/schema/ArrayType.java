@@ -94,7 +94,7 @@ public record ArrayType(ElementType element, String size) {
 	 * Return this type as that of an expression.
 	 */
 	public SqlType sqlType() {
-		return new SqlType(Kind.ARRAY, -1, -1, true, this);
+		return new SqlType(Kind.ARRAY, -1, -1, true, this, false);
 	}
 
 	/**

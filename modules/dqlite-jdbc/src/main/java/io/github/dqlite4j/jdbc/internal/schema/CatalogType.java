@@ -7,6 +7,7 @@ import java.sql.Timestamp;
 import java.sql.Types;
 import java.util.Arrays;
 import java.util.List;
+import java.util.UUID;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.protocol.ValueType;
@@ -43,7 +44,7 @@ public enum CatalogType {
 	/**
 	 * Without a size, it has the precision of the engine's non-integer numbers.
 	 */
-	NUMERIC(Kind.DECIMAL, Types.NUMERIC, 15, "NUMERIC", "NUMBER", SqlType.COPIED_NUMERIC),
+	NUMERIC(Kind.DECIMAL, Types.NUMERIC, 15, "NUMERIC", "NUMBER"),
 
 	DECIMAL(Kind.DECIMAL, Types.DECIMAL, 15, "DECIMAL", "DEC"),
 
@@ -134,7 +135,8 @@ public enum CatalogType {
 	 * @return the type, or {@code null} if the name is not listed
 	 */
 	public static @Nullable CatalogType named(String name) {
-		return Arrays.stream(values()).filter((type) -> type.names.contains(name)).findFirst().orElse(null);
+		String plain = SqlType.withoutCopied(name);
+		return Arrays.stream(values()).filter((type) -> type.names.contains(plain)).findFirst().orElse(null);
 	}
 
 	/**

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.schema;
 
 import java.util.Locale;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param keepsText whether a column of this type stores a numeric text as text
  * @param array the type of an array, or {@code null}; also for a bound array, which gets
  * it from its use
+ * @param copied whether it is declared with {@link #COPIED}
  */
-public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullable ArrayType array) {
+public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullable ArrayType array, boolean copied) {
 
 	public static final SqlType UNKNOWN = of(Kind.UNKNOWN);
 
@@ -32,13 +34,11 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 	public static final SqlType INTEGER = new SqlType(Kind.INTEGER, Integer.SIZE, -1, false);
 
 	/**
-	 * The declared type of a decimal in a table from {@code CREATE TABLE … AS}. It rounds
-	 * where a {@code NUMERIC} refuses. Earlier drivers treat it like SQLite's
-	 * {@code NUM}.
+	 * The prefix of types in a table from {@code CREATE TABLE … AS}. A
+	 * {@code COPIED_DATE} converts values like a {@code DATE}, but keeps one such as
+	 * {@code 'none'} instead of refusing it. Earlier drivers go by its affinity.
 	 */
-	public static final String COPIED_NUMERIC = "COPIED_NUMERIC";
-
-	private static final int SIZE_OF_COPY = -2;
+	public static final String COPIED = "COPIED_";
 
 	private static final Pattern SIZE = Pattern.compile("\\(\\s*+(\\d{1,9})\\s*+(?:,\\s*+(\\d{1,4})\\s*+)?\\)");
 
@@ -50,7 +50,7 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 	 * Create a type that is no array.
 	 */
 	public SqlType(Kind kind, int size, int scale, boolean keepsText) {
-		this(kind, size, scale, keepsText, null);
+		this(kind, size, scale, keepsText, null, false);
 	}
 
 	/**
@@ -80,9 +80,9 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 		int size = sized ? Integer.parseInt(sizes.group(1)) : -1;
 		int scale = (sized && sizes.group(2) != null) ? Integer.parseInt(sizes.group(2)) : Math.min(size, 0);
 		String name = sizes.replaceFirst(" ").replaceAll("[\\s\"'`]+", " ").strip().toUpperCase(Locale.ROOT);
-		if (name.equals(COPIED_NUMERIC)) {
-			return new SqlType(Kind.DECIMAL, SIZE_OF_COPY, scale, false);
-		}
+		boolean copied = name.startsWith(COPIED);
+		name = withoutCopied(name);
+		size = (copied && name.equals("NUMERIC")) ? -1 : size;
 		boolean keepsText = !name.contains("INT") && TEXT.matcher(name).find();
 		CatalogType listed = CatalogType.named(name);
 		Kind kind = switch (name) {
@@ -93,7 +93,14 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 					: WHOLE.matcher(name).find() ? Kind.INTEGER : keepsText ? Kind.TEXT : Kind.UNKNOWN;
 		};
 		return new SqlType(kind, (kind == Kind.INTEGER) ? bits(listed) : size, (kind == Kind.DECIMAL) ? scale : -1,
-				keepsText);
+				keepsText, null, copied);
+	}
+
+	/**
+	 * Return the name of a type without the prefix {@link #COPIED}.
+	 */
+	public static String withoutCopied(String name) {
+		return name.startsWith(COPIED) ? name.substring(COPIED.length()) : name;
 	}
 
 	private static int bits(@Nullable CatalogType type) {
@@ -112,10 +119,11 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 	}
 
 	/**
-	 * Return whether this is a {@link #COPIED_NUMERIC}.
+	 * Return whether this is a {@code COPIED_NUMERIC}, which rounds where a
+	 * {@code NUMERIC} refuses.
 	 */
 	public boolean isCopiedNumeric() {
-		return this.size == SIZE_OF_COPY;
+		return this.copied && this.kind == Kind.DECIMAL && !this.keepsText;
 	}
 
 	/**

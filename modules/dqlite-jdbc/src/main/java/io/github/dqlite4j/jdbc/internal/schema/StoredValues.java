@@ -5,9 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.HexFormat;
+import java.util.UUID;
 import java.util.regex.Pattern;
-
-import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
@@ -16,6 +15,7 @@ import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.internal.values.JsonSyntax;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts a parameter or literal to what a column of a type stores.
@@ -76,7 +76,7 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 					? new TimeValue(value).stored(this.type.kind(), digits(this.type, this.strict), refusal()) : plain;
 			case BOOLEAN -> convert(plain, "boolean", -1);
 			case UUID -> convert(plain, "uuid", -1);
-			case JSON -> json(plain);
+			case JSON -> (this.type.copied() && !isNumber(plain)) ? plain : json(plain);
 			case TEXT -> (this.strict && this.type.size() > 0) ? convert(plain, "text", this.type.size()) : plain;
 			case DOUBLE -> this.strict ? convert(plain, "double", -1) : plain;
 			default -> plain;
@@ -107,7 +107,7 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 	}
 
 	private @Nullable String refusal() {
-		return this.strict ? this.name : null;
+		return (this.strict && !this.type.copied()) ? this.name : null;
 	}
 
 	private @Nullable Object convert(Object value, String kind, int size) throws SQLException {
@@ -129,8 +129,11 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 
 	private Object decimal(Object value) throws SQLException {
 		Object plain = TypedText.plain(value);
+		if (this.type.copied() && !isNumber(plain)) {
+			return plain;
+		}
 		if (this.type.isCopiedNumeric()) {
-			return (this.type.scale() < 0 || !isNumber(plain)) ? plain
+			return (this.type.scale() < 0) ? plain
 					: Decimals.number(Decimals.fit(Decimals.of(plain), 0, this.type.scale(), "near", this.name));
 		}
 		boolean asText = this.type.keepsText();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -75,19 +76,20 @@ final class Coercions {
 		if (value.column() != null && value.type().equals(type)) {
 			return value.sql();
 		}
+		String refusing = type.copied() ? null : name;
 		return switch (type.kind()) {
 			case DECIMAL -> decimal(context, value, type, name);
 			case INTEGER -> checked(
 					context, value.is(Kind.DECIMAL)
 							? DecimalSql.fit(context, value, SqlType.decimal(0), "exact", name).sql() : value.sql(),
-					"integer", type.size(), name);
+					"integer", type.size(), refusing);
 			case TEXT -> (type.size() > 0) ? checked(context, Texts.stored(context, value), "text", type.size(), name)
 					: Texts.stored(context, value);
 			case DATE, TIME, TIMESTAMP, INSTANT -> time(context, value, type, name, false);
-			case BOOLEAN, UUID -> (value.kind() == type.kind()) ? value.sql()
+			case BOOLEAN, UUID -> (value.kind() == type.kind() && !value.type().copied()) ? value.sql()
 					: converted(context, DecimalSql.number(context, value), type, -1, name);
-			case JSON -> checked(context, value.sql(), "json", -1, name);
-			case DOUBLE -> checked(context, value.sql(), "double", -1, name);
+			case JSON -> checked(context, value.sql(), "json", -1, refusing);
+			case DOUBLE -> checked(context, value.sql(), "double", -1, refusing);
 			default -> DecimalSql.loose(context, value);
 		};
 	}
@@ -98,7 +100,8 @@ final class Coercions {
 	private static Value withoutTimeWord(Context context, Value value, SqlType type) throws SQLException {
 		String text = type.kind().isTemporal() ? value.text() : null;
 		String word = (text != null) ? text.strip().toLowerCase(Locale.ROOT) : "";
-		if (Set.of("infinity", "-infinity", "epoch", "today", "tomorrow", "yesterday").contains(word)) {
+		if (!type.copied()
+				&& Set.of("infinity", "-infinity", "epoch", "today", "tomorrow", "yesterday").contains(word)) {
 			throw SqlExceptions.data(
 					"The time '" + word + "' is not supported. Use current_date, or a date in the years 0000 to 9999",
 					"22007");
@@ -108,7 +111,7 @@ final class Coercions {
 	}
 
 	private static String decimal(Context context, Value value, SqlType type, String name) throws SQLException {
-		if (type.isCopiedNumeric()) {
+		if (type.isCopiedNumeric() || type.copied() && value.is(Kind.TEXT)) {
 			return (type.scale() < 0 || value.is(Kind.TEXT)) ? DecimalSql.loose(context, value)
 					: DecimalSql.fit(context, value, type, "near", name).sql();
 		}
@@ -122,13 +125,13 @@ final class Coercions {
 				: DecimalSql.fit(context, value, type, storage, name).sql();
 	}
 
-	private static String checked(Context context, String sql, String kind, int size, String name) {
+	private static String checked(Context context, String sql, String kind, int size, @Nullable String name) {
 		return context.checksOnNode() ? call(sql, kind, size, name) : sql;
 	}
 
 	private static String converted(Context context, String sql, SqlType type, int size, String name) {
-		return context.hasFunctions()
-				? call(sql, type.kind().name().toLowerCase(Locale.ROOT), size, context.isStrict() ? name : null) : sql;
+		return context.hasFunctions() ? call(sql, type.kind().name().toLowerCase(Locale.ROOT), size,
+				(context.isStrict() && !type.copied()) ? name : null) : sql;
 	}
 
 	private static String call(String sql, String kind, int size, @Nullable String name) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -14,9 +15,7 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
-import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
-import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
@@ -61,17 +60,16 @@ public record TableCopy(String schema, String name, String definition, int query
 				return null;
 			}
 			Expression aliased = aliased(table.query(), output.name());
-			StoredType type = withoutLimit(type(context, value, rows.hasOnePart() ? aliased : null), plainName);
+			StoredType type = withoutLimit(type(context, value, rows.hasOnePart() ? aliased : null), value, plainName);
 			Table.Column column = value.column();
 			definition.add(
 					type.definition((aliased == null && column != null && column.name().equalsIgnoreCase(output.name()))
 							? column.name() : output.name())
 						.strip());
-			needed |= !KEPT_BY_SQLITE.matcher(type.declared() + type.collation()).matches()
+			needed |= !KEPT_BY_SQLITE.matcher(SqlType.withoutCopied(type.declared()) + type.collation()).matches()
 					&& (column != null || !value.is(Kind.INTEGER));
 		}
-		return needed
-				? new TableCopy(schema(head), plainName, guarded(definition.toString()), table.query().place().start())
+		return needed ? new TableCopy(schema(head), plainName, definition.toString(), table.query().place().start())
 				: null;
 	}
 
@@ -79,13 +77,6 @@ public record TableCopy(String schema, String name, String definition, int query
 		List<SqlToken> words = SqlTokens.all(head);
 		return words.stream().limit(words.size() - 1).anyMatch((word) -> word.name().matches("(?i)temp(orary)?"))
 				? "temp" : "main";
-	}
-
-	private static String guarded(String definition) throws SQLException {
-		TableDefinition table = TableDefinition.parse(definition);
-		Splice text = new Splice(table.place());
-		DeclaredTypeGuard.put(table, text);
-		return text.text();
 	}
 
 	private static @Nullable Expression aliased(Query query, String alias) {
@@ -119,22 +110,29 @@ public record TableCopy(String schema, String name, String definition, int query
 	}
 
 	/**
-	 * The copies of earlier releases had no limits. An applied script may rely on that,
-	 * and must still set up a new database.
+	 * The copies of earlier releases had no limits, and checked only columns that came
+	 * from an integer or a double. An applied script may rely on that, and must still set
+	 * up a new database.
 	 */
-	private static StoredType withoutLimit(StoredType stored, String table) {
+	private static StoredType withoutLimit(StoredType stored, Value value, String table) {
 		SqlType type = SqlType.declared(stored.declared());
+		String copied = SqlType.COPIED + SqlType.withoutCopied(stored.declared()).replaceAll("[\"'`]", "");
+		boolean checked = value.column() != null && !value.type().copied();
 		String declared = switch (type.kind()) {
 			case TEXT -> (type.size() >= 0 || !stored.labels().isEmpty()) ? "TEXT" : stored.declared();
-			case INTEGER -> (type.size() < Integer.SIZE) ? "INT" : stored.declared();
-			case DECIMAL -> type.keepsText() ? stored.declared().replaceFirst("\\d+", MAX_PRECISION)
-					: stored.declared().replaceFirst("[^(]+", SqlType.COPIED_NUMERIC);
+			case INTEGER -> !checked ? copied : (type.size() < Integer.SIZE) ? "INT" : stored.declared();
+			case DOUBLE -> checked ? stored.declared() : copied;
+			case DECIMAL -> type.keepsText() ? copied.replaceFirst("\\d+", MAX_PRECISION)
+					: copied.replaceFirst("[^(]+", SqlType.COPIED + "NUMERIC");
+			case BOOLEAN, UUID, JSON, DATE, TIME, TIMESTAMP, INSTANT -> copied;
 			default -> stored.declared();
 		};
 		if (declared.equals(stored.declared())) {
 			return stored;
 		}
-		Difference.COPY.appliesTo(table);
+		if (value.column() != null || !value.is(Kind.INTEGER) && !value.is(Kind.DOUBLE)) {
+			Difference.COPY.appliesTo(table);
+		}
 		return new StoredType(declared, List.of(), stored.collation());
 	}
 

@@ -68,7 +68,7 @@ final class TimeLiterals {
 		Value value = standard(given);
 		String text = value.text();
 		// an earlier release may have stored such a default
-		if (text != null && !isReadable(text)
+		if (text != null && !isReadable(text) && !column.type().copied()
 				&& !text.strip()
 					.matches("(?i)-?infinity|epoch|today|tomorrow|yesterday|now(\\(\\))?|-?\\d++(\\.\\d++)?")
 				&& !String.valueOf(column.defaultValue()).contains(value.sql())) {

@@ -21,7 +21,7 @@ public enum Difference {
 
 	UNTYPED("Fractions in a column without a type, or of the type NUM or MONEY, are calculated as doubles. Change its type to NUMERIC(p, s)"),
 
-	COPY("A table from CREATE TABLE … AS does not limit lengths and precisions, rounds a NUMERIC beyond 15 digits, and has TEXT for an enum or a CHAR(n). If you need those, use ALTER COLUMN … TYPE"),
+	COPY("A table from CREATE TABLE … AS does not limit lengths and precisions, keeps values that are not of its types, rounds a NUMERIC beyond 15 digits, and has TEXT for an enum or a CHAR(n). If you need those, use ALTER COLUMN … TYPE"),
 
 	OWN_CASCADE(
 			"DELETE neither counts nor returns the rows that a cascade to its own table has deleted first. Select them before"),
