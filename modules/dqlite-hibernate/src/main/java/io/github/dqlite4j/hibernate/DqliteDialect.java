@@ -11,6 +11,7 @@ import io.github.dqlite4j.hibernate.function.DqliteFunctions;
 import io.github.dqlite4j.hibernate.id.DqliteSequenceInformationExtractor;
 import io.github.dqlite4j.hibernate.id.DqliteSequenceSupport;
 import io.github.dqlite4j.hibernate.internal.AnyCaseExtractor;
+import io.github.dqlite4j.hibernate.internal.InetJdbcType;
 import io.github.dqlite4j.hibernate.internal.WideningTableMigrator;
 import io.github.dqlite4j.hibernate.json.JsonAggregateSupport;
 import io.github.dqlite4j.hibernate.json.JsonFunctions;
@@ -169,7 +170,7 @@ public class DqliteDialect extends TextTemporalDialect {
 		}
 		return switch (columnTypeName.toLowerCase(Locale.ROOT)) {
 			case "uuid" -> jdbcTypeRegistry.getDescriptor(SqlTypes.UUID);
-			case "inet", "cidr" -> jdbcTypeRegistry.getDescriptor(SqlTypes.INET);
+			case "inet", "cidr" -> InetJdbcType.AS_TEXT;
 			case "json", "jsonb" -> jdbcTypeRegistry.getDescriptor(SqlTypes.JSON);
 			// reported as BLOB, but PostgreSQL also keeps the text of a @Lob in it
 			case "oid" -> jdbcTypeRegistry.getDescriptor(SqlTypes.CLOB);

@@ -44,7 +44,7 @@ final class DqliteTypes {
 		registry.addDescriptor(TextOffsetTimeJdbcType.INSTANCE);
 		registry.addDescriptor(DurationJdbcType.INSTANCE);
 		registry.addDescriptor(SqlTypes.INTERVAL_SECOND, DurationJdbcType.INSTANCE);
-		registry.addDescriptor(SqlTypes.INET, new InetJdbcType());
+		registry.addDescriptor(SqlTypes.INET, InetJdbcType.INSTANCE);
 		registry.addDescriptor(new ExactDecimalJdbcType(SqlTypes.NUMERIC));
 		registry.addDescriptor(new ExactDecimalJdbcType(SqlTypes.DECIMAL));
 		registry.addDescriptor(UUIDJdbcType.INSTANCE);

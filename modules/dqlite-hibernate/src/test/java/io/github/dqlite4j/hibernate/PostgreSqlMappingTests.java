@@ -7,6 +7,7 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TimeZone;
@@ -234,8 +235,16 @@ class PostgreSqlMappingTests {
 		database.execute("create table Visit (id int primary key, ip inet, proxy inet, took interval second(6))");
 		database.execute("insert into Visit values (1, '" + address + "', '192.0.2.9', null)");
 		SessionFactory factory = start(database, "validate", Visit.class);
-		assertFindsBothVisits(factory, InetAddress.getByName(address));
-		assertThat(database.query("select distinct ip from Visit")).containsExactly(address);
+		InetAddress ip = InetAddress.getByName(address);
+		assertThat(Logged.by("io.github.dqlite4j.differences", () -> assertFindsBothVisits(factory, ip)))
+			.anyMatch((line) -> line.contains("Visit.ip: An IP address"));
+		assertThat(database.query("select lower(hex(ip)) from Visit where id <> 1")).as("the form that releases read")
+			.containsExactly(HexFormat.of().formatHex(ip.getAddress()));
+		assertThat(database.query("select id from Visit where ip = '" + address + "' and proxy in ('192.0.2.9', '::')"))
+			.hasSize(2);
+		assertThat(
+				database.query("select id from Visit where ip <> '" + address + "' or ip in ('192.0.2.2', '1:::', '')"))
+			.isEmpty();
 		assertThat(select(factory, "select id from Visit where proxy = '192.0.2.9'")).hasSize(2);
 		factory
 			.inSession((session) -> assertThat(session.createNativeQuery("select ip from Visit", Object.class).list())
@@ -248,6 +257,16 @@ class PostgreSqlMappingTests {
 		database.execute("create table Visit (id int primary key, ip " + type + ", proxy inet, took interval)");
 		database.execute("insert into Visit (id, ip) values (1, x'c0000201')");
 		assertFindsBothVisits(start(database, "none", Visit.class), InetAddress.getByName("192.0.2.1"));
+	}
+
+	@Test
+	void storesAnAddressAsTextOnRequest(TestDatabase database) {
+		database.execute("create table Host (id int primary key, ip inet)");
+		SessionFactory factory = start(database, "validate", Host.class);
+		Host host = new Host();
+		factory.inTransaction((session) -> session.persist(host));
+		assertThat(database.query("select ip from Host")).containsExactly(host.ip.getHostAddress());
+		assertThat(select(factory, "select ip from Host where ip = ?1", host.ip)).containsExactly(host.ip);
 	}
 
 	private static void assertFindsBothVisits(SessionFactory factory, InetAddress address) {
@@ -268,6 +287,17 @@ class PostgreSqlMappingTests {
 			IntStream.range(0, values.length).forEach((i) -> query.setParameter(i + 1, values[i]));
 			return query.list();
 		});
+	}
+
+	@Entity(name = "Host")
+	static class Host {
+
+		@Id
+		int id;
+
+		@JdbcTypeCode(SqlTypes.VARCHAR)
+		InetAddress ip = InetAddress.getLoopbackAddress();
+
 	}
 
 	enum Mood {

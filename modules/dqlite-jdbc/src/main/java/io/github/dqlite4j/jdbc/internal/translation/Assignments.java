@@ -20,6 +20,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
+import io.github.dqlite4j.jdbc.internal.values.IpAddresses;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,6 +100,14 @@ final class Assignments {
 
 	private Slot.Conversion conversion(Table.Column column) {
 		StoredValues stored = new StoredValues(column.type(), column.fullName(), this.context.isStrict());
+		if (IpAddresses.isType(column.declaredType())) {
+			return (value) -> {
+				if (value instanceof byte[]) {
+					Difference.ADDRESS_AS_BYTES.appliesTo(column.fullName());
+				}
+				return stored.ofParameter(value);
+			};
+		}
 		return !PaddedTexts.isPadded(column) ? stored::ofParameter : (value) -> {
 			notePadding(column, value);
 			return stored.ofParameter(value);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -19,11 +20,13 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
+import io.github.dqlite4j.jdbc.internal.values.IpAddresses;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a literal or parameter find a boolean, a UUID or a padded text that a column holds
- * in another spelling. The spellings are listed, so an index finds them too.
+ * Lets a literal or parameter find a boolean, a UUID, an IP address or a padded text that
+ * a column holds in another spelling. The spellings are listed, so an index finds them
+ * too.
  */
 final class EqualSpellings {
 
@@ -40,6 +43,10 @@ final class EqualSpellings {
 	 * script for MySQL.
 	 */
 	static boolean apply(Context context, Value column, Value value) throws SQLException {
+		if (isAddress(column)) {
+			return (value.is(Kind.TEXT) || value.is(Kind.BINARY)) && value.known() != null && !context.isStored()
+					&& !context.isDefinition();
+		}
 		if (column.column() == null || !value.is(Kind.TEXT) || value.known() == null || context.isStored()) {
 			return false;
 		}
@@ -75,7 +82,20 @@ final class EqualSpellings {
 	}
 
 	private static String items(Context context, Value column, Value value) throws SQLException {
-		return String.join(", ", list(context, column.type(), value));
+		return String.join(", ", isAddress(column) ? addresses(context, value) : list(context, column.type(), value));
+	}
+
+	private static boolean isAddress(Value value) {
+		return value.column() != null && IpAddresses.isType(value.column().declaredType());
+	}
+
+	private static Set<String> addresses(Context context, Value value) throws SQLException {
+		Set<String> items = new LinkedHashSet<>(List.of(value.sql()));
+		for (UnaryOperator<Object> form : List.<UnaryOperator<Object>>of(IpAddresses::text, IpAddresses::bytes,
+				IpAddresses::utf8)) {
+			items.add(context.derive(value, (given) -> form.apply(TypedText.plain(given))));
+		}
+		return items;
 	}
 
 	/**

@@ -62,6 +62,9 @@ public enum Difference {
 	UNSHIFTED(
 			"LocalDateTime and LocalTime are stored and read as they are, not shifted from the JVM's zone to this one. Run the JVM in that zone, or map an Instant"),
 
+	ADDRESS_AS_BYTES(
+			"An IP address is stored as bytes, which keys, joins, functions and getString do not take for its text. For a new column, map the attribute with @JdbcTypeCode(SqlTypes.VARCHAR)"),
+
 	BYTES_AS_TEXT("A BLOB that is cast to a text is read as UTF-8. Use hex, or declare BYTEA"),
 
 	ASCII_CLASS("Classes such as \\w and [[:alpha:]] know only ASCII. List other letters in brackets"),
