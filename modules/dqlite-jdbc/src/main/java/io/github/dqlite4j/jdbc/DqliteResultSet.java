@@ -546,6 +546,7 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 
 	@Override
 	public ResultSetMetaData getMetaData() throws SQLException {
+		this.cursor.labelsRead();
 		ValueType[] types = this.cursor.typesOfFirstRow();
 		return new DqliteResultSetMetaData(labels(), types, this::origins, this::isTimeOfDay);
 	}

@@ -196,14 +196,14 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 		return open(query, rows, limit, null);
 	}
 
-	private DqliteResultSet open(@Nullable Translation query, RowStream rows, long limit, @Nullable String aliasOfFirst)
+	private DqliteResultSet open(@Nullable Translation query, RowStream rows, long limit, @Nullable GeneratedKeys keys)
 			throws SQLException {
 		if (rows.isArriving()) {
 			this.streamed = rows;
 		}
 		ResultCursor cursor = this.scrollable ? new ScrollCursor(this, rows, limit)
 				: new ForwardCursor(this, rows, limit);
-		cursor.setAliasOfFirst(aliasOfFirst);
+		cursor.setKeys(keys);
 		this.openCursors.add(cursor);
 		DqliteResultSet results = new DqliteResultSet(cursor, query);
 		results.setFetchSize(getFetchSize());
@@ -440,7 +440,7 @@ public class DqliteStatement implements Statement, DqliteWrapper {
 	@Override
 	public ResultSet getGeneratedKeys() throws SQLException {
 		requireOpen();
-		return open(this.generatedKeys.types(), this.generatedKeys.rows(), 0, GeneratedKeys.ROWID_LABEL);
+		return open(this.generatedKeys.types(), this.generatedKeys.rows(), 0, this.generatedKeys);
 	}
 
 	final void useKeys(GeneratedKeys keys) throws SQLException {

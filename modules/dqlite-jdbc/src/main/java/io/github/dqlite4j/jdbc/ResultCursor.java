@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 
+import io.github.dqlite4j.jdbc.internal.running.GeneratedKeys;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.protocol.RowBatch;
 import io.github.dqlite4j.protocol.ValueType;
@@ -27,7 +28,7 @@ abstract class ResultCursor {
 
 	private ValueType @Nullable [] firstTypes;
 
-	private @Nullable String aliasOfFirst;
+	private @Nullable GeneratedKeys keys;
 
 	ResultCursor(DqliteStatement statement, List<String> columnNames) {
 		this.statement = statement;
@@ -124,10 +125,16 @@ abstract class ResultCursor {
 	}
 
 	/**
-	 * Let a further label find the first column.
+	 * Note that the rows are generated keys, whose first column has a further label.
 	 */
-	final void setAliasOfFirst(@Nullable String label) {
-		this.aliasOfFirst = label;
+	final void setKeys(@Nullable GeneratedKeys keys) {
+		this.keys = keys;
+	}
+
+	final void labelsRead() {
+		if (this.keys != null) {
+			this.keys.labelsRead();
+		}
 	}
 
 	final int findColumn(String label, Supplier<List<String>> labels) throws SQLException {
@@ -143,8 +150,8 @@ abstract class ResultCursor {
 			for (int i = 0; shown != this.columnNames && i < shown.size(); i++) {
 				columns.putIfAbsent(this.columnNames.get(i).toLowerCase(Locale.ROOT), i + 1);
 			}
-			if (this.aliasOfFirst != null) {
-				columns.putIfAbsent(this.aliasOfFirst.toLowerCase(Locale.ROOT), 1);
+			if (this.keys != null) {
+				columns.putIfAbsent(GeneratedKeys.ROWID_LABEL.toLowerCase(Locale.ROOT), 1);
 			}
 			this.columnByLabel = columns;
 		}

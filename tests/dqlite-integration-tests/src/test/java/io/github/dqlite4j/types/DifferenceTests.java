@@ -3,7 +3,9 @@ package io.github.dqlite4j.types;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -14,6 +16,7 @@ import io.github.dqlite4j.testing.RestoresTimeZone;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
@@ -76,17 +79,40 @@ class DifferenceTests {
 					true  | delete from tree where id = 1 and up = 2                              |
 					true  | create table t (a text check (a = lower(a)), at timestamp default now()) |
 					""")
-	void isLoggedWhereItApplies(boolean strict, String sql, String message) throws SQLException {
+	void isLoggedWhereItApplies(boolean strict, String sql, String message) throws Throwable {
 		AnswerTests.enterZone("@Europe/Berlin");
+		assertLogs(message, () -> run(strict, sql));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, false, true, tree.id: RETURN_GENERATED_KEYS", "true, false, true,", "false, true, true,",
+			"false, false, false," })
+	void theLabelOfAKeyIsLoggedIfAMapMayLackTheFormerOne(boolean legacy, boolean named, boolean listed, String message)
+			throws Throwable {
+		String sql = "insert into tree (id) values (1)";
+		assertLogs(message, () -> {
+			try (Connection connection = DriverManager.getConnection(url + "?legacyKeyLabel=" + legacy);
+					PreparedStatement insert = named ? connection.prepareStatement(sql, new String[] { "id" })
+							: connection.prepareStatement(sql, Statement.RETURN_GENERATED_KEYS)) {
+				connection.setAutoCommit(false);
+				insert.execute();
+				ResultSet keys = insert.getGeneratedKeys();
+				assertThat(keys.findColumn(listed ? keys.getMetaData().getColumnLabel(1) : "GENERATED_KEY")).isOne();
+				connection.rollback();
+			}
+		});
+	}
+
+	private static void assertLogs(String message, Executable work) throws Throwable {
 		Logger logger = (Logger) LoggerFactory.getLogger("io.github.dqlite4j.differences");
 		ListAppender<ILoggingEvent> log = new ListAppender<>();
 		log.start();
 		logger.addAppender(log);
 		logger.setLevel(Level.DEBUG);
 		try {
-			run(strict, sql);
+			work.execute();
 			log.list.clear();
-			run(strict, sql);
+			work.execute();
 		}
 		finally {
 			logger.detachAppender(log);

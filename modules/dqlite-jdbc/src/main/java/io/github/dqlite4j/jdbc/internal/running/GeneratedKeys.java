@@ -14,6 +14,7 @@ import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.metadata.CatalogQuery;
 import io.github.dqlite4j.jdbc.sql.Insertion;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -84,6 +85,13 @@ public final class GeneratedKeys {
 	 * Whether the key has the label of the rowid, whatever its column is.
 	 */
 	private boolean legacyLabel;
+
+	/**
+	 * The table, if earlier releases gave its key the label of the rowid.
+	 */
+	private @Nullable String relabelled;
+
+	private boolean inserts;
 
 	private @Nullable Translation types;
 
@@ -158,6 +166,14 @@ public final class GeneratedKeys {
 		this.singleRow = insertion != null && insertion.singleRow();
 		this.lookup = null;
 		boolean typed = runner.options().typedKeys();
+		// in a text of several statements, the keys of inserts replace all others
+		if (insertion != null && !this.inserts) {
+			this.inserts = true;
+			this.keys.clear();
+		}
+		if (this.requested && statement.kind() == StatementKind.UPDATE && !this.inserts) {
+			return adaptChange(translated, runner, deadline);
+		}
 		if (insertion == null) {
 			if (typed && statement.kind() == StatementKind.RETURNING) {
 				this.types = translated.translation();
@@ -170,6 +186,7 @@ public final class GeneratedKeys {
 		if (columns.isEmpty()) {
 			columns = translated.translation().generation().keys();
 		}
+		this.relabelled = (columns.isEmpty() && this.singleRow) ? insertion.table() : null;
 		this.legacyLabel = runner.options().legacyKeyLabel() && columns.isEmpty() && this.singleRow;
 		if (columns.isEmpty() && table != null) {
 			columns = keyOf(table);
@@ -180,11 +197,55 @@ public final class GeneratedKeys {
 		String rowid = columns.isEmpty() ? ROWID_LABEL
 				: (this.singleRow && table != null) ? asRowid(columns, table) : null;
 		label((rowid != null) ? List.of(rowid) : columns);
-		this.types = (typed && rowid == null && table != null) ? Translation.ofColumns(
-				SqlStatement.ofCatalog("SELECT " + quoted(columns, "") + " FROM " + tableName(insertion), 0), table,
-				columns) : null;
-		return (rowid != null) ? statement : new SqlStatement(statement.sql() + " RETURNING " + quoted(columns, ""),
-				StatementKind.RETURNING, statement.words(), null, statement.parameterCount(), Set.of());
+		this.types = (typed && rowid == null && table != null) ? typesOf(columns, insertion, table) : null;
+		return (rowid != null) ? statement : returning(statement, columns, statement.sql().length());
+	}
+
+	/**
+	 * Let an UPDATE or DELETE return the keys of its rows. Views and virtual tables have
+	 * none.
+	 */
+	private SqlStatement adaptChange(Translations.Translated translated, Runner runner, Deadline deadline)
+			throws SQLException {
+		SqlStatement statement = translated.statement();
+		SqlTokens tokens = new SqlTokens(statement.sql());
+		Insertion target = takeTarget(tokens);
+		Table table = target(translated, target, runner, deadline);
+		if (table == null || table.columns().isEmpty()) {
+			return statement;
+		}
+		List<String> columns = !this.columnIndexes.isEmpty() ? namesOfIndexes(target, runner.executor(), deadline)
+				: this.columnNames.isEmpty() ? keyOf(table) : this.columnNames;
+		if (columns.isEmpty()) {
+			return statement;
+		}
+		label(columns);
+		this.types = runner.options().typedKeys() ? typesOf(columns, target, table) : null;
+		tokens.skipTo(Set.of("ORDER", "LIMIT"));
+		return returning(statement, columns, tokens.isAtEnd() ? statement.sql().length() : tokens.start());
+	}
+
+	private static Insertion takeTarget(SqlTokens tokens) {
+		tokens.skipTo(Set.of("UPDATE", "FROM"));
+		tokens.skipOne();
+		if (tokens.skip("OR")) {
+			tokens.skipOne();
+		}
+		String name = tokens.takeName();
+		return tokens.skip('.') ? new Insertion(name, tokens.takeName(), false) : new Insertion(null, name, false);
+	}
+
+	private static Translation typesOf(List<String> columns, Insertion target, Table table) {
+		return Translation.ofColumns(
+				SqlStatement.ofCatalog("SELECT " + quoted(columns, "") + " FROM " + tableName(target), 0), table,
+				columns);
+	}
+
+	private static SqlStatement returning(SqlStatement statement, List<String> columns, int position) {
+		String sql = new StringBuilder(statement.sql()).insert(position, " RETURNING " + quoted(columns, ""))
+			.toString();
+		return new SqlStatement(sql, StatementKind.RETURNING, statement.words(), null, statement.parameterCount(),
+				Set.of());
 	}
 
 	/**
@@ -359,6 +420,18 @@ public final class GeneratedKeys {
 	 */
 	public @Nullable Translation types() {
 		return this.types;
+	}
+
+	/**
+	 * Warn if the application lists labels that earlier releases did not have. Spring's
+	 * {@code KeyHolder} copies them into a map, where the driver can't see a look-up of
+	 * the former label. Nor can that map have both, because {@code getKey()} accepts only
+	 * one entry.
+	 */
+	public void labelsRead() {
+		if (this.relabelled != null && !this.legacyLabel && !this.names.contains(ROWID_LABEL)) {
+			Difference.KEY_LABEL.appliesTo(this.relabelled + "." + this.names.get(0));
+		}
 	}
 
 	/**

@@ -65,6 +65,9 @@ public enum Difference {
 	ADDRESS_AS_BYTES(
 			"An IP address is stored as bytes, which keys, joins, functions and getString do not take for its text. For a new column, map the attribute with @JdbcTypeCode(SqlTypes.VARCHAR)"),
 
+	KEY_LABEL(
+			"RETURN_GENERATED_KEYS returns only this key, under its own name, so a KeyHolder has null for GENERATED_KEY and for other columns. Name the columns that you need, or set legacyKeyLabel=true for the former label"),
+
 	BYTES_AS_TEXT("A BLOB that is cast to a text is read as UTF-8. Use hex, or declare BYTEA"),
 
 	ASCII_CLASS("Classes such as \\w and [[:alpha:]] know only ASCII. List other letters in brackets"),
