@@ -40,7 +40,9 @@ class DifferenceTests {
 		Sql.execute(url, AnswerTests.ITEM,
 				"create table tree (id int primary key, up int references tree on delete cascade, ip inet, data blob)",
 				"create table land (code char(3), ref binary(16), name text)",
-				"create unique index on land (lower(name))", "create view lands as select * from land");
+				"create table given (id integer primary key, n int)",
+				"create table counted (id serial primary key, n int)", "create unique index on land (lower(name))",
+				"create view lands as select * from land");
 	}
 
 	@ParameterizedTest
@@ -73,6 +75,20 @@ class DifferenceTests {
 					true  | update land set ref = x'0a000000000040008000000000000001'             | land.ref: A UUID
 					true  | insert into land (name) select name from item                         | land: A unique index
 					true  | alter table land rename code to iso                                   | lands: The columns
+					true  | select name::char(5) from item                                        | : CHAR(n)
+					true  | select cast(name as character(5)) from item                           | : CHAR(n)
+					true  | select name::varchar(5), name::char(1) from item                      |
+					true  | select count(*) from land group by code                               | land.code: CHAR(n)
+					true  | select distinct code from land                                        | land.code: CHAR(n)
+					true  | update land set code = name                                           | land.code: CHAR(n)
+					true  | insert into given (n) values (1)                                      | given.id: A row
+					true  | insert into given values (?[null x], 1)                               | given.id: A row
+					true  | insert into counted values (null, 1)                                  | counted.id: A row
+					true  | insert into counted values (default, 1), (?[long 5], 1)               |
+					true  | insert into counted (n) values (1)                                    |
+					true  | select 1 from item where name::char(5) = 'a '                         | : CHAR(n)
+					true  | select 1 from item where name::char(5) like 'a'                       | : CHAR(n)
+					true  | update item set name = cast(qty as char(10))                          |
 					true  | alter table land alter code set not null                              |
 					true  | insert into land (code) values ('deu')                                |
 					true  | select id from item order by due, name collate "C"                    |

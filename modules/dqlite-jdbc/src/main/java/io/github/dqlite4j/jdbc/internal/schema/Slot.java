@@ -24,6 +24,9 @@ public record Slot(int source, @Nullable Conversion conversion, @Nullable String
 			if (this.key != null) {
 				throw nullInKey(this.key);
 			}
+			if (this.conversion != null) {
+				this.conversion.noteNull();
+			}
 			return null;
 		}
 		return (this.conversion != null) ? this.conversion.apply(argument) : TypedText.plain(argument);
@@ -55,6 +58,12 @@ public record Slot(int source, @Nullable Conversion conversion, @Nullable String
 		 * @param value a value of the engine or a {@link TypedText}
 		 */
 		@Nullable Object apply(Object value) throws SQLException;
+
+		/**
+		 * Learn that the parameter is NULL, which is never converted.
+		 */
+		default void noteNull() {
+		}
 
 	}
 

@@ -80,6 +80,12 @@ final class Assignments {
 		if (value.known() != null && PaddedTexts.isPadded(column)) {
 			notePadding(column, value.known().literal());
 		}
+		if (value.known() == null || value.known().parameter() > 0) {
+			PaddedTexts.noteUnseenValues(column);
+		}
+		if (value.is(Kind.NULL)) {
+			noteMissingValue(column);
+		}
 		if (value.column() == null && column.declaredType().equalsIgnoreCase("BINARY(16)")
 				&& BYTES.matcher(value.sql()).lookingAt()) {
 			Difference.UUID_AS_BYTES.appliesTo(column.fullName());
@@ -100,6 +106,9 @@ final class Assignments {
 
 	private Slot.Conversion conversion(Table.Column column) {
 		StoredValues stored = new StoredValues(column.type(), column.fullName(), this.context.isStrict());
+		if (numbersNull(column)) {
+			return new NumberedKey(stored);
+		}
 		if (IpAddresses.isType(column.declaredType())) {
 			return (value) -> {
 				if (value instanceof byte[]) {
@@ -136,7 +145,23 @@ final class Assignments {
 
 	String defaultSql(Table.Column column) throws SQLException {
 		Value value = defaultValue(column);
+		if (value != null && value.is(Kind.NULL) && this.table != null && column.equals(this.table.counted())) {
+			return value.sql();
+		}
 		return (value != null) ? sql(column, value) : String.valueOf(column.defaultValue());
+	}
+
+	/**
+	 * Warn if the engine will number a row that PostgreSQL would refuse.
+	 */
+	void noteMissingValue(Table.Column column) {
+		if (numbersNull(column)) {
+			Difference.NULL_AS_ID.appliesTo(column.fullName());
+		}
+	}
+
+	private boolean numbersNull(Table.Column column) {
+		return this.context.isStrictStatement() && this.table != null && column.name().equals(this.table.rowidAlias());
 	}
 
 	boolean needsValue(Table.Column column) {
@@ -186,6 +211,20 @@ final class Assignments {
 			text.put(assignments.get(assignments.size() - 1).value().place().behind(),
 					new TimeColumns(this.context, this.table).assignments(assigned, values, target));
 		}
+	}
+
+	private record NumberedKey(StoredValues stored) implements Slot.Conversion {
+
+		@Override
+		public @Nullable Object apply(Object value) throws SQLException {
+			return this.stored.ofParameter(value);
+		}
+
+		@Override
+		public void noteNull() {
+			Difference.NULL_AS_ID.appliesTo(this.stored.name());
+		}
+
 	}
 
 }

@@ -165,6 +165,7 @@ final class Comparisons {
 	 * Return a value in a form that the engine groups by value.
 	 */
 	static String group(Context context, Value value) throws SQLException {
+		PaddedTexts.noteUnseenValues(value.column());
 		if (value.is(Form.ROW)) {
 			throw Unsupported.of("Sorting or grouping by a row", "List its columns");
 		}

@@ -73,6 +73,7 @@ final class FalseFriends {
 	 * The engine takes a subscript or a literal behind a value for its alias.
 	 */
 	void inItem(Query.Item item, Expression expression) {
+		PaddedTexts.noteCast(expression);
 		String alias = new SqlTokens(item.place().sql().substring(expression.place().end(), item.place().end())).text();
 		if (alias.startsWith("[")) {
 			differs("A subscript", item.place(), "write value ->> 0 or value ->> 'key', or AS before an alias");
@@ -216,6 +217,7 @@ final class FalseFriends {
 	 * booleans the type NUM, for which no literal is converted.
 	 */
 	void compared(List<Expression> terms, List<Value> values, boolean orders) {
+		terms.forEach(PaddedTexts::noteCast);
 		textBesideNumber(values);
 		for (int i = 0; i < values.size(); i++) {
 			Table.Column column = values.get(i).column();
@@ -242,6 +244,7 @@ final class FalseFriends {
 	}
 
 	void inLike(Expression.Like like, Value value) {
+		PaddedTexts.noteCast(like.value());
 		if (value.is(Kind.BYTEA)) {
 			differs("LIKE on bytes", like.place(), "compare encode(value, 'hex')");
 		}

@@ -160,6 +160,9 @@ final class Inserts {
 		if (written == null && this.assignments.needsValue(column)) {
 			throw Slot.nullInKey(column.fullName());
 		}
+		if (written == null && this.table != null && this.table.counted() == null) {
+			this.assignments.noteMissingValue(column);
+		}
 		if (written == null || this.context.isStored()) {
 			generates(column, false);
 			return;

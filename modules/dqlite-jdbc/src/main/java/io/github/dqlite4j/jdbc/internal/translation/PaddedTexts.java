@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
@@ -47,6 +48,26 @@ final class PaddedTexts {
 
 	static boolean isPadded(Table.Column column) {
 		return column.type().kind() == Kind.TEXT && PADDED.matcher(column.declaredType()).matches();
+	}
+
+	/**
+	 * Warn if a result or a compared value is a cast that PostgreSQL would pad. It drops
+	 * the blanks again when it converts such a value.
+	 */
+	static void noteCast(Expression expression) {
+		String declared = Labels.castType(expression.bare());
+		if (declared != null && PADDED.matcher(declared).matches() && SqlType.declared(declared).size() > 1) {
+			Difference.PADDING.appliesTo("A cast to " + declared);
+		}
+	}
+
+	/**
+	 * Warn where the driver can't see whether values fill their column.
+	 */
+	static void noteUnseenValues(Table.@Nullable Column column) {
+		if (column != null && isPadded(column) && !FILLED_WIDTHS.contains(column.type().size())) {
+			Difference.PADDING.appliesTo(column.fullName());
+		}
 	}
 
 	/**

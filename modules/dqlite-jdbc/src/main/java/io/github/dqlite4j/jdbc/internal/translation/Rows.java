@@ -142,6 +142,9 @@ final class Rows {
 		Results results = new Results(expressions, scope, select.items(), true);
 		this.context.sequences().number(null);
 		results.declareAliases(scope);
+		if (select.distinct()) {
+			results.values().forEach((value) -> PaddedTexts.noteUnseenValues(value.column()));
+		}
 		expressions.putFilter(this.text, select.where());
 		for (Expression term : select.groups()) {
 			Value item = item(term, results, scope, false);
