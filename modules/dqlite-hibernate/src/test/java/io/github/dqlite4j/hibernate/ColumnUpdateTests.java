@@ -37,7 +37,8 @@ class ColumnUpdateTests {
 		start(database, strict, Narrow.class).inTransaction((session) -> session.persist(new Narrow()));
 		database.execute(
 				"create table part (rate_id bigint references rate on delete cascade); insert into part values (1)");
-		assertWide(start(database, strict, Wide.class));
+		assertThat(Logged.by("io.github.dqlite4j.hibernate", () -> assertWide(start(database, strict, Wide.class))))
+			.anyMatch((line) -> line.contains("widens the column rate.code from varchar(5) to varchar(50)"));
 		assertThat(database.query("select rate_id from part")).containsExactly("1");
 		assertKeepsTheSchema(database, strict, Wide.class);
 		List<String> warnings = Logged.by("io.github.dqlite4j.hibernate",

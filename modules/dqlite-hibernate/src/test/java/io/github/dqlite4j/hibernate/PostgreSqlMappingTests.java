@@ -166,6 +166,36 @@ class PostgreSqlMappingTests {
 	}
 
 	@Test
+	void warnsOfTheClassesOfANativeQuery(TestDatabase database) {
+		SessionFactory factory = start(database, "create", Host.class);
+		database.execute(
+				"create table t (id serial primary key, r real, b blob, n int, l bigint, d double precision, y bytea)");
+		database.execute("insert into t values (1, 1, x'01', 1, 1, 1, x'01')");
+		Map.of("id", 1, "r", 1, "b", 1, "n, l, d, y", 0, "count(*), max(d)", 0)
+			.forEach((columns, count) -> assertThat(Logged.by("io.github.dqlite4j.differences", () -> factory.inSession(
+					(session) -> session.createNativeQuery("select " + columns + " from t", Object.class).list())))
+				.as(columns)
+				.filteredOn((line) -> line.contains("A native query"))
+				.hasSize(count));
+		assertThat(Logged.by("io.github.dqlite4j.differences", () -> factory.inSession((session) -> {
+			session.createNativeQuery("select id from t", Object.class).addScalar("id", Integer.class).list();
+			session.createNativeQuery("select * from Host", Host.class).list();
+		}))).noneMatch((line) -> line.contains("A native query"));
+	}
+
+	@Test
+	void thePlanOfANativeQueryIsCached(TestDatabase database) {
+		SessionFactory factory = start(database, "create", Host.class);
+		for (int i = 0; i < 3; i++) {
+			factory.inSession((session) -> session.createNativeQuery("select id from Host", Object.class).list());
+		}
+		assertThat(factory.unwrap(SessionFactoryImplementor.class)
+			.getQueryEngine()
+			.getInterpretationCache()
+			.getNumberOfCachedQueryPlans()).isOne();
+	}
+
+	@Test
 	void criteriaRank(TestDatabase database) {
 		SessionFactory factory = start(database, "create", Item.class);
 		database.execute("insert into Item (id, total) values (1, 9), (2, 100), (3, 9)");

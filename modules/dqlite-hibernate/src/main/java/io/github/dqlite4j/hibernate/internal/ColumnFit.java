@@ -123,6 +123,15 @@ record ColumnFit(Column column, String mappedName, String storedName, boolean st
 	}
 
 	/**
+	 * Warn that an update lifts a limit, which a script may have set on purpose.
+	 */
+	void warnOfWidening(Table table, String type) {
+		logger.warn(
+				"ddl-auto=update widens the column {}.{} from {} to {}. To keep a limit, give the attribute its length or precision, or use ddl-auto=validate",
+				table.getName(), this.column.getName(), this.storedName, type);
+	}
+
+	/**
 	 * Warn of a column that an update would narrow on PostgreSQL.
 	 */
 	void warnIfWide(Table table) {

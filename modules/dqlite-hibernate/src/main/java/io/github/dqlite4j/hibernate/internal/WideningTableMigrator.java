@@ -33,6 +33,7 @@ public final class WideningTableMigrator extends StandardTableMigrator {
 			fit.warnIfWide(table);
 			String type = fit.widerType();
 			if (type != null) {
+				fit.warnOfWidening(table, type);
 				actions.add("alter column " + fit.column().getQuotedName(this.dialect) + " type " + type);
 			}
 		}
