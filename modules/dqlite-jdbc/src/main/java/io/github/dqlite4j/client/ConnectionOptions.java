@@ -121,7 +121,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode,
 				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
 				groupCommit, allowList, dataVersion, tls, applicationName, strict, verbatim, slowQueryThreshold, false,
-				false, false, false, false);
+				false, false, true, false);
 	}
 
 	/**

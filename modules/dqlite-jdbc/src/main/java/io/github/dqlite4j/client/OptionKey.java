@@ -92,7 +92,7 @@ public enum OptionKey {
 	REPLAY("replay",
 			"Whether an open transaction continues on the next leader if its statements give the same "
 					+ "results there: true or false",
-			SettingText::flag, false, ConnectionOptions::replay),
+			SettingText::flag, true, ConnectionOptions::replay),
 
 	REPLAY_LOCKED("replayLocked",
 			"Whether transactions that took an explicit lock, such as FOR UPDATE, are replayed too: true or false",

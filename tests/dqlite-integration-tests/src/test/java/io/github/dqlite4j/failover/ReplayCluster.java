@@ -107,7 +107,7 @@ abstract class ReplayCluster {
 
 	private String url(String option) {
 		return this.proxied.cluster().url("db" + this.database) + "?strict=true&leaderTimeout=1m&busyTimeout=20s&"
-				+ option + (option.startsWith("replay=") ? "" : "&replay=true");
+				+ option;
 	}
 
 	FailoverCounts counts() throws SQLException {

@@ -229,7 +229,7 @@ class UpgradeCheck {
 		Map<String, NodeInfo> members = new HashMap<>();
 		cluster.members().forEach((member) -> members.put(member.address(), member));
 		makeLeader(cluster, members.get(from));
-		try (Connection connection = connect(from, "transfers?replay=true")) {
+		try (Connection connection = connect(from, "transfers")) {
 			Sql.execute(connection, "CREATE TABLE IF NOT EXISTS note (id BIGSERIAL PRIMARY KEY, stage INT)");
 			connection.setAutoCommit(false);
 			Sql.execute(connection, "INSERT INTO note (stage) VALUES (1)");

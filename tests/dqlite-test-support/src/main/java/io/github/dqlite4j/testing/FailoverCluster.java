@@ -88,8 +88,9 @@ public final class FailoverCluster implements AutoCloseable {
 	 * @param database the name, which may be followed by a slash and a branch
 	 */
 	public Connection connect(String database) throws SQLException {
-		return DriverManager.getConnection("jdbc:dqlite://" + nodes() + "/" + database
-				+ "?strict=true&replay=true&leaderTimeout=4m&busyTimeout=4m", null, this.secret);
+		return DriverManager.getConnection(
+				"jdbc:dqlite://" + nodes() + "/" + database + "?strict=true&leaderTimeout=4m&busyTimeout=4m", null,
+				this.secret);
 	}
 
 	private List<String> addresses() {

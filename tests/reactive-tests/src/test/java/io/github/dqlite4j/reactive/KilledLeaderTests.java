@@ -72,7 +72,7 @@ class KilledLeaderTests {
 		context = new SpringApplicationBuilder(ShopApplication.class).web(WebApplicationType.NONE)
 			.run("--spring.r2dbc.url=r2dbc:dqlite://" + cluster.relays() + "/shop?leaderTimeout=4m",
 					"--spring.datasource.dqlite.allowed-nodes=", "--spring.datasource.dqlite.strict=true",
-					"--spring.datasource.dqlite.replay=true", "--spring.datasource.dqlite.secret=" + SECRET.text());
+					"--spring.datasource.dqlite.secret=" + SECRET.text());
 	}
 
 	@AfterAll

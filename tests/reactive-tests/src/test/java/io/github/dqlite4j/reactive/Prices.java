@@ -4,8 +4,6 @@ import java.math.BigDecimal;
 
 import reactor.core.publisher.Mono;
 
-import org.springframework.dao.TransientDataAccessException;
-import org.springframework.resilience.annotation.Retryable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -18,7 +16,6 @@ class Prices {
 		this.products = products;
 	}
 
-	@Retryable(TransientDataAccessException.class)
 	@Transactional
 	public Mono<Product> raise(long id, BigDecimal amount) {
 		return this.products.findById(id).map((product) -> product.raisedBy(amount)).flatMap(this.products::save);

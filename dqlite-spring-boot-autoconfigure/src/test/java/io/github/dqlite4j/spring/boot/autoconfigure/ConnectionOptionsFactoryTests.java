@@ -60,10 +60,10 @@ class ConnectionOptionsFactoryTests {
 	@Test
 	void mapsThePropertiesOfReplay() {
 		this.properties.setReplayLocked(true);
-		assertThat(forCluster(URL)).returns(false, ConnectionOptions::replay)
+		assertThat(forCluster(URL)).returns(true, ConnectionOptions::replay)
 			.returns(true, ConnectionOptions::replayLocked);
-		this.properties.setReplay(true);
-		assertThat(forCluster(URL).replay()).isTrue();
+		this.properties.setReplay(false);
+		assertThat(forCluster(URL).replay()).isFalse();
 	}
 
 	@Test

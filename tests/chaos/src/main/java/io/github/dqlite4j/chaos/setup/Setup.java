@@ -41,7 +41,7 @@ public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean arch
 	 * @param database its name
 	 */
 	public String url(List<String> nodes, String database) {
-		return "jdbc:dqlite://" + String.join(",", nodes) + "/" + database + "?replay=true&strict=" + this.strict;
+		return "jdbc:dqlite://" + String.join(",", nodes) + "/" + database + "?strict=" + this.strict;
 	}
 
 	/**

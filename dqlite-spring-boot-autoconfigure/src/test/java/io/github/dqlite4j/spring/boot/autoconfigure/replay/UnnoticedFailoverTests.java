@@ -126,8 +126,7 @@ class UnnoticedFailoverTests {
 			.properties(
 					"spring.datasource.url=jdbc:dqlite://" + hosts + "/" + database
 							+ "?allowedNodes=&leaderTimeout=4m&busyTimeout=4m",
-					"spring.datasource.dqlite.strict=true", "spring.datasource.dqlite.replay=true",
-					"spring.datasource.dqlite.secret=" + SECRET.text(),
+					"spring.datasource.dqlite.strict=true", "spring.datasource.dqlite.secret=" + SECRET.text(),
 					"spring.datasource.dqlite.versions.enabled=" + versions,
 					"spring.flyway.locations=classpath:db/replay", "spring.jpa.properties.hibernate.jdbc.batch_size=25")
 			.run();
