@@ -16,7 +16,6 @@ let writing = true;
 let acknowledged = 0;
 let pendingSince = null;
 let longest = 0;
-const doubts = { open: false, stored: 0, repeated: 0 };
 const longestOfSecond = new Map();
 
 const sleep = (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds));
@@ -60,16 +59,11 @@ async function keepWriting() {
 async function write(number) {
 	for (;;) {
 		try {
-			const { alreadyStored } = await probe('PUT', `${path}/${number}`);
-			if (doubts.open) {
-				doubts[alreadyStored ? 'stored' : 'repeated']++;
-				doubts.open = false;
-			}
+			await probe('PUT', `${path}/${number}`);
 			return;
 		}
-		catch (error) {
-			// only 503 promises that nothing was changed
-			doubts.open ||= error.status !== 503;
+		catch {
+			// the instance itself is gone, or the majority is
 			await sleep(WRITE_MILLISECONDS);
 		}
 	}
@@ -102,17 +96,7 @@ function show() {
 	}
 	showFigure('writes', acknowledged, writing || pendingSince !== null ? 'acknowledged' : 'acknowledged; stopped');
 	showFigure('pause', seconds(longest), 'that a write waited');
-	document.getElementById('doubts').textContent = doubtText();
 	drawWaits();
-}
-
-function doubtText() {
-	const outcomes = [
-		doubts.stored > 0 && `${doubts.stored} turned out to be stored`,
-		doubts.repeated > 0 && `${doubts.repeated} not stored, and written again`,
-		doubts.open && '1 still unknown, and not counted',
-	].filter(Boolean);
-	return `Writes in doubt: ${outcomes.join('; ') || 'none'}.`;
 }
 
 function drawWaits() {

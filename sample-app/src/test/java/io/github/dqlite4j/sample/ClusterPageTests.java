@@ -59,7 +59,7 @@ class ClusterPageTests {
 			command.awaitOutput("The cluster is ready. Open http://127.0.0.1:" + this.webPort);
 			isClosedByAHiddenSecret(command);
 			open("Instance 1");
-			settlesWritesInDoubt();
+			repeatsRequestsWithoutAnAnswer();
 			survivesTheLeaderThatServedThePage(command);
 			waitsForAMajority(command);
 			rows = noticesALostWrite();
@@ -87,11 +87,10 @@ class ClusterPageTests {
 		}
 	}
 
-	private void settlesWritesInDoubt() {
+	private void repeatsRequestsWithoutAnAnswer() {
 		failNextWrite("await real(url, options);");
-		awaitText("#doubts", "turned out to be stored");
+		awaitWritesWithoutLoss();
 		failNextWrite("");
-		awaitText("#doubts", "not stored, and written again");
 		awaitWritesWithoutLoss();
 	}
 

@@ -27,8 +27,8 @@ class HeartbeatController {
 	}
 
 	/**
-	 * Store a write. The client chooses the key, so it can safely repeat a write in
-	 * doubt.
+	 * Store a write. The client chooses the key, so it can send the request again if this
+	 * instance is killed before it answers.
 	 */
 	@PutMapping("/{number}")
 	Written write(@PathVariable UUID writer, @PathVariable long number) {
