@@ -2,13 +2,11 @@ package io.github.dqlite4j.sample;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.resilience.annotation.EnableResilientMethods;
 
 /**
  * Manages employees and teams in an embedded dqlite node.
  */
 @SpringBootApplication
-@EnableResilientMethods
 public class SampleApplication {
 
 	/**

@@ -41,6 +41,7 @@ class FailoverTests {
 				cluster.stop(leader);
 				awaitProgress(writers, "after the leader stopped");
 				writers.stop();
+				assertThat(writers.failures()).isEmpty();
 				assertThat(leader(application)).isNotEqualTo(leader);
 				assertThat(namesWritten(employees)).doesNotHaveDuplicates().containsAll(writers.acknowledged());
 			}

@@ -8,18 +8,15 @@ import jakarta.validation.ConstraintViolation;
 import jakarta.validation.ConstraintViolationException;
 import jakarta.validation.Validator;
 import org.jspecify.annotations.Nullable;
-import org.springframework.dao.PessimisticLockingFailureException;
-import org.springframework.resilience.annotation.Retryable;
+
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Manages employees. Read-only transactions never wait for a writer. Transactions that
- * were rolled back because the leader changed are retried.
+ * Manages employees. Read-only transactions never wait for a writer.
  */
 @Service
 @Transactional(readOnly = true)
-@Retryable(includes = PessimisticLockingFailureException.class, delay = 50, multiplier = 2, jitter = 25)
 public class EmployeeService {
 
 	private final EmployeeRepository employees;

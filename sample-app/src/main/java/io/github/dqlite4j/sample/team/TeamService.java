@@ -6,19 +6,16 @@ import io.github.dqlite4j.sample.employee.Employee;
 import io.github.dqlite4j.sample.employee.EmployeeNotFoundException;
 import io.github.dqlite4j.sample.employee.EmployeeRepository;
 import org.hibernate.exception.ConstraintViolationException;
+
 import org.springframework.dao.DataIntegrityViolationException;
-import org.springframework.dao.PessimisticLockingFailureException;
-import org.springframework.resilience.annotation.Retryable;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Manages teams. Read-only transactions never wait for a writer. Transactions that were
- * rolled back because the leader changed are retried.
+ * Manages teams. Read-only transactions never wait for a writer.
  */
 @Service
 @Transactional(readOnly = true)
-@Retryable(includes = PessimisticLockingFailureException.class, delay = 50, multiplier = 2, jitter = 25)
 public class TeamService {
 
 	private static final String UNIQUE_VIOLATION = "23505";
