@@ -47,30 +47,70 @@ class RefusedReplayTests extends ReplayCluster {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', quoteCharacter = '"',
-			textBlock = """
-					LOCK             | SELECT n FROM counter FOR UPDATE
-					LOCK             | SELECT n FROM counter FOR SHARE
-					LOCK             | LOCK TABLE counter
-					LOCK             | BEGIN IMMEDIATE
-					DDL              | CREATE INDEX names ON part (name)
-					DDL              | SELECT setval('item_id_seq', 50)
-					DDL              | PRAGMA defer_foreign_keys = ON
-					DDL              | DELETE FROM item; PRAGMA user_version
-					TEMPORARY_TABLES | CREATE TEMP TABLE scratch (n INT); COMMIT
-					VERSIONS         | CREATE TABLE vc_staged (n INT); COMMIT; DELETE FROM vc_staged
-					DIFFERENT_RESULT | INSERT INTO item DEFAULT VALUES; COMMIT; UPDATE counter SET n = last_insert_rowid()
-					DIFFERENT_RESULT | INSERT INTO item (name) VALUES ('a') RETURNING name; SELECT currval('item_id_seq')
-					DIFFERENT_RESULT | INSERT INTO item DEFAULT VALUES RETURNING id; UPDATE counter SET n = (SELECT max(id) FROM item)
-					DIFFERENT_RESULT | INSERT INTO item (name) SELECT 'n' FROM counter LIMIT 1 RETURNING id
-					DIFFERENT_RESULT | INSERT INTO item (name) VALUES ('a'), ('b') ON CONFLICT DO NOTHING RETURNING id
-					TOO_LARGE        | INSERT INTO part (name) SELECT 'x' FROM generate_series(1, 10001)
-					""")
+	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+			LOCK             | SELECT n FROM counter FOR UPDATE
+			LOCK             | SELECT n FROM counter FOR SHARE
+			LOCK             | LOCK TABLE counter
+			LOCK             | BEGIN IMMEDIATE
+			DDL              | CREATE INDEX names ON part (name)
+			DDL              | SELECT setval('item_id_seq', 50)
+			DDL              | PRAGMA defer_foreign_keys = ON
+			DDL              | DELETE FROM item; PRAGMA user_version
+			TEMPORARY_TABLES | CREATE TEMP TABLE scratch (n INT); COMMIT
+			VERSIONS         | CREATE TABLE vc_staged (n INT); COMMIT; DELETE FROM vc_staged
+			DIFFERENT_RESULT | INSERT INTO item DEFAULT VALUES; COMMIT; UPDATE counter SET n = last_insert_rowid()
+			DIFFERENT_RESULT | INSERT INTO item (name) VALUES ('a') RETURNING name; SELECT currval('item_id_seq')
+			DIFFERENT_RESULT | INSERT INTO item (name) SELECT 'n' FROM counter LIMIT 1 RETURNING id
+			DIFFERENT_RESULT | INSERT INTO item (name) VALUES ('a'), ('b') ON CONFLICT DO NOTHING RETURNING id
+			TOO_LARGE        | INSERT INTO part (name) SELECT 'x' FROM generate_series(1, 10001)
+			""")
 	void unsuitableStatement(Refusal reason, String statements) throws Exception {
 		run(statements.split(";"));
 		run(WRITE);
 		changeLeader();
 		assertCommitRefused(reason);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "UPDATE counter SET n = (SELECT max(id) FROM item)",
+			"UPDATE counter SET n = newest.id FROM newest", "DELETE FROM item ORDER BY id DESC LIMIT 1" })
+	void writeWouldFindTheRowOfAnotherTransaction(String write) throws Exception {
+		meanwhile("CREATE VIEW items AS SELECT * FROM Item", "CREATE VIEW newest AS SELECT max(id) AS id FROM items");
+		insertItem("mine");
+		run(write);
+		assertRefusedAfterAnotherInsert();
+	}
+
+	@ParameterizedTest
+	@ValueSource(
+			strings = { "UPDATE counter SET n = (SELECT max(id) FROM item)", "INSERT INTO item (name) VALUES (NULL)" })
+	void triggerDependsOnTheOrderOfKeys(String body) throws Exception {
+		meanwhile("CREATE TRIGGER follow AFTER INSERT ON part BEGIN " + body + "; END");
+		run(WRITE);
+		insertItem("mine");
+		run(WRITE);
+		assertRefusedAfterAnotherInsert();
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { Connection.TRANSACTION_REPEATABLE_READ, Connection.TRANSACTION_SERIALIZABLE })
+	void snapshotWouldHaveALaterKey(int isolation) throws Exception {
+		this.connection.setTransactionIsolation(isolation);
+		insertItem("mine");
+		assertRefusedAfterAnotherInsert();
+	}
+
+	@Test
+	void ownRowsWouldChangeTheirOrder() throws Exception {
+		run("INSERT INTO item (name) SELECT 'copy ' || id FROM counter");
+		insertItem("last");
+		assertRefusedAfterAnotherInsert();
+	}
+
+	private void assertRefusedAfterAnotherInsert() throws Exception {
+		changeLeader();
+		meanwhile("INSERT INTO item (name) VALUES ('other')");
+		assertCommitRefused(Refusal.DIFFERENT_RESULT);
 	}
 
 	@Test

@@ -2,15 +2,24 @@ package io.github.dqlite4j.failover;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLIntegrityConstraintViolationException;
+import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -149,6 +158,7 @@ class TransactionReplayTests extends ReplayCluster {
 			"INSERT INTO item (name) VALUES ('a'), ('b') RETURNING *",
 			"INSERT INTO Item DEFAULT VALUES RETURNING id AS k, name",
 			"INSERT INTO item VALUES (DEFAULT, 'a') RETURNING id, name",
+			"INSERT INTO item (name) VALUES ('a') ON CONFLICT DO NOTHING RETURNING id, name",
 
 			"INSERT INTO item (name) VALUES ('a') ON CONFLICT (name) DO UPDATE SET name = 'b' RETURNING id, name" })
 	void returnedKeysAreKept(String insert) throws Exception {
@@ -157,6 +167,90 @@ class TransactionReplayTests extends ReplayCluster {
 		meanwhile("INSERT INTO item (name) VALUES ('other')");
 		this.connection.commit();
 		assertThat(stored("SELECT * FROM item WHERE id <> 1001 ORDER BY id")).isNotEmpty().isEqualTo(told);
+	}
+
+	@Test
+	void writesMayQueryOtherTables() throws Exception {
+		long id = insertItem("mine");
+		run("INSERT INTO part SELECT " + id + ", 'part ' || id FROM counter",
+				"UPDATE item SET name = (SELECT max(p.name) FROM part p WHERE p.item = item.id) WHERE id = " + id);
+		changeLeader();
+		meanwhile("INSERT INTO item (name) VALUES ('other')");
+		this.connection.commit();
+		assertThat(stored("SELECT name FROM item ORDER BY id")).containsExactly("part 2", "other");
+	}
+
+	@Test
+	void ownRowsKeepTheirOrder() throws Exception {
+		run("INSERT INTO item (name) VALUES ('first')");
+		insertItem("second");
+		changeLeader();
+		meanwhile("INSERT INTO item (name) VALUES ('other')");
+		this.connection.commit();
+		assertThat(stored("SELECT name FROM item ORDER BY id")).containsExactly("first", "second", "other");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "id BIGSERIAL PRIMARY KEY", "id UUID PRIMARY KEY DEFAULT gen_random_uuid()",
+			"id BIGINT PRIMARY KEY DEFAULT nextval('numbers')" })
+	void keysOfABatchAreKept(String key) throws Exception {
+		meanwhile("CREATE SEQUENCE numbers", "CREATE TABLE line (" + key + ", n INT)");
+		List<String> told = new ArrayList<>();
+		try (PreparedStatement insert = this.connection.prepareStatement("INSERT INTO line (n) VALUES (?)",
+				Statement.RETURN_GENERATED_KEYS)) {
+			for (int n = 1; n <= 3; n++) {
+				insert.setInt(1, n);
+				insert.addBatch();
+			}
+			insert.executeBatch();
+			for (ResultSet keys = insert.getGeneratedKeys(); keys.next();) {
+				told.add(keys.getString(1));
+			}
+		}
+		changeLeader();
+		meanwhile("INSERT INTO line (n) VALUES (0)");
+		this.connection.commit();
+		assertThat(stored("SELECT id FROM line WHERE n > 0 ORDER BY n")).hasSize(3).isEqualTo(told);
+	}
+
+	@Test
+	void handoverGivesNoKeyToTwoClients() throws Exception {
+		AtomicBoolean running = new AtomicBoolean(true);
+		List<Queue<Long>> told = new ArrayList<>();
+		List<FutureTask<?>> clients = new ArrayList<>();
+		for (int i = 0; i < 4; i++) {
+			Connection client = connect("applicationName=client" + i);
+			client.setAutoCommit(false);
+			Queue<Long> keys = new ConcurrentLinkedQueue<>();
+			told.add(keys);
+			clients.add(new FutureTask<>(() -> {
+				while (running.get()) {
+					long key = Sql.number(client, "INSERT INTO item DEFAULT VALUES RETURNING id");
+					client.commit();
+					keys.add(key);
+				}
+				return null;
+			}));
+			new Thread(clients.get(i)).start();
+		}
+		try {
+			for (int round = 0; round < 8; round++) {
+				for (Queue<Long> keys : told) {
+					int before = keys.size();
+					Awaiting.until("each client commits",
+							() -> keys.size() > before + 1 || clients.stream().anyMatch(FutureTask::isDone));
+				}
+				changeLeader();
+			}
+		}
+		finally {
+			running.set(false);
+		}
+		for (FutureTask<?> client : clients) {
+			client.get();
+		}
+		assertThat(stored("SELECT id FROM item ORDER BY id"))
+			.isEqualTo(told.stream().flatMap(Queue::stream).sorted().map(String::valueOf).toList());
 	}
 
 	@Test
@@ -232,6 +326,14 @@ class TransactionReplayTests extends ReplayCluster {
 		assertThat(insertItem("mine")).isEqualTo(2007);
 		assertThat(Sql.rows(this.connection, "SELECT seq FROM sqlite_sequence WHERE name LIKE 'dqlite%'"))
 			.containsExactly("1006");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "id < 1000, 1", "id > 0 AND id <> parent, 1001", "parent < 1000, 1001" })
+	void gapViolatesNoCheck(String check, long next) throws Exception {
+		meanwhile("CREATE TABLE port (id SERIAL PRIMARY KEY, parent INT, CHECK (" + check + "))");
+		changeLeader();
+		assertThat(Sql.number(this.connection, "INSERT INTO port DEFAULT VALUES RETURNING id")).isEqualTo(next);
 	}
 
 	@Test

@@ -17,6 +17,7 @@ import io.github.dqlite4j.client.TransactionMode;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.internal.nesting.Recording;
+import io.github.dqlite4j.jdbc.internal.nesting.RepeatableAction;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementGuard;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -361,6 +362,13 @@ public final class StatementExecutor {
 	 */
 	public void keysRead(int executions) {
 		this.recording.keysRead(executions);
+	}
+
+	/**
+	 * Run the query that reads the keys of a batch by their rowids.
+	 */
+	public void lookUpKeys(RepeatableAction lookup) throws SQLException {
+		this.recording.lookUpKeys(lookup);
 	}
 
 	/**

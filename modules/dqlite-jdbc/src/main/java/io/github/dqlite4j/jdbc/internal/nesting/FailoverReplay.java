@@ -1,6 +1,7 @@
 package io.github.dqlite4j.jdbc.internal.nesting;
 
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +10,7 @@ import java.util.Objects;
 import io.github.dqlite4j.client.internal.FailoverCounts.Refusal;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +28,16 @@ public final class FailoverReplay {
 
 	private final boolean countersRead;
 
+	private final boolean isolated;
+
 	/**
-	 * The index of the last step that has returned rows, and may have shown earlier keys.
+	 * The lookups by their queries and their inserts.
+	 */
+	private final Map<Step, KeyLookup> lookups = new HashMap<>();
+
+	/**
+	 * The index of the last step that has returned rows or a key. Earlier IDs must stay
+	 * below its own, and it may have shown them.
 	 */
 	private int lastRead = -1;
 
@@ -39,12 +48,18 @@ public final class FailoverReplay {
 	public FailoverReplay(Recording recording) throws NotRepeatableException {
 		this.steps = recording.stepsToReplay();
 		this.countersRead = recording.areCountersRead();
+		this.isolated = recording.isIsolated();
 		boolean inserted = false;
 		for (int i = 0; i < this.steps.size(); i++) {
 			Step step = this.steps.get(i);
 			requireReplayable(step, inserted);
 			inserted |= step.insertedTable() != null;
-			this.lastRead = (step.rows() != null) ? i : this.lastRead;
+			this.lastRead = (step.rows() != null || step.isKeyRead()) ? i : this.lastRead;
+			KeyLookup lookup = KeyLookup.at(this.steps, i);
+			if (lookup != null) {
+				this.lookups.put(step, lookup);
+				lookup.inserts().forEach((insert) -> this.lookups.put(insert, lookup));
+			}
 		}
 	}
 
@@ -61,21 +76,6 @@ public final class FailoverReplay {
 			throw new NotRepeatableException(Refusal.OPEN_RESULT, "one of its results has arrived only in part");
 		}
 		Survey.requireOwnCounters(step, followsInsert);
-		if (step.changesRows() && hasUncheckedReads(step)) {
-			throw new NotRepeatableException(step, "may write other rows now, although its result is the same");
-		}
-	}
-
-	/**
-	 * Return whether a write depends on rows that no result shows. With a kept key,
-	 * {@code SELECT max(id)} finds the row of another writer. After {@code DO NOTHING}, a
-	 * returned key may go to another of the rows.
-	 */
-	private static boolean hasUncheckedReads(Step write) {
-		return SqlTokens.all(write.original().sql())
-			.stream()
-			.anyMatch((token) -> token.is("SELECT")
-					|| write.rows() != null && (token.is("NOTHING") || token.is("IGNORE")));
 	}
 
 	/**
@@ -88,7 +88,8 @@ public final class FailoverReplay {
 	 */
 	public void run(Exchanges exchanges, KeyListener listener)
 			throws IOException, EngineException, NotRepeatableException {
-		ReplayedKeys keys = new ReplayedKeys(exchanges);
+		ReplayedKeys keys = new ReplayedKeys(exchanges, new KeyOrder(this.steps, this.isolated, exchanges),
+				this.lookups);
 		Map<Step, Response.Result> moved = new LinkedHashMap<>();
 		for (int i = 0; i < this.steps.size(); i++) {
 			Step step = this.steps.get(i);
@@ -99,6 +100,10 @@ public final class FailoverReplay {
 			// any other step is the interrupted one, or was not executed
 			else if (step.hasSucceeded() || step.hasViolated()) {
 				keepKeys(i, keys);
+				KeyLookup lookup = this.lookups.get(step);
+				if (lookup != null && lookup.query() == step) {
+					step.parameters(Parameters.of(lookup.rowids(moved)));
+				}
 				Step repeated = repeat(step, exchanges);
 				Response.Result other = otherKey(step, repeated);
 				if (other != null) {
@@ -110,7 +115,6 @@ public final class FailoverReplay {
 			listener.moved(Objects.requireNonNull(step.result()), now);
 			step.told(now);
 		});
-
 	}
 
 	private void keepKeys(int index, ReplayedKeys keys) throws IOException, EngineException, NotRepeatableException {
@@ -127,7 +131,7 @@ public final class FailoverReplay {
 	}
 
 	private boolean isKeyRead(Step step) {
-		return step.isKeyRead() || this.countersRead;
+		return step.isKeyRead() && !this.lookups.containsKey(step) || this.countersRead;
 	}
 
 	private static Step repeat(Step step, Exchanges exchanges)
@@ -168,7 +172,7 @@ public final class FailoverReplay {
 		}
 		if (isKeyRead(step)) {
 			throw new NotRepeatableException(step,
-					"can't keep the key " + before.lastInsertId() + ", which another transaction has taken");
+					"can't keep the key " + before.lastInsertId() + " after the inserts of other transactions");
 		}
 		return now;
 	}

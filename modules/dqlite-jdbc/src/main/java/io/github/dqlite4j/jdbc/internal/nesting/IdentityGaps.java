@@ -23,6 +23,8 @@ import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -162,7 +164,8 @@ public final class IdentityGaps {
 			List<String> script = new ArrayList<>();
 			for (List<String> table : exchanges.rows(Table.ORDINARY + " AND name COLLATE NOCASE IN ("
 					+ tables.stream().map(Quoting::literal).collect(Collectors.joining(", ")) + ")")) {
-				if (TableDefinition.parse(table.get(1)).hasCounter()) {
+				TableDefinition definition = TableDefinition.parse(table.get(1));
+				if (definition.hasCounter() && !mayLimitIds(definition)) {
 					script.addAll(raise(table.get(0), session.term()));
 				}
 			}
@@ -174,6 +177,20 @@ public final class IdentityGaps {
 			logger.debug("Could not skip IDs of {} after a change of leader: {}", tables, ex.getMessage());
 			return FailureKind.of(ex) != FailureKind.BUSY;
 		}
+	}
+
+	/**
+	 * Return whether a table has a constraint such as {@code CHECK (id < 1000)}, which
+	 * every insert after a gap would violate.
+	 */
+	private static boolean mayLimitIds(TableDefinition table) {
+		String id = table.primaryColumns().get(0);
+		return table.checks()
+			.stream()
+			.map((check) -> SqlTokens.all(check.place().text()))
+			.filter((tokens) -> tokens.stream().anyMatch((token) -> token.name().equalsIgnoreCase(id)))
+			.flatMap(List::stream)
+			.anyMatch((token) -> token.type() == SqlToken.Type.NUMBER && !token.text().equals("0"));
 	}
 
 	/**

@@ -105,6 +105,27 @@ final class InsertText {
 	}
 
 	/**
+	 * Return whether it is certain which row gets which key. It is not if the rows come
+	 * from a table, or if a conflict may leave out some of them.
+	 */
+	static boolean hasFixedRows(String sql) {
+		SqlTokens tokens = new SqlTokens(sql);
+		skipTarget(tokens);
+		boolean ignores = SqlTokens.all(sql.substring(0, tokens.start()))
+			.stream()
+			.anyMatch((token) -> token.is("IGNORE"));
+		boolean several = false;
+		while (!tokens.isAtEnd() && !tokens.isAt("ON", "CONFLICT") && !tokens.isAt("RETURNING")) {
+			if (tokens.isAt("FROM")) {
+				return false;
+			}
+			several |= tokens.is(',') || tokens.isAt("UNION");
+			tokens.skipOne();
+		}
+		return !several || !ignores && !tokens.isAt("ON", "CONFLICT");
+	}
+
+	/**
 	 * Return whether the stored values may depend on existing rows.
 	 */
 	static boolean readsRows(String sql) {

@@ -28,7 +28,7 @@ public final class NotRepeatableException extends Exception {
 	}
 
 	NotRepeatableException(Step step, String problem) {
-		this("'" + shortened(step.statement().sql()) + "' " + problem);
+		this("'" + shortened(step.original().sql()) + "' " + problem);
 	}
 
 	/**

@@ -76,6 +76,8 @@ public final class Recording {
 
 	private boolean paused;
 
+	private boolean lookingUpKeys;
+
 	private long length;
 
 	private @Nullable String refusal;
@@ -121,6 +123,7 @@ public final class Recording {
 		}
 		this.started = false;
 		this.replayOnly = false;
+		this.isolated = false;
 		this.explicitLock = false;
 		this.countersRead = false;
 		this.replayRefusal = null;
@@ -151,6 +154,7 @@ public final class Recording {
 			current().add(new Step(sql.equals(statement.sql()) ? statement : statement.withSql(sql), copy(parameters),
 					this.locked));
 			last().schemaVersion(parameters.schemaVersion());
+			last().keyLookup(this.lookingUpKeys);
 		}
 	}
 
@@ -336,6 +340,19 @@ public final class Recording {
 	public void keysRead(int executions) {
 		for (int i = Math.max(this.steps.size() - executions, 0); i < this.steps.size(); i++) {
 			this.steps.get(i).keyRead();
+		}
+	}
+
+	/**
+	 * Run the query of a {@link KeyLookup}.
+	 */
+	public void lookUpKeys(RepeatableAction lookup) throws SQLException {
+		this.lookingUpKeys = true;
+		try {
+			lookup.run();
+		}
+		finally {
+			this.lookingUpKeys = false;
 		}
 	}
 

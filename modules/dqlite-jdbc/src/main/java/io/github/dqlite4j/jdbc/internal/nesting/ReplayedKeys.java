@@ -25,7 +25,13 @@ final class ReplayedKeys {
 
 	private final Map<String, Optional<Target>> targets = new HashMap<>();
 
-	ReplayedKeys(Exchanges exchanges) {
+	private final KeyOrder order;
+
+	private final Map<Step, KeyLookup> lookups;
+
+	ReplayedKeys(Exchanges exchanges, KeyOrder order, Map<Step, KeyLookup> lookups) {
+		this.order = order;
+		this.lookups = lookups;
 		this.exchanges = exchanges;
 	}
 
@@ -41,9 +47,12 @@ final class ReplayedKeys {
 		Table table = target.table();
 		Map<String, UnaryOperator<String>> values = new LinkedHashMap<>();
 		Long first = firstId(step, table);
-		if (first != null && areFree(table, first, first + step.count() - 1)) {
+		if (first != null && InsertText.hasFixedRows(sql) && areFree(table, first, first + step.count() - 1)) {
 			values.put(table.columns().get(0), InsertText.unlessGiven("row_number() OVER () - 1 + " + first));
 			step.replayedKey(first + step.count() - 1);
+		}
+		else {
+			this.order.renumbered(name);
 		}
 		if (step.count() == 1 && !InsertText.readsRows(sql)) {
 			// a default such as gen_random_uuid() or now()
@@ -68,7 +77,7 @@ final class ReplayedKeys {
 		return target != null && target.table().rowid() == Table.Rowid.COUNTED && firstId(step, target.table()) == null;
 	}
 
-	private static @Nullable Long firstId(Step step, Table table) {
+	private @Nullable Long firstId(Step step, Table table) {
 		Response.Result result = step.result();
 		if (table.rowid() == Table.Rowid.NONE) {
 			return null;
@@ -79,9 +88,13 @@ final class ReplayedKeys {
 		return (returned(step, table.columns().get(0)) instanceof Long id) ? id : null;
 	}
 
-	private static @Nullable Object returned(Step step, String column) {
+	private @Nullable Object returned(Step step, String column) {
+		KeyLookup lookup = this.lookups.get(step);
+		if (lookup != null) {
+			return lookup.value(step, column);
+		}
 		RowsDigest rows = step.rows();
-		return (rows != null) ? rows.firstValue(InsertText.returnedAt(step.statement().sql(), rows.labels(), column))
+		return (rows != null) ? rows.value(0, InsertText.returnedAt(step.statement().sql(), rows.labels(), column))
 				: null;
 	}
 
@@ -97,8 +110,9 @@ final class ReplayedKeys {
 		String name = table.id().name();
 		String neverGiven = (table.rowid() != Table.Rowid.COUNTED) ? "1" : IdentityGaps.isAhead(name, first) + " OR "
 				+ IdentityGaps.areSkipped(name, first, last, this.exchanges.session().term());
+		long end = this.order.matters(name) ? Long.MAX_VALUE : last;
 		return first > 0 && holds("(" + neverGiven + ") AND NOT EXISTS (SELECT 1 FROM " + table.quoted() + " WHERE "
-				+ table.column(0) + " BETWEEN " + first + " AND " + last + ")");
+				+ table.column(0) + " BETWEEN " + first + " AND " + end + ")");
 	}
 
 	/**
@@ -107,7 +121,8 @@ final class ReplayedKeys {
 	void retake(Bookkeeping taking) throws IOException, EngineException, NotRepeatableException {
 		Target target = target(taking.table());
 		if (target == null || !areFree(target.table(), taking.firstId(), taking.lastId())) {
-			throw new NotRepeatableException("another transaction has taken its IDs of " + taking.table());
+			throw new NotRepeatableException(
+					"it can't keep its IDs of " + taking.table() + ", into which another transaction has inserted");
 		}
 		if (holds(IdentityGaps.isAhead(target.table().id().name(), taking.firstId()))) {
 			taking.repeat(this.exchanges);

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.nesting;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -17,11 +18,11 @@ final class RowsDigest implements Consumer<RowBatch> {
 	 */
 	private static final int MAX_KEPT = 64;
 
-	private final boolean keepsFirstRow;
+	private final int rowsToKeep;
 
 	private List<String> labels = List.of();
 
-	private @Nullable Object @Nullable [] firstRow;
+	private final List<@Nullable Object[]> kept = new ArrayList<>();
 
 	private long sum;
 
@@ -31,11 +32,11 @@ final class RowsDigest implements Consumer<RowBatch> {
 
 	/**
 	 * Create a checksum.
-	 * @param keepsFirstRow whether to keep the short values of the first row, among which
-	 * are the generated keys of a write
+	 * @param rowsToKeep of how many rows to keep the short values, among which are the
+	 * generated keys of a write
 	 */
-	RowsDigest(boolean keepsFirstRow) {
-		this.keepsFirstRow = keepsFirstRow;
+	RowsDigest(int rowsToKeep) {
+		this.rowsToKeep = rowsToKeep;
 	}
 
 	@Override
@@ -44,7 +45,7 @@ final class RowsDigest implements Consumer<RowBatch> {
 		try {
 			while (cursor.next()) {
 				this.sum = cursor.checksum(this.sum);
-				if (this.rows++ == 0 && this.keepsFirstRow) {
+				if (this.rows++ < this.rowsToKeep) {
 					keep(cursor);
 				}
 			}
@@ -67,7 +68,7 @@ final class RowsDigest implements Consumer<RowBatch> {
 				default -> null;
 			};
 		}
-		this.firstRow = values;
+		this.kept.add(values);
 	}
 
 	List<String> labels() {
@@ -75,10 +76,10 @@ final class RowsDigest implements Consumer<RowBatch> {
 	}
 
 	/**
-	 * Return a value of the first row, or {@code null} if it was not kept.
+	 * Return a value, or {@code null} if it was not kept.
 	 */
-	@Nullable Object firstValue(int column) {
-		return (this.firstRow != null && column >= 0) ? this.firstRow[column] : null;
+	@Nullable Object value(int row, int column) {
+		return (row < this.kept.size() && column >= 0) ? this.kept.get(row)[column] : null;
 	}
 
 	long rows() {

@@ -21,7 +21,7 @@ final class Step {
 
 	private SqlStatement statement;
 
-	private final Parameters parameters;
+	private Parameters parameters;
 
 	private final boolean locked;
 
@@ -36,6 +36,8 @@ final class Step {
 	private @Nullable Long replayedKey;
 
 	private boolean keyRead;
+
+	private boolean keyLookup;
 
 	private Footprint footprint = Footprint.UNKNOWN;
 
@@ -97,6 +99,10 @@ final class Step {
 
 	Parameters parameters() {
 		return this.parameters;
+	}
+
+	void parameters(Parameters parameters) {
+		this.parameters = parameters;
 	}
 
 	void schemaVersion(int version) {
@@ -193,7 +199,7 @@ final class Step {
 	}
 
 	void told(RowStream stream) {
-		RowsDigest digest = new RowsDigest(changesRows());
+		RowsDigest digest = new RowsDigest(this.keyLookup ? Recording.MAX_ROWS : changesRows() ? 1 : 0);
 		stream.observe(digest);
 		this.rows = digest;
 	}
@@ -254,6 +260,17 @@ final class Step {
 	 */
 	boolean isKeyRead() {
 		return this.keyRead;
+	}
+
+	void keyLookup(boolean keyLookup) {
+		this.keyLookup = keyLookup;
+	}
+
+	/**
+	 * Return whether it is the query of a {@link KeyLookup}.
+	 */
+	boolean isKeyLookup() {
+		return this.keyLookup;
 	}
 
 	Footprint footprint() {

@@ -162,7 +162,7 @@ final class PreparedBatch {
 		if (cause != null) {
 			throw RewrittenBatch.failed(counts, cause);
 		}
-		this.keys.lookUp(this.executor);
+		this.executor.lookUpKeys(() -> this.keys.lookUp(this.executor));
 		return counts;
 	}
 
