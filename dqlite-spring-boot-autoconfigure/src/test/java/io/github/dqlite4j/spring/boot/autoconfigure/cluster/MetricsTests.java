@@ -135,7 +135,7 @@ class MetricsTests {
 					counts.replayRefused(FailoverCounts.Refusal.TOO_LARGE);
 				}
 				assertThat(counters).map(FunctionCounter::count).isEqualTo(expected);
-				String page = Files.readString(Path.of("../docs/monitoring.md"));
+				String page = Files.readString(Path.of("../docs/failover.md"));
 				assertThat(meters.get("dqlite.failover.replays.refused").meters())
 					.allSatisfy((meter) -> assertThat(page).contains("`" + meter.getId().getTag("reason") + "`"));
 			});
