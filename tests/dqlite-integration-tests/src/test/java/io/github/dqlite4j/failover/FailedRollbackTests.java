@@ -49,7 +49,7 @@ class FailedRollbackTests {
 	@Test
 	void writesOfTheNextBorrowerAreCommitted() throws SQLException {
 		try (HikariDataSource pool = new HikariDataSource()) {
-			pool.setJdbcUrl(this.url);
+			pool.setJdbcUrl(this.url + "&replay=false");
 			pool.setMaximumPoolSize(1);
 			Connection first = pool.getConnection();
 			first.setAutoCommit(false);
