@@ -188,6 +188,7 @@ class RefusedReplayTests extends ReplayCluster {
 		changeLeader();
 		assertCommitRefused(Refusal.OTHER_CONNECTION);
 		assertThatExceptionOfType(SQLTransactionRollbackException.class).isThrownBy(outer::commit);
+		assertThat(counts().refusals(Refusal.OTHER_CONNECTION)).isEqualTo(2);
 	}
 
 	@Test

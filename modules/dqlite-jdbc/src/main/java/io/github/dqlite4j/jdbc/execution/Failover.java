@@ -129,6 +129,16 @@ final class Failover {
 		}
 	}
 
+	/**
+	 * Count the failure of a transaction that has stepped aside, if a failover is its
+	 * cause.
+	 */
+	void lostWhileAside(Exception loss) {
+		if ((loss instanceof IOException || loss instanceof EngineException) && isAccident(loss, Deadline.NEVER)) {
+			refused(Refusal.OTHER_CONNECTION, null);
+		}
+	}
+
 	private void refused(Refusal reason, @Nullable String clause) {
 		this.sessions.cluster().failovers().replayRefused(reason);
 		this.refusal = clause;

@@ -426,7 +426,8 @@ final class Nesting {
 				|| cause instanceof EngineException ex && !ex.kind().endsSession();
 	}
 
-	private static SQLException restart(Exception cause) {
+	private SQLException restart(Exception cause) {
+		this.transaction.failover().lostWhileAside(cause);
 		String why = (cause instanceof EngineException ex && ex.kind().isLossOfLeader())
 				? ", because the leader has changed meanwhile, which has ended its lock. The node said" : "";
 		return SqlExceptions.restart(
