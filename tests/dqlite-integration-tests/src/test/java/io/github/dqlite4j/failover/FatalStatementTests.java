@@ -77,6 +77,14 @@ class FatalStatementTests {
 		Sql.execute(this.url, "CREATE TABLE t (a TEXT)", "INSERT INTO t VALUES ('sound')");
 	}
 
+	/**
+	 * Each call then reaches one node, so that others can come between two losses.
+	 */
+	private void startClusterWithoutReplay() throws Exception {
+		startCluster();
+		this.url += "?replay=false";
+	}
+
 	@AfterEach
 	void closeRelays() throws IOException {
 		for (Relay<Trap> relay : this.relays) {
@@ -139,7 +147,7 @@ class FatalStatementTests {
 
 	@Test
 	void valueThatEndsNodesInTransactionsDoesNotStopOtherValues() throws Exception {
-		startCluster();
+		startClusterWithoutReplay();
 		assertThat(failureOf(() -> change("fatal")).getSQLState()).isEqualTo("40001");
 		change("sound");
 		assertThat(failureOf(() -> change("fatal")).getSQLState()).isEqualTo("58000");
@@ -149,6 +157,17 @@ class FatalStatementTests {
 		assertThat(this.ended).hasSize(2);
 		assertThat(Sql.rows(this.url, "SELECT a FROM t")).containsExactly("sound", "before", "sound", "before",
 				"other");
+	}
+
+	@Test
+	void replayCarriesAStatementToOneMoreNode() throws Exception {
+		startCluster();
+		change("sound");
+		assertThat(failureOf(() -> change("fatal")).getSQLState()).isEqualTo("58000");
+		restartTwoEndedNodes();
+		assertThat(failureOf(() -> change("fatal")).getSQLState()).isEqualTo("58000");
+		change("other");
+		assertThat(this.ended).hasSize(2);
 	}
 
 	@Test
@@ -177,7 +196,7 @@ class FatalStatementTests {
 
 	@Test
 	void twoKillsInARowDoNotStopOtherValuesOfATextThatHasWorked() throws Exception {
-		startCluster();
+		startClusterWithoutReplay();
 		change("sound");
 		assertThat(failureOf(() -> change("fatal 1")).getSQLState()).isEqualTo("40001");
 		assertThat(failureOf(() -> change("fatal 2")).getSQLState()).isEqualTo("40001");
@@ -188,7 +207,7 @@ class FatalStatementTests {
 
 	@Test
 	void statementThatHasWorkedWithTheSameValuesIsRefusedAfterTheThirdNode() throws Exception {
-		startCluster();
+		startClusterWithoutReplay();
 		change("usual");
 		// only in a request, and not in the rows that the nodes send each other
 		this.fatalWords = List.of("INSERT INTO t (a)");
@@ -202,7 +221,7 @@ class FatalStatementTests {
 
 	@Test
 	void batchThatEndsNodesIsRefusedAlthoughOthersAreAnswered() throws Exception {
-		startCluster();
+		startClusterWithoutReplay();
 		assertThat(failureOf(() -> insertBatch("fatal")).getSQLState()).isEqualTo("40001");
 		insertBatch("sound");
 		assertThat(failureOf(() -> insertBatch("fatal")).getSQLState()).isEqualTo("58000");
