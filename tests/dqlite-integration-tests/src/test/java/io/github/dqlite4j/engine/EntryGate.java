@@ -27,14 +27,18 @@ final class EntryGate implements Relay.Link {
 
 	private final AtomicLong passed = new AtomicLong();
 
-	private volatile boolean closed;
+	private volatile int largestAllowed = Integer.MAX_VALUE;
 
 	void close() {
-		this.closed = true;
+		openUpTo(-1);
 	}
 
 	void open() {
-		this.closed = false;
+		openUpTo(Integer.MAX_VALUE);
+	}
+
+	void openUpTo(int entryBytes) {
+		this.largestAllowed = entryBytes;
 	}
 
 	/**
@@ -65,7 +69,7 @@ final class EntryGate implements Relay.Link {
 				largest = Math.max(largest, entry);
 			}
 			ByteBuffer entries = read(sender, length);
-			if (count == 0 || !this.closed) {
+			if (count == 0 || largest <= this.largestAllowed) {
 				this.passed.accumulateAndGet(largest, Math::max);
 				node.write(ByteBuffer.allocate(preamble.capacity() + header.capacity() + length)
 					.put(preamble)

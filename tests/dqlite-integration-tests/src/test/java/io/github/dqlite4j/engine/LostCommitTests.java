@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
 import io.github.dqlite4j.client.Cluster;
@@ -30,6 +31,7 @@ import io.github.dqlite4j.client.net.NodeConnector;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.protocol.NodeInfo;
 import io.github.dqlite4j.protocol.NodeRole;
+import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
 import io.github.dqlite4j.protocol.RowBatch;
@@ -354,6 +356,46 @@ class LostCommitTests {
 		}
 	}
 
+	@Test
+	void leaderThatCannotCommitTellsNoOutcome() throws Exception {
+		useSharedCluster();
+		try (Session lost = openSession("lost")) {
+			gate.close();
+			assertThat(outcome(lost, Duration.ZERO)).isInstanceOf(Resolution.Unknown.class);
+			gate.open();
+			assertThat(outcome(lost, Awaiting.DEADLINE)).isInstanceOf(Resolution.Never.class);
+		}
+	}
+
+	@Test
+	void commitThatHasNoEntryYetIsNotCalledLost() throws Exception {
+		useSharedCluster();
+		try (Session lost = openSession("gathered")) {
+			gate.close();
+			transaction("sent", "INSERT INTO t VALUES (2, 0)");
+			RequestTrap.start(() -> lost.execute("INSERT INTO t VALUES (3, randomblob(100000))", Parameters.NONE,
+					Deadline.within(Awaiting.DEADLINE)));
+			awaitCommit(this.node, "gathered");
+			Future<Resolution> early = RequestTrap.start(() -> outcome(lost, Duration.ZERO));
+			// a barrier that did not wait for the commit would be in the log by then, and
+			// pass
+			Awaiting.holdsWithin(Duration.ofSeconds(1), early::isDone);
+			gate.openUpTo(50_000);
+			assertThat(early.get()).isInstanceOf(Resolution.Unknown.class);
+			gate.open();
+			assertThat(outcome(lost, Awaiting.DEADLINE)).isInstanceOf(Resolution.Applied.class);
+		}
+	}
+
+	private Session openSession(String name) throws Exception {
+		return new Cluster(DqliteUrl.parse(this.node.url() + "?leaderTimeout=4m&applicationName=" + name))
+			.openSession(Deadline.within(Awaiting.DEADLINE));
+	}
+
+	private static Resolution outcome(Session lost, Duration patience) {
+		return lost.outcomeAfter(lost.appliedIndex(), Deadline.within(patience));
+	}
+
 	private void startWithClosedGate() throws Exception {
 		useSharedCluster();
 		gate.close();
@@ -466,13 +508,17 @@ class LostCommitTests {
 			}
 		});
 		new Thread(outcome).start();
+		awaitCommit(database, name);
+		return outcome;
+	}
+
+	private static void awaitCommit(WatchedNode database, String name) {
 		Awaiting.until(name + " commits",
 				() -> database.administration()
 					.connections(database.address())
 					.stream()
 					.anyMatch((connection) -> connection.client().startsWith(name + ",")
 							&& connection.state().equals("committing")));
-		return outcome;
 	}
 
 	/**

@@ -6,10 +6,16 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.sql.SQLTransactionRollbackException;
+import java.sql.Statement;
+import java.util.List;
 
+import io.github.dqlite4j.client.ClusterAdministration;
 import io.github.dqlite4j.client.internal.FailoverCounts.Refusal;
+import io.github.dqlite4j.client.internal.OpenConnection;
+import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.internal.nesting.Recording;
+import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,6 +46,8 @@ class RefusedReplayTests extends ReplayCluster {
 			UPDATE counter SET n = n + 1                       | ALTER TABLE counter ALTER n TYPE NUMERIC(9, 2)
 			""")
 	void differentResult(String statement, String interference) throws Exception {
+		// once the driver knows the tables, it records no query of the schema
+		run(WRITE, statement, "ROLLBACK");
 		run(WRITE, statement);
 		changeLeader();
 		meanwhile(interference);
@@ -271,6 +279,51 @@ class RefusedReplayTests extends ReplayCluster {
 		run("INSERT INTO token DEFAULT VALUES RETURNING substr(code, 1, 20) AS code");
 		changeLeader();
 		assertCommitRefused(Refusal.DIFFERENT_RESULT);
+	}
+
+	@Test
+	void foreignKeysThatWereDeferredBeforeItBegan() throws Exception {
+		this.connection.setAutoCommit(true);
+		run("PRAGMA defer_foreign_keys = ON");
+		this.connection.setAutoCommit(false);
+		run(WRITE);
+		changeLeader();
+		assertCommitRefused(Refusal.DDL);
+	}
+
+	@Test
+	void refusedReplayFreesTheLockAtOnce() throws Exception {
+		run(WRITE, "SELECT n FROM counter");
+		changeLeader();
+		meanwhile("UPDATE counter SET n = 1");
+		assertThatExceptionOfType(SQLTransactionRollbackException.class).isThrownBy(() -> run(WRITE));
+		assertThat(stored("DELETE FROM part RETURNING name")).isEmpty();
+	}
+
+	@Test
+	void endedByTheNode() throws Exception {
+		begin("applicationName=ended");
+		run(WRITE);
+		NodeAddress leader = NodeAddress.parse(this.proxied.cluster().leader().address());
+		ClusterAdministration operator = new ClusterAdministration(List.of(leader), Awaiting.DEADLINE);
+		for (OpenConnection open : operator.connections(leader)) {
+			if (open.client().startsWith("ended,")) {
+				operator.endConnection(leader, open.id());
+			}
+		}
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run(WRITE));
+		assertThat(counts().replays()).isZero();
+	}
+
+	@Test
+	void cancelIsNoFailover() throws Exception {
+		run(WRITE);
+		Statement statement = this.connection.createStatement();
+		statement.executeQuery("SELECT zeroblob(10000) FROM generate_series(1, 100000)");
+		statement.cancel();
+		assertThatExceptionOfType(SQLException.class).isThrownBy(this.connection::commit)
+			.withMessageNotContaining("replayed");
+		assertThat(stored("SELECT name FROM part")).isEmpty();
 	}
 
 	@Test
