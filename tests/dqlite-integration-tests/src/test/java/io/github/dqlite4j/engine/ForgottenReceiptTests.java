@@ -60,7 +60,7 @@ class ForgottenReceiptTests {
 
 	private final Deadline deadline = Deadline.within(Awaiting.DEADLINE);
 
-	private NodeProcess node;
+	private volatile NodeProcess node;
 
 	private Relay<Relay.Link> relay;
 
@@ -76,7 +76,8 @@ class ForgottenReceiptTests {
 	}
 
 	@AfterEach
-	void closeRelay() throws IOException {
+	void stop() throws IOException {
+		this.node.close();
 		this.relay.close();
 	}
 
@@ -88,7 +89,10 @@ class ForgottenReceiptTests {
 			write(TRAILING / 2);
 			Awaiting.until("a snapshot has the commit",
 					() -> files("snapshot-\\d+-(\\d+)-\\d+").anyMatch((last) -> last > index));
-			restart();
+			this.node.kill();
+			// with the default threshold, no further snapshot compacts the log before the
+			// driver asks
+			this.node = NodeProcess.launch(this.node.directory(), "--address", this.node.address()).awaitReady();
 		}, () -> insert(""));
 		assertThat(Sql.rows(this.url, "SELECT v FROM t")).containsExactly("a");
 	}

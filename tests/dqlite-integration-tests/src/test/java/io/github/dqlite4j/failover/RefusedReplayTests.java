@@ -321,8 +321,7 @@ class RefusedReplayTests extends ReplayCluster {
 		Statement statement = this.connection.createStatement();
 		statement.executeQuery("SELECT zeroblob(10000) FROM generate_series(1, 100000)");
 		statement.cancel();
-		assertThatExceptionOfType(SQLException.class).isThrownBy(this.connection::commit)
-			.withMessageNotContaining("replayed");
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run(WRITE)).withMessageNotContaining("replayed");
 		assertThat(stored("SELECT name FROM part")).isEmpty();
 	}
 
