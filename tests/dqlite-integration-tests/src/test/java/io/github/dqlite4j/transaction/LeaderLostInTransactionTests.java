@@ -18,8 +18,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * The leader changes during a transaction, which is lost with it. The driver must not
- * send later statements to the new leader, where they would commit immediately.
+ * The leader changes during a transaction that is not replayed. The driver must not send
+ * later statements to the new leader, where they would commit immediately.
  */
 @Tag("slow")
 class LeaderLostInTransactionTests {
@@ -48,7 +48,7 @@ class LeaderLostInTransactionTests {
 	}
 
 	private static void assertRejectedAfter(ClusterProcesses cluster, LeaderChange change) throws Exception {
-		String url = cluster.url("db");
+		String url = cluster.url("db") + "?replay=false";
 		try (Connection connection = DriverManager.getConnection(url);
 				Statement statement = connection.createStatement()) {
 			statement.executeUpdate("CREATE TABLE t (a)");

@@ -154,7 +154,7 @@ class InterruptedVersionsTests {
 				}
 			});
 			assertThat(connection.unwrap(Versions.class).commit(AUTHOR, "in doubt")).isPresent();
-			assertThat(commits).hasValue(2);
+			assertThat(commits).hasValue(1);
 			assertThat(rows(connection, "SELECT message FROM dolt_log LIMIT 2")).containsExactly("in doubt", "begin");
 		}
 	}
