@@ -110,9 +110,34 @@ class RefusedReplayTests extends ReplayCluster {
 
 	@Test
 	void ownRowsWouldChangeTheirOrder() throws Exception {
-		run("INSERT INTO item (name) SELECT 'copy ' || id FROM counter");
+		run("INSERT INTO item (name) VALUES ('a'), ('b') ON CONFLICT DO NOTHING");
 		insertItem("last");
 		assertRefusedAfterAnotherInsert();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "BIGSERIAL PRIMARY KEY", "BIGINT PRIMARY KEY DEFAULT nextval('numbers')",
+			"TIMESTAMPTZ DEFAULT now()" })
+	void historyWouldHaveTheNewestBalanceInAnOlderRow(String key) throws Exception {
+		meanwhile("CREATE SEQUENCE numbers", "CREATE TABLE history (id " + key + ", balance INT)");
+		String[] booking = { "UPDATE counter SET n = n + 1 WHERE id = 1",
+				"INSERT INTO history (balance) VALUES ((SELECT n FROM counter WHERE id = 1)) RETURNING id" };
+		run(booking);
+		changeLeader();
+		meanwhile(booking);
+		assertCommitRefused(Refusal.DIFFERENT_RESULT);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "BEGIN DEFERRED; INSERT INTO line (n) VALUES (1)",
+			"INSERT INTO line (n) SELECT id FROM counter ORDER BY n RETURNING id" })
+	void valueOfASequenceCouldMislead(String statements) throws Exception {
+		meanwhile("CREATE SEQUENCE numbers",
+				"CREATE TABLE line (id BIGINT PRIMARY KEY DEFAULT nextval('numbers'), n INT)");
+		run(statements.split(";"));
+		changeLeader();
+		meanwhile("INSERT INTO line (n) VALUES (0)", "UPDATE counter SET n = -id");
+		assertCommitRefused(Refusal.DIFFERENT_RESULT);
 	}
 
 	private void assertRefusedAfterAnotherInsert() throws Exception {

@@ -171,18 +171,18 @@ class TransactionReplayTests extends ReplayCluster {
 
 	@Test
 	void writesMayQueryOtherTables() throws Exception {
-		long id = insertItem("mine");
-		run("INSERT INTO part SELECT " + id + ", 'part ' || id FROM counter",
-				"UPDATE item SET name = (SELECT max(p.name) FROM part p WHERE p.item = item.id) WHERE id = " + id);
+		long id = Sql.number(this.connection,
+				"INSERT INTO item (name) VALUES ((SELECT 'of ' || id FROM counter WHERE id = 2)) RETURNING id");
+		run("INSERT INTO part SELECT " + id + ", 'part ' || id FROM counter");
 		changeLeader();
 		meanwhile("INSERT INTO item (name) VALUES ('other')");
 		this.connection.commit();
-		assertThat(stored("SELECT name FROM item ORDER BY id")).containsExactly("part 2", "other");
+		assertThat(stored("SELECT name FROM item ORDER BY id")).containsExactly("of 2", "other");
 	}
 
 	@Test
 	void ownRowsKeepTheirOrder() throws Exception {
-		run("INSERT INTO item (name) VALUES ('first')");
+		run("INSERT INTO item (name) SELECT 'first' FROM counter WHERE id = 1");
 		insertItem("second");
 		changeLeader();
 		meanwhile("INSERT INTO item (name) VALUES ('other')");

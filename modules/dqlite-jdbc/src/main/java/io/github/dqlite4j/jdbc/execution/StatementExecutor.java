@@ -186,6 +186,7 @@ public final class StatementExecutor {
 		if (!this.autoCommit || this.transaction.isActive()) {
 			prepareContext(TransactionClock.QUERY, deadline);
 		}
+		this.recording.clockUsed();
 		return this.transaction.isActive() ? this.transaction.clock().time(this.retry, this.sessions, deadline) : null;
 	}
 
@@ -369,6 +370,15 @@ public final class StatementExecutor {
 	 */
 	public void lookUpKeys(RepeatableAction lookup) throws SQLException {
 		this.recording.lookUpKeys(lookup);
+	}
+
+	/**
+	 * Note that the connection has taken a value of a sequence.
+	 */
+	public void sequenceUsed() {
+		if (!this.autoCommit || this.transaction.isActive()) {
+			this.recording.sequenceUsed();
+		}
 	}
 
 	/**

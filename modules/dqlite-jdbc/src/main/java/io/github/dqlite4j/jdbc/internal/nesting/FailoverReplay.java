@@ -28,7 +28,7 @@ public final class FailoverReplay {
 
 	private final boolean countersRead;
 
-	private final boolean isolated;
+	private final Recording recording;
 
 	/**
 	 * The lookups by their queries and their inserts.
@@ -48,7 +48,7 @@ public final class FailoverReplay {
 	public FailoverReplay(Recording recording) throws NotRepeatableException {
 		this.steps = recording.stepsToReplay();
 		this.countersRead = recording.areCountersRead();
-		this.isolated = recording.isIsolated();
+		this.recording = recording;
 		boolean inserted = false;
 		for (int i = 0; i < this.steps.size(); i++) {
 			Step step = this.steps.get(i);
@@ -63,7 +63,7 @@ public final class FailoverReplay {
 		}
 	}
 
-	private static void requireReplayable(Step step, boolean followsInsert) throws NotRepeatableException {
+	private void requireReplayable(Step step, boolean followsInsert) throws NotRepeatableException {
 		SqlStatement statement = step.statement();
 		Bookkeeping bookkeeping = step.bookkeeping();
 		if (step.action() != null || Survey.writesVersions(step)) {
@@ -76,6 +76,10 @@ public final class FailoverReplay {
 			throw new NotRepeatableException(Refusal.OPEN_RESULT, "one of its results has arrived only in part");
 		}
 		Survey.requireOwnCounters(step, followsInsert);
+		if (this.recording.hasUsedSequence() && step.insertedTable() != null && step.rows() != null
+				&& !InsertText.hasFixedRows(step.original().sql(), true)) {
+			throw new NotRepeatableException(step, "may give its keys to other rows now");
+		}
 	}
 
 	/**
@@ -88,8 +92,9 @@ public final class FailoverReplay {
 	 */
 	public void run(Exchanges exchanges, KeyListener listener)
 			throws IOException, EngineException, NotRepeatableException {
-		ReplayedKeys keys = new ReplayedKeys(exchanges, new KeyOrder(this.steps, this.isolated, exchanges),
-				this.lookups);
+		KeyOrder order = new KeyOrder(this.steps, this.recording.isIsolated(), exchanges);
+		order.requireHarmless(this.recording);
+		ReplayedKeys keys = new ReplayedKeys(exchanges, order, this.lookups);
 		Map<Step, Response.Result> moved = new LinkedHashMap<>();
 		for (int i = 0; i < this.steps.size(); i++) {
 			Step step = this.steps.get(i);
@@ -155,7 +160,8 @@ public final class FailoverReplay {
 			throw new NotRepeatableException(step, "changes " + repeated.count() + " rows now, not " + step.count());
 		}
 		if (!step.hasSameRows(repeated)) {
-			throw new NotRepeatableException(step, "returns other rows now");
+			throw new NotRepeatableException(step, (step.insertedTable() != null)
+					? "can't keep the keys or other values that it has returned" : "returns other rows now");
 		}
 		return repeated;
 	}
@@ -171,8 +177,7 @@ public final class FailoverReplay {
 			return null;
 		}
 		if (isKeyRead(step)) {
-			throw new NotRepeatableException(step,
-					"can't keep the key " + before.lastInsertId() + " after the inserts of other transactions");
+			throw new NotRepeatableException(step, "can't keep the key " + before.lastInsertId());
 		}
 		return now;
 	}

@@ -107,8 +107,10 @@ final class InsertText {
 	/**
 	 * Return whether it is certain which row gets which key. It is not if the rows come
 	 * from a table, or if a conflict may leave out some of them.
+	 * @param told whether the application was told the keys. If not, it is enough that no
+	 * row is left out
 	 */
-	static boolean hasFixedRows(String sql) {
+	static boolean hasFixedRows(String sql, boolean told) {
 		SqlTokens tokens = new SqlTokens(sql);
 		skipTarget(tokens);
 		boolean ignores = SqlTokens.all(sql.substring(0, tokens.start()))
@@ -116,10 +118,10 @@ final class InsertText {
 			.anyMatch((token) -> token.is("IGNORE"));
 		boolean several = false;
 		while (!tokens.isAtEnd() && !tokens.isAt("ON", "CONFLICT") && !tokens.isAt("RETURNING")) {
-			if (tokens.isAt("FROM")) {
+			if (told && tokens.isAt("FROM")) {
 				return false;
 			}
-			several |= tokens.is(',') || tokens.isAt("UNION");
+			several |= tokens.is(',') || tokens.isAt("UNION") || tokens.isAt("FROM");
 			tokens.skipOne();
 		}
 		return !several || !ignores && !tokens.isAt("ON", "CONFLICT");

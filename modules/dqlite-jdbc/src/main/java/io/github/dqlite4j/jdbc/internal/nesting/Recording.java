@@ -70,6 +70,10 @@ public final class Recording {
 
 	private boolean countersRead;
 
+	private boolean sequenceUsed;
+
+	private boolean clockUsed;
+
 	private boolean isolated;
 
 	private boolean locked;
@@ -126,6 +130,8 @@ public final class Recording {
 		this.isolated = false;
 		this.explicitLock = false;
 		this.countersRead = false;
+		this.sequenceUsed = false;
+		this.clockUsed = false;
 		this.replayRefusal = null;
 		this.length = 0;
 		this.refusal = null;
@@ -322,6 +328,29 @@ public final class Recording {
 
 	boolean areCountersRead() {
 		return this.countersRead;
+	}
+
+	/**
+	 * Note that this transaction, or the one that is about to begin, has got a value of a
+	 * sequence.
+	 */
+	public void sequenceUsed() {
+		this.sequenceUsed = true;
+	}
+
+	boolean hasUsedSequence() {
+		return this.sequenceUsed;
+	}
+
+	/**
+	 * Note that a statement gets the time of the transaction.
+	 */
+	public void clockUsed() {
+		this.clockUsed = isRecording();
+	}
+
+	boolean hasUsedClock() {
+		return this.clockUsed;
 	}
 
 	/**

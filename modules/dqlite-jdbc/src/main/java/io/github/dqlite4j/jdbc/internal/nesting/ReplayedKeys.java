@@ -47,7 +47,8 @@ final class ReplayedKeys {
 		Table table = target.table();
 		Map<String, UnaryOperator<String>> values = new LinkedHashMap<>();
 		Long first = firstId(step, table);
-		if (first != null && InsertText.hasFixedRows(sql) && areFree(table, first, first + step.count() - 1)) {
+		if (first != null && InsertText.hasFixedRows(sql, step.rows() != null || step.isKeyRead())
+				&& areFree(table, first, first + step.count() - 1)) {
 			values.put(table.columns().get(0), InsertText.unlessGiven("row_number() OVER () - 1 + " + first));
 			step.replayedKey(first + step.count() - 1);
 		}

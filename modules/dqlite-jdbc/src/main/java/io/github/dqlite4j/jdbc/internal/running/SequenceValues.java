@@ -223,6 +223,7 @@ final class SequenceValues {
 			return new Block(0, 0);
 		}
 		long last = this.definitions.take(sequence, count, deadline);
+		this.executor.sequenceUsed();
 		this.taken.put(sequence.generation(), last);
 		this.lastTable = null;
 		this.lastValue = last;
