@@ -29,8 +29,8 @@ final class AcceptanceMain {
 
 	/**
 	 * Write the record.
-	 * @param args the class path of the release, the record, and the file of
-	 * {@link CaptureMain}
+	 * @param args the class path of the release, the record, the file of
+	 * {@link CaptureMain}, and the existing records, whose statements are left out
 	 */
 	public static void main(String[] args) throws Exception {
 		TimeZone.setDefault(Replay.ZONE);
@@ -39,12 +39,14 @@ final class AcceptanceMain {
 			.anyMatch((property) -> property.name.equals("strict"));
 		List<Script> scripts = new ArrayList<>();
 		Repetitions repetitions = new Repetitions();
-		for (Script captured : Script.read(Path.of(args[2]))) {
-			Script script = repetitions.removeFrom(captured);
-			scripts.add(script);
+		for (int i = 3; i < args.length; i++) {
+			Script.read(Path.of(args[i])).forEach(repetitions::removeFrom);
+		}
+		for (Script script : Script.read(Path.of(args[2]))) {
+			scripts.add(repetitions.removeFrom(script));
 			if (hasStrict) {
 				String options = "strict=true" + (script.options().isEmpty() ? "" : "&" + script.options());
-				scripts.add(new Script(script.test(), options, script.steps()));
+				scripts.add(repetitions.removeFrom(new Script(script.test(), options, script.steps())));
 			}
 		}
 		Replay replay = new Replay(driver, TIMEOUT_SECONDS);

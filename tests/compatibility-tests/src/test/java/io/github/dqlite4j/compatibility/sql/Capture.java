@@ -37,8 +37,9 @@ public final class Capture {
 
 	private static final Pattern NUMBER = Pattern.compile("\\d+");
 
-	/** Statements that are meant to take much time or memory. */
-	private static final Pattern LOAD = Pattern.compile("(?is)recursive.*<=? ?\\d{5}|(zero|random)blob\\((\\d{6}|\\?)");
+	/** Statements that are meant to take much time or memory, or never end. */
+	private static final Pattern LOAD = Pattern.compile(
+			"(?is)recursive.*<=? ?\\d{5}|union all select \\w+ \\+ 1 from \\w+\\)(?!.*limit)|(zero|random)blob\\((\\d{6}|\\?)");
 
 	private static final Pattern OPTION = Pattern.compile("(?<=[?&])(versions|declaredTypeGuard)=\\w+");
 
