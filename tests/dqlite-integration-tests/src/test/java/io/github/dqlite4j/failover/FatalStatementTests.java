@@ -110,7 +110,8 @@ class FatalStatementTests {
 	@Test
 	void writeIsRepeatedOnceAndThenRefused() throws Exception {
 		startCluster();
-		ThrowingCallable write = () -> Sql.execute(this.url + "?leaderTimeout=4m", "INSERT INTO t VALUES ('fatal')");
+		ThrowingCallable write = () -> Sql.execute(this.url + "?leaderTimeout=4m",
+				"INSERT INTO t (a) VALUES ('fatal')");
 		Future<?> restart = restartOnceTwoNodesHaveEnded();
 		SQLException failure = failureOf(write);
 		assertThat(failure.getSQLState()).isEqualTo("58000");
@@ -138,7 +139,7 @@ class FatalStatementTests {
 								() -> Sql.execute(connection, writes.get(number)));
 						return (failure != null) ? Long.parseLong(failure.getSQLState()) : 0L;
 					});
-			assertThat(states).containsExactly(0L, 58000L);
+			assertThat(states).containsExactly(0L, 40001L);
 		}
 		restart.get();
 		assertThat(Sql.rows(this.url, "SELECT a FROM t")).containsExactly("changed");
@@ -150,24 +151,27 @@ class FatalStatementTests {
 		startClusterWithoutReplay();
 		assertThat(failureOf(() -> change("fatal")).getSQLState()).isEqualTo("40001");
 		change("sound");
-		assertThat(failureOf(() -> change("fatal")).getSQLState()).isEqualTo("58000");
+		assertThat(failureOf(() -> change("fatal")).getSQLState()).isEqualTo("40001");
 		restartTwoEndedNodes();
+		assertThat(failureOf(() -> change("fatal")).getSQLState()).isEqualTo("58000");
 		change("other");
 		assertThat(failureOf(() -> change("fatal")).getSQLState()).isEqualTo("58000");
-		assertThat(this.ended).hasSize(2);
+		assertThat(this.ended).hasSize(3);
 		assertThat(Sql.rows(this.url, "SELECT a FROM t")).containsExactly("sound", "before", "sound", "before",
 				"other");
 	}
 
 	@Test
-	void replayCarriesAStatementToOneMoreNode() throws Exception {
+	void twoKillsDuringOneCallFailItButDoNotStopItsValues() throws Exception {
 		startCluster();
 		change("sound");
-		assertThat(failureOf(() -> change("fatal")).getSQLState()).isEqualTo("58000");
+		this.mostEnds.set(2);
+		SQLException failure = failureOf(() -> change("fatal"));
+		assertThat(failure.getSQLState()).isEqualTo("40001");
+		assertThat(failure.getMessage()).contains("two nodes in a row");
 		restartTwoEndedNodes();
-		assertThat(failureOf(() -> change("fatal")).getSQLState()).isEqualTo("58000");
-		change("other");
-		assertThat(this.ended).hasSize(2);
+		change("fatal");
+		assertThat(Sql.rows(this.url, "SELECT a FROM t")).containsOnlyOnce("fatal");
 	}
 
 	@Test
@@ -224,8 +228,9 @@ class FatalStatementTests {
 		startClusterWithoutReplay();
 		assertThat(failureOf(() -> insertBatch("fatal")).getSQLState()).isEqualTo("40001");
 		insertBatch("sound");
-		assertThat(failureOf(() -> insertBatch("fatal")).getSQLState()).isEqualTo("58000");
+		assertThat(failureOf(() -> insertBatch("fatal")).getSQLState()).isEqualTo("40001");
 		restartTwoEndedNodes();
+		assertThat(failureOf(() -> insertBatch("fatal")).getSQLState()).isEqualTo("58000");
 		insertBatch("other");
 	}
 

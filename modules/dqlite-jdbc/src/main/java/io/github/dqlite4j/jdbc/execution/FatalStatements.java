@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * The statements that an application needs most are the likeliest to be running when two
  * nodes are killed. So one more loss is excused for what has had answers. If
  * {@code INSERT INTO t VALUES (?)} has worked with 1, and two nodes are lost while it
- * runs with 2, only the value 2 is refused. A third node in a row gets all values
+ * runs with 2, that call fails with 40001. A third node in a row gets the statement
  * refused.
  */
 final class FatalStatements {
@@ -254,8 +254,22 @@ final class FatalStatements {
 		this.trials = List.of();
 		suspects.lost(keys(sent, this.parameters), failed, address.toString());
 		SQLException refusal = failed.isEmpty() ? null : refusal(sent, this.parameters);
-		return (refusal != null) ? SqlExceptions
-			.endsNodes("The dqlite node at " + address + " is lost. " + refusal.getMessage(), failure) : null;
+		if (refusal != null) {
+			return SqlExceptions.endsNodes("The dqlite node at " + address + " is lost. " + refusal.getMessage(),
+					failure);
+		}
+		return hasNewValuesOnTrial(sent, failed)
+				? SqlExceptions.restart("two nodes in a row were lost while they ran its statement", failure) : null;
+	}
+
+	/**
+	 * Return whether values that have never worked have met their second loss. They may
+	 * be fatal, so only the application may take them to a third node.
+	 */
+	private boolean hasNewValuesOnTrial(String sent, List<Trial> failed) {
+		String text = key(sent, this.parameters);
+		return this.arriving == null && failed.stream().anyMatch((trial) -> !trial.key().equals(text))
+				&& !this.answered.contains(text, sent, this.parameters);
 	}
 
 	/**
@@ -309,9 +323,8 @@ final class FatalStatements {
 		for (String key : keys(sql, parameters)) {
 			Losses losses = suspects.losses(key);
 			if (losses != null) {
-				boolean hasWorked = key.equals(text) ? this.answered.contains(text)
-						: this.answered.contains(text, sql, parameters);
-				found.add(new Trial(key, losses, hasWorked ? 1 : 0));
+
+				found.add(new Trial(key, losses, this.answered.contains(text) ? 1 : 0));
 			}
 		}
 		return found;

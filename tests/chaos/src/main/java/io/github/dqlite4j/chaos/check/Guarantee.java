@@ -8,11 +8,8 @@ import org.jspecify.annotations.Nullable;
  */
 public enum Guarantee {
 
-	/** An auto-commit write never fails. */
-	AUTO_COMMIT,
-
 	/**
-	 * A transaction on rows of its own survives one failure, since it is replayed once.
+	 * An auto-commit write, or a transaction on rows of its own, survives one failure.
 	 */
 	OWN_ROWS,
 
@@ -37,7 +34,7 @@ public enum Guarantee {
 			return Anomaly.IN_DOUBT;
 		}
 		boolean mayFail = switch (this) {
-			case AUTO_COMMIT -> false;
+
 			case OWN_ROWS -> !outage.isSingle();
 			case GENERATED_KEY -> !outage.isSingle() || outage.brokenConnections();
 			case SHARED_ROWS -> true;

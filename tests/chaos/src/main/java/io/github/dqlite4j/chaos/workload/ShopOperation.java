@@ -26,16 +26,16 @@ import io.github.dqlite4j.testing.Sql;
 enum ShopOperation {
 
 	/** Inserts a purchase and reads its generated key. */
-	INSERT(Mode.AUTOCOMMIT, Guarantee.AUTO_COMMIT, 1),
+	INSERT(Mode.AUTOCOMMIT, Guarantee.OWN_ROWS, 1),
 
 	/** Adds one to the visits of the own account. */
-	INCREMENT(Mode.AUTOCOMMIT, Guarantee.AUTO_COMMIT, 0),
+	INCREMENT(Mode.AUTOCOMMIT, Guarantee.OWN_ROWS, 0),
 
 	/** Inserts two purchases with {@code RETURNING}. */
-	RETURNING(Mode.AUTOCOMMIT, Guarantee.AUTO_COMMIT, 2),
+	RETURNING(Mode.AUTOCOMMIT, Guarantee.OWN_ROWS, 2),
 
 	/** Inserts a batch of purchases. */
-	BATCH(Mode.AUTOCOMMIT, Guarantee.AUTO_COMMIT, 3),
+	BATCH(Mode.AUTOCOMMIT, Guarantee.OWN_ROWS, 3),
 
 	/** Inserts a purchase, and a batch of items that refer to its generated key. */
 	PARENT_AND_CHILDREN(Mode.READ_COMMITTED, Guarantee.GENERATED_KEY, 1),

@@ -16,7 +16,6 @@ class GuaranteeTests {
 			SHARED_ROWS,   08007, 2, true,  IN_DOUBT
 			SHARED_ROWS,   08006, 2, false, NOTICED_FAILOVER
 			SHARED_ROWS,   40001, 1, false,
-			AUTO_COMMIT,   40001, 2, false, NOTICED_FAILOVER
 			OWN_ROWS,      40001, 1, false, NOTICED_FAILOVER
 			OWN_ROWS,      40001, 0, true,  NOTICED_FAILOVER
 			OWN_ROWS,      40001, 1, true,
