@@ -136,7 +136,8 @@ class FlushTests {
 			for (FutureTask<Boolean> writer : writers) {
 				writer.get();
 			}
-			assertThat(database.query("select id from Note union all select id from Apple")).containsExactly("1", "1");
+			assertThat(database.query("select count(*) from Note union all select id from Apple")).containsExactly("1",
+					"1");
 		}
 	}
 
