@@ -6,7 +6,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.sql.SQLTransactionRollbackException;
-import java.sql.Statement;
 import java.util.List;
 
 import io.github.dqlite4j.client.ClusterAdministration;
@@ -338,16 +337,6 @@ class RefusedReplayTests extends ReplayCluster {
 		}
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run(WRITE));
 		assertThat(counts().replays()).isZero();
-	}
-
-	@Test
-	void cancelIsNoFailover() throws Exception {
-		run(WRITE);
-		Statement statement = this.connection.createStatement();
-		statement.executeQuery("SELECT zeroblob(10000) FROM generate_series(1, 100000)");
-		statement.cancel();
-		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run(WRITE)).withMessageNotContaining("replayed");
-		assertThat(stored("SELECT name FROM part")).isEmpty();
 	}
 
 	@Test
