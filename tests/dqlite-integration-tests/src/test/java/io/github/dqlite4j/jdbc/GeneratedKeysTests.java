@@ -245,49 +245,32 @@ class GeneratedKeysTests {
 			statement.executeUpdate("insert into t (name) values ('a')");
 			statement.executeUpdate("insert or ignore into t (name) values ('a')", Statement.RETURN_GENERATED_KEYS);
 			assertThat(keys(statement)).isEmpty();
-			statement.executeUpdate("update t set code = 'z' where id < 0", Statement.RETURN_GENERATED_KEYS);
+			statement.executeUpdate("update t set code = 'z'", Statement.RETURN_GENERATED_KEYS);
 			assertThat(keys(statement)).isEmpty();
 		}
 	}
 
+	@Test
+	void updateReturnsKeysOnlyWithReturning() throws SQLException {
+		try (Statement statement = this.connection.createStatement()) {
+			statement.executeUpdate("insert into t (name) values ('a'), ('b') -- two", Statement.RETURN_GENERATED_KEYS);
+			assertThat(keys(statement)).containsExactly("id=1", "id=2");
+			assertThat(statement.executeUpdate("update t set code = 'z' -- all", new String[] { "unknown" }))
+				.isEqualTo(2);
+			assertThat(keys(statement)).isEmpty();
+			assertThat(statement.executeUpdate("update t set code = 'y' returning id", Statement.RETURN_GENERATED_KEYS))
+				.isEqualTo(2);
+			assertThat(keys(statement)).containsExactly("id=1", "id=2");
+		}
+	}
+
 	@ParameterizedTest
-	@ValueSource(strings = { "update t set code = 'z' where id > 1 -- the last",
-			"update or ignore main.\"t\" as x set code = 'z', name = 'y' where x.id = 2;",
-			"update t set code = o.name from t o where o.id = t.id - 1",
-			"with last as (select max(id) m from t) delete from t where id in (select m from last)",
-			"delete from t using t o where o.id = t.id - 1",
-			"update t set code = 'z', name = 'y' order by id desc limit 1" })
-	void returnsTheKeysOfChangedRows(String sql) throws SQLException {
-		Sql.execute(this.connection, "insert into t (name) values ('a'), ('b')");
+	@ValueSource(strings = { "update t set code = 'z'", "delete from t", "insert into t (name) values ('a'), ('b')" })
+	void refusesAnUnclosedComment(String sql) throws SQLException {
 		try (Statement statement = this.connection.createStatement()) {
-			assertThat(statement.executeUpdate(sql, Statement.RETURN_GENERATED_KEYS)).isOne();
-			assertThat(keys(statement)).containsExactly("id=2");
-		}
-	}
-
-	@Test
-	void batchOfUpdatesReturnsTheNamedColumns() throws SQLException {
-		Sql.execute(this.connection, "insert into t (name) values ('a'), ('b')");
-		try (PreparedStatement update = this.connection
-			.prepareStatement("update t set code = code || name where id = ?", new String[] { "code" })) {
-			for (int id = 1; id <= 3; id++) {
-				update.setInt(1, id);
-				update.addBatch();
-			}
-			assertThat(update.executeBatch()).containsExactly(1, 1, 0);
-			assertThat(keys(update)).containsExactly("code=c1a", "code=c1b");
-		}
-	}
-
-	@Test
-	void updatesAddNoKeysToThoseOfAnInsertOrForATableWithoutAny() throws SQLException {
-		Sql.execute(this.connection, "insert into t (name) values ('a')", "create virtual table words using fts5(word)",
-				"create table v (n int)");
-		try (Statement statement = this.connection.createStatement()) {
-			statement.execute(
-					"update words set word = 'a'; delete from v; update t set code = 'y'; insert into t (name) values ('b'); update t set code = 'z'",
-					Statement.RETURN_GENERATED_KEYS);
-			assertThat(keys(statement)).containsExactly("id=2");
+			assertThatExceptionOfType(SQLException.class)
+				.isThrownBy(() -> statement.executeUpdate(sql + " /* open; select 1", Statement.RETURN_GENERATED_KEYS))
+				.withMessageContaining("hides the rest");
 		}
 	}
 

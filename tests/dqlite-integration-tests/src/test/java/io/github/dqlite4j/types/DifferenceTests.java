@@ -119,6 +119,21 @@ class DifferenceTests {
 		});
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "delete from given, true, getGeneratedKeys: An UPDATE", "delete from given, false,",
+			"delete from given returning id, true," })
+	void missingKeysAreLoggedIfTheyAreRead(String sql, boolean read, String message) throws Throwable {
+		assertLogs(message, () -> {
+			try (Connection connection = DriverManager.getConnection(url);
+					Statement statement = connection.createStatement()) {
+				statement.executeUpdate(sql, Statement.RETURN_GENERATED_KEYS);
+				if (read) {
+					statement.getGeneratedKeys().close();
+				}
+			}
+		});
+	}
+
 	private static void assertLogs(String message, Executable work) throws Throwable {
 		Logger logger = (Logger) LoggerFactory.getLogger("io.github.dqlite4j.differences");
 		ListAppender<ILoggingEvent> log = new ListAppender<>();

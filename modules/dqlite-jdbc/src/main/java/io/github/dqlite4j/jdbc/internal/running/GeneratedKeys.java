@@ -19,6 +19,7 @@ import io.github.dqlite4j.jdbc.metadata.CatalogQuery;
 import io.github.dqlite4j.jdbc.sql.Insertion;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.sql.StatementGuard;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -91,7 +92,11 @@ public final class GeneratedKeys {
 	 */
 	private @Nullable String relabelled;
 
-	private boolean inserts;
+	/**
+	 * Whether keys were requested of an UPDATE or DELETE. It returns none, because a
+	 * program that asks with every statement would hold a key for each changed row.
+	 */
+	private boolean ofUpdate;
 
 	private @Nullable Translation types;
 
@@ -166,14 +171,7 @@ public final class GeneratedKeys {
 		this.singleRow = insertion != null && insertion.singleRow();
 		this.lookup = null;
 		boolean typed = runner.options().typedKeys();
-		// in a text of several statements, the keys of inserts replace all others
-		if (insertion != null && !this.inserts) {
-			this.inserts = true;
-			this.keys.clear();
-		}
-		if (this.requested && statement.kind() == StatementKind.UPDATE && !this.inserts) {
-			return adaptChange(translated, runner, deadline);
-		}
+		this.ofUpdate = this.requested && statement.kind() == StatementKind.UPDATE;
 		if (insertion == null) {
 			if (typed && statement.kind() == StatementKind.RETURNING) {
 				this.types = translated.translation();
@@ -198,41 +196,7 @@ public final class GeneratedKeys {
 				: (this.singleRow && table != null) ? asRowid(columns, table) : null;
 		label((rowid != null) ? List.of(rowid) : columns);
 		this.types = (typed && rowid == null && table != null) ? typesOf(columns, insertion, table) : null;
-		return (rowid != null) ? statement : returning(statement, columns, statement.sql().length());
-	}
-
-	/**
-	 * Let an UPDATE or DELETE return the keys of its rows. Views and virtual tables have
-	 * none.
-	 */
-	private SqlStatement adaptChange(Translations.Translated translated, Runner runner, Deadline deadline)
-			throws SQLException {
-		SqlStatement statement = translated.statement();
-		SqlTokens tokens = new SqlTokens(statement.sql());
-		Insertion target = takeTarget(tokens);
-		Table table = target(translated, target, runner, deadline);
-		if (table == null || table.columns().isEmpty()) {
-			return statement;
-		}
-		List<String> columns = !this.columnIndexes.isEmpty() ? namesOfIndexes(target, runner.executor(), deadline)
-				: this.columnNames.isEmpty() ? keyOf(table) : this.columnNames;
-		if (columns.isEmpty()) {
-			return statement;
-		}
-		label(columns);
-		this.types = runner.options().typedKeys() ? typesOf(columns, target, table) : null;
-		tokens.skipTo(Set.of("ORDER", "LIMIT"));
-		return returning(statement, columns, tokens.isAtEnd() ? statement.sql().length() : tokens.start());
-	}
-
-	private static Insertion takeTarget(SqlTokens tokens) {
-		tokens.skipTo(Set.of("UPDATE", "FROM"));
-		tokens.skipOne();
-		if (tokens.skip("OR")) {
-			tokens.skipOne();
-		}
-		String name = tokens.takeName();
-		return tokens.skip('.') ? new Insertion(name, tokens.takeName(), false) : new Insertion(null, name, false);
+		return (rowid != null) ? statement : returning(statement, columns);
 	}
 
 	private static Translation typesOf(List<String> columns, Insertion target, Table table) {
@@ -241,9 +205,10 @@ public final class GeneratedKeys {
 				columns);
 	}
 
-	private static SqlStatement returning(SqlStatement statement, List<String> columns, int position) {
-		String sql = new StringBuilder(statement.sql()).insert(position, " RETURNING " + quoted(columns, ""))
-			.toString();
+	private static SqlStatement returning(SqlStatement statement, List<String> columns) throws SQLException {
+		// an unclosed comment would hide the clause
+		StatementGuard.check(statement);
+		String sql = statement.sql() + " RETURNING " + quoted(columns, "");
 		return new SqlStatement(sql, StatementKind.RETURNING, statement.words(), null, statement.parameterCount(),
 				Set.of());
 	}
@@ -438,6 +403,9 @@ public final class GeneratedKeys {
 	 * Return the keys so far.
 	 */
 	public RowStream rows() {
+		if (this.ofUpdate && this.keys.isEmpty()) {
+			Difference.KEYS_OF_UPDATE.appliesTo("getGeneratedKeys");
+		}
 		// a batch that has failed has only got as far as the rowids
 		int known = (this.lookup != null) ? 0 : this.keys.size();
 		List<String> labels = (this.legacyLabel && this.names.size() == 1) ? List.of(ROWID_LABEL) : this.names;

@@ -40,7 +40,7 @@ public enum Difference {
 	STORED_OFFSET(
 			"A String is stored with its offset, so an index sorts it by its local time, and can hide it from another spelling of that instant. Bind an OffsetDateTime, or set strict=true"),
 
-	PADDING("CHAR(n) is not padded with blanks, and blanks at the end count in keys, groups and functions, and without strict in comparisons. Declare VARCHAR, and trim the values"),
+	PADDING("CHAR(n) is not padded with blanks, and blanks at the end count in keys, groups and functions, and without strict in comparisons. Declare VARCHAR or cast to it, and trim the values"),
 
 	UUID_AS_BYTES(
 			"A UUID of the application is stored as text, which joins and keys tell from these 16 bytes. If they are a UUID, write its text"),
@@ -73,6 +73,8 @@ public enum Difference {
 
 	NATIVE_CLASS(
 			"A native query reads a 32-bit key as a Long, a REAL as a Double and a BLOB as a Blob, where PostgreSQL has Integer, Float and byte[]. If you expect those, name the class with addScalar"),
+
+	KEYS_OF_UPDATE("An UPDATE or DELETE returns no keys by itself. Add a clause such as RETURNING id"),
 
 	BYTES_AS_TEXT("A BLOB that is cast to a text is read as UTF-8. Use hex, or declare BYTEA"),
 
