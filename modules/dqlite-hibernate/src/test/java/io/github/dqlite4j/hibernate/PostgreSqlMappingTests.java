@@ -276,6 +276,14 @@ class PostgreSqlMappingTests {
 				database.query("select id from Visit where ip <> '" + address + "' or ip in ('192.0.2.2', '1:::', '')"))
 			.isEmpty();
 		assertThat(select(factory, "select id from Visit where proxy = '192.0.2.9'")).hasSize(2);
+		for (String cast : List.of("(?1)::inet", "cast(?1 as inet)")) {
+			factory.inSession((session) -> assertThat(
+					session.createNativeQuery("select id from Visit where ip = " + cast, Object.class)
+						.setParameter(1, address)
+						.list())
+				.as(cast)
+				.hasSize(2));
+		}
 		factory
 			.inSession((session) -> assertThat(session.createNativeQuery("select ip from Visit", Object.class).list())
 				.containsOnly(address));

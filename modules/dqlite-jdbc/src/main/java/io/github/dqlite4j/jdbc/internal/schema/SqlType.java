@@ -97,6 +97,13 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 	}
 
 	/**
+	 * Return this type for an expression that may pick its value from a copy.
+	 */
+	public SqlType copiedIf(boolean isCopied) {
+		return new SqlType(this.kind, this.size, this.scale, this.keepsText, this.array, isCopied);
+	}
+
+	/**
 	 * Return the name of a type without the prefix {@link #COPIED}.
 	 */
 	public static String withoutCopied(String name) {

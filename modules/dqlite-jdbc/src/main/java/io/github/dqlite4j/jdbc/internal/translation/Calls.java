@@ -97,7 +97,7 @@ final class Calls {
 				sql.add(this.call.distinct() ? Comparisons.group(this.context, argument) : argument.sql());
 			}
 			else if (argument.is(Kind.BOOLEAN) && name.startsWith("CONCAT") && this.context.isStrict()) {
-				sql.add("substr(" + Texts.text(this.context, argument) + ", 1, 1)");
+				sql.add(CopiedValues.ifValid(argument, "substr(" + Texts.text(this.context, argument) + ", 1, 1)"));
 			}
 			else if (argument.is(Kind.BYTEA) && (positions || name.equals("LENGTH"))) {
 				sql.add(argument.sql());

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -20,6 +19,7 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
+import io.github.dqlite4j.jdbc.internal.values.IpAddresses;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +78,11 @@ final class Coercions {
 		}
 		String refusing = type.copied() ? null : name;
 		return switch (type.kind()) {
-			case DECIMAL -> decimal(context, value, type, name);
+			case DECIMAL -> {
+				String number = decimal(context, value, type, name);
+				yield (type.copied() && (value.type().copied() || value.is(Form.UNTYPED)))
+						? CopiedValues.ifNumber(value, number) : number;
+			}
 			case INTEGER -> checked(
 					context, value.is(Kind.DECIMAL)
 							? DecimalSql.fit(context, value, SqlType.decimal(0), "exact", name).sql() : value.sql(),
@@ -152,8 +156,8 @@ final class Coercions {
 			return (value.is(Form.NOW) && digits < 0) ? utc : converted(context, utc, type, digits, name);
 		}
 		String local = TimeSql.local(context, value);
-		if (value.is(Form.NOW) && type.kind() == Kind.TIMESTAMP && digits < 0 && !casts
-				|| value.is(Kind.DATE) && type.kind() == Kind.DATE && value.column() == null) {
+		if (value.is(Form.NOW) && type.kind() == Kind.TIMESTAMP && digits < 0 && !casts || value.is(Kind.DATE)
+				&& type.kind() == Kind.DATE && value.column() == null && !value.type().copied()) {
 			return local;
 		}
 		if (type.kind() == Kind.TIMESTAMP && value.is(Kind.INSTANT) && value.is(Form.STORED)
@@ -214,7 +218,8 @@ final class Coercions {
 			return unchanged(context, value, declared);
 		}
 		if (type.kind() == Kind.TEXT && type.size() < 0 && !declared.matches("(?i)char(acter)?")
-				&& (value.text() != null || value.is(Kind.TEXT) && value.column() != null)
+				&& (value.text() != null || value.is(Kind.TEXT)
+						&& (value.column() != null || value.known() != null && IpAddresses.isType(declared)))
 				&& EnumOrder.forSorting(value) == null) {
 			// an index on the column or on lower(column) still fits
 			return (value.known() != null && declared.equalsIgnoreCase("text"))
@@ -348,13 +353,13 @@ final class Coercions {
 		SqlType type = typed.stream().anyMatch(Value::isBigint) ? SqlType.BIGINT
 				: (widest.isInt() && typed.stream().allMatch(Value::isInt)) ? SqlType.INTEGER
 						: SqlType.of(widest.kind());
-		Value common = alike ? Value.of("", type, widest.form()) : mixed(typed);
+		Value common = alike ? Value.of("", type.copiedIf(CopiedValues.occurIn(values)), widest.form()) : mixed(typed);
 		common = common.sortedBy(EnumOrder.forChoice(values));
 		List<Value> unified = new ArrayList<>();
 		for (Value value : values) {
 			boolean other = value.kind() != widest.kind() || value.is(Form.NOW);
 			unified.add(common.at((alike && converts && other && !widest.is(Form.SPELLED))
-					? stored(context, value, common.type(), "the value") : value.sql()));
+					? stored(context, value, common.type(), "the expression") : value.sql()));
 		}
 		return unified;
 	}
@@ -387,10 +392,11 @@ final class Coercions {
 		boolean asDigits = exact && context.hasFunctions()
 				&& (typed.stream().anyMatch((value) -> value.is(Form.DIGITS)) || least != most && !soft);
 		boolean approximate = typed.stream().anyMatch((value) -> value.is(Kind.DOUBLE));
-		SqlType type = SqlType.decimal((least == most) ? least : -1);
+		SqlType type = SqlType.decimal((least == most) ? least : -1).copiedIf(CopiedValues.occurIn(values));
 		List<Value> unified = new ArrayList<>();
 		for (Value value : values) {
-			String sql = asDigits ? DecimalSql.digits(context, value).sql() : DecimalSql.number(context, value);
+			String sql = CopiedValues.ifValid(value,
+					asDigits ? DecimalSql.digits(context, value).sql() : DecimalSql.number(context, value));
 			unified.add(exact ? Value.of(sql, type, asDigits ? Form.DIGITS : Form.STORED).softIf(soft)
 					: approximate ? Value.of(sql, Kind.DOUBLE) : mixed(typed).at(sql));
 		}

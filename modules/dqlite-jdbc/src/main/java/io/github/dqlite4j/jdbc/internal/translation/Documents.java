@@ -109,9 +109,10 @@ final class Documents {
 		if (!context.isStrictStatement()) {
 			return context.failsClosed() ? withoutBlanks(context, operands) : null;
 		}
+		SqlType type = SqlType.of(Kind.JSON).copiedIf(CopiedValues.occurIn(operands));
 		List<String> forms = new ArrayList<>();
 		for (Value value : operands) {
-			forms.add(byValue(context, Value.of(value.sql(), Kind.JSON)).sql());
+			forms.add(byValue(context, Value.of(value.sql(), type, Form.STORED)).sql());
 		}
 		return forms;
 	}
@@ -120,9 +121,8 @@ final class Documents {
 	 * Return a document in the one spelling of its value, and any other value as it is.
 	 */
 	static Value byValue(Context context, Value value) throws SQLException {
-		return (value.is(Kind.JSON) && context.isStrictStatement())
-				? value.like(JsonSql.canonical(RepeatedOperands.inSubquery(value.sql()), context.hasFunctions()))
-				: value;
+		return (value.is(Kind.JSON) && context.isStrictStatement()) ? value.like(CopiedValues.ifValid(value,
+				JsonSql.canonical(RepeatedOperands.inSubquery(value.sql()), context.hasFunctions()))) : value;
 	}
 
 	/**
@@ -211,7 +211,7 @@ final class Documents {
 	 */
 	static @Nullable String compare(Context context, Value left, String operator, Value right) {
 		if (!context.isStrictStatement() || !operator.equals("=") && !operator.equals("<>")
-				|| !areDocuments(List.of(left, right))) {
+				|| !areDocuments(List.of(left, right)) || CopiedValues.occurIn(List.of(left, right))) {
 			return null;
 		}
 		return (operator.equals("=") ? "(" : "(NOT ") + JsonSql.equal(left.sql(), right.sql(), context.hasFunctions())

@@ -9,8 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.functions.JdbcEscapes;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
@@ -24,6 +22,8 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import io.github.dqlite4j.jdbc.internal.values.IpAddresses;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Walks the expressions of one scope, and asks the rules for their values.
@@ -231,6 +231,10 @@ final class Expressions {
 		Value value = orArray(cast.operand());
 		if (value.is(Kind.ARRAY) || ArrayType.isWritten(declared)) {
 			return ArrayValues.cast(this.context, value, declared);
+		}
+		if (IpAddresses.isType(declared) && value.is(Kind.TEXT) && !this.context.isDefinition()) {
+			// the engine would make the number 10 of 10.0.0.1
+			return Coercions.exactCast(this.context, value, declared);
 		}
 		return Coercions.isOfOtherDatabase(declared, type) ? Coercions.unchanged(this.context, value, declared)
 				: Coercions.cast(this.context, value, type,

@@ -7,15 +7,15 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes literals.
@@ -85,6 +85,9 @@ final class Literals {
 		List<Value> numbers = new ArrayList<>();
 		for (Value value : values) {
 			String text = value.text();
+			if (text != null && CopiedValues.occurIn(values) && StoredValues.numberIfAny(text) instanceof String) {
+				return values;
+			}
 			String digits = (text != null) ? Decimals.of(text).toPlainString() : null;
 			numbers.add((digits != null) ? number("(" + digits + ")", digits) : value);
 		}

@@ -45,6 +45,10 @@ final class Texts {
 	 * Like {@link #text}, but a time stays as a parameter would be stored.
 	 */
 	static String stored(Context context, Value value) throws SQLException {
+		return CopiedValues.ifValid(value, written(context, value));
+	}
+
+	private static String written(Context context, Value value) throws SQLException {
 		if (value.is(Form.JSON_PART) && !context.isStrict() && value.inner() != null) {
 			return value.inner().sql();
 		}
@@ -55,7 +59,7 @@ final class Texts {
 			return "rtrim(replace((" + value.sql() + ") || 'e', '.0e', 'e'), 'e')";
 		}
 		if (value.is(Kind.BOOLEAN)) {
-			String other = (value.column() != null) ? " ELSE " + value.sql() : "";
+			String other = (value.column() != null || value.type().copied()) ? " ELSE " + value.sql() : "";
 			return "CASE " + value.sql() + " WHEN 1 THEN 'true' WHEN 0 THEN 'false'" + other + " END";
 		}
 		if (!value.is(Kind.DECIMAL) || !context.hasFunctions()) {

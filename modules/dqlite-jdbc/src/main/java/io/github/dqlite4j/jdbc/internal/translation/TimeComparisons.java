@@ -160,8 +160,9 @@ final class TimeComparisons {
 				.apply(isStoredAsGiven(value) ? asGiven(given) : spelled(given, this.form.equals("utc"))));
 		}
 		if (this.form.equals("date")) {
-			return mayHaveTime(value) ? "CASE typeof(" + value.sql() + ") WHEN 'text' THEN substr(" + value.sql()
-					+ ", 1, " + TimeValue.DATE_LENGTH + ") ELSE " + value.sql() + " END" : value.sql();
+			return mayHaveTime(value) ? "CASE typeof(" + value.sql() + ") WHEN 'text' THEN "
+					+ CopiedValues.ifValid(value, "substr(" + value.sql() + ", 1, " + TimeValue.DATE_LENGTH + ")")
+					+ " ELSE " + value.sql() + " END" : value.sql();
 		}
 		// SQLite's datetime() has whole seconds, like its CURRENT_TIMESTAMP
 		if (value.is(Form.NOW)
@@ -201,9 +202,20 @@ final class TimeComparisons {
 				&& this.subject.kind().isTemporal() && !this.subject.is(Form.SPELLED);
 	}
 
+	/**
+	 * Return whether a value may be one that a copy holds in place of a time. Words that
+	 * PostgreSQL reads as times would find the wrong rows.
+	 */
+	private boolean mayBeInCopy(Object given) {
+		String text = TypedText.plain(given).toString().strip();
+		return this.subject != null && this.subject.type().copied()
+				&& (this.orders ? text.isEmpty() : !text.matches("(?i)now(\\(\\))?|epoch|today|tomorrow|yesterday"));
+	}
+
 	private Object spelled(Object given, boolean utc) throws SQLException {
 		TimeValue time = new TimeValue(given);
-		String name = (this.context.isStrict() || this.orders && StoredValues.isBeyond9999(given)) ? NAME : null;
+		String name = (this.context.isStrict() && !mayBeInCopy(given)
+				|| this.orders && StoredValues.isBeyond9999(given)) ? NAME : null;
 		if (this.form.equals("date") || this.form.equals("time")) {
 			return time.stored(this.form.equals("date") ? Kind.DATE : Kind.TIME, -1, name);
 		}

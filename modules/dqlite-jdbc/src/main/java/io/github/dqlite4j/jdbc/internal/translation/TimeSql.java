@@ -160,7 +160,8 @@ final class TimeSql {
 			text += " || replace(printf('%s%02d:%02d', iif(" + minutes + " < 0, '-', '+'), abs(" + minutes
 					+ ") / 60, abs(" + minutes + ") % 60), ':00', '" + noMinutes + "')";
 		}
-		return "CASE typeof(" + value.sql() + ") WHEN 'text' THEN " + text + " ELSE " + value.sql() + " END";
+		return "CASE typeof(" + value.sql() + ") WHEN 'text' THEN " + CopiedValues.ifValid(value, text) + " ELSE "
+				+ value.sql() + " END";
 	}
 
 	/**
