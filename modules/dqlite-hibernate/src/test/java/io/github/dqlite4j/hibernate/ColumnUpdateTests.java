@@ -38,7 +38,8 @@ class ColumnUpdateTests {
 		database.execute(
 				"create table part (rate_id bigint references rate on delete cascade); insert into part values (1)");
 		assertThat(Logged.by("io.github.dqlite4j.hibernate", () -> assertWide(start(database, strict, Wide.class))))
-			.anyMatch((line) -> line.contains("widens the column rate.code from varchar(5) to varchar(50)"));
+			.anyMatch((line) -> line.contains("widens the column rate.code from varchar(5) to varchar(50)")
+					&& line.contains("ALTER TABLE rate ALTER COLUMN code TYPE varchar(5),"));
 		assertThat(database.query("select rate_id from part")).containsExactly("1");
 		assertKeepsTheSchema(database, strict, Wide.class);
 		List<String> warnings = Logged.by("io.github.dqlite4j.hibernate",

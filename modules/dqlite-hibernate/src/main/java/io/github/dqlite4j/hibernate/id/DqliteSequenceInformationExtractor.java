@@ -3,6 +3,7 @@ package io.github.dqlite4j.hibernate.id;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 import org.hibernate.boot.model.naming.Identifier;
@@ -47,7 +48,7 @@ public final class DqliteSequenceInformationExtractor implements SequenceInforma
 		String query = any ? SEQUENCES + " union all " + COUNTERS
 				+ " and t.name || '_' || c.name || '_seq' collate nocase not in (select name from main.dqlite_sequence)"
 				: COUNTERS;
-		return context.getQueryResults(query + " order by 1", null, DqliteSequenceInformationExtractor::read);
+		return context.getQueryResults(query, null, DqliteSequenceInformationExtractor::read);
 	}
 
 	private static List<SequenceInformation> read(ResultSet rows) throws SQLException {
@@ -58,6 +59,8 @@ public final class DqliteSequenceInformationExtractor implements SequenceInforma
 			sequences.add(new SequenceInformationImpl(name, rows.getLong(2), rows.getLong(3), rows.getLong(4),
 					rows.getLong(5)));
 		}
+		// ORDER BY would warn the application of the order of texts
+		sequences.sort(Comparator.comparing((sequence) -> sequence.getSequenceName().getSequenceName().getText()));
 		return sequences;
 	}
 

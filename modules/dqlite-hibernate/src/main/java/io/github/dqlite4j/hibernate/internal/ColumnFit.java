@@ -127,8 +127,9 @@ record ColumnFit(Column column, String mappedName, String storedName, boolean st
 	 */
 	void warnOfWidening(Table table, String type) {
 		logger.warn(
-				"ddl-auto=update widens the column {}.{} from {} to {}. To keep a limit, give the attribute its length or precision, or use ddl-auto=validate",
-				table.getName(), this.column.getName(), this.storedName, type);
+				"ddl-auto=update widens the column {}.{} from {} to {}. To undo that, run ALTER TABLE {} ALTER COLUMN {} TYPE {}, and give the attribute its length or precision or use ddl-auto=validate",
+				table.getName(), this.column.getName(), this.storedName, type, table.getName(), this.column.getName(),
+				this.storedName);
 	}
 
 	/**
