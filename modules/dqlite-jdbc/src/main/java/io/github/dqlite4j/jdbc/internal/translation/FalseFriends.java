@@ -207,7 +207,8 @@ final class FalseFriends {
 			differs("The order of the type " + column.declaredType(), term.place(),
 					"keep a number in another column, and use that");
 		}
-		if (value.is(Kind.JSON) || term.bare() instanceof Expression.Binary part && part.operator().equals("->")) {
+		if (value.is(Kind.JSON) && !value.type().copied()
+				|| term.bare() instanceof Expression.Binary part && part.operator().equals("->")) {
 			differs("The order of JSON", term.place(), "write (document ->> 'key')::numeric, or ->> alone for a text");
 		}
 	}
