@@ -44,7 +44,7 @@ class FormerMemberTests {
 	}
 
 	private DqliteNode start(String name) throws Exception {
-		DqliteNode node = DqliteNode.builder(this.directory.resolve(name)).start();
+		DqliteNode node = DqliteNode.builder(this.directory.resolve(name)).address(FreePort.address()).start();
 		Sql.execute("jdbc:dqlite://" + node.address() + "/app", "CREATE TABLE t AS SELECT '" + name + "' AS name");
 		return node;
 	}
