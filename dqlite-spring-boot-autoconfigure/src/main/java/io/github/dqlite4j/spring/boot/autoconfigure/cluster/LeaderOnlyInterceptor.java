@@ -12,7 +12,9 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
 import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -44,7 +46,8 @@ final class LeaderOnlyInterceptor extends StaticMethodMatcherPointcut implements
 
 	@Override
 	public boolean matches(Method method, Class<?> targetClass) {
-		if (!AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class)) {
+		if (!AnnotatedElementUtils.hasAnnotation(AopUtils.getMostSpecificMethod(method, targetClass),
+				LeaderOnly.class)) {
 			return false;
 		}
 		String name = "The method " + targetClass.getSimpleName() + "." + method.getName() + " is @LeaderOnly, but ";
