@@ -168,6 +168,12 @@ public class DqliteProperties {
 	private Duration monitorInterval = Duration.ofSeconds(2);
 
 	/**
+	 * Names of scheduled methods, caches and other items that each instance is meant to
+	 * have for itself, as the warning about several instances gives them.
+	 */
+	private List<String> perInstance = new ArrayList<>();
+
+	/**
 	 * Secret from 'dqlite secret', which closes the cluster with mutual TLS. While the
 	 * cluster changes, a list: the first entry is used to connect, and all are accepted.
 	 */
@@ -398,6 +404,14 @@ public class DqliteProperties {
 
 	public void setMonitorInterval(Duration monitorInterval) {
 		this.monitorInterval = monitorInterval;
+	}
+
+	public List<String> getPerInstance() {
+		return this.perInstance;
+	}
+
+	public void setPerInstance(List<String> perInstance) {
+		this.perInstance = perInstance;
 	}
 
 	public @Nullable List<String> getSecret() {

@@ -10,11 +10,13 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.internal.ClusterCondition;
+import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.NodeAddress;
 import io.github.dqlite4j.client.tls.internal.CertificateExpiry;
@@ -216,6 +218,15 @@ public final class ClusterMonitor implements SmartLifecycle {
 	 */
 	void afterEachProbe(Consumer<ProbeResult> listener) {
 		this.probeListeners.add(listener);
+	}
+
+	/**
+	 * Call a listener after each check of the members, on the thread of that check.
+	 * @param listener gets their state and the connections of the leader, which are empty
+	 * if it has not listed them
+	 */
+	public void afterEachCheck(BiConsumer<ClusterCondition, List<OpenConnection>> listener) {
+		afterEachProbe((result) -> listener.accept(result.condition(), result.connections()));
 	}
 
 	/**

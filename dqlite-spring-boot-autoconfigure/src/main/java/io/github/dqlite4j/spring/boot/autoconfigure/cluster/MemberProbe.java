@@ -120,7 +120,8 @@ final class MemberProbe implements AutoCloseable {
 				reports.put(led.id(), led.status());
 			}
 			ProbeResult next = new ProbeResult(List.copyOf(found), totals(reports),
-					(led != null) ? progress(led, members) : null, condition(members, reports, missing, led));
+					(led != null) ? progress(led, members) : null, condition(members, reports, missing, led),
+					(led != null) ? led.connections() : List.of());
 			logChange(next.condition());
 			this.result = next;
 			this.listener.accept(next);

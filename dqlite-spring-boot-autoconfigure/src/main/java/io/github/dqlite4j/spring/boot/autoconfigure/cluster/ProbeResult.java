@@ -6,6 +6,7 @@ import java.util.Map;
 
 import io.github.dqlite4j.client.internal.ClusterCondition;
 import io.github.dqlite4j.client.internal.DataUsage;
+import io.github.dqlite4j.client.internal.OpenConnection;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.protocol.NodeInfo;
 import org.jspecify.annotations.Nullable;
@@ -18,8 +19,10 @@ import org.jspecify.annotations.Nullable;
  * @param leader what the leader has reported, or {@code null} if there is none or its
  * engine reports nothing
  * @param condition the state of each member
+ * @param connections the connections of the leader; empty if it has not listed them
  */
-record ProbeResult(List<NodeInfo> responding, LockTotals locks, @Nullable Progress leader, ClusterCondition condition) {
+record ProbeResult(List<NodeInfo> responding, LockTotals locks, @Nullable Progress leader, ClusterCondition condition,
+		List<OpenConnection> connections) {
 
 	/**
 	 * The progress of writes, as the leader sees it.

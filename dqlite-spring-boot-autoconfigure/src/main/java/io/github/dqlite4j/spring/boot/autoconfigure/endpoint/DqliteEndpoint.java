@@ -22,6 +22,8 @@ import io.github.dqlite4j.spring.boot.autoconfigure.backup.ScheduledBackup;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterMonitor;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterState;
+import io.github.dqlite4j.spring.boot.autoconfigure.instances.internal.PerInstanceCheck;
+import io.github.dqlite4j.spring.boot.autoconfigure.instances.internal.PerInstanceItem;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -44,17 +46,21 @@ public class DqliteEndpoint {
 
 	private final Supplier<@Nullable ScheduledBackup> backup;
 
+	private final Supplier<@Nullable PerInstanceCheck> check;
+
 	/**
 	 * Create an endpoint that knows neither the state of the members nor the backups.
 	 * @param observer sends the requests to the cluster; resolved at the first request
 	 * @param node the embedded node, if there is one
 	 */
 	public DqliteEndpoint(ObjectProvider<ClusterObserver> observer, ObjectProvider<LocalNode> node) {
-		this(observer, node, () -> null, () -> null);
+		this(observer, node, () -> null, () -> null, () -> null);
 	}
 
 	DqliteEndpoint(ObjectProvider<ClusterObserver> observer, ObjectProvider<LocalNode> node,
-			Supplier<@Nullable ClusterMonitor> monitor, Supplier<@Nullable ScheduledBackup> backup) {
+			Supplier<@Nullable ClusterMonitor> monitor, Supplier<@Nullable ScheduledBackup> backup,
+			Supplier<@Nullable PerInstanceCheck> check) {
+		this.check = check;
 		this.monitor = monitor;
 		this.backup = backup;
 		this.observer = observer;
@@ -77,6 +83,8 @@ public class DqliteEndpoint {
 		ScheduledBackup scheduled = this.backup.get();
 		BackupDescriptor backups = (scheduled != null) ? BackupDescriptor.of(scheduled.status()) : null;
 		CertificateDescriptor certificate = CertificateDescriptor.firstToExpire(cluster.options().tls());
+		PerInstanceCheck checked = this.check.get();
+		List<PerInstanceItem> perInstance = (checked != null) ? checked.items() : List.of();
 		try {
 			ClusterState state = cluster.observe();
 			List<ConnectionDescriptor> connections = null;
@@ -94,11 +102,11 @@ public class DqliteEndpoint {
 				.toList();
 			return new ClusterDescriptor(database, state.leader().toString(), versions.sqlite(), versions.driver(),
 					Build.commit(), engine, nodes, null, connections, connectionsProblem, condition.warning(), backups,
-					certificate);
+					certificate, perInstance);
 		}
 		catch (IOException | EngineException ex) {
 			return new ClusterDescriptor(database, null, null, Versions.ofDriver().driver(), Build.commit(), engine,
-					List.of(), ex.getMessage(), null, null, condition.warning(), backups, certificate);
+					List.of(), ex.getMessage(), null, null, condition.warning(), backups, certificate, perInstance);
 		}
 	}
 
@@ -119,12 +127,14 @@ public class DqliteEndpoint {
 	 * @param warning why the cluster can't lose another voter, if it can't
 	 * @param backup the scheduled backups, if this instance has them
 	 * @param certificate the first certificate to expire, if any is known
+	 * @param perInstance what assumes a single instance, if there are several
 	 */
 	public record ClusterDescriptor(String database, @Nullable String leader, @Nullable String sqliteVersion,
 			String driverVersion, String buildCommit, @Nullable String engineVersion, List<NodeDescriptor> nodes,
 			@Nullable String problem, @Nullable List<ConnectionDescriptor> connections,
 			@Nullable String connectionsProblem, @Nullable String warning, @Nullable BackupDescriptor backup,
-			@Nullable CertificateDescriptor certificate) implements OperationResponseBody {
+			@Nullable CertificateDescriptor certificate,
+			List<PerInstanceItem> perInstance) implements OperationResponseBody {
 
 	}
 

@@ -5,6 +5,8 @@ import io.github.dqlite4j.spring.boot.autoconfigure.backup.ScheduledBackup;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterMonitor;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
+import io.github.dqlite4j.spring.boot.autoconfigure.instances.internal.PerInstanceCheck;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -27,8 +29,10 @@ public final class DqliteEndpointAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	DqliteEndpoint dqliteEndpoint(ObjectProvider<ClusterObserver> observer, ObjectProvider<LocalNode> node,
-			ObjectProvider<ClusterMonitor> monitor, ObjectProvider<ScheduledBackup> backup) {
-		return new DqliteEndpoint(observer, node, monitor::getIfAvailable, backup::getIfAvailable);
+			ObjectProvider<ClusterMonitor> monitor, ObjectProvider<ScheduledBackup> backup,
+			ObjectProvider<PerInstanceCheck> check) {
+		return new DqliteEndpoint(observer, node, monitor::getIfAvailable, backup::getIfAvailable,
+				check::getIfAvailable);
 	}
 
 }

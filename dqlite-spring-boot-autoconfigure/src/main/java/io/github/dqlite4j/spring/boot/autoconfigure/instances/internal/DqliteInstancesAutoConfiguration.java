@@ -1,0 +1,74 @@
+package io.github.dqlite4j.spring.boot.autoconfigure.instances.internal;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.github.dqlite4j.client.internal.SettingText;
+import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
+import io.github.dqlite4j.spring.boot.autoconfigure.LocalNode;
+import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterMonitor;
+import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+
+/**
+ * Auto-configuration of the {@link PerInstanceCheck}.
+ */
+@AutoConfiguration(after = DqliteClusterAutoConfiguration.class)
+@ConditionalOnBean(ClusterMonitor.class)
+public final class DqliteInstancesAutoConfiguration {
+
+	@Bean
+	PerInstanceCheck dqlitePerInstanceCheck(ConfigurableListableBeanFactory beans, Environment environment,
+			DqliteProperties properties, ObjectProvider<Detector> optional) {
+		boolean hasNode = beans.getBeanNamesForType(LocalNode.class, true, false).length > 0;
+		List<Detector> detectors = new ArrayList<>(
+				List.of(new ScheduledTaskDetector(hasNode), new CacheDetector(environment), new StompBrokerDetector()));
+		optional.forEach(detectors::add);
+		return new PerInstanceCheck(beans, detectors, SettingText.entries(properties.getPerInstance()), hasNode);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(
+			name = { "org.hibernate.SessionFactory", "org.springframework.orm.jpa.EntityManagerFactoryInfo" })
+	static class HibernateConfiguration {
+
+		@Bean
+		HibernateCacheDetector dqliteHibernateCacheDetector() {
+			return new HibernateCacheDetector();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(name = "jakarta.servlet.http.HttpSessionListener")
+	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+	static class ServletConfiguration {
+
+		@Bean
+		ServletSessionDetector dqliteServletSessionDetector() {
+			return new ServletSessionDetector();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+	static class WebFluxConfiguration {
+
+		@Bean
+		WebFluxSessionDetector dqliteWebFluxSessionDetector() {
+			return new WebFluxSessionDetector();
+		}
+
+	}
+
+}
