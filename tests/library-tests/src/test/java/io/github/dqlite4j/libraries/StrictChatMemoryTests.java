@@ -1,0 +1,11 @@
+package io.github.dqlite4j.libraries;
+
+import org.springframework.test.context.TestPropertySource;
+
+/**
+ * Spring AI with {@code strict}, in which {@code INTEGER} can't hold its timestamps.
+ */
+@TestPropertySource(properties = "spring.datasource.dqlite.strict=true")
+class StrictChatMemoryTests extends ChatMemoryTests {
+
+}
