@@ -26,6 +26,21 @@ static bool header_renew(struct vfsMainFile *file)
 	return !wal_index_is_void(&header);
 }
 
+/* The connection for which this thread last asked for a lock. SQLite only sleeps between two such requests of one statement. */
+static _Thread_local struct vfsMainFile *locking_file;
+
+/*
+ * A reader that meets a checkpoint tries again, after ever longer sleeps. If it began each attempt with the header from before
+ * its sleep, any commit in that time would fail the attempt, and a steady writer would fail them all ("locking protocol").
+ */
+static void header_renew_after_sleep(void)
+{
+	if (locking_file != NULL && !has_write_lock(locking_file)) {
+		header_renew(locking_file);
+	}
+	locking_file = NULL;
+}
+
 /* For a connection that has the write lock. While commits are pending, it can only have rolled back. */
 static void header_publish(struct vfsMainFile *file)
 {

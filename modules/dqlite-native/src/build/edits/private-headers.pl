@@ -32,4 +32,6 @@ change 'src/vfs.c', qr/\tf->exclMask = VFS__CHECKPOINT_MASK;\n\K/, "\theader_ren
 change 'src/vfs.c', qr/checkpointed", \(void\*\)f->database\);\n\K/, "\theader_publish(f);\n";
 change 'src/vfs.c', qr/\t\/\* The walIndexTryHdr function in.*?\n(?=\}\n)/s, "\theader_invalidate(shm);\n";
 change 'src/vfs.c', qr/(?=\tvfsWalClose\(&f->database->wal\);)/, "\theader_invalidate(&f->database->shm);\n";
+change 'src/vfs.c', qr/(?=\tif \(ofst == VFS__WAL_RECOVER_LOCK &&)/, "\tlocking_file = f;\n";
+change 'src/vfs.c', qr/\tnanosleep\(&sp, NULL\);\n\K/, "\theader_renew_after_sleep();\n";
 1;
