@@ -279,12 +279,18 @@ public final class JavaProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Kill the process if it is still running.
+	 * Kill the process if it is still running, and those that it has started. An isolated
+	 * node would otherwise still write to its directory while the test deletes it.
 	 */
 	@Override
 	public void close() {
 		resume();
+		List<ProcessHandle> descendants = isAlive() ? this.process.descendants().toList() : List.of();
 		kill();
+		descendants.forEach(ProcessHandle::destroyForcibly);
+		// an orphan counts as alive until it is reaped, but it no longer has a command
+		Awaiting.until("the descendants of process " + pid() + " are gone",
+				() -> descendants.stream().allMatch((orphan) -> orphan.info().command().isEmpty()));
 		if (this.logIsTemporary) {
 			try {
 				Files.deleteIfExists(this.log);
