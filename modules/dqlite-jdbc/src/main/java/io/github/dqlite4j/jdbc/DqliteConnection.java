@@ -261,7 +261,10 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 		return this.origins;
 	}
 
-	ConnectionOptions options() {
+	/**
+	 * Return the options. On a branch, they name the database that stores it.
+	 */
+	public ConnectionOptions options() {
 		return this.sessions.cluster().options();
 	}
 

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.Insertion;
@@ -152,7 +153,9 @@ final class Survey {
 			.collect(Collectors.joining("\n"));
 		boolean schemaUsesRowid = ROWID.matcher(schema.replaceAll("(?i)WITHOUT\\s+ROWID", "")).find();
 		for (Table.Name name : names) {
-			Table table = Table.read(name, schemaUsesRowid || isRowidSeen(name), exchanges);
+			// an event must come after those of inner transactions, which commit first
+			boolean keepsRowid = !name.name().equals(EventTable.NAME) && (schemaUsesRowid || isRowidSeen(name));
+			Table table = Table.read(name, keepsRowid, exchanges);
 			this.tables.put(name, table);
 			if (REPLACE.matcher(schema).find() || this.steps.stream()
 				.anyMatch((step) -> step.footprint().written().contains(name) && mentions(step, REPLACE))) {

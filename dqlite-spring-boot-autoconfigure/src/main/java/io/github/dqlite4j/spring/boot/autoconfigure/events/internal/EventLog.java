@@ -1,0 +1,157 @@
+package io.github.dqlite4j.spring.boot.autoconfigure.events.internal;
+
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+import javax.sql.DataSource;
+
+import io.github.dqlite4j.client.Cluster;
+import io.github.dqlite4j.client.ConnectionOptions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A log in the database that every instance reads in the order of commits. It has no
+ * table, thread or connection until it has a subscriber.
+ */
+public final class EventLog implements AutoCloseable {
+
+	/**
+	 * What an entry counts in limits on memory, besides its texts.
+	 */
+	public static final int ENTRY_OVERHEAD = 100;
+
+	private static final Duration START_PATIENCE = Duration.ofSeconds(2);
+
+	private final long origin = new SecureRandom().nextLong();
+
+	private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
+
+	private final ReentrantLock lock = new ReentrantLock();
+
+	private final Supplier<@Nullable DataSource> dataSource;
+
+	private @Nullable Supplier<ConnectionOptions> options;
+
+	private volatile @Nullable Running running;
+
+	/**
+	 * Create a log.
+	 * @param dataSource the data source whose transactions to join, if there is one
+	 */
+	public EventLog(Supplier<@Nullable DataSource> dataSource) {
+		this.dataSource = dataSource;
+	}
+
+	/**
+	 * Name the database. That happens when the application first asks for it.
+	 */
+	public void open(Supplier<ConnectionOptions> options) {
+		startAfter(() -> this.options = options);
+	}
+
+	/**
+	 * Add a subscriber for all entries that commit from now on.
+	 */
+	public void subscribe(Subscriber subscriber) {
+		startAfter(() -> this.subscribers.add(subscriber));
+	}
+
+	private void startAfter(Runnable change) {
+		this.lock.lock();
+		try {
+			change.run();
+			if (this.running == null && this.options != null && !this.subscribers.isEmpty()) {
+				ConnectionOptions main = this.options.get().withoutDataVersion();
+				Cluster cluster = Cluster.shared(main);
+				LogPoller poller = new LogPoller(cluster, this.origin, this.subscribers,
+						new LogPruner(cluster, LogPruner.RETENTION));
+				this.running = new Running(poller, new LogWriter(main, this.origin, poller::hasTable));
+				poller.start(START_PATIENCE);
+			}
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	/**
+	 * Return whether the log is in use. It is not if a test has replaced the data source.
+	 */
+	public boolean isActive() {
+		return this.running != null;
+	}
+
+	/**
+	 * Append an entry in the JDBC or JPA transaction of this thread, or alone if there is
+	 * none or it has ended. A transaction that is read-only, on a branch or on another
+	 * database can't hold the entry, which is then appended after its commit.
+	 * @param type not empty; types that begin with {@code event:} are the application's
+	 * @param text the content, whose size the caller limits
+	 */
+	public void append(String type, String text) {
+		DataSource pool = this.dataSource.get();
+		writer().append(pool, type, text);
+	}
+
+	/**
+	 * Append an entry and commit it at once, whatever transaction the thread has.
+	 */
+	public void appendAlone(String type, String text) {
+		writer().appendAlone(type, text);
+	}
+
+	LogWriter writer() {
+		Running current = this.running;
+		if (current == null) {
+			throw new IllegalStateException(
+					"Cluster events need dqlite, but the application does not connect to it. If a test replaces the data source, replace the bean ClusterEvents too.");
+		}
+		return current.writer();
+	}
+
+	@Override
+	public void close() {
+		Running current = this.running;
+		if (current != null) {
+			current.poller().close();
+			current.writer().close();
+		}
+	}
+
+	private record Running(LogPoller poller, LogWriter writer) {
+	}
+
+	/**
+	 * Receives the log on the thread of the poller, so it must not block. If it throws,
+	 * all subscribers are told that they have missed entries.
+	 */
+	public interface Subscriber {
+
+		/**
+		 * Receive the next entry, of any type.
+		 * @param own whether this instance has appended it
+		 */
+		void entry(String type, String text, boolean own);
+
+		/**
+		 * Learn that entries were pruned before they were read, or that the data was
+		 * replaced.
+		 * @param reason words that can follow "because"
+		 */
+		void missed(String reason);
+
+		/**
+		 * Learn that all entries that were committed before a time have been received, or
+		 * reported as missed.
+		 * @param nanoTime the {@link System#nanoTime()} before the poll was sent
+		 */
+		default void caughtUp(long nanoTime) {
+		}
+
+	}
+
+}

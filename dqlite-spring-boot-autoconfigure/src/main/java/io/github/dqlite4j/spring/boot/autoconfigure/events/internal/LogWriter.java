@@ -1,0 +1,254 @@
+package io.github.dqlite4j.spring.boot.autoconfigure.events.internal;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
+
+import javax.sql.DataSource;
+
+import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.internal.EventTable;
+import io.github.dqlite4j.jdbc.DqliteConnection;
+import io.github.dqlite4j.jdbc.DqliteDataSource;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.support.JdbcUtils;
+import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Appends entries, in the caller's transaction if that can hold them.
+ */
+final class LogWriter implements AutoCloseable {
+
+	private static final String INSERT = SqlParser.verbatim(EventTable.INSERT);
+
+	private final ConnectionOptions options;
+
+	private final long origin;
+
+	private final BooleanSupplier hasTable;
+
+	/**
+	 * For callers that already hold a connection of the pool. If they waited for a second
+	 * one, ten of them could wait for each other.
+	 */
+	private final BlockingQueue<Connection> idle = new ArrayBlockingQueue<>(4);
+
+	private volatile boolean closed;
+
+	LogWriter(ConnectionOptions options, long origin, BooleanSupplier hasTable) {
+		this.options = options;
+		this.origin = origin;
+		this.hasTable = hasTable;
+	}
+
+	void append(@Nullable DataSource pool, String type, String text) {
+		boolean transaction = TransactionSynchronizationManager.isActualTransactionActive();
+		// in afterCompletion, the ended transaction still seems active
+		boolean ended = transaction && !TransactionSynchronizationManager.isSynchronizationActive();
+		if (pool != null && !ended && appendWithPool(pool, transaction, type, text)) {
+			return;
+		}
+		if (transaction && !ended) {
+			TransactionSynchronizationManager
+				.registerSynchronization(new DeferredAppend(() -> appendAlone(type, text)));
+		}
+		else {
+			appendAlone(type, text);
+		}
+	}
+
+	private boolean appendWithPool(DataSource pool, boolean transaction, String type, String text) {
+		boolean bound = TransactionSynchronizationManager.hasResource(pool);
+		if (transaction && (!bound || TransactionSynchronizationManager.isCurrentTransactionReadOnly())) {
+			return false;
+		}
+		// a transaction manager can have its synchronization switched off
+		boolean joins = transaction || bound && !TransactionSynchronizationManager.isSynchronizationActive();
+		Connection connection = DataSourceUtils.getConnection(pool);
+		try {
+			if (!tryAppend(connection, joins, type, text)) {
+				return false;
+			}
+			if (transaction) {
+				TransactionSynchronizationManager.registerSynchronization(new LateCommit(connection));
+			}
+			return true;
+		}
+		finally {
+			DataSourceUtils.releaseConnection(connection, pool);
+		}
+	}
+
+	/**
+	 * Append an entry if a connection can write to the log, and is in a transaction just
+	 * if the caller is.
+	 */
+	boolean tryAppend(Connection connection, boolean transaction, String type, String text) {
+		try {
+			if (connection.getAutoCommit() == transaction || connection.isReadOnly() || !reachesLog(connection)) {
+				return false;
+			}
+			insert(connection, type, text);
+			return true;
+		}
+		catch (SQLException ex) {
+			throw translate(ex);
+		}
+	}
+
+	private boolean reachesLog(Connection connection) throws SQLException {
+		if (!connection.isWrapperFor(DqliteConnection.class)) {
+			return false;
+		}
+		ConnectionOptions other = connection.unwrap(DqliteConnection.class).options();
+		return other.database().equals(this.options.database())
+				&& !Collections.disjoint(other.nodes(), this.options.nodes());
+	}
+
+	void appendAlone(String type, String text) {
+		Connection connection = this.idle.poll();
+		try {
+			connection = (connection != null) ? connection : new DqliteDataSource(this.options).getConnection();
+			insert(connection, type, text);
+			if (this.idle.offer(connection)) {
+				connection = null;
+			}
+		}
+		catch (SQLException ex) {
+			throw translate(ex);
+		}
+		finally {
+			JdbcUtils.closeConnection(connection);
+			if (this.closed) {
+				close();
+			}
+		}
+	}
+
+	private void insert(Connection connection, String type, String text) throws SQLException {
+		if (!this.hasTable.getAsBoolean()) {
+			try (Statement create = connection.createStatement()) {
+				create.execute(SqlParser.verbatim(EventTable.CREATE));
+			}
+		}
+		try (PreparedStatement insert = connection.prepareStatement(INSERT)) {
+			insert.setLong(1, ThreadLocalRandom.current().nextLong());
+			insert.setLong(2, this.origin);
+			insert.setString(3, type);
+			insert.setString(4, text);
+			insert.executeUpdate();
+		}
+	}
+
+	private static DataAccessException translate(SQLException ex) {
+		String task = "Publishing to all instances";
+		DataAccessException translated = new SQLExceptionSubclassTranslator().translate(task, null, ex);
+		return (translated != null) ? translated : new UncategorizedSQLException(task, null, ex);
+	}
+
+	@Override
+	public void close() {
+		this.closed = true;
+		List<Connection> connections = new ArrayList<>();
+		this.idle.drainTo(connections);
+		connections.forEach(JdbcUtils::closeConnection);
+	}
+
+	/**
+	 * Commits an entry that was appended in {@code afterCommit}. Spring does not tell
+	 * that phase from the transaction, but a synchronization that is registered in it
+	 * only gets {@code afterCompletion}.
+	 */
+	private static final class LateCommit implements TransactionSynchronization {
+
+		private final Connection connection;
+
+		private boolean committed;
+
+		LateCommit(Connection connection) {
+			this.connection = connection;
+		}
+
+		@Override
+		public int getOrder() {
+			return HIGHEST_PRECEDENCE;
+		}
+
+		@Override
+		public void afterCommit() {
+			this.committed = true;
+		}
+
+		@Override
+		public void afterCompletion(int status) {
+			try {
+				if (status == STATUS_COMMITTED && !this.committed) {
+					this.connection.commit();
+				}
+			}
+			catch (SQLException ex) {
+				throw translate(ex);
+			}
+		}
+
+	}
+
+	/**
+	 * Appends after the commit, unless a rollback to an earlier savepoint has undone
+	 * that. Spring logs a failure: the caller must not take its committed transaction for
+	 * failed.
+	 */
+	private static final class DeferredAppend implements TransactionSynchronization {
+
+		private final Runnable append;
+
+		private final Set<Object> laterSavepoints = new HashSet<>();
+
+		private boolean undone;
+
+		DeferredAppend(Runnable append) {
+			this.append = append;
+		}
+
+		@Override
+		public int getOrder() {
+			return HIGHEST_PRECEDENCE;
+		}
+
+		@Override
+		public void savepoint(Object savepoint) {
+			this.laterSavepoints.add(savepoint);
+		}
+
+		@Override
+		public void savepointRollback(Object savepoint) {
+			this.undone |= !this.laterSavepoints.contains(savepoint);
+		}
+
+		@Override
+		public void afterCompletion(int status) {
+			if (status == STATUS_COMMITTED && !this.undone) {
+				this.append.run();
+			}
+		}
+
+	}
+
+}
