@@ -68,12 +68,12 @@ public final class JoinedBatches {
 		SqlStatement all = this.parts.get(0).statement
 			.withSql(this.parts.stream().map((part) -> part.statement.sql()).collect(Collectors.joining("; ")));
 		List<SqlStatement> sent = this.translations.stream().map(Translations.Translated::statement).toList();
-		Iterator<Response.Result> results = this.runner.slow().time(all, sent.size(), () -> {
+		Iterator<Response.Result> results = this.runner.slow().timed(all, sent.size(), () -> {
 			if (this.parts.size() == 1) {
 				this.runner.slow().sending(sent.get(0), this.values.get(0));
 			}
 			return this.runner.executor().writeTogether(sent, this.values, this.oneRow, deadline);
-		}).iterator();
+		}).run().iterator();
 		if (!results.hasNext()) {
 			return List.of();
 		}

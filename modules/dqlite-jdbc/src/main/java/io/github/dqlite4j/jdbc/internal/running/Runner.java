@@ -173,7 +173,7 @@ public final class Runner {
 			}
 			for (SqlStatement statement : text) {
 				Result result = this.errors.run(statement, call.hook() != null,
-						() -> this.slow.time(statement, 1, () -> dispatch(statement, call)));
+						this.slow.timed(statement, 1, () -> dispatch(statement, call)));
 				results.add(result);
 				if (mayHaveChanged(statement, result)) {
 					this.errors.wrote();
@@ -330,21 +330,19 @@ public final class Runner {
 	RowStream rows(Translations.Translated translated, Call call) throws SQLException {
 		Parameters parameters = this.sequences.values().bind(translated, call.arguments(), call.deadline());
 		this.sequences.values().inserted(translated.translation().generation(), null);
-		return namingViolations(translated.statement(), parameters, call,
-				() -> this.executor.query(translated.statement(), parameters, call.deadline()));
+		try {
+			return this.executor.query(translated.statement(), parameters, call.deadline());
+		}
+		catch (SQLException ex) {
+			throw withConstraintName(ex, translated.statement(), parameters, call);
+		}
 	}
 
 	/**
 	 * The steps of a change of the schema explain their violations themselves.
 	 */
-	private <T> T namingViolations(SqlStatement sent, Parameters parameters, Call call, Action<T> sending)
-			throws SQLException {
-		try {
-			return sending.run();
-		}
-		catch (SQLException ex) {
-			throw call.isStep() ? ex : new NamedViolations(this, call.deadline()).ofWrite(ex, sent, parameters);
-		}
+	private SQLException withConstraintName(SQLException ex, SqlStatement sent, Parameters parameters, Call call) {
+		return call.isStep() ? ex : new NamedViolations(this, call.deadline()).ofWrite(ex, sent, parameters);
 	}
 
 	private Result send(Translations.Translated translated, Parameters parameters, Call call) throws SQLException {
@@ -359,8 +357,12 @@ public final class Runner {
 			}
 			default -> {
 				if (!translated.startsLater()) {
-					return namingViolations(statement, parameters, call,
-							() -> sendToEngine(translated, parameters, call));
+					try {
+						return sendToEngine(translated, parameters, call);
+					}
+					catch (SQLException ex) {
+						throw withConstraintName(ex, statement, parameters, call);
+					}
 				}
 				this.sequences.createTable(statement, parameters, call.deadline());
 			}
@@ -405,7 +407,7 @@ public final class Runner {
 	 */
 	public long[] runBatch(SqlStatement statement, List<@Nullable Object[]> executions, Call call) throws SQLException {
 		this.errors.wrote();
-		return this.errors.run(statement, call.hook() != null, () -> this.slow.time(statement, executions.size(),
+		return this.errors.run(statement, call.hook() != null, this.slow.timed(statement, executions.size(),
 				() -> runBatch(executions.size(), call.deadline(), () -> call.observe(statement, executions,
 						() -> new PreparedBatch(this, this.sequences.values(), statement, call).run(executions)))));
 	}

@@ -53,13 +53,14 @@ final class SlowStatements {
 	}
 
 	/**
-	 * Run a statement or batch. The statements that a hook runs for it count as a part of
-	 * it.
+	 * Add timing to a statement or batch, if slow ones are logged. The statements that a
+	 * hook runs for it count as a part of it.
 	 */
-	<T> T time(SqlStatement statement, int executions, Action<T> action) throws SQLException {
-		if (this.thresholdNanos == 0) {
-			return action.run();
-		}
+	<T> Action<T> timed(SqlStatement statement, int executions, Action<T> action) {
+		return (this.thresholdNanos == 0) ? action : () -> time(statement, executions, action);
+	}
+
+	private <T> T time(SqlStatement statement, int executions, Action<T> action) throws SQLException {
 		if (this.running != null) {
 			return runInner(action);
 		}
