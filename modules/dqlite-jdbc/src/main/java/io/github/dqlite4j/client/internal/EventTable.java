@@ -29,6 +29,11 @@ public final class EventTable {
 	 */
 	public static final String CLEAR = "DELETE FROM main." + NAME;
 
+	/**
+	 * The type of the row that a merge, reset or revert appends, which clears all caches.
+	 */
+	public static final String DATA_REWRITTEN = "rewritten";
+
 	private EventTable() {
 	}
 

@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 
 import io.github.dqlite4j.client.DataVersion;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteVersionsProperties;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.SelectedVersion;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -70,12 +71,12 @@ final class BranchFilter extends OncePerRequestFilter {
 		else {
 			DataVersion version = new DataVersion(branch, null);
 			WebAsyncUtils.getAsyncManager(request).registerCallableInterceptor(this, new BranchOfCallable(version));
-			DataVersion former = VersionedDataSource.use(version);
+			DataVersion former = SelectedVersion.use(version);
 			try {
 				chain.doFilter(request, response);
 			}
 			finally {
-				VersionedDataSource.use(former);
+				SelectedVersion.use(former);
 			}
 		}
 	}
@@ -119,12 +120,12 @@ final class BranchFilter extends OncePerRequestFilter {
 
 		@Override
 		public <T> void preProcess(NativeWebRequest request, Callable<T> task) {
-			VersionedDataSource.use(this.version);
+			SelectedVersion.use(this.version);
 		}
 
 		@Override
 		public <T> void postProcess(NativeWebRequest request, Callable<T> task, @Nullable Object result) {
-			VersionedDataSource.use(null);
+			SelectedVersion.use(null);
 		}
 
 	}

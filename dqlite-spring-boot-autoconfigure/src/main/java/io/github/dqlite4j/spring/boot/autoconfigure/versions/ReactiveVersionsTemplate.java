@@ -4,6 +4,7 @@ import java.sql.SQLException;
 
 import io.github.dqlite4j.client.DataVersion;
 import io.github.dqlite4j.r2dbc.internal.JdbcAccess;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.SelectedVersion;
 import io.github.dqlite4j.spring.boot.autoconfigure.versions.ConnectionFactoryRouting.Selection;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Commit;
@@ -151,7 +152,8 @@ public class ReactiveVersionsTemplate {
 		}
 		Mono<Context> selected = this.client
 			.inConnection((connection) -> Mono.just(driver(connection).factoryFor(version)))
-			.map((connections) -> Context.of(Selection.class, new Selection(version.branch(), connections)))
+			.map((connections) -> Context.of(Selection.class, new Selection(version.branch(), connections),
+					SelectedVersion.class, version))
 			.contextWrite((context) -> context.delete(Selection.class));
 		return TransactionSynchronizationManager.forCurrentTransaction()
 			.map(TransactionSynchronizationManager::isSynchronizationActive)

@@ -3,6 +3,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure.versions;
 import java.util.UUID;
 
 import io.github.dqlite4j.client.DataVersion;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.SelectedVersion;
 import io.github.dqlite4j.versions.Author;
 
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -42,14 +43,14 @@ final class ScratchBranchTestExecutionListener extends AbstractTestExecutionList
 				return branch;
 			});
 			context.setAttribute(BRANCH, branch);
-			VersionedDataSource.use(new DataVersion(branch, null));
+			SelectedVersion.use(new DataVersion(branch, null));
 		}
 	}
 
 	@Override
 	public void afterTestMethod(TestContext context) {
 		if (context.removeAttribute(BRANCH) instanceof String branch) {
-			VersionedDataSource.use(null);
+			SelectedVersion.use(null);
 			versions(context).execute((versions) -> {
 				versions.deleteBranch(branch);
 				return branch;

@@ -6,8 +6,8 @@ import java.sql.SQLException;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.DataVersion;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.SelectedVersion;
 import io.github.dqlite4j.versions.Versions;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 
@@ -17,33 +17,8 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
  */
 final class VersionedDataSource extends DelegatingDataSource {
 
-	private static final ThreadLocal<@Nullable DataVersion> current = new ThreadLocal<>();
-
 	VersionedDataSource(DataSource pool) {
 		super(pool);
-	}
-
-	/**
-	 * Select a version of the data for the current thread.
-	 * @param version the version, or {@code null} for the default
-	 * @return the previously selected version
-	 */
-	static @Nullable DataVersion use(@Nullable DataVersion version) {
-		DataVersion former = current.get();
-		if (version != null) {
-			current.set(version);
-		}
-		else {
-			current.remove();
-		}
-		return former;
-	}
-
-	/**
-	 * Return the version for the current thread, or {@code null} for the default.
-	 */
-	static @Nullable DataVersion current() {
-		return current.get();
 	}
 
 	/**
@@ -51,7 +26,7 @@ final class VersionedDataSource extends DelegatingDataSource {
 	 */
 	@Override
 	public Connection getConnection() throws SQLException {
-		DataVersion version = current.get();
+		DataVersion version = SelectedVersion.current();
 		if (version == null) {
 			return super.getConnection();
 		}

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.DataVersion;
+import io.github.dqlite4j.spring.boot.autoconfigure.internal.SelectedVersion;
 import io.github.dqlite4j.versions.Author;
 import io.github.dqlite4j.versions.Commit;
 import io.github.dqlite4j.versions.MergeOptions;
@@ -150,7 +151,7 @@ public class VersionsTemplate {
 	 * method, which can't change its version
 	 */
 	public <T extends @Nullable Object> T at(String ref, Supplier<T> work) {
-		DataVersion current = VersionedDataSource.current();
+		DataVersion current = SelectedVersion.current();
 		return with(new DataVersion((current != null) ? current.branch() : null, ref), work);
 	}
 
@@ -161,12 +162,12 @@ public class VersionsTemplate {
 		// an open entity manager contains rows of the other version
 		Map<Object, Object> resources = Map.copyOf(TransactionSynchronizationManager.getResourceMap());
 		resources.keySet().forEach(TransactionSynchronizationManager::unbindResource);
-		DataVersion former = VersionedDataSource.use(version);
+		DataVersion former = SelectedVersion.use(version);
 		try {
 			return work.get();
 		}
 		finally {
-			VersionedDataSource.use(former);
+			SelectedVersion.use(former);
 			resources.forEach(TransactionSynchronizationManager::bindResource);
 		}
 	}

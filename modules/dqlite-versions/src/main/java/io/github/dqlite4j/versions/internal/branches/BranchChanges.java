@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ThreadLocalRandom;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.jdbc.FailureOutcome;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.versions.Author;
@@ -41,6 +41,7 @@ import io.github.dqlite4j.versions.internal.storage.Draft;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Staging;
 import io.github.dqlite4j.versions.internal.storage.VirtualTables;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Merges into a branch, resets it and applies commits to it. Each change runs in its own
@@ -109,7 +110,7 @@ public record BranchChanges(Branches branches, String branch) {
 		change((repository) -> {
 			new MergeState(repository.database()).clear();
 			moveTo(repository, hash);
-			requireForeignKeys(repository);
+			finishRewrite(repository);
 			return true;
 		});
 	}
@@ -141,7 +142,7 @@ public record BranchChanges(Branches branches, String branch) {
 			for (String table : tables) {
 				repository.restore(table);
 			}
-			requireForeignKeys(repository);
+			finishRewrite(repository);
 			return true;
 		});
 	}
@@ -402,7 +403,7 @@ public record BranchChanges(Branches branches, String branch) {
 				if (!tables.isEmpty()) {
 					ours.dropNew(tables);
 				}
-				requireForeignKeys(ours);
+				finishRewrite(ours);
 			}
 			state.clear();
 			return true;
@@ -419,12 +420,21 @@ public record BranchChanges(Branches branches, String branch) {
 	}
 
 	private void requireConstraints(Repository result) throws SQLException {
-		requireForeignKeys(result);
+		finishRewrite(result);
 		new CaseInsensitiveKeys(this.branches, this.branch).require(result);
 	}
 
-	private void requireForeignKeys(Repository result) throws SQLException {
+	/**
+	 * Check the foreign keys, and tell the caches of applications, since no eviction
+	 * names the changed rows.
+	 */
+	private void finishRewrite(Repository result) throws SQLException {
 		new ForeignKeys(this.branches, this.branch).require(result);
+		if (this.branch.equals(Versions.MAIN)
+				&& result.database().exists("SELECT 1 FROM sqlite_schema WHERE name = ?", EventTable.NAME)) {
+			result.database()
+				.update(EventTable.INSERT, ThreadLocalRandom.current().nextLong(), 0, EventTable.DATA_REWRITTEN, "");
+		}
 	}
 
 	/**
