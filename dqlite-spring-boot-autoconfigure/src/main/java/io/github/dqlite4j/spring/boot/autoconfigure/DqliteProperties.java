@@ -189,6 +189,9 @@ public class DqliteProperties {
 	private final DqliteVersionsProperties versions = new DqliteVersionsProperties();
 
 	@NestedConfigurationProperty
+	private final DqliteCacheProperties cache = new DqliteCacheProperties();
+
+	@NestedConfigurationProperty
 	private final DqliteNodeProperties node = new DqliteNodeProperties();
 
 	public List<String> getNodes() {
@@ -432,6 +435,10 @@ public class DqliteProperties {
 
 	public DqliteVersionsProperties getVersions() {
 		return this.versions;
+	}
+
+	public DqliteCacheProperties getCache() {
+		return this.cache;
 	}
 
 	public DqliteNodeProperties getNode() {

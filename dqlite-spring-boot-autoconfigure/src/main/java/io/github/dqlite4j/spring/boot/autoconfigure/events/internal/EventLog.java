@@ -60,6 +60,13 @@ public final class EventLog implements AutoCloseable {
 		startAfter(() -> this.subscribers.add(subscriber));
 	}
 
+	/**
+	 * Add a subscriber that receives each entry before the others do.
+	 */
+	public void subscribeFirst(Subscriber subscriber) {
+		startAfter(() -> this.subscribers.add(0, subscriber));
+	}
+
 	private void startAfter(Runnable change) {
 		this.lock.lock();
 		try {
@@ -95,6 +102,14 @@ public final class EventLog implements AutoCloseable {
 	public void append(String type, String text) {
 		DataSource pool = this.dataSource.get();
 		writer().append(pool, type, text);
+	}
+
+	/**
+	 * Append an entry in the open transaction of this thread, if that can hold it.
+	 */
+	public boolean tryAppendInTransaction(String type, String text) {
+		DataSource pool = this.dataSource.get();
+		return pool != null && writer().appendWithPool(pool, true, type, text);
 	}
 
 	/**

@@ -74,7 +74,7 @@ final class LogWriter implements AutoCloseable {
 		}
 	}
 
-	private boolean appendWithPool(DataSource pool, boolean transaction, String type, String text) {
+	boolean appendWithPool(DataSource pool, boolean transaction, String type, String text) {
 		boolean bound = TransactionSynchronizationManager.hasResource(pool);
 		if (transaction && (!bound || TransactionSynchronizationManager.isCurrentTransactionReadOnly())) {
 			return false;

@@ -50,6 +50,13 @@ public final class ReactiveEventLog {
 				.flatMap((appended) -> transaction.map((manager) -> afterCommit(manager, alone)).orElse(alone)));
 	}
 
+	/**
+	 * Append an entry in the open transaction of the subscriber, if that can hold it.
+	 */
+	public Mono<Boolean> tryAppendInTransaction(String type, String text) {
+		return this.client.inConnection((connection) -> tryAppend(connection, true, type, text));
+	}
+
 	private Mono<Boolean> tryAppend(@Nullable Object connection, boolean transaction, String type, String text) {
 		if (connection instanceof JdbcAccess driver) {
 			return driver.withJdbc((jdbc) -> this.log.writer().tryAppend(jdbc, transaction, type, text));

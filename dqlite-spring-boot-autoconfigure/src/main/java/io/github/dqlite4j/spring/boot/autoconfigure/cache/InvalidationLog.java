@@ -1,0 +1,213 @@
+package io.github.dqlite4j.spring.boot.autoconfigure.cache;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.client.internal.BackgroundTask;
+import io.github.dqlite4j.client.internal.EventTable;
+import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends and receives invalidations. An entry such as {@code 17 4711 66000} has a number
+ * by which its sender knows it, and then the {@link Slots}.
+ */
+final class InvalidationLog implements EventLog.Subscriber, AutoCloseable {
+
+	static final String TYPE = "cache";
+
+	private static final Logger logger = LoggerFactory.getLogger(InvalidationLog.class);
+
+	private static final Set<Integer> EVERYTHING = Set.of(Slots.ALL);
+
+	private static final int MAX_WAITING = 10_000;
+
+	private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
+
+	private static final Duration SHUTDOWN_PATIENCE = Duration.ofSeconds(3);
+
+	private final AtomicLong numbers = new AtomicLong();
+
+	/**
+	 * Own entries must not invalidate the values of their puts. Forgetting one costs a
+	 * miss.
+	 */
+	private final Map<String, Changes> sent = new ConcurrentHashMap<>();
+
+	private final Set<Integer> backlog = ConcurrentHashMap.newKeySet();
+
+	private final BackgroundTask task = new BackgroundTask("dqlite-cache-sender");
+
+	private final EventLog log;
+
+	private final Invalidations invalidations;
+
+	private volatile Thread sender = this.task.thread(this::sendBacklog);
+
+	private volatile @Nullable Deadline pause;
+
+	private boolean started;
+
+	InvalidationLog(EventLog log, Invalidations invalidations) {
+		this.log = log;
+		this.invalidations = invalidations;
+	}
+
+	String entryFor(Changes changes, Set<Integer> slots) {
+		if (this.sent.size() > MAX_WAITING) {
+			this.sent.clear();
+		}
+		String number = Long.toString(this.numbers.incrementAndGet());
+		this.sent.put(number, changes);
+		return text(number, slots);
+	}
+
+	private static String text(String number, Set<Integer> slots) {
+		return ((slots.size() > MAX_WAITING) ? EVERYTHING : slots).stream()
+			.map(String::valueOf)
+			.collect(Collectors.joining(" ", number + " ", ""));
+	}
+
+	/**
+	 * Appends to the thread's transaction if that can hold it. A failure is the
+	 * transaction's.
+	 */
+	void sendInTransaction(Changes changes) {
+		Set<Slots> unsent = changes.unsent();
+		if (!unsent.isEmpty() && this.log.isActive()
+				&& this.log.tryAppendInTransaction(TYPE, entryFor(changes, Slots.numbers(unsent)))) {
+			changes.markSent(unsent);
+		}
+	}
+
+	/**
+	 * Sends what no transaction has carried. It never throws: the data has been changed,
+	 * and a caller that repeated its work would change it twice.
+	 * @param wait whether this thread may wait for the database
+	 */
+	void sendRest(Changes changes, boolean wait) {
+		Set<Slots> unsent = changes.unsent();
+		if (unsent.isEmpty()) {
+			return;
+		}
+		changes.markSent(unsent);
+		Set<Integer> slots = Slots.numbers(unsent);
+		if (wait && this.log.isActive()) {
+			sendAlone(entryFor(changes, slots), slots);
+		}
+		else {
+			this.backlog.addAll(slots);
+		}
+	}
+
+	private void sendAlone(String entry, Set<Integer> slots) {
+		try {
+			this.log.appendAlone(TYPE, entry);
+			this.pause = null;
+		}
+		catch (RuntimeException ex) {
+			if (this.pause == null) {
+				logger.warn(
+						"The other instances were not told of a change to a cache, and may serve old values until a further attempt succeeds: {}",
+						ex.getMessage());
+			}
+			this.pause = Deadline.after(PAUSE_AFTER_FAILURE);
+			this.backlog.addAll(slots);
+		}
+	}
+
+	private void sendBacklog() {
+		Set<Integer> slots = Set.copyOf(this.backlog);
+		slots.forEach(this.backlog::remove);
+		if (!slots.isEmpty()) {
+			// without a number, so that it invalidates here too
+			sendAlone(text("-", slots), slots);
+		}
+	}
+
+	@Override
+	public void entry(String type, String text, boolean own) {
+		if (type.equals(TYPE)) {
+			List<String> words = List.of(text.split(" ", -1));
+			Changes changes = own ? this.sent.remove(words.get(0)) : null;
+			if (changes != null) {
+				changes.end(true);
+			}
+			else {
+				this.invalidations.invalidate(words.stream().skip(1).map(InvalidationLog::slot).toList());
+			}
+		}
+		else if (type.equals(EventTable.DATA_REWRITTEN)) {
+			this.invalidations.invalidate(EVERYTHING);
+		}
+		else {
+			// the listeners of an event must not get a value that its transaction evicts
+			// in a later entry
+			this.invalidations.fallBehind();
+		}
+	}
+
+	/** What a later release may send in another form clears everything. */
+	private static int slot(String word) {
+		try {
+			int slot = Integer.parseInt(word);
+			return (slot >= 0 && slot < Slots.ALL) ? slot : Slots.ALL;
+		}
+		catch (NumberFormatException ex) {
+			return Slots.ALL;
+		}
+	}
+
+	@Override
+	public void missed(String reason) {
+		this.invalidations.invalidate(EVERYTHING);
+		logger.info("The caches of this instance were cleared. It may have missed invalidations, because {}", reason);
+	}
+
+	@Override
+	public void caughtUp(long nanoTime) {
+		if (!this.started) {
+			this.started = true;
+			this.invalidations.invalidate(EVERYTHING);
+		}
+		this.invalidations.caughtUp(nanoTime);
+		Deadline next = this.pause;
+		if (!this.backlog.isEmpty() && !this.sender.isAlive() && (next == null || next.isOver())) {
+			Thread thread = this.task.thread(this::sendBacklog);
+			this.sender = thread;
+			thread.start();
+		}
+	}
+
+	@Override
+	public void close() {
+		this.task.close();
+		if (!this.log.isActive()) {
+			return;
+		}
+		Thread last = this.task.thread(this::sendBacklog);
+		try {
+			this.sender.join(SHUTDOWN_PATIENCE.toMillis());
+			last.start();
+			last.join(SHUTDOWN_PATIENCE.toMillis());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		if (this.sender.isAlive() || last.isAlive() || !this.backlog.isEmpty()) {
+			logger.warn(
+					"This instance stops before it could tell the others of a change to a cache. Clear their caches, or restart them.");
+		}
+		this.sender.interrupt();
+		last.interrupt();
+	}
+
+}
