@@ -65,7 +65,7 @@ final class Instance implements AutoCloseable {
 	Instance ready() {
 		awaitPoll();
 		Awaiting.until("the table has a row", () -> rows() > 0);
-		awaitPoll();
+		drain();
 		return this;
 	}
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.stream.IntStream;
 
 import io.github.dqlite4j.client.RowStream;
+import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -130,7 +131,9 @@ final class Step {
 	 * Return the table to which the statement has added rows, or {@code null}.
 	 */
 	@Nullable String insertedTable() {
-		return (count() > 0) ? InsertText.target(this.statement.sql()) : null;
+		String table = (count() > 0) ? InsertText.target(this.statement.sql()) : null;
+		// a replayed event must not keep its rowid, which is its place among the commits
+		return EventTable.NAME.equals(table) ? null : table;
 	}
 
 	/**
