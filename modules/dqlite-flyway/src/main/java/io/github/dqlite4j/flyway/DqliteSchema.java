@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
+import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -152,7 +153,9 @@ public class DqliteSchema extends Schema<DqliteDatabase, DqliteTable> {
 
 	private void drop(String kind, String types) throws SQLException {
 		for (String object : find(types)) {
-			this.jdbcTemplate.execute(SqlParser.verbatim("DROP " + kind + " " + this.database.quote(MAIN, object)));
+			// running instances go on publishing events
+			this.jdbcTemplate.execute(SqlParser.verbatim(object.equals(EventTable.NAME) ? EventTable.CLEAR
+					: "DROP " + kind + " " + this.database.quote(MAIN, object)));
 		}
 	}
 

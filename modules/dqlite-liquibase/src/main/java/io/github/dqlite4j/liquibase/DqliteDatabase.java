@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
+import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.FailureOutcome;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
@@ -55,16 +56,17 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 			"UPDATE", "USING", "VALUES", "WHEN", "WHERE");
 
 	private static final Set<String> SYSTEM_TABLES = Set.of("sqlite_sequence", "sqlite_schema", "sqlite_stat1",
-			"sqlite_stat4", "dqlite_sequence", "dqlite_definition");
+			"sqlite_stat4", "dqlite_sequence", "dqlite_definition", EventTable.NAME);
 
 	private static final String VIOLATIONS = "SELECT \"table\", parent, count(*) FROM pragma_foreign_key_check GROUP BY 1, 2";
 
 	/**
 	 * Views first, because their triggers can refer to any table, then virtual tables,
-	 * because they own other tables.
+	 * because they own other tables. The table of events stays for running instances.
 	 */
 	private static final String DROP_ALL = """
-			SELECT iif(type = 'view', 'DROP VIEW "', 'DROP TABLE "') || replace(name, '"', '""') || '"'
+			SELECT iif(type = 'view', 'DROP VIEW "', iif(name = 'vc_dqlite_event', 'DELETE FROM "', 'DROP TABLE "'))
+				|| replace(name, '"', '""') || '"'
 			FROM pragma_table_list
 			WHERE schema = 'main' AND type IN ('view', 'virtual', 'table') AND name NOT GLOB 'sqlite_*'
 			ORDER BY type = 'table', type""";

@@ -19,15 +19,18 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.jdbc.DqliteDriver;
 import io.github.dqlite4j.node.DqliteNodeMain;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.Sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -131,6 +134,28 @@ class VersionsUpgradeCheck {
 		run(present, "new", cents + "; " + commit);
 		run(present, MAIN, "CALL dolt_merge('new')");
 		assertThat(prices(previous, MAIN, "fee")).isEqualTo(Map.of(1, 150, 2, 275));
+	}
+
+	@Test
+	void previousVersionsLeaveTheTableOfEventsAlone(@TempDir Path directory) throws Exception {
+		NodeProcess.Program program = new NodeProcess.Program(List.of(), UpgradeCheck.PREVIOUS_VERSION,
+				List.of(DqliteNodeMain.class.getName()));
+		try (URLClassLoader loader = previousClasses();
+				NodeProcess node = NodeProcess.launch(program, directory, List.of("--address", FreePort.address()))) {
+			String url = "jdbc:dqlite://" + node.awaitReady().address() + "/events";
+			Driver driver = (Driver) loader.loadClass(DqliteDriver.class.getName()).getConstructor().newInstance();
+			String event = "INSERT INTO vc_dqlite_event VALUES (1, 1, 'type', '')";
+			Sql.execute(url, EventTable.CREATE, event);
+			try (Connection previous = driver.connect(url + "?versions=true", new Properties())) {
+				Sql.execute(previous, "CREATE TABLE t (id INT PRIMARY KEY)", "CALL dolt_commit('-Am', 'Table')",
+						"CALL dolt_checkout('-b', 'draft')", "INSERT INTO t VALUES (1)",
+						"CALL dolt_commit('-Am', 'Row')", "CALL dolt_checkout('main')");
+				Sql.execute(url, event);
+				assertThat(Sql.rows(previous, "SELECT * FROM dolt_status")).isEmpty();
+				Sql.execute(previous, "CALL dolt_merge('draft')", "CALL dolt_reset('--hard', 'HEAD~1')");
+				assertThat(Sql.rows(previous, "SELECT rowid FROM vc_dqlite_event")).containsExactly("1", "2");
+			}
+		}
 	}
 
 	static URLClassLoader previousClasses() throws IOException {

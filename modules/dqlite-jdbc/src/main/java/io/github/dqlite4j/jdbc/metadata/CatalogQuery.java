@@ -32,7 +32,7 @@ public final class CatalogQuery {
 	public static final String OBJECTS = """
 			with objects(name, schema, kind, without_rowid, readable, type) as (
 				select l.name, l.schema, l.type, l.wr, l.ncol > 0,
-					case when l.type = 'shadow' or l.name glob 'sqlite_*' or l.name IN ('dqlite_sequence', 'dqlite_definition')
+					case when l.type = 'shadow' or l.name glob 'sqlite_*' or l.name IN ('dqlite_sequence', 'dqlite_definition', 'vc_dqlite_event')
 						then 'SYSTEM TABLE'
 						when l.type = 'view' then 'VIEW'
 						when l.schema = 'temp' then 'LOCAL TEMPORARY'

@@ -17,6 +17,7 @@ import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.OptionKey;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.client.backup.internal.VersionDatabases;
+import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.client.internal.SettingText;
 import io.github.dqlite4j.jdbc.internal.backup.FileCheck;
 import io.github.dqlite4j.protocol.DatabaseName;
@@ -218,6 +219,7 @@ public final class RestoreCommand implements Callable<Integer> {
 			List<Map<String, Object>> report = new MissingRows(source, target,
 					new Progress(this.output.err(), this.output.isJson()), this::warn)
 				.run(SettingText.entries(this.incompleteTables));
+			target.clearEvents();
 			report.forEach((line) -> line.putAll(this.origin));
 			this.output.rows(report);
 			return ExitStatus.OK;
@@ -328,7 +330,8 @@ public final class RestoreCommand implements Callable<Integer> {
 	private void requireBackup(SourceFile source, DatabaseName database) throws IOException, SQLException {
 		String refusal = "Nothing was restored: the file " + source.path();
 		long size = Files.size(source.path());
-		if (source.number("SELECT count(*) FROM sqlite_schema WHERE name NOT LIKE 'sqlite\\_%' ESCAPE '\\'") == 0) {
+		if (source.number("SELECT count(*) FROM sqlite_schema WHERE name <> '" + EventTable.NAME
+				+ "' AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\'") == 0) {
 			throw new CommandFailure(refusal + " has " + size + " bytes and no tables, so it can't be a backup."
 					+ " Check the name, and whether it was copied completely.");
 		}

@@ -10,11 +10,13 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.internal.DataUsage;
+import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
 import io.github.dqlite4j.jdbc.FailureOutcome;
@@ -79,6 +81,7 @@ final class RestoreTarget implements Closeable {
 	 */
 	List<String> names(String type) throws SQLException {
 		return texts("SELECT name FROM sqlite_schema WHERE type LIKE '" + type + "' AND name <> '" + JOURNAL
+				+ "' AND name <> '" + EventTable.NAME
 				+ "' AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\' ORDER BY rowid DESC");
 	}
 
@@ -173,9 +176,25 @@ final class RestoreTarget implements Closeable {
 	 * Drop the journal, because the restore is complete.
 	 */
 	void finish() throws SQLException {
+		clearEvents();
 		Deadline deadline = Deadline.within(PATIENCE);
 		while (journalExists()) {
 			attempt(deadline, () -> execute(connect(), "DROP TABLE " + JOURNAL));
+		}
+	}
+
+	/**
+	 * Tell running applications that their data was restored, so that they clear their
+	 * caches.
+	 */
+	void clearEvents() throws SQLException {
+		Deadline deadline = Deadline.within(PATIENCE);
+		AtomicBoolean cleared = new AtomicBoolean(definition(EventTable.NAME).isEmpty());
+		while (!cleared.get()) {
+			attempt(deadline, () -> {
+				execute(connect(), EventTable.CLEAR);
+				cleared.set(true);
+			});
 		}
 	}
 

@@ -16,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
+import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.tool.backup.SchemaObject.Kind;
 import org.sqlite.SQLiteConfig;
@@ -130,14 +131,15 @@ final class SourceFile implements Closeable {
 
 	/**
 	 * Return all objects of the schema that have a CREATE statement, in the order of
-	 * their creation.
+	 * their creation. Old events are left out, because nobody must get them again.
 	 */
 	List<SchemaObject> objects() throws SQLException {
 		Map<String, String> tableTypes = tableTypes();
 		List<SchemaObject> objects = new ArrayList<>();
 		try (Statement statement = this.connection.createStatement();
-				ResultSet rows = statement.executeQuery("SELECT type, name, tbl_name, sql FROM sqlite_schema"
-						+ " WHERE sql IS NOT NULL AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\' ORDER BY rowid")) {
+				ResultSet rows = statement.executeQuery(
+						"SELECT type, name, tbl_name, sql FROM sqlite_schema" + " WHERE name <> '" + EventTable.NAME
+								+ "' AND sql IS NOT NULL AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\' ORDER BY rowid")) {
 			while (rows.next()) {
 				String name = rows.getString(2);
 				Kind kind = switch (rows.getString(1)) {

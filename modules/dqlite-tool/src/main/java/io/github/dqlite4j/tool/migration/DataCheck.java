@@ -29,7 +29,7 @@ final class DataCheck {
 	 */
 	private static final String OBJECTS = SqlParser.verbatim("""
 			SELECT name, sql FROM sqlite_schema WHERE type = '%s' AND name NOT GLOB 'sqlite_*'
-			AND name NOT IN ('dqlite_sequence', 'dqlite_definition')
+			AND name NOT IN ('dqlite_sequence', 'dqlite_definition', 'vc_dqlite_event')
 			AND sql NOT LIKE 'CREATE VIRTUAL %%' AND NOT
 			""" + CatalogAdditions.OF_VERSIONS + " ORDER BY name");
 

@@ -84,7 +84,7 @@ final class ShellCommands {
 		String argument = (words.size() > 1) ? words.get(1).strip() : "";
 		switch (name) {
 			case "tables" -> this.runner.run("SELECT name, type FROM sqlite_schema WHERE type IN ('table', 'view')"
-					+ " AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\' AND name <> 'dqlite_definition'"
+					+ " AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\' AND name NOT IN ('dqlite_definition', 'vc_dqlite_event')"
 					+ (argument.isEmpty() ? " AND NOT " + CatalogAdditions.OF_VERSIONS
 							: " AND name LIKE " + Quoting.literal(argument))
 					+ " ORDER BY name");
@@ -113,7 +113,7 @@ final class ShellCommands {
 		// in the order of their creation, so that the output is a script
 		List<String> statements = this.runner
 			.texts("SELECT sql FROM sqlite_schema WHERE sql IS NOT NULL AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\'"
-					+ " AND name NOT IN ('dqlite_sequence', 'dqlite_definition') AND name NOT IN (SELECT name FROM pragma_table_list WHERE type = 'shadow')"
+					+ " AND name NOT IN ('dqlite_sequence', 'dqlite_definition', 'vc_dqlite_event') AND name NOT IN (SELECT name FROM pragma_table_list WHERE type = 'shadow')"
 					+ " AND ?1 COLLATE NOCASE IN ('', name, tbl_name) ORDER BY rowid", name);
 		if (!this.runner.texts("SELECT name FROM sqlite_schema WHERE name = 'dqlite_sequence'").isEmpty()) {
 			statements.addAll(this.runner.texts(SEQUENCES, name));

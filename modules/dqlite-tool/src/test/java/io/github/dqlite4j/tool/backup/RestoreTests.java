@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
+import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.testing.Content;
@@ -81,6 +82,29 @@ class RestoreTests {
 		assertThat(Content.query(copy, "SELECT count(*) FROM sqlite_stat1"))
 			.isEqualTo(Content.query(file, "SELECT count(*) FROM sqlite_stat1"));
 		assertThat(Content.query(file, "SELECT seq FROM sqlite_sequence")).containsExactly("3");
+	}
+
+	@Test
+	void eventsAreNeitherDataNorRestored(TestInfo test) throws SQLException {
+		String event = "INSERT INTO vc_dqlite_event VALUES (1, 1, 'type', '')";
+		Path file = this.directory.resolve("events.db");
+		Content.create(file, EventTable.CREATE, event);
+		assertThat(run(test, "restore", file).err()).contains("no tables");
+		Content.create(file, "CREATE TABLE t (id INTEGER PRIMARY KEY)");
+		try (Connection connection = connect(test)) {
+			Sql.execute(connection, EventTable.CREATE);
+			for (String[] options : new String[][] { {}, { "--force" }, { "--missing-rows", "t" } }) {
+				Sql.execute(connection, event);
+				run(test, "restore", file, options).ok();
+				// running instances find their last row gone, and can go on publishing
+				assertThat(Sql.rows(connection, "SELECT * FROM vc_dqlite_event")).isEmpty();
+			}
+		}
+		String url = node.url(test.getTestMethod().orElseThrow().getName());
+		assertThat(Tool.run("check", url).ok().out()).contains("Tables: 1,");
+		for (String command : List.of(".tables", ".schema")) {
+			assertThat(Tool.run("sql", "--url", url, "-c", command).ok().out()).doesNotContain(EventTable.NAME);
+		}
 	}
 
 	@Test

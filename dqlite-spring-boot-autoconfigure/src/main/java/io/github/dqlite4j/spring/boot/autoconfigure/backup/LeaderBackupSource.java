@@ -14,6 +14,7 @@ import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.backup.BackupListener;
 import io.github.dqlite4j.client.backup.BackupResult;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
+import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.protocol.Parameters;
@@ -56,8 +57,9 @@ final class LeaderBackupSource implements ScheduledBackup.Source {
 	@Override
 	public boolean hasTables(String database) throws IOException {
 		try (Session session = clusterOf(database).openSession(deadline());
-				RowStream rows = session.query("SELECT 1 FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*' LIMIT 1",
-						Parameters.NONE, this::deadline)) {
+				RowStream rows = session.query(
+						"SELECT 1 FROM sqlite_schema WHERE name NOT GLOB 'sqlite_*' AND name <> ? LIMIT 1",
+						Parameters.of(EventTable.NAME), this::deadline)) {
 			return rows.next();
 		}
 		catch (EngineException ex) {

@@ -14,6 +14,7 @@ import javax.sql.DataSource;
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.backup.BackupListener;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
+import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.jdbc.DqliteUrl;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException;
@@ -146,6 +147,8 @@ class LostClusterCheckTests {
 		try (DqliteNode node = DqliteNode.builder(this.directory.resolve("data")).diskReserve(0).start()) {
 			ApplicationContextRunner client = application()
 				.withPropertyValues("spring.datasource.dqlite.nodes=" + node.address());
+			// an application with events creates this table before the check
+			Sql.execute(url(node, "app"), EventTable.CREATE);
 			String restore = "dqlite restore -n " + node.address() + " -d ";
 			assertThat(refusal(client)).contains("'app' is empty", "more than half",
 					restore + "app " + backup("app", 2), restore + "app-2 ");

@@ -133,7 +133,7 @@ public final class SchemaRules {
 	private static void requireEmpty(SchemaSession session, String sql) throws SQLException {
 		if (!new Catalog(session)
 			.objects("type IN ('table', 'view') AND name NOT GLOB 'sqlite_*' "
-					+ "AND name NOT GLOB 'dqlite_*' AND name <> 'flyway_schema_history'")
+					+ "AND name NOT GLOB 'dqlite_*' AND name NOT IN ('flyway_schema_history', 'vc_dqlite_event')")
 			.isEmpty()) {
 			throw Refusals.unsupported(Place.shown(sql) + " on a connection whose database has tables",
 					"connect to the database that is meant, and use DROP TABLE for each of its tables");

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.jdbc.ConnectionExtension.Databases;
 import io.github.dqlite4j.jdbc.internal.hook.HookableConnection;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -296,6 +297,9 @@ public final class Branches {
 				return true;
 			}));
 			copy.run("DELETE FROM vc_id_range");
+			if (copy.exists("SELECT 1 FROM sqlite_schema WHERE name = ?", EventTable.NAME)) {
+				copy.run("DROP TABLE " + EventTable.NAME);
+			}
 			GeneratedIds.separate(this, name, copy, Map.of());
 		}
 		registry.update("INSERT OR REPLACE INTO branch VALUES (?, ?, 1, ?)", number, name, now);
