@@ -1,6 +1,8 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.events;
 
+import java.util.Comparator;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -15,8 +17,10 @@ import io.r2dbc.spi.ConnectionFactory;
 import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -50,8 +54,8 @@ public final class DqliteEventsAutoConfiguration {
 	 * source.
 	 */
 	@Bean
-	static BeanPostProcessor dqliteEventLogOpener(ConfigurableListableBeanFactory beans) {
-		return new BeanPostProcessor() {
+	static BeanFactoryPostProcessor dqliteEventLogOpener() {
+		return (beans) -> beans.addBeanPostProcessor(new BeanPostProcessor() {
 
 			@Override
 			public Object postProcessAfterInitialization(Object bean, String name) {
@@ -63,12 +67,17 @@ public final class DqliteEventsAutoConfiguration {
 				return bean;
 			}
 
-		};
+		});
 	}
 
 	private static boolean isPrimary(ConfigurableListableBeanFactory beans, String name) {
-		return beans.getBeanNamesForType(DqliteConnectionDetails.class, true, false).length == 1
-				|| beans.containsBeanDefinition(name) && beans.getBeanDefinition(name).isPrimary();
+		return Stream.of(beans.getBeanNamesForType(DqliteConnectionDetails.class, true, false))
+			.filter(beans::containsBeanDefinition)
+			.min(Comparator.comparing((String each) -> !beans.getBeanDefinition(each).isPrimary())
+				.thenComparing((each) -> beans.getBeanDefinition(each) instanceof AbstractBeanDefinition definition
+						&& !definition.isDefaultCandidate()))
+			.filter(name::equals)
+			.isPresent();
 	}
 
 	@Bean

@@ -75,16 +75,16 @@ final class EventListeners extends SimpleApplicationEventMulticaster {
 
 		@Override
 		public boolean supportsEventType(ResolvableType type) {
-			return !this.types.isEmpty() && type.toClass() == PayloadApplicationEvent.class;
+			Class<?> payload = type.getGeneric().toClass();
+			return type.toClass() == PayloadApplicationEvent.class
+					&& (this.types.contains(payload) || payload.isAnnotationPresent(ClusterEvent.class));
 		}
 
 		@Override
 		public void onApplicationEvent(ApplicationEvent event) {
-			Class<?> type = ((PayloadApplicationEvent<?>) event).getPayload().getClass();
-			if (this.types.contains(type)) {
-				throw new IllegalArgumentException(type.getName()
-						+ " is a @ClusterEvent, but ApplicationEventPublisher would deliver it to this instance only. Publish it with the bean ClusterEvents or ReactiveClusterEvents.");
-			}
+			throw new IllegalArgumentException(((PayloadApplicationEvent<?>) event).getPayload().getClass().getName()
+					+ " is a @ClusterEvent, but ApplicationEventPublisher would deliver it to this instance only."
+					+ " Publish it with the bean ClusterEvents or ReactiveClusterEvents.");
 		}
 
 		@Override

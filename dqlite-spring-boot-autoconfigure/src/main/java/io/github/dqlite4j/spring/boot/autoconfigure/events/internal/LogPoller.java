@@ -52,6 +52,10 @@ final class LogPoller implements AutoCloseable {
 	private static final String LAST = "SELECT rowid, token, type FROM " + EventTable.NAME
 			+ " ORDER BY rowid DESC LIMIT 1";
 
+	private static final String FIND = "SELECT rowid, token FROM " + EventTable.NAME + " WHERE token = ?";
+
+	private static final String RESTORING = "SELECT 1 FROM sqlite_schema WHERE name = 'dqlite_unfinished_restore'";
+
 	private final Cluster cluster;
 
 	private final long origin;
@@ -188,6 +192,11 @@ final class LogPoller implements AutoCloseable {
 	}
 
 	private void skipToEnd(Session session) throws IOException, EngineException {
+		try (RowStream restoring = session.query(RESTORING, Parameters.NONE, LogPoller::deadline)) {
+			if (restoring.next()) {
+				throw new IOException("The restore of the database is not finished. If it has ended, run it again.");
+			}
+		}
 		try (RowStream rows = query(session, LAST, Parameters.NONE)) {
 			RowBatch last = (rows != null && rows.next()) ? rows.row() : null;
 			if (this.position == null && this.applicationRuns && last != null && !last.getText(2).isEmpty()) {
@@ -208,22 +217,32 @@ final class LogPoller implements AutoCloseable {
 	private boolean readAfter(Position from, Session session) throws IOException, EngineException {
 		try (RowStream rows = query(session, NEXT, Parameters.of(from.id()))) {
 			Position first = (rows != null && rows.next()) ? positionOf(rows.row()) : Position.START;
-			if (from.equals(Position.START) ? first.id() > 1 : !first.equals(from)) {
-				this.loss = "they were pruned before it could read them, or the database was restored or replaced";
-				return false;
-			}
-			if (rows == null || first.equals(Position.START)) {
-				return true;
-			}
-			int count = 0;
-			do {
-				count++;
-				if (rows.row().getLong(0) > from.id()) {
-					handOn(rows.row());
+			if (from.equals(Position.START) ? first.id() <= 1 : first.equals(from)) {
+				int count = 0;
+				for (boolean more = first.id() > 0; rows != null && more; more = rows.next()) {
+					count++;
+					if (rows.row().getLong(0) > from.id()) {
+						handOn(rows.row());
+					}
 				}
+				return count < BATCH;
 			}
-			while (rows.next());
-			return count < BATCH;
+		}
+		findAgain(from, session);
+		return false;
+	}
+
+	/**
+	 * Look for the last row elsewhere, because {@code VACUUM} numbers the rows anew.
+	 */
+	private void findAgain(Position last, Session session) throws IOException, EngineException {
+		try (RowStream rows = query(session, FIND, Parameters.of(last.token()))) {
+			if (rows != null && rows.next()) {
+				this.position = positionOf(rows.row());
+			}
+			else {
+				this.loss = "they were pruned before it could read them, or the database was restored or replaced";
+			}
 		}
 	}
 

@@ -47,7 +47,7 @@ final class LogPruner implements AutoCloseable {
 			SELECT id, token FROM (SELECT rowid AS id, token,
 				sum(length(type) + length(CAST(payload AS BLOB)) + %2$s) OVER (ORDER BY rowid DESC) AS bytes FROM %1$s)
 			WHERE (bytes > %3$s OR id = ? AND token = ?) AND id > (SELECT min(rowid) FROM %1$s)
-			LIMIT 1""".formatted(EventTable.NAME, EventLog.ENTRY_OVERHEAD, MAX_BYTES);
+			ORDER BY id DESC LIMIT 1""".formatted(EventTable.NAME, EventLog.ENTRY_OVERHEAD, MAX_BYTES);
 
 	private static final String DELETE = "DELETE FROM %1$s WHERE rowid < (SELECT rowid FROM %1$s WHERE rowid = ? AND token = ?)"
 		.formatted(EventTable.NAME);

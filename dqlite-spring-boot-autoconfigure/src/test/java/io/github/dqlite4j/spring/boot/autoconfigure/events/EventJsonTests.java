@@ -1,0 +1,65 @@
+package io.github.dqlite4j.spring.boot.autoconfigure.events;
+
+import java.math.BigDecimal;
+import java.time.DayOfWeek;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+/**
+ * Tests for {@link EventJson}.
+ */
+class EventJsonTests {
+
+	private final EventJson json = new EventJson();
+
+	@Test
+	void valuesArriveAsTheyWere() {
+		Values values = new Values(Long.MAX_VALUE, new BigDecimal("1.10"),
+				OffsetDateTime.parse("2026-03-01T10:00:00.123456789+02:00"),
+				ZonedDateTime.parse("2026-03-01T10:00+01:00[Europe/Paris]"),
+				Map.of(UUID.randomUUID(), List.of(DayOfWeek.MONDAY)));
+		assertThat(this.json.read(this.json.write(values), Values.class)).isEqualTo(values);
+		assertThat(this.json.read(this.json.write(new Empty()), Empty.class)).isEqualTo(new Empty());
+	}
+
+	@Test
+	void missingFieldsAreNullOrZero() {
+		assertThat(this.json.read("{}", Values.class)).isEqualTo(new Values(0, null, null, null, null));
+	}
+
+	@Test
+	void payloadCannotNameAClass() {
+		for (Record event : List.of(new Typed(new Empty()), new ClassValue(List.of(Empty.class)),
+				new ClassKey(Map.of(Empty.class, 1)))) {
+			assertThatIllegalArgumentException().as("%s", event)
+				.isThrownBy(() -> this.json.write(event))
+				.withMessageContaining("can't be written as JSON and read back");
+		}
+	}
+
+	record Values(long id, BigDecimal price, OffsetDateTime offset, ZonedDateTime zoned,
+			Map<UUID, List<DayOfWeek>> days) {
+	}
+
+	record Empty() {
+	}
+
+	record Typed(@JsonTypeInfo(use = JsonTypeInfo.Id.CLASS) Record value) {
+	}
+
+	record ClassValue(List<Class<?>> types) {
+	}
+
+	record ClassKey(Map<Class<?>, Integer> counts) {
+	}
+
+}
