@@ -1,4 +1,4 @@
-import { element, notify, onSubmit, whileDisabled } from './dom.js';
+import { element, notify, onSubmit, updateChildren, whileDisabled } from './dom.js';
 import { branch, request } from './http.js';
 
 const choice = document.getElementById('branch');
@@ -56,12 +56,12 @@ export function showBranches(names) {
 	const mergeFrom = document.getElementById('merge-from');
 	document.getElementById('merge-form').hidden = others.length === 0;
 	document.getElementById('no-merge').hidden = others.length > 0;
-	fill(choice, names, branch);
+	fill(choice, names, names.includes(choice.value) ? choice.value : branch);
 	fill(mergeFrom, others, others.includes(mergeFrom.value) ? mergeFrom.value : others[0]);
 	offerDeletion();
 }
 
 function fill(select, names, chosen) {
-	select.replaceChildren(...names.map((name) => element('option', { value: name }, name)));
+	updateChildren(select, names.map((name) => element('option', { value: name }, name)));
 	select.value = chosen;
 }

@@ -21,6 +21,40 @@ function fill(created, attributes, children) {
 }
 
 /**
+ * Replaces the children of an element, but leaves alone those that are the same as their successors.
+ * They keep their focus and their input.
+ */
+export function updateChildren(parent, children, isSame = (old, child) => old.isEqualNode(child)) {
+	const present = [...parent.children];
+	const wanted = children.map((child) => present.find((old) => isSame(old, child)) ?? child);
+	present.filter((old) => !wanted.includes(old)).forEach((old) => old.remove());
+	wanted.forEach((child, index) => {
+		if (parent.children[index] !== child) {
+			parent.insertBefore(child, parent.children[index] ?? null);
+		}
+	});
+}
+
+/**
+ * Runs a function that rebuilds parts of an element. The new controls get the choices and the focus of
+ * those that had the same ID or label.
+ */
+export function keepingChoices(parent, rebuild) {
+	const nameOf = (control) => control.id || control.ariaLabel;
+	const focused = parent.contains(document.activeElement) && nameOf(document.activeElement);
+	const choices = new Map([...parent.querySelectorAll('select')].map((select) => [select.id, select.value]));
+	rebuild();
+	for (const select of parent.querySelectorAll('select')) {
+		if ([...select.options].some((option) => option.value === choices.get(select.id))) {
+			select.value = choices.get(select.id);
+		}
+	}
+	if (focused && !parent.contains(document.activeElement)) {
+		[...parent.querySelectorAll('*')].find((control) => nameOf(control) === focused)?.focus({ preventScroll: true });
+	}
+}
+
+/**
  * Shows a figure of the cluster with a note below it. The tone may be good or bad.
  */
 export function showFigure(id, value, note, tone = '') {

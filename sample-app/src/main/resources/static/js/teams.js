@@ -1,4 +1,4 @@
-import { element, notify, whileDisabled } from './dom.js';
+import { element, keepingChoices, notify, updateChildren, whileDisabled } from './dom.js';
 import { request } from './http.js';
 import { showVersions } from './versions.js';
 
@@ -6,6 +6,7 @@ const cards = document.getElementById('teams');
 const choice = document.getElementById('team');
 
 let changed = new Set();
+let loading = Promise.resolve();
 
 /**
  * Returns the full name of an employee.
@@ -16,19 +17,28 @@ export function fullName(person) {
 
 /**
  * Loads and shows teams and employees, and marks those that were changed since the last commit.
+ * With keepInput, open questions of a merge or a revert stay.
  */
-export async function showTeams() {
+export function showTeams({ keepInput = false } = {}) {
+	// one after the other, or a slow answer could replace a newer one
+	const next = () => load(keepInput);
+	loading = loading.then(next, next);
+	return loading;
+}
+
+async function load(keepInput) {
 	const [teams, employees] = await Promise.all([
 		request('GET', 'api/teams/summary'),
 		request('GET', 'api/employees')
 	]);
-	changed = await showVersions(teams, employees);
+	changed = await showVersions(teams, employees, keepInput);
 	const placed = new Set(teams.flatMap((team) => team.members).map((person) => person.id));
 	const others = employees.filter((person) => !placed.has(person.id));
-	cards.replaceChildren(...teams.map((team) => teamCard(team, employees)));
+	const shown = teams.map((team) => teamCard(team, employees));
 	if (others.length > 0) {
-		cards.append(card('no-team', 'Without a team', false, others, (person) => personItem(person)));
+		shown.push(card('no-team', 'Without a team', false, others, (person) => personItem(person)));
 	}
+	keepingChoices(cards, () => updateChildren(cards, shown));
 	cards.setAttribute('aria-busy', 'false');
 	showChoice(teams);
 }
@@ -36,7 +46,7 @@ export async function showTeams() {
 function showChoice(teams) {
 	const chosen = choice.value;
 	const options = teams.map((team) => element('option', { value: team.id }, team.name));
-	choice.replaceChildren(choice.options[0], ...options);
+	updateChildren(choice, [choice.options[0], ...options]);
 	choice.value = teams.some((team) => String(team.id) === chosen) ? chosen : '';
 }
 

@@ -1,7 +1,7 @@
 import { showBranches } from './branches.js';
 import { decisions, questions } from './conflicts.js';
 import { diffTable, learnNames } from './diff.js';
-import { element, notify, onSubmit, whileDisabled } from './dom.js';
+import { element, notify, onSubmit, updateChildren, whileDisabled } from './dom.js';
 import { branch, request } from './http.js';
 import { clearPreview } from './merge.js';
 
@@ -34,7 +34,7 @@ export function enableVersions(refreshPage) {
  * Loads and shows the versions of the branch. Returns the uncommitted rows, such as
  * "employee 7", or none if the database has no versions (404).
  */
-export async function showVersions(teams, employees) {
+export async function showVersions(teams, employees, keepInput) {
 	let loaded;
 	try {
 		loaded = await Promise.all(['branches', 'changes', 'commits'].map((what) => request('GET', `api/versions/${what}`)));
@@ -49,10 +49,15 @@ export async function showVersions(teams, employees) {
 	panel.hidden = history.hidden = false;
 	head = commits[0];
 	learnNames(teams, employees);
+	const merging = document.getElementById('merge-from').value;
 	showBranches(branches);
 	showChanges(uncommitted);
-	clearPreview();
-	log.replaceChildren(...commits.map((commit, index) => logItem(commit, index === 0, index === commits.length - 1)));
+	if (!keepInput || !branches.includes(merging)) {
+		clearPreview();
+	}
+	updateChildren(log, commits.map((commit, index) => logItem(commit, index === commits.length - 1)),
+		(old, item) => keepInput && old.dataset.hash === item.dataset.hash);
+	log.querySelectorAll('.reset').forEach((control, index) => control.hidden = index === 0);
 	return new Set(uncommitted.map(({ table, from, to }) => {
 		const row = to ?? from;
 		return table === 'team_member' ? `team ${row.team_id}` : `${table} ${row.id}`;
@@ -64,22 +69,22 @@ function showChanges(uncommitted) {
 	const summary = count === 0 ? 'Everything is committed' : `${count} changed ${count === 1 ? 'row is' : 'rows are'} not committed`;
 	document.getElementById('summary').textContent = summary;
 	commitForm.hidden = count === 0;
-	changes.replaceChildren(...(count === 0 ? [] : [diffTable('Uncommitted changes', uncommitted)]));
+	updateChildren(changes, count === 0 ? [] : [diffTable('Uncommitted changes', uncommitted)]);
 }
 
-function logItem(commit, isHead, isFirst) {
+function logItem(commit, isFirst) {
 	const date = new Date(commit.date).toLocaleString('en', { dateStyle: 'medium', timeStyle: 'short' });
 	const what = [commit.message, element('div', { class: 'title' }, `${commit.author.name}, ${date}`)];
-	const item = element('li', {}, isFirst ? element('div', {}, ...what) : details(commit, what));
+	const item = element('li', { 'data-hash': commit.hash }, isFirst ? element('div', {}, ...what) : details(commit, what));
 	if (!isFirst) {
 		const label = `Revert “${commit.message}”`;
 		item.append(button('Revert', label, (source) => whileDisabled(source, () => revert(commit, item))));
 	}
-	if (!isHead) {
-		const label = `Undo everything after “${commit.message}”`;
-		item.append(button('Reset to here', label, (source) => reset(source, commit, label,
-			`The data was reset to “${commit.message}”`)));
-	}
+	const question = `Undo everything after “${commit.message}”`;
+	const resetButton = button('Reset to here', question, (source) => reset(source, commit, question,
+		`The data was reset to “${commit.message}”`));
+	resetButton.classList.add('reset');
+	item.append(resetButton);
 	return item;
 }
 

@@ -27,13 +27,13 @@ class PageTests {
 		assertThat(LOCAL_FILE.matcher(text("/")).results().map((file) -> file.group(1)))
 			.contains("js/app.js", "style.css")
 			.allSatisfy((file) -> assertThat(text("/" + file)).isNotBlank());
-		assertThat(IMPORT.matcher(text("/js/app.js")).results().map((file) -> file.group(1))).hasSize(7)
+		assertThat(IMPORT.matcher(text("/js/app.js")).results().map((file) -> file.group(1))).hasSize(8)
 			.allSatisfy((file) -> assertThat(text("/js/" + file)).isNotBlank());
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "app", "branches", "cluster", "cluster-picture", "heartbeat", "instances", "conflicts",
-			"diff", "dom", "employee-form", "http", "merge", "teams", "versions" })
+			"diff", "dom", "employee-form", "http", "live", "merge", "teams", "versions" })
 	void scriptsDoNotInsertHtml(String script) {
 		assertThat(text("/js/" + script + ".js"))
 			.doesNotContainPattern("innerHTML|outerHTML|insertAdjacentHTML|eval\\(");

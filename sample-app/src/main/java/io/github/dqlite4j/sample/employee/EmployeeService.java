@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
+import io.github.dqlite4j.sample.live.Changes;
 import jakarta.validation.ConstraintViolation;
 import jakarta.validation.ConstraintViolationException;
 import jakarta.validation.Validator;
@@ -23,14 +24,18 @@ public class EmployeeService {
 
 	private final Validator validator;
 
+	private final Changes changes;
+
 	/**
 	 * Create the service.
 	 * @param employees the repository
 	 * @param validator validates requests
+	 * @param changes tells the open pages
 	 */
-	public EmployeeService(EmployeeRepository employees, Validator validator) {
+	public EmployeeService(EmployeeRepository employees, Validator validator, Changes changes) {
 		this.employees = employees;
 		this.validator = validator;
+		this.changes = changes;
 	}
 
 	/**
@@ -61,6 +66,7 @@ public class EmployeeService {
 	public Employee create(EmployeeRequest request) {
 		validate(request, null);
 		EmployeeName name = request.nameFor(null);
+		this.changes.announce();
 		return this.employees.save(new Employee(name.first(), name.last(), request.title(), request.startDate()));
 	}
 
@@ -79,6 +85,7 @@ public class EmployeeService {
 		Employee employee = found.orElseThrow(() -> new EmployeeNotFoundException(id));
 		EmployeeName name = request.nameFor(EmployeeName.of(employee));
 		employee.change(name.first(), name.last(), request.title(), request.startDate());
+		this.changes.announce();
 		return employee;
 	}
 
@@ -99,6 +106,7 @@ public class EmployeeService {
 	@Transactional
 	public void delete(long id) {
 		this.employees.delete(find(id));
+		this.changes.announce();
 	}
 
 }

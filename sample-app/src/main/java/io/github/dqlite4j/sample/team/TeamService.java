@@ -5,6 +5,7 @@ import java.util.List;
 import io.github.dqlite4j.sample.employee.Employee;
 import io.github.dqlite4j.sample.employee.EmployeeNotFoundException;
 import io.github.dqlite4j.sample.employee.EmployeeRepository;
+import io.github.dqlite4j.sample.live.Changes;
 import org.hibernate.exception.ConstraintViolationException;
 
 import org.springframework.dao.DataIntegrityViolationException;
@@ -24,14 +25,18 @@ public class TeamService {
 
 	private final EmployeeRepository employees;
 
+	private final Changes changes;
+
 	/**
 	 * Create the service.
 	 * @param teams the repository of teams
 	 * @param employees the repository of employees
+	 * @param changes tells the open pages
 	 */
-	public TeamService(TeamRepository teams, EmployeeRepository employees) {
+	public TeamService(TeamRepository teams, EmployeeRepository employees, Changes changes) {
 		this.teams = teams;
 		this.employees = employees;
+		this.changes = changes;
 	}
 
 	/**
@@ -95,6 +100,7 @@ public class TeamService {
 	@Transactional
 	public void delete(long id) {
 		this.teams.delete(find(id));
+		this.changes.announce();
 	}
 
 	/**
@@ -107,6 +113,7 @@ public class TeamService {
 	@Transactional
 	public void addMember(long id, long employeeId) {
 		find(id).add(findEmployee(employeeId));
+		this.changes.announce();
 	}
 
 	/**
@@ -119,6 +126,7 @@ public class TeamService {
 	@Transactional
 	public void removeMember(long id, long employeeId) {
 		find(id).remove(findEmployee(employeeId));
+		this.changes.announce();
 	}
 
 	private Employee findEmployee(long id) {
@@ -132,7 +140,9 @@ public class TeamService {
 	 */
 	private Team save(Team team) {
 		try {
-			return this.teams.saveAndFlush(team);
+			Team saved = this.teams.saveAndFlush(team);
+			this.changes.announce();
+			return saved;
 		}
 		catch (DataIntegrityViolationException ex) {
 			if (ex.getCause() instanceof ConstraintViolationException cause

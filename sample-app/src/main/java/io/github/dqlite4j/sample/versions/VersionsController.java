@@ -3,6 +3,7 @@ package io.github.dqlite4j.sample.versions;
 import java.util.List;
 import java.util.Map;
 
+import io.github.dqlite4j.sample.live.Changes;
 import io.github.dqlite4j.sample.validation.SingleLine;
 import io.github.dqlite4j.sample.versions.RowConflict.Side;
 import io.github.dqlite4j.spring.boot.autoconfigure.versions.VersionsTemplate;
@@ -14,6 +15,7 @@ import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.Versions;
 import jakarta.validation.Valid;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataIntegrityViolationException;
@@ -42,8 +44,11 @@ class VersionsController {
 
 	private final VersionsTemplate versions;
 
-	VersionsController(VersionsTemplate versions) {
+	private final Changes changes;
+
+	VersionsController(VersionsTemplate versions, Changes changes) {
 		this.versions = versions;
+		this.changes = changes;
 	}
 
 	@GetMapping("/branches")
@@ -61,6 +66,7 @@ class VersionsController {
 			current.createBranch(request.name(), "HEAD");
 			return true;
 		});
+		this.changes.announceSaved();
 	}
 
 	/**
@@ -75,6 +81,7 @@ class VersionsController {
 			current.deleteBranch(name);
 			return true;
 		});
+		this.changes.announceSaved();
 	}
 
 	private void requireBranch(String name) {
@@ -103,8 +110,10 @@ class VersionsController {
 	@PostMapping("/commits")
 	@ResponseStatus(HttpStatus.CREATED)
 	Commit commit(@Valid @RequestBody CommitRequest request) {
-		return this.versions.commit(request.message())
+		Commit commit = this.versions.commit(request.message())
 			.orElseThrow(() -> new ResponseStatusException(HttpStatus.CONFLICT, "There are no changes to commit"));
+		this.changes.announceSaved();
+		return commit;
 	}
 
 	/**
@@ -118,6 +127,7 @@ class VersionsController {
 			current.reset(commit.hash());
 			return true;
 		});
+		this.changes.announceSaved();
 	}
 
 	/**
@@ -128,8 +138,10 @@ class VersionsController {
 		List<Commit> log = commits();
 		Commit commit = find(request.commit(), log.subList(0, log.size() - 1));
 		try {
-			return this.versions
+			Commit reverting = this.versions
 				.execute((current) -> current.revert(this.versions.author(), commit.hash(), request.resolver()));
+			this.changes.announceSaved();
+			return reverting;
 		}
 		catch (DataIntegrityViolationException ex) {
 			// without the cause, for which the handler of merges would answer
@@ -166,7 +178,9 @@ class VersionsController {
 
 	@PostMapping("/merge")
 	MergeResult merge(@Valid @RequestBody MergeRequest request) {
-		return this.versions.merge(request.from(), request.options());
+		MergeResult result = this.versions.merge(request.from(), request.options());
+		this.changes.announceSaved();
+		return result;
 	}
 
 	/**

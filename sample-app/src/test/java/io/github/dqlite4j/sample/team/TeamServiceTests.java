@@ -2,7 +2,9 @@ package io.github.dqlite4j.sample.team;
 
 import java.util.UUID;
 
+import io.github.dqlite4j.sample.live.Changes;
 import org.junit.jupiter.api.Test;
+
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.data.jpa.test.autoconfigure.DataJpaTest;
 import org.springframework.context.annotation.Import;
@@ -15,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 @DataJpaTest
-@Import(TeamService.class)
+@Import({ TeamService.class, Changes.class })
 @Transactional(propagation = Propagation.NOT_SUPPORTED)
 class TeamServiceTests {
 
