@@ -66,11 +66,21 @@ public final class ReactiveEventLog {
 	}
 
 	private static Mono<Void> afterCommit(TransactionSynchronizationManager manager, Mono<Void> append) {
+		Mono<Void> once = append.cache();
 		manager.registerSynchronization(new TransactionSynchronization() {
+
+			/**
+			 * Precedes what later callbacks publish. A failure is left to
+			 * afterCompletion, where Spring only logs it.
+			 */
+			@Override
+			public Mono<Void> afterCommit() {
+				return once.onErrorComplete();
+			}
 
 			@Override
 			public Mono<Void> afterCompletion(int status) {
-				return (status == STATUS_COMMITTED) ? append : Mono.empty();
+				return (status == STATUS_COMMITTED) ? once : Mono.empty();
 			}
 
 		});
