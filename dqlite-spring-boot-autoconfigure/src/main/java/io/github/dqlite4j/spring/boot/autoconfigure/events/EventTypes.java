@@ -41,7 +41,9 @@ final class EventTypes {
 						context.getClassLoader()));
 			}
 		}
-		context.getBeansOfType(Imported.class, false, false).values().forEach((imported) -> add(imported.type()));
+		context.getBeansOfType(Imported.class, false, false)
+			.values()
+			.forEach((imported) -> add(ClassUtils.resolveClassName(imported.className(), context.getClassLoader())));
 	}
 
 	private void add(Class<?> type) {
@@ -81,7 +83,11 @@ final class EventTypes {
 		return name;
 	}
 
-	record Imported(Class<?> type) {
+	/**
+	 * Has only the name, because the code that AOT generates may have no access to the
+	 * class.
+	 */
+	record Imported(String className) {
 	}
 
 	/**
@@ -95,7 +101,7 @@ final class EventTypes {
 			for (Class<?> type : metadata.getAnnotations().get(ImportClusterEvents.class).getClassArray("value")) {
 				BeanDefinitionReaderUtils
 					.registerWithGeneratedName(BeanDefinitionBuilder.rootBeanDefinition(Imported.class)
-						.addConstructorArgValue(type)
+						.addConstructorArgValue(type.getName())
 						.getBeanDefinition(), registry);
 			}
 		}
