@@ -66,6 +66,7 @@ class PersistenceGuideTests {
 		String pool = Files.readString(ROOT.resolve("docs/jdbc.md")).split("## A pool without the starter")[1];
 		return SNIPPET
 			.matcher(Files.readString(ROOT.resolve("docs/persistence.md"))
+					+ Files.readString(ROOT.resolve("docs/events.md"))
 					+ Files.readString(ROOT.resolve("docs/transactions.md")) + pool)
 			.results()
 			.map((match) -> match.group(1))
