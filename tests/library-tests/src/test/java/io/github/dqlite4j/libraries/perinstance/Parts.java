@@ -3,6 +3,7 @@ package io.github.dqlite4j.libraries.perinstance;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.github.dqlite4j.spring.boot.autoconfigure.events.ClusterEvent;
 import jakarta.persistence.Cacheable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -20,6 +21,8 @@ import org.springframework.cache.support.SimpleCacheManager;
 import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.context.event.EventListener;
+import org.springframework.messaging.simp.SimpMessagingTemplate;
 import org.springframework.messaging.simp.config.MessageBrokerRegistry;
 import org.springframework.session.ReactiveMapSessionRepository;
 import org.springframework.session.ReactiveSessionRepository;
@@ -133,6 +136,19 @@ final class Parts {
 		@Override
 		public void registerStompEndpoints(StompEndpointRegistry endpoints) {
 			endpoints.addEndpoint("/stomp");
+		}
+
+	}
+
+	@ClusterEvent
+	record Said(String text) {
+	}
+
+	record Chat(SimpMessagingTemplate broker) {
+
+		@EventListener
+		void send(Said said) {
+			this.broker.convertAndSend("/topic/chat", said.text());
 		}
 
 	}

@@ -1,12 +1,14 @@
 package io.github.dqlite4j.libraries.perinstance;
 
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -15,6 +17,7 @@ import java.util.stream.Collectors;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterMonitor;
 import io.github.dqlite4j.spring.boot.autoconfigure.endpoint.DqliteEndpoint;
+import io.github.dqlite4j.spring.boot.autoconfigure.events.ClusterEvents;
 import io.github.dqlite4j.spring.boot.autoconfigure.instances.internal.PerInstanceItem;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
@@ -36,6 +39,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.messaging.SubscribableChannel;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.web.client.RestClient;
 
@@ -164,6 +168,8 @@ class PerInstanceCheckTests {
 		String settings = "spring.main.lazy-initialization=true libraries=cache spring.cache.type=" + type;
 		start(settings, Parts.Caching.class);
 		assertThat(names()).containsExactly("cacheManager");
+		start(settings + propertiesOfTheFix(), Parts.Caching.class);
+		assertThat(names()).isEmpty();
 	}
 
 	@Test
@@ -179,7 +185,7 @@ class PerInstanceCheckTests {
 	@ValueSource(booleans = { false, true })
 	void findsTheCacheOfHibernate(boolean queries, CapturedOutput output) {
 		String settings = "libraries=hibernate spring.jpa.properties.hibernate.cache.use_query_cache=" + queries;
-		start(settings);
+		start(settings + DQLITE + "cache.enabled=true");
 		assertThat(names()).containsExactly("hibernate-cache");
 		start(settings + propertiesOfTheFix());
 		assertThat(names()).isEmpty();
@@ -210,6 +216,22 @@ class PerInstanceCheckTests {
 		start(SERVLET, Parts.Broker.class);
 		assertThat(names()).containsExactly("stomp-broker");
 		start(SERVLET, Parts.BrokerRelay.class);
+		assertThat(names()).isEmpty();
+	}
+
+	@Test
+	void listenerOfAnEventReachesTheBrokerOfAnotherInstance() {
+		String settings = SERVLET + DQLITE + "database=chat" + DQLITE + "per-instance=stomp-broker";
+		start(settings, Parts.Broker.class, Parts.Chat.class);
+		List<Object> sent = new CopyOnWriteArrayList<>();
+		this.application.getBean("brokerChannel", SubscribableChannel.class)
+			.subscribe((message) -> sent.add(message.getPayload()));
+		try (ConfigurableApplicationContext other = run(member + " " + settings, Parts.Broker.class,
+				Parts.Chat.class)) {
+			other.getBean(ClusterEvents.class).publish(new Parts.Said("hello"));
+			Awaiting.until("the message arrives", () -> !sent.isEmpty());
+		}
+		assertThat(sent).containsExactly("hello".getBytes(StandardCharsets.UTF_8));
 		assertThat(names()).isEmpty();
 	}
 
