@@ -106,7 +106,7 @@ public final class DqliteCacheAutoConfiguration {
 					CacheMeterBinderProvider<ClusterCache> {
 
 			@Override
-			@SuppressWarnings("unchecked")
+			@SuppressWarnings({ "unchecked", "NullAway" }) // LambdaSafe has raw types
 			public @Nullable MeterBinder getMeterBinder(ClusterCache view,
 					Iterable<io.micrometer.core.instrument.Tag> tags) {
 				Cache cache = view.store().cache();
