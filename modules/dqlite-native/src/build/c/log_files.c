@@ -17,6 +17,9 @@ aio_context_t log_file_take_context(void)
 
 void log_file_keep_context(aio_context_t context)
 {
+	if (context == 0) {
+		return;
+	}
 	aio_context_t previous = __atomic_exchange_n(&spare_context, context, __ATOMIC_ACQ_REL);
 	if (previous != 0) {
 		UvOsIoDestroy(previous);

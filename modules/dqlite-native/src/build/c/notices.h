@@ -11,7 +11,7 @@
 
 #include "../../include/dqlite.h"
 
-enum notice_level { NOTICE_NONE, NOTICE_WARNING, NOTICE_ERROR };
+enum notice_level { NOTICE_NONE, NOTICE_WARNING, NOTICE_ERROR, NOTICE_INFO };
 
 enum { NOTICE_COUNT = 32, NOTICE_SIZE = 1024 };
 

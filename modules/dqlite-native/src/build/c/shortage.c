@@ -21,7 +21,6 @@ struct resource {
 static struct resource descriptors = { .name = "file descriptors",
 				       .remedy = "Close leaked connections and files, or raise ulimit -n" };
 static struct resource free_memory = { .name = "memory", .remedy = "Give the process more memory, or raise ulimit -v" };
-static struct resource contexts = { .name = "contexts for asynchronous I/O", .remedy = "Raise fs.aio-max-nr" };
 
 struct running_node {
 	queue queue;
@@ -92,8 +91,6 @@ static struct resource *resource_of(int error)
 		case ENOMEM:
 		case ENOBUFS:
 			return &free_memory;
-		case EAGAIN: /* of io_setup */
-			return &contexts;
 		default:
 			return NULL;
 	}

@@ -23,16 +23,9 @@ change 'src/raft/uv_segment.c', qr/memcpy(?=\(cursor, entry->buf\.base)/, 'large
 change 'src/raft/uv_segment.c', qr/byteCrc32(?=\(cursor, entry->buf\.len)/, 'large_buffer_checksum';
 change 'src/raft/uv_append.c', qr/(?=out:\n\t\/\* Fire the callbacks of all)/,
 	"\tlarge_buffer_discard(s->pending.arena.base + uv->block_size, s->pending.arena.len - uv->block_size);\n\n";
-# Submitting a write takes the longer the larger it is, and one call writes less than 2 GiB.
+# Submitting a write takes the longer the larger it is, and one call writes less than 2 GiB. The thread pool writes in parts.
 change 'src/raft/uv_writer.c', qr/without using the threadpool\. \*\/\n\K\tif \(w->async\)/, "\tconst bool async = w->async && req->len < LARGE_BUFFER;\n\tif (async)";
 change 'src/raft/uv_writer.c', qr/request asynchronously \*\/\n\tif \(\Kw->async/, 'async';
-change 'src/raft/uv_writer.c', qr/\tiocbs = &req->iocb;\n\K/, <<'C';
-	if (req->len >= LARGE_BUFFER && req->iocb.aio_nbytes == 1) {
-		const uv_buf_t *buf = (const uv_buf_t *)(uintptr_t)req->iocb.aio_buf;
-		req->status = large_buffer_write(w->fd, buf->base, buf->len, req->iocb.aio_offset, req->errmsg);
-		return;
-	}
-C
 
 # Pages
 include "src/$_.c", 'pulse.h' for qw(command gateway leader vfs);

@@ -53,7 +53,7 @@ C
 
 # Descriptors
 $repeat->('raft/uv_os', 'uv_fs_open', 'int', 'shortage_retries(-got)');
-$repeat->('raft/uv_os', $_, 'int', 'got < 0 && shortage_retries(errno)') for qw(eventfd io_setup);
+$repeat->('raft/uv_os', 'eventfd', 'int', 'got < 0 && shortage_retries(errno)');
 $repeat->('raft/uv_list', 'uv_fs_scandir', 'int', 'shortage_retries(-got)');
 $repeat->('raft/uv_fs', 'uv_fs_mkstemp', 'int', 'shortage_retries(-got) && (uv_fs_req_cleanup(&temp_file), true)');
 $repeat->('vfs', 'memfd_create', 'int', 'got < 0 && shortage_retries(errno)');

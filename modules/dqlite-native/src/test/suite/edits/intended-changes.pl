@@ -40,4 +40,7 @@ static void await_response(uv_loop_t *loop, int fd)
 #define clientRecvRows(...) (await_response(&f->loop, f->client.fd), clientRecvRows(__VA_ARGS__))
 
 C
+
+# plain-writes: a short write is continued, so the error is that of the next call.
+change 'test/raft/integration/test_uv_append.c', qr/short write: 4096 bytes instead of 8192/, 'error 28 after 4096 of 8192 bytes were written';
 1;

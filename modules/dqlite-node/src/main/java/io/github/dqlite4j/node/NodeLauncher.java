@@ -164,8 +164,12 @@ final class NodeLauncher {
 	}
 
 	private NodeStartException failure(NativeException ex, Path directory, NodeIdentity identity) {
-		String remedy = "Check the free space and the file system of the directory; the engine is " + this.engine + ".";
-		if (identity.state() == State.MEMBER) {
+		String remedy = "Check the free space and the file system of the directory.";
+		if (String.valueOf(ex.getMessage()).matches(".*(io_setup|io_submit|unsupported file system).*")) {
+			remedy = "This build of libdqlite needs asynchronous and direct I/O. "
+					+ "Use the engine of dqlite-native, which needs neither.";
+		}
+		else if (identity.state() == State.MEMBER) {
 			remedy += " 'dqlite status' checks its files. If other nodes have the data, remove this one from the"
 					+ " cluster and let it join again with an empty directory.";
 		}

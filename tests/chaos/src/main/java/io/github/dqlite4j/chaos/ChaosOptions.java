@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.chaos.cluster.Topology;
 import io.github.dqlite4j.chaos.fault.FaultKind;
 import io.github.dqlite4j.chaos.setup.Setup;
+import io.github.dqlite4j.testing.WritePath;
 
 /**
  * Options of a run.
@@ -59,6 +60,7 @@ record ChaosOptions(Duration duration, Duration round, long seed, Path directory
 		values.put("--memory", Integer.toString(Setup.RECOMMENDED.megabytes()));
 		values.put("--pause-millis", "");
 		values.put("--patience", "1");
+		values.put("--write-path", WritePath.USUAL.name());
 		Iterator<String> words = Arrays.asList(args).iterator();
 		while (words.hasNext()) {
 			String option = words.next();
@@ -94,7 +96,18 @@ record ChaosOptions(Duration duration, Duration round, long seed, Path directory
 	private static Setup setup(Map<String, String> values) {
 		return new Setup(flag("--strict", values), flag("--secret", values) ? Setup.RECOMMENDED.secret() : null,
 				flag("--archive", values), atLeast(0, "--memory", values), flag("--small-pools", values),
-				atLeast(1, "--pause-millis", values), atLeast(1, "--patience", values));
+				atLeast(1, "--pause-millis", values), atLeast(1, "--patience", values),
+				writePath(values.get("--write-path")));
+	}
+
+	private static WritePath writePath(String value) {
+		try {
+			return WritePath.valueOf(value);
+		}
+		catch (IllegalArgumentException ex) {
+			throw new IllegalArgumentException(
+					"The value of --write-path is '" + value + "': use one of " + names(WritePath.values()) + ".", ex);
+		}
 	}
 
 	private static boolean flag(String option, Map<String, String> values) {

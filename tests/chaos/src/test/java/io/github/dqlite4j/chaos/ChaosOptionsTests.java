@@ -5,6 +5,7 @@ import java.time.Duration;
 import io.github.dqlite4j.chaos.cluster.Topology;
 import io.github.dqlite4j.chaos.fault.FaultKind;
 import io.github.dqlite4j.chaos.setup.Setup;
+import io.github.dqlite4j.testing.WritePath;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,7 +31,7 @@ class ChaosOptionsTests {
 
 	@Test
 	void recommendedSetupCanBeSwitchedOff() {
-		Setup setup = new Setup(false, null, false, 0, false, 50, 3);
+		Setup setup = new Setup(false, null, false, 0, false, 50, 3, WritePath.NO_AIO);
 		assertThat(parse(setup.toString().split(" ")).setup()).isEqualTo(setup);
 	}
 
@@ -63,7 +64,7 @@ class ChaosOptionsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "--nodes 2", "--nodes 3,x", "--nodes ,", "--faults FIRE", "--faults ,",
 			"--topologies RING", "--minutes long", "--minutes", "--colour red", "--topologies SOAK,PLAIN",
-			"--secret no", "--memory -1", "--pause-millis 0", "--patience 0" })
+			"--secret no", "--memory -1", "--pause-millis 0", "--patience 0", "--write-path fast" })
 	void reportsInvalidArguments(String arguments) {
 		assertThatIllegalArgumentException().isThrownBy(() -> parse(arguments.split(" ")))
 			.withMessageContaining(arguments.split(" ")[0]);

@@ -12,6 +12,7 @@ import io.github.dqlite4j.chaos.setup.Setup;
 import io.github.dqlite4j.chaos.workload.SetWorkload;
 import io.github.dqlite4j.node.LoadedEngine;
 import io.github.dqlite4j.testing.MemoryLimit;
+import io.github.dqlite4j.testing.WritePath;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,9 +67,19 @@ class ChaosTests {
 			"SMALL_LIMITS, PAUSED_CLIENT", "SMALL_LIMITS, KILLED_CLIENT", "SMALL_LIMITS, LARGE_TRANSACTION" })
 	@Tag("cost")
 	void survivesOneFaultOfADiskOrAnApplication(Topology topology, FaultKind fault) throws Exception {
+		survives(topology, fault, WritePath.USUAL);
+	}
+
+	@Test
+	@Tag("cost")
+	void plainWritesSurviveLostPower() throws Exception {
+		survives(Topology.WRITE_CACHES, FaultKind.POWER, WritePath.NO_DIRECT_IO);
+	}
+
+	private static void survives(Topology topology, FaultKind fault, WritePath path) throws Exception {
 		long seed = Long.getLong("dqlite.chaos.seed", System.currentTimeMillis());
-		Results results = new ChaosRun(Setup.RECOMMENDED.onBusyMachine(), seed,
-				Path.of("target", "chaos", fault.name()))
+		Results results = new ChaosRun(Setup.RECOMMENDED.onBusyMachine().with(path), seed,
+				Path.of("target", "chaos", fault + "-" + path))
 			.round(new Scenario(topology, 3, List.of(SetWorkload::new), List.of(fault), Duration.ZERO));
 		assertThat(results.violations()).as(Report.of(results, seed, LoadedEngine.version())).isEmpty();
 		assertThat(results.faults()).containsEntry(fault, 1L);

@@ -18,6 +18,11 @@ interface EngineExtensions extends Library {
 	 */
 	int ERROR = 2;
 
+	/**
+	 * The level of a notice that asks for no action.
+	 */
+	int INFO = 3;
+
 	int dqlite_node_set_limit(Pointer node, String name, long value);
 
 	void dqlite_node_set_max_connections(Pointer node, long most);

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 import io.github.dqlite4j.client.internal.BackgroundTask;
 
 /**
- * Fetches the warnings and errors of a node of the engine, and logs them.
+ * Fetches the messages of a node of the engine, and logs them.
  */
 final class EngineNotices implements AutoCloseable {
 
@@ -71,6 +71,9 @@ final class EngineNotices implements AutoCloseable {
 				if (level == EngineExtensions.ERROR) {
 					logger.error("{}", text);
 					errors.add(text);
+				}
+				else if (level == EngineExtensions.INFO) {
+					logger.info("{}", text);
 				}
 				else {
 					logger.warn("{}", text);

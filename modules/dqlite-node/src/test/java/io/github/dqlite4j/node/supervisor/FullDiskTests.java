@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import io.github.dqlite4j.testing.JavaProcess;
+import io.github.dqlite4j.testing.RefusedIo;
+import io.github.dqlite4j.testing.WritePath;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
@@ -35,15 +37,20 @@ class FullDiskTests {
 	private Path logs;
 
 	@ParameterizedTest
-	@ValueSource(strings = { "thread", "process" })
-	void nodeStopsUntilSpaceIsFree(String isolation) throws Exception {
+	@CsvSource({ "thread, USUAL", "process, USUAL", "thread, NO_AIO", "thread, NO_DIRECT_IO" })
+	void nodeStopsUntilSpaceIsFree(String isolation, WritePath path) throws Exception {
 		assumeNamespaces();
-		String output = run(JavaProcess.command("-cp", System.getProperty("java.class.path"),
-				FullDiskMain.class.getName(), this.disk.toString(), isolation));
+		List<String> command = new ArrayList<>(path.wrapper(this.logs));
+		command.addAll(JavaProcess.command("-cp", System.getProperty("java.class.path"), FullDiskMain.class.getName(),
+				this.disk.toString(), isolation));
+		String output = run(command);
 		assertThat(output).contains("full No space left on device")
 			.containsPattern("problem stopped because only \\d+ MB were left on the disk of its data directory;"
 					+ " restarts by itself when 64 MB are free")
 			.contains("entries 2");
+		if (path != WritePath.USUAL) {
+			assertThat(output).contains(RefusedIo.NOTICE);
+		}
 		if (isolation.equals("process")) {
 			assertThat(output).contains("restarts 0");
 		}

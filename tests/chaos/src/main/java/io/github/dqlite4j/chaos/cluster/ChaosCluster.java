@@ -31,6 +31,7 @@ import io.github.dqlite4j.protocol.NodeRole;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
+import io.github.dqlite4j.testing.PreloadedLibrary;
 import io.github.dqlite4j.testing.Sql;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -91,13 +92,16 @@ public final class ChaosCluster implements AutoCloseable {
 
 	private final Links links = new Links(this::pids);
 
+	private final List<String> writePathWrapper;
+
 	private int launched;
 
 	private long transfers;
 
 	private ChaosCluster(Setup setup, Topology topology, int size, List<String> databases, SharedCommit sharedCommit,
-			Path directory) {
+			Path directory) throws IOException {
 		this.setup = setup;
+		this.writePathWrapper = setup.writePath().wrapper(directory);
 		this.size = size;
 		this.topology = topology;
 		this.databases = databases;
@@ -179,6 +183,7 @@ public final class ChaosCluster implements AutoCloseable {
 		if (!this.slowDisks.isEmpty()) {
 			wrapper.addAll(this.slowDisks.get(number).wrapper());
 		}
+		wrapper.addAll(this.writePathWrapper);
 		ClusterSecret secret = this.setup.secret();
 		if (secret != null) {
 			wrapper.addAll(List.of("env", "DQLITE_SECRET=" + secret.text()));

@@ -6,6 +6,7 @@ import java.util.Objects;
 
 import io.github.dqlite4j.client.tls.ClientTls;
 import io.github.dqlite4j.client.tls.ClusterSecret;
+import io.github.dqlite4j.testing.WritePath;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param pauseMillis the longest pause of a client between two operations
  * @param patience the factor for the deadlines of the checks and for
  * {@code network-latency}, on a busy machine
+ * @param writePath how the nodes write their logs
  */
 public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean archive, int megabytes, boolean smallPools,
-		int pauseMillis, int patience) {
+		int pauseMillis, int patience, WritePath writePath) {
 
 	/**
 	 * What the README recommends for production.
@@ -29,10 +31,27 @@ public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean arch
 	public static final Setup RECOMMENDED = new Setup(true, ClusterSecret.generate(), true, 512, true, 20, 1);
 
 	/**
+	 * Create a setup whose nodes write as usual.
+	 */
+	public Setup(boolean strict, @Nullable ClusterSecret secret, boolean archive, int megabytes, boolean smallPools,
+			int pauseMillis, int patience) {
+		this(strict, secret, archive, megabytes, smallPools, pauseMillis, patience, WritePath.USUAL);
+	}
+
+	/**
+	 * Return this setup with nodes that write in another way.
+	 */
+	public Setup with(WritePath path) {
+		return new Setup(this.strict, this.secret, this.archive, this.megabytes, this.smallPools, this.pauseMillis,
+				this.patience, path);
+	}
+
+	/**
 	 * Return this setup for a machine that has other work too.
 	 */
 	public Setup onBusyMachine() {
-		return new Setup(this.strict, this.secret, this.archive, this.megabytes, this.smallPools, 200, 3);
+		return new Setup(this.strict, this.secret, this.archive, this.megabytes, this.smallPools, 200, 3,
+				this.writePath);
 	}
 
 	/**
@@ -70,7 +89,8 @@ public record Setup(boolean strict, @Nullable ClusterSecret secret, boolean arch
 	public String toString() {
 		return "--strict %s --secret %s --archive %s --memory %s --small-pools %s --pause-millis %s --patience %s"
 			.formatted(this.strict, this.secret != null, this.archive, this.megabytes, this.smallPools,
-					this.pauseMillis, this.patience);
+					this.pauseMillis, this.patience)
+				+ " --write-path " + this.writePath;
 	}
 
 }

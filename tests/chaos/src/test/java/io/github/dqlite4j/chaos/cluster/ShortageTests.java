@@ -23,6 +23,7 @@ import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.NodeProcess.Program;
+import io.github.dqlite4j.testing.PreloadedLibrary;
 import io.github.dqlite4j.testing.RaftView;
 import io.github.dqlite4j.testing.RawClient;
 import io.github.dqlite4j.testing.Sql;

@@ -9,6 +9,7 @@ import java.util.List;
 
 import io.github.dqlite4j.testing.NodeProcess;
 import io.github.dqlite4j.testing.NodeProcess.Program;
+import io.github.dqlite4j.testing.PreloadedLibrary;
 import io.github.dqlite4j.testing.Sql;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -12,6 +12,7 @@ import java.util.Random;
 
 import io.github.dqlite4j.chaos.cluster.WriteCache.Sync;
 import io.github.dqlite4j.testing.JavaProcess;
+import io.github.dqlite4j.testing.PreloadedLibrary;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

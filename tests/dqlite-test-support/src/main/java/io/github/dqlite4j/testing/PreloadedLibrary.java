@@ -1,4 +1,4 @@
-package io.github.dqlite4j.chaos.cluster;
+package io.github.dqlite4j.testing;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,7 +11,7 @@ import java.util.Objects;
  * Compiles a library for the processes of nodes, with a compiler that the build of the
  * engine uses.
  */
-final class PreloadedLibrary {
+public final class PreloadedLibrary {
 
 	private static final String SCRIPT = """
 			for cc in "${CC:-}" "$1"/.cache/dqlite4j/tools-*/bin/"$(uname -m)"-cc cc; do
@@ -33,7 +33,7 @@ final class PreloadedLibrary {
 	 * @return the library
 	 * @throws IOException if it can't be compiled
 	 */
-	static Path compile(String name, Path directory) throws IOException {
+	public static Path compile(String name, Path directory) throws IOException {
 		try (InputStream source = Objects
 			.requireNonNull(PreloadedLibrary.class.getResourceAsStream("/" + name + ".c"))) {
 			Files.write(directory.resolve(name + ".c"), source.readAllBytes());
