@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.benchmarks.Results.Ratio;
+import io.github.dqlite4j.testing.WritePath;
 
 /**
  * Measures what each edit of the engine for speed or memory gains. Three nodes with all
@@ -22,7 +23,8 @@ public final class EditComparison {
 
 	static final String USAGE = """
 			usage: EditComparison DIRECTORY [options]
-			  --edits A,B       the edits to leave out, one at a time (default: all); none measures the noise
+			  --edits A,B       the edits to leave out, one at a time (default: all); none measures the noise;
+			                    aio and direct-io refuse these to the bundled engine
 			  --workloads A,B   workloads to run in place of those of each edit, or all
 			  --rounds NUMBER   number of rounds (default: 9)
 			  --seconds NUMBER  duration of a round (default: 0.5)
@@ -56,7 +58,7 @@ public final class EditComparison {
 		this.rounds = arguments.count("--rounds", 9);
 		this.duration = Duration.ofNanos(Math.round(1e9 * arguments.positive("--seconds", 0.5)));
 		for (Edit edit : this.edits) {
-			if (!Files.exists(without(edit))) {
+			if (edit.writePath() == WritePath.USUAL && !Files.exists(without(edit))) {
 				throw new IllegalArgumentException(without(edit) + " is missing. Build it with build-without.sh.");
 			}
 		}
@@ -79,7 +81,7 @@ public final class EditComparison {
 		out.println("| edit | workload | cost | with | without | without ÷ with |");
 		out.println("|---|---|---|---:|---:|---:|");
 		for (Edit edit : this.edits) {
-			try (Servers with = start(without(Edit.NONE)); Servers without = start(without(edit))) {
+			try (Servers with = start(edit, Edit.NONE); Servers without = start(edit, edit)) {
 				with.fill(edit.tables, edit.megabytes);
 				without.fill(edit.tables, edit.megabytes);
 				for (String workload : this.workloads.isEmpty() ? edit.workloads : this.workloads) {
@@ -93,8 +95,10 @@ public final class EditComparison {
 		return this.engines.resolve((edit == Edit.NONE) ? "all.so" : "without-" + edit.title() + ".so");
 	}
 
-	private static Servers start(Path library) throws IOException {
-		return new Servers(Peer.JDBC, Duration.ZERO, "", Map.of("library", library.toString()));
+	private Servers start(Edit compared, Edit leftOut) throws IOException {
+		Map<String, String> settings = (compared.writePath() == WritePath.USUAL)
+				? Map.of("library", without(leftOut).toString()) : Map.of();
+		return new Servers(Peer.JDBC, Duration.ZERO, "", settings, leftOut.writePath());
 	}
 
 	private void compare(Edit edit, String workload, List<Servers> clusters, PrintStream out) throws Exception {
@@ -160,6 +164,10 @@ public final class EditComparison {
 
 		NONE(0, 0, "point_select", "save_1"),
 
+		AIO(0, 0, "save_1", "save_16"),
+
+		DIRECT_IO(0, 0, "save_1", "save_16"),
+
 		FREED_PAGES(0, 0, "large_update"),
 
 		KEPT_CONTEXTS(0, 0, "save_1", "save_16"),
@@ -196,6 +204,17 @@ public final class EditComparison {
 			this.tables = tables;
 			this.megabytes = megabytes;
 			this.workloads = List.of(workloads);
+		}
+
+		/**
+		 * Return how nodes write without this. Two entries are features of the system.
+		 */
+		WritePath writePath() {
+			return switch (this) {
+				case AIO -> WritePath.NO_AIO;
+				case DIRECT_IO -> WritePath.NO_DIRECT_IO;
+				default -> WritePath.USUAL;
+			};
 		}
 
 		String title() {

@@ -86,7 +86,7 @@ public final class FailoverCheck {
 		Map<String, String> settings = new LinkedHashMap<>(options.nodeSettings());
 		// as the starter does for the database of the application
 		settings.putIfAbsent("database", Database.NAME);
-		List<NodeProcess> nodes = NodeProcess.startCluster(directory, addresses, addresses,
+		List<NodeProcess> nodes = NodeProcess.startCluster(directory, addresses, addresses, List.of(),
 				NodeProcess.flags(settings));
 		List<String> urls = IntStream.range(0, options.clients())
 			.mapToObj((client) -> Database.url(String.join(",", addresses), client % options.processes()))

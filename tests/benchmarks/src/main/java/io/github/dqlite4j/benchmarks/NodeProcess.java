@@ -18,13 +18,16 @@ import io.github.dqlite4j.testing.FreePort;
  */
 final class NodeProcess implements AutoCloseable {
 
+	private final List<String> wrapper;
+
 	private final List<String> arguments;
 
 	private ChildProcess process;
 
 	private String address = "";
 
-	private NodeProcess(List<String> arguments) throws IOException {
+	private NodeProcess(List<String> wrapper, List<String> arguments) throws IOException {
+		this.wrapper = wrapper;
 		this.arguments = arguments;
 		this.process = launch();
 	}
@@ -35,7 +38,7 @@ final class NodeProcess implements AutoCloseable {
 	 * @throws IOException if it does not start
 	 */
 	static NodeProcess start(Path directory) throws IOException {
-		NodeProcess node = new NodeProcess(List.of("--data-dir", directory.toString()));
+		NodeProcess node = new NodeProcess(List.of(), List.of("--data-dir", directory.toString()));
 		node.awaitReady();
 		return node;
 	}
@@ -48,7 +51,7 @@ final class NodeProcess implements AutoCloseable {
 	 */
 	static List<NodeProcess> startCluster(Path directory, String... settings) throws IOException {
 		List<String> addresses = addresses();
-		return startCluster(directory, addresses, addresses, settings);
+		return startCluster(directory, addresses, addresses, List.of(), settings);
 	}
 
 	/**
@@ -56,11 +59,12 @@ final class NodeProcess implements AutoCloseable {
 	 * @param directory the directory for the data directories
 	 * @param addresses the addresses at which the nodes reach each other
 	 * @param binds the addresses where they listen
+	 * @param wrapper the command prefix of each node, which may be empty
 	 * @param settings further arguments of each node
 	 * @throws IOException if a node does not start
 	 */
 	static List<NodeProcess> startCluster(Path directory, List<String> addresses, List<String> binds,
-			String... settings) throws IOException {
+			List<String> wrapper, String... settings) throws IOException {
 		List<NodeProcess> nodes = new ArrayList<>();
 		try {
 			for (int i = 0; i < addresses.size(); i++) {
@@ -68,7 +72,7 @@ final class NodeProcess implements AutoCloseable {
 				arguments.addAll(List.of("--data-dir", directory.resolve("node-" + i).toString()));
 				arguments.addAll(List.of("--address", addresses.get(i), "--bind", binds.get(i)));
 				arguments.addAll(List.of("--join", String.join(",", addresses)));
-				nodes.add(new NodeProcess(arguments));
+				nodes.add(new NodeProcess(wrapper, arguments));
 			}
 			for (NodeProcess node : nodes) {
 				node.awaitReady();
@@ -117,6 +121,7 @@ final class NodeProcess implements AutoCloseable {
 
 	private ChildProcess launch() throws IOException {
 		List<String> command = ChildProcess.java(DqliteNodeMain.class);
+		command.addAll(0, this.wrapper);
 		command.addAll(this.arguments);
 		return new ChildProcess(command);
 	}

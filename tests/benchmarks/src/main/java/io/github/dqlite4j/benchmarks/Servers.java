@@ -18,6 +18,7 @@ import java.util.Objects;
 import io.github.dqlite4j.testing.FreePort;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.testing.TemporaryDirectory;
+import io.github.dqlite4j.testing.WritePath;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,11 @@ final class Servers implements AutoCloseable {
 	 * @throws IOException if a server does not start
 	 */
 	Servers(Peer peer, Duration betweenNodes, String script, Map<String, String> nodeSettings) throws IOException {
+		this(peer, betweenNodes, script, nodeSettings, WritePath.USUAL);
+	}
+
+	Servers(Peer peer, Duration betweenNodes, String script, Map<String, String> nodeSettings, WritePath path)
+			throws IOException {
 		this.peer = peer;
 		try {
 			List<String> direct = (peer == Peer.POSTGRESQL) ? List.of(FreePort.address()) : NodeProcess.addresses();
@@ -62,8 +68,8 @@ final class Servers implements AutoCloseable {
 				postgresql.await("ready", START_TIMEOUT);
 			}
 			else {
-				this.nodes.addAll(
-						NodeProcess.startCluster(this.directory, forServers, direct, NodeProcess.flags(nodeSettings)));
+				this.nodes.addAll(NodeProcess.startCluster(this.directory, forServers, direct,
+						path.wrapper(this.directory), NodeProcess.flags(nodeSettings)));
 				this.nodes.forEach((node) -> this.stops.push(node::close));
 				// a handover would only take time
 				this.nodes.forEach((node) -> this.stops.push(node::kill));
