@@ -118,7 +118,7 @@ class LivePageTests {
 
 	private void keepsOpenQuestions() {
 		commitName("Ann");
-		commitName("Anna");
+		commitName("Berta");
 		this.browser.press("#log li:nth-child(2) button", "Enter");
 		this.browser.press("#log input[value=THEIRS]", "Space");
 		this.other.post("/api/versions/branches", Map.of("name", "winter")).expectStatus().isCreated();
@@ -164,7 +164,7 @@ class LivePageTests {
 		String dqlite = "--spring.datasource.dqlite.";
 		return SpringApplication.run(SampleApplication.class, "--server.port=" + port,
 				dqlite + "monitor-interval=200ms", dqlite + "node.address=" + address, dqlite + "node.join=" + join,
-				dqlite + "node.data-dir=" + this.directory.resolve("node" + port));
+				dqlite + "node.voters=1", dqlite + "node.data-dir=" + this.directory.resolve("node" + port));
 	}
 
 }

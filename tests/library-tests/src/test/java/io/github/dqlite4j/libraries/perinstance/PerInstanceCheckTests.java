@@ -76,8 +76,10 @@ class PerInstanceCheckTests {
 
 	@BeforeAll
 	static void formCluster() throws Exception {
-		leader = DqliteNode.builder(directory.resolve("leader")).address(FreePort.address()).start();
-		member = node("member", FreePort.address()) + DQLITE + "node.join=" + leader.address();
+		// the only voter, so that it stays the leader
+		leader = DqliteNode.builder(directory.resolve("leader")).voters(1).address(FreePort.address()).start();
+		member = node("member", FreePort.address()) + DQLITE + "node.join=" + leader.address() + DQLITE
+				+ "node.voters=1";
 		keepsTheNode = run(member);
 	}
 
