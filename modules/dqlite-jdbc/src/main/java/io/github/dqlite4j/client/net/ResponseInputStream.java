@@ -53,7 +53,10 @@ final class ResponseInputStream extends FilterInputStream {
 	ResponseInputStream(InputStream in, Socket socket, boolean encrypted) {
 		super(in);
 		this.socket = socket;
-		this.acknowledges = socket.supportedOptions().contains(ExtendedSocketOptions.TCP_QUICKACK);
+		// by name, because a runtime may lack the module jdk.net
+		this.acknowledges = socket.supportedOptions()
+			.stream()
+			.anyMatch((option) -> option.name().equals("TCP_QUICKACK"));
 		this.patient = this.acknowledges && !encrypted;
 	}
 

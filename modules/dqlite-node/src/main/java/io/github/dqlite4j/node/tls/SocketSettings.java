@@ -12,6 +12,7 @@ import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.IntConsumer;
 
 import com.sun.jna.Memory;
 import io.github.dqlite4j.node.engine.LibC;
@@ -64,6 +65,8 @@ public final class SocketSettings {
 
 	private static final int SOCKADDR_IN6_SIZE = 28;
 
+	private static final boolean HAS_EXTENDED_OPTIONS = ModuleLayer.boot().findModule("jdk.net").isPresent();
+
 	private SocketSettings() {
 	}
 
@@ -78,10 +81,25 @@ public final class SocketSettings {
 			int seconds = (int) keepalive.toSeconds();
 			int interval = Math.max(seconds / INTERVALS_OF_KEEPALIVE, 1);
 			socket.setKeepAlive(true);
-			set(socket, ExtendedSocketOptions.TCP_KEEPIDLE, Math.max(seconds - PROBES * interval, 1));
+			setProbes(socket, Math.max(seconds - PROBES * interval, 1), interval);
+		}
+	}
+
+	private static void setProbes(Socket socket, int idle, int interval) throws IOException {
+		if (HAS_EXTENDED_OPTIONS) {
+			set(socket, ExtendedSocketOptions.TCP_KEEPIDLE, idle);
 			set(socket, ExtendedSocketOptions.TCP_KEEPINTERVAL, interval);
 			set(socket, ExtendedSocketOptions.TCP_KEEPCOUNT, PROBES);
 		}
+		else {
+			withDescriptor(socket, (descriptor) -> setProbes(descriptor, idle, interval));
+		}
+	}
+
+	private static void setProbes(int descriptor, int idle, int interval) {
+		set(descriptor, IPPROTO_TCP, TCP_KEEPIDLE, idle);
+		set(descriptor, IPPROTO_TCP, TCP_KEEPINTVL, interval);
+		set(descriptor, IPPROTO_TCP, TCP_KEEPCNT, PROBES);
 	}
 
 	private static void set(Socket socket, SocketOption<Integer> option, int value) throws IOException {
@@ -97,9 +115,7 @@ public final class SocketSettings {
 	public static void applyToPeer(int descriptor) {
 		set(descriptor, IPPROTO_TCP, TCP_NODELAY, 1);
 		set(descriptor, SOL_SOCKET, SO_KEEPALIVE, 1);
-		set(descriptor, IPPROTO_TCP, TCP_KEEPIDLE, PEER_PROBE_SECONDS);
-		set(descriptor, IPPROTO_TCP, TCP_KEEPINTVL, PEER_PROBE_SECONDS);
-		set(descriptor, IPPROTO_TCP, TCP_KEEPCNT, PROBES);
+		setProbes(descriptor, PEER_PROBE_SECONDS, PEER_PROBE_SECONDS);
 		set(descriptor, IPPROTO_TCP, TCP_USER_TIMEOUT, UNANSWERED_MILLIS);
 	}
 
@@ -115,6 +131,10 @@ public final class SocketSettings {
 	 * So this looks for the descriptor of the process that has the same two ends.
 	 */
 	static void applyToPeer(Socket socket) throws IOException {
+		withDescriptor(socket, SocketSettings::applyToPeer);
+	}
+
+	private static void withDescriptor(Socket socket, IntConsumer action) throws IOException {
 		byte[] address = new byte[SOCKADDR_IN6_SIZE];
 		for (String name : Objects.requireNonNullElse(new File("/proc/self/fd").list(), new String[0])) {
 			int descriptor = Integer.parseInt(name);
@@ -122,11 +142,11 @@ public final class SocketSettings {
 					&& matches(address, socket.getLocalSocketAddress())
 					&& LibC.INSTANCE.getpeername(descriptor, address, new int[] { address.length }) == 0
 					&& matches(address, socket.getRemoteSocketAddress())) {
-				applyToPeer(descriptor);
+				action.accept(descriptor);
 				return;
 			}
 		}
-		logger.debug("{} has no TCP_USER_TIMEOUT: it was reset, or goes through a SOCKS proxy", socket);
+		logger.debug("{} keeps the default timeouts: it was reset, or goes through a SOCKS proxy", socket);
 	}
 
 	/**

@@ -45,6 +45,8 @@ public enum Hosting {
 	 */
 	private static final int LEAST_PART = 4;
 
+	private static final long UNKNOWN = Long.MAX_VALUE;
+
 	private final long besideHeap;
 
 	Hosting(long megabytes) {
@@ -56,14 +58,13 @@ public enum Hosting {
 	 * @return the budget
 	 */
 	public MemoryBudget budget() {
-		try {
-			return budget(containerMemory(), Runtime.getRuntime().maxMemory());
-		}
-		catch (NoClassDefFoundError ex) {
+		long container = containerMemory();
+		if (container == UNKNOWN) {
 			logger.warn("The dqlite node has no memory budget, because this Java runtime lacks the module"
 					+ " jdk.management. Add that module, or give the node the setting memory.");
 			return new MemoryBudget(0);
 		}
+		return budget(container, Runtime.getRuntime().maxMemory());
 	}
 
 	MemoryBudget budget(long container, long heap) {
@@ -80,11 +81,17 @@ public enum Hosting {
 
 	/**
 	 * Return the memory of the container, or else of the machine.
-	 * @return bytes, and no more than {@code -XX:MaxRAM}
+	 * @return bytes, and no more than {@code -XX:MaxRAM}; {@link Long#MAX_VALUE} if the
+	 * runtime lacks the module that knows it
 	 */
 	public static long containerMemory() {
-		return Math.min(ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize(),
-				maxRam());
+		try {
+			return Math.min(ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize(),
+					maxRam());
+		}
+		catch (NoClassDefFoundError ex) {
+			return UNKNOWN;
+		}
 	}
 
 	private static long maxRam() {

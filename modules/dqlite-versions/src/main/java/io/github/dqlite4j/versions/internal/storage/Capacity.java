@@ -38,6 +38,10 @@ public record Capacity(long limit) {
 			return (value != null) ? new Capacity(SettingText.size(value))
 					: forMemory(ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize());
 		}
+		catch (NoClassDefFoundError ex) {
+			// a runtime without the module jdk.management
+			return new Capacity(LOWEST_DEFAULT);
+		}
 		catch (IllegalArgumentException ex) {
 			throw new SQLException(
 					"The size_limit '" + value + "' in dolt_settings is invalid: set a size such as '2GB'", "22023",
