@@ -1,6 +1,7 @@
 package io.github.dqlite4j.node.directory;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -42,6 +43,8 @@ public final class DiskReserve {
 	private static final int O_RDWR = 2;
 
 	private static final int EINTR = 4;
+
+	private static final int EOPNOTSUPP = 95;
 
 	private final Path directory;
 
@@ -118,8 +121,8 @@ public final class DiskReserve {
 	}
 
 	/**
-	 * Allocate blocks without writing them. The C library writes each block if the file
-	 * system doesn't support this.
+	 * Allocate blocks without writing them. If the file system doesn't support this,
+	 * glibc writes each block, but musl does not.
 	 */
 	private void allocate() throws IOException {
 		Files.createFile(this.file);
@@ -127,7 +130,10 @@ public final class DiskReserve {
 		int descriptor = LibC.INSTANCE.open(this.file.toString(), O_RDWR);
 		try {
 			int error = (descriptor >= 0) ? fallocate(descriptor) : Native.getLastError();
-			if (error != 0) {
+			if (error == EOPNOTSUPP) {
+				writeZeros();
+			}
+			else if (error != 0) {
 				throw new IOException(LibC.INSTANCE.strerror(error));
 			}
 			allocated = true;
@@ -138,6 +144,15 @@ public final class DiskReserve {
 			}
 			if (!allocated) {
 				Files.deleteIfExists(this.file);
+			}
+		}
+	}
+
+	private void writeZeros() throws IOException {
+		byte[] zeros = new byte[(int) MEBIBYTE];
+		try (OutputStream out = Files.newOutputStream(this.file)) {
+			for (long left = this.size; left > 0; left -= zeros.length) {
+				out.write(zeros, 0, (int) Math.min(left, zeros.length));
 			}
 		}
 	}

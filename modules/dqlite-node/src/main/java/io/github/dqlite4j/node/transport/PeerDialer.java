@@ -84,13 +84,15 @@ public final class PeerDialer implements EngineLibrary.ConnectFunction {
 	 */
 	public PeerDialer(Transport.@Nullable Dialer dialer) {
 		this.dialer = dialer;
-		Native.setCallbackThreadInitializer(this, new CallbackThreadInitializer(true, true, "dqlite-dial"));
+		// JNA would copy a name with __strdup, which musl lacks, and crash
+		Native.setCallbackThreadInitializer(this, new CallbackThreadInitializer(true, true));
 	}
 
 	@Override
 	public int invoke(@Nullable Pointer argument, Pointer address, Pointer descriptor) {
 		String text = "?";
 		try {
+			Thread.currentThread().setName("dqlite-dial");
 			text = address.getString(0, StandardCharsets.UTF_8.name());
 			int socket = dial(NodeAddress.parse(text));
 			if (socket < 0) {
