@@ -21,9 +21,9 @@ import org.sqlite.SQLiteJDBCLoader;
 
 /**
  * Replaces a dqlite node for development and tests, also where the engine is not
- * available, such as on macOS, Windows and Alpine. Supports the same protocol and stores
- * the data in SQLite files. It is always the only member of its cluster and does not
- * replicate data. Thread-safe.
+ * available, such as on macOS and Windows. Supports the same protocol and stores the data
+ * in SQLite files. It is always the only member of its cluster and does not replicate
+ * data. Thread-safe.
  */
 public final class DevelopmentNode implements RunningNode {
 

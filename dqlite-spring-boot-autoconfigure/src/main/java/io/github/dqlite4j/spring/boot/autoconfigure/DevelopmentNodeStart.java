@@ -4,6 +4,7 @@ import java.util.List;
 
 import io.github.dqlite4j.development.DevelopmentNode;
 import io.github.dqlite4j.node.NodeKey;
+import io.github.dqlite4j.node.directory.DataDirectory;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import org.jspecify.annotations.Nullable;
@@ -54,10 +55,13 @@ final class DevelopmentNodeStart {
 	 * Return whether the development node can replace the dqlite engine.
 	 * @param failure why the node did not start
 	 * @return {@code true} if no engine is configured and the dqlite engine can't be
-	 * loaded on this machine
+	 * loaded on this machine, or the data is a development node's from a time when it
+	 * could not
 	 */
 	boolean isFor(NodeStartException failure) {
-		return this.settings.engine() == null && (failure.reason() == Reason.UNSUPPORTED_PLATFORM
+		boolean hasItsData = PRESENT && !needsEngine()
+				&& DataDirectory.holdsDevelopmentNode(this.settings.node().dataDirectory());
+		return this.settings.engine() == null && (hasItsData || failure.reason() == Reason.UNSUPPORTED_PLATFORM
 				|| failure.reason() == Reason.ENGINE_NOT_AVAILABLE && setting(NodeKey.LIBRARY) == null);
 	}
 

@@ -6,7 +6,7 @@ package io.github.dqlite4j.spring.boot.autoconfigure;
 public enum NodeEngine {
 
 	/**
-	 * The dqlite engine, which requires Linux with glibc.
+	 * The dqlite engine, which requires Linux.
 	 */
 	DQLITE,
 

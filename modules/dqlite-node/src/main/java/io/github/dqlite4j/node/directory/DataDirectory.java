@@ -66,13 +66,22 @@ public final class DataDirectory implements AutoCloseable {
 		this.identityFile = new IdentityFile(path);
 		this.membersFile = new MembersFile(path);
 		this.fresh = !Files.exists(path.resolve(IdentityFile.NAME)) && engineFiles().isEmpty();
-		if (Files.exists(path.resolve(DEVELOPMENT_NODE))) {
+		if (holdsDevelopmentNode(path)) {
 			throw new NodeStartException(Reason.DATA_DIRECTORY_NOT_USABLE,
 					"The data directory " + path + " holds the data of a development node, which a dqlite node cannot"
 							+ " read.",
 					"Choose another directory. To keep the data, copy it with 'dqlite backup' from a running"
 							+ " development node and 'dqlite restore' to this one. Nothing was changed.");
 		}
+	}
+
+	/**
+	 * Return whether a development node has used a directory.
+	 * @param directory the directory, which need not exist
+	 * @return whether it has
+	 */
+	public static boolean holdsDevelopmentNode(Path directory) {
+		return Files.exists(directory.resolve(DEVELOPMENT_NODE));
 	}
 
 	/**

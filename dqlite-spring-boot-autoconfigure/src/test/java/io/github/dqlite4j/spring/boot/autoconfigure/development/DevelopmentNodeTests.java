@@ -47,13 +47,16 @@ class DevelopmentNodeTests {
 	Path directory;
 
 	private ApplicationContextRunner runner(String... properties) {
+		return withoutEngine().withPropertyValues("spring.datasource.dqlite.node.engine=development")
+			.withPropertyValues(properties);
+	}
+
+	private ApplicationContextRunner withoutEngine() {
 		return new ApplicationContextRunner()
 			.withConfiguration(
 					AutoConfigurations.of(DqliteDataSourceAutoConfiguration.class, DataSourceAutoConfiguration.class,
 							JdbcTemplateAutoConfiguration.class, JdbcClientAutoConfiguration.class))
-			.withPropertyValues("spring.datasource.dqlite.node.engine=development",
-					"spring.datasource.dqlite.node.data-dir=" + this.directory)
-			.withPropertyValues(properties);
+			.withPropertyValues("spring.datasource.dqlite.node.data-dir=" + this.directory);
 	}
 
 	@Test
@@ -110,8 +113,18 @@ class DevelopmentNodeTests {
 	}
 
 	/**
-	 * For example on Alpine.
+	 * For example on Alpine, for which earlier releases had no engine.
 	 */
+	@Test
+	void keepsServingItsDataWhereTheEngineNowLoads() {
+		runner().run((context) -> context.getBean(JdbcClient.class).sql("CREATE TABLE t AS SELECT 7 AS a").update());
+		withoutEngine().run((context) -> assertThat(
+				context.getBean(JdbcClient.class).sql("SELECT a FROM t").query(Integer.class).single())
+			.isEqualTo(7));
+		runner("spring.datasource.dqlite.node.engine=dqlite").run((context) -> assertThat(context).getFailure()
+			.hasStackTraceContaining("holds the data of a development node"));
+	}
+
 	@Test
 	@Tag("slow")
 	void replacesAnEngineThatCannotBeLoaded() throws Exception {
