@@ -237,7 +237,7 @@ public final class ClusterRecovery implements AutoCloseable {
 			throw new IllegalStateException("The recovery has already been run");
 		}
 		StoppedNode survivor = survivor();
-		Engine engine = EngineLoader.shared().load(library);
+		Engine engine = EngineLoader.shared().load(library, survivor.directory());
 		RecoveryMarker marker = new RecoveryMarker(Instant.now().truncatedTo(ChronoUnit.SECONDS),
 				survivor.last().index(), false);
 		marker.write(survivor.directory());

@@ -27,6 +27,7 @@ import io.github.dqlite4j.node.internal.archive.Archiver;
 import io.github.dqlite4j.node.internal.cluster.ClusterFile;
 import io.github.dqlite4j.node.internal.cluster.OwnCluster;
 import io.github.dqlite4j.node.internal.indexes.IndexUpgrade;
+import io.github.dqlite4j.node.internal.libraries.LibraryDirectory;
 import io.github.dqlite4j.node.internal.restore.FirstData;
 import io.github.dqlite4j.node.membership.ClusterJoin;
 import io.github.dqlite4j.node.membership.Formation;
@@ -96,10 +97,11 @@ final class NodeStartup {
 	 */
 	static DqliteNode run(NodeOptions settings, @Nullable TlsOptions tls, @Nullable ArchiveStore store,
 			DiskSpace.Finder disks) throws NodeStartException {
-		Engine engine = EngineLoader.shared().load(settings.file(NodeKey.LIBRARY));
+		Engine engine = EngineLoader.shared().load(settings.file(NodeKey.LIBRARY), settings.dataDirectory());
 		DataDirectory directory = DataDirectory.open(settings.dataDirectory());
 		boolean started = false;
 		try {
+			LibraryDirectory.removeLeftovers(directory.path());
 			FirstData.discardUnfinished(directory);
 			DirectoryCheck check = DirectoryCheck.of(directory, settings);
 			DiskReserve reserve = directory.reserve(DiskReserve.sizeFor(settings.number(NodeKey.DISK_RESERVE)), disks);

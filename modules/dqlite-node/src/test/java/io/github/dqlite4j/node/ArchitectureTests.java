@@ -41,9 +41,9 @@ class ArchitectureTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "failure, ''", "raft, raft.internal", "archive, ''", "internal.log, raft raft.internal directory",
-			"internal.archive, archive internal.log raft directory transport", "engine, failure", "tls, engine",
-			"directory, engine failure", "transport, tls engine failure",
-			"internal.cluster, transport directory failure",
+			"internal.archive, archive internal.log raft directory transport", "internal.libraries, ''",
+			"engine, failure internal.libraries", "tls, engine", "directory, engine failure",
+			"transport, tls engine failure", "internal.cluster, transport directory failure",
 			"membership, transport directory raft failure internal.cluster" })
 	void packagesOnlyUseLowerPackages(String name, String below) {
 		String[] allowed = Stream.of((name + " " + below).split(" "))
@@ -64,7 +64,7 @@ class ArchitectureTests {
 			.should()
 			.dependOnClassesThat(resideInAPackage(NODE + "..")
 				.and(resideOutsideOfPackages(NODE, NODE + ".failure", NODE + ".archive", NODE + ".supervisor",
-						NODE + ".internal.memory"))
+						NODE + ".internal.memory", NODE + ".internal.libraries"))
 				.and(not(describe("the owner of a store", (type) -> type.getSimpleName().equals("NodeStore")))))
 			.check(production);
 	}

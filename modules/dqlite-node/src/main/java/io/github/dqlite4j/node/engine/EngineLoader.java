@@ -3,12 +3,15 @@ package io.github.dqlite4j.node.engine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.libraries.LibraryDirectory;
+import io.github.dqlite4j.node.internal.libraries.OtherUsers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +61,17 @@ public final class EngineLoader {
 	 * @throws NodeStartException if no engine can be loaded
 	 */
 	public Engine load(@Nullable Path explicit) throws NodeStartException {
+		return load(explicit, null);
+	}
+
+	/**
+	 * Return the engine for a node. Loads it on the first call.
+	 * @param explicit the file to load, or {@code null} to search for it
+	 * @param dataDirectory a place to unpack it if the temporary directory will not do
+	 * @return the engine
+	 * @throws NodeStartException if no engine can be loaded
+	 */
+	public Engine load(@Nullable Path explicit, @Nullable Path dataDirectory) throws NodeStartException {
 		this.platform.requireSupported();
 		String configured = this.properties.getProperty(PATH_PROPERTY);
 		Path file = (explicit == null && configured != null) ? Path.of(configured) : explicit;
@@ -66,7 +80,9 @@ public final class EngineLoader {
 			String key = (file != null) ? file.toAbsolutePath().toString() : "";
 			Engine engine = this.engines.get(key);
 			if (engine == null) {
-				engine = (file != null) ? loadFile(file.toAbsolutePath()) : lookUp();
+				List<Path> places = LibraryDirectory.places(dataDirectory);
+				JnaLoader.load(places);
+				engine = (file != null) ? loadFile(file.toAbsolutePath()) : lookUp(places);
 				this.engines.put(key, engine);
 				logger.info("Loaded {}", engine);
 			}
@@ -83,6 +99,7 @@ public final class EngineLoader {
 			throw new NodeStartException(Reason.ENGINE_NOT_AVAILABLE, "The engine library " + file + " does not exist.",
 					remedy);
 		}
+		OtherUsers.warnIfWritable(file);
 		try {
 			return Engine.load(file.toString(), file.toString());
 		}
@@ -92,9 +109,9 @@ public final class EngineLoader {
 		}
 	}
 
-	private Engine lookUp() throws NodeStartException {
+	private Engine lookUp(List<Path> places) throws NodeStartException {
 		EngineSearch search = new EngineSearch(this.platform, this.classLoader);
-		Engine engine = search.bundled();
+		Engine engine = search.bundled(places);
 		if (engine == null) {
 			engine = search.system();
 		}

@@ -1,24 +1,49 @@
 package io.github.dqlite4j.node.engine;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 import io.github.dqlite4j.node.failure.NodeStartException;
 
 /**
- * The operating system and processor the process runs on.
+ * The operating system, processor and C library the process runs on.
  *
  * @param operatingSystem the value of the system property {@code os.name}
  * @param architecture the value of the system property {@code os.arch}
+ * @param musl whether the C library is musl
  */
-record EnginePlatform(String operatingSystem, String architecture) {
+record EnginePlatform(String operatingSystem, String architecture, boolean musl) {
+
+	/**
+	 * The file of musl on Alpine, and elsewhere. That of glibc has a version in its name.
+	 */
+	private static final Pattern MUSL = Pattern.compile("/(ld-musl-[^/\\s]+|libc\\.so)( \\(deleted\\))?$",
+			Pattern.MULTILINE);
 
 	static EnginePlatform current() {
-		return new EnginePlatform(System.getProperty("os.name"), System.getProperty("os.arch"));
+		return new EnginePlatform(System.getProperty("os.name"), System.getProperty("os.arch"),
+				hasMusl(Path.of("/proc/self/maps")));
 	}
 
 	/**
-	 * Make sure that the engine supports this operating system. It requires Linux's
-	 * asynchronous I/O.
+	 * A machine may have both C libraries, so only the files of this process count.
+	 */
+	static boolean hasMusl(Path mappedFiles) {
+		try {
+			return MUSL.matcher(Files.readString(mappedFiles, StandardCharsets.ISO_8859_1)).find();
+		}
+		catch (IOException ex) {
+			// not Linux
+			return false;
+		}
+	}
+
+	/**
+	 * Make sure that the engine supports this operating system.
 	 * @throws NodeStartException if this is not Linux
 	 */
 	void requireSupported() throws NodeStartException {
@@ -41,7 +66,7 @@ record EnginePlatform(String operatingSystem, String architecture) {
 			case "amd64", "x86_64" -> "x86-64";
 			case "arm64", "aarch64" -> "aarch64";
 			default -> this.architecture;
-		};
+		} + (this.musl ? "-musl" : "");
 	}
 
 }

@@ -2,6 +2,7 @@ package io.github.dqlite4j.node.engine;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.List;
 import com.sun.jna.NativeLibrary;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.libraries.LibraryDirectory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +22,11 @@ import org.jspecify.annotations.Nullable;
 final class EngineSearch {
 
 	private static final String FILE = "libdqlite.so.0";
+
+	/**
+	 * JNA would take a file with the original name for the system's library.
+	 */
+	private static final String UNPACKED = "libdqlite4j.so";
 
 	private static final String RESOURCES = "io/github/dqlite4j/native/";
 
@@ -44,40 +51,36 @@ final class EngineSearch {
 	 * user can access, and deleted immediately after loading.
 	 * @return the engine, or {@code null} if none can be loaded
 	 */
-	@Nullable Engine bundled() {
-		String resource = RESOURCES + this.platform.resourceFolder() + "/" + FILE;
-		try (InputStream library = this.classLoader.getResourceAsStream(resource)) {
+	@Nullable Engine bundled(List<Path> places) {
+		URL library = this.classLoader.getResource(RESOURCES + this.platform.resourceFolder() + "/" + FILE);
+		try {
 			if (library == null) {
 				explainAbsence();
 				return null;
 			}
-			Path directory = Files.createTempDirectory("dqlite-engine-");
-			// JNA would take a file with the original name for the system's library
-			Path file = directory.resolve("libdqlite4j.so");
-			try {
-				Files.copy(library, file);
-				return Engine.load(file.toString(), "bundled");
-			}
-			finally {
-				Files.deleteIfExists(file);
-				Files.delete(directory);
+			try (LibraryDirectory directory = LibraryDirectory.create(places, (empty) -> unpack(library, empty))) {
+				return Engine.load(directory.path().resolve(UNPACKED).toString(), "bundled");
 			}
 		}
 		catch (LinkageError ex) {
 			this.causes.add(ex);
-			this.attempts.add("the bundled engine needs glibc 2.34 or newer and a temporary directory that is not"
-					+ " mounted noexec; here are " + glibc() + " and " + System.getProperty("java.io.tmpdir")
-					+ ", and the loader says: " + reason(ex));
+			this.attempts.add("the bundled engine for " + this.platform.resourceFolder() + " can't be loaded with "
+					+ cLibrary() + ", and the loader says: " + reason(ex));
+			this.remedy = "Use a system with glibc 2.28 or newer or with musl 1.2, or build dqlite-native on this one.";
 			return null;
 		}
 		catch (IOException ex) {
 			this.causes.add(ex);
-			String directory = System.getProperty("java.io.tmpdir");
-			this.attempts.add("the bundled engine cannot be extracted to the temporary directory " + directory + ": "
-					+ ex.getMessage());
-			this.remedy = "Make " + directory
-					+ " writable, or set the system property java.io.tmpdir to another directory.";
+			this.attempts.add("the bundled engine can't be unpacked, because " + ex.getMessage());
+			this.remedy = JnaLoader.NO_DIRECTORY_REMEDY;
 			return null;
+		}
+	}
+
+	private static void unpack(URL library, LibraryDirectory directory) throws IOException {
+		directory.requireExecutable();
+		try (InputStream content = library.openStream()) {
+			Files.copy(content, directory.path().resolve(UNPACKED));
 		}
 	}
 
@@ -88,6 +91,11 @@ final class EngineSearch {
 		try (InputStream missing = this.classLoader.getResourceAsStream(RESOURCES + "missing.txt")) {
 			if (missing == null) {
 				this.attempts.add("the class path has no engine for " + this.platform.resourceFolder());
+				if (this.classLoader.getResource(RESOURCES + "versions.txt") != null) {
+					this.remedy = "This dqlite-native is for other platforms. Use one without a classifier that"
+							+ " 'mvn install' has built on Debian, or set the system property "
+							+ EngineLoader.PATH_PROPERTY + " to the path of libdqlite 1.18.3 or newer.";
+				}
 				return;
 			}
 			String reason = new String(missing.readAllBytes(), StandardCharsets.UTF_8).strip();
@@ -104,8 +112,8 @@ final class EngineSearch {
 		catch (LinkageError ex) {
 			this.causes.add(ex);
 			String reason = reason(ex);
-			this.attempts.add(reason.contains("cannot open shared object file") ? "the system has no " + FILE
-					: "the system's " + FILE + " cannot be used: " + reason);
+			this.attempts.add(reason.matches(".*" + FILE + ": (cannot open shared object file|No such file).*")
+					? "the system has no " + FILE : "the system's " + FILE + " cannot be used: " + reason);
 			return null;
 		}
 	}
@@ -119,13 +127,13 @@ final class EngineSearch {
 		return lines.get(Math.min(1, lines.size() - 1));
 	}
 
-	private static String glibc() {
+	private String cLibrary() {
 		try {
 			return "glibc " + NativeLibrary.getProcess().getFunction("gnu_get_libc_version").invokeString(null, false);
 		}
 		catch (LinkageError ex) {
 			// not glibc
-			return "another C library";
+			return this.platform.musl() ? "musl" : "another C library than glibc or musl";
 		}
 	}
 

@@ -8,11 +8,13 @@ import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.node.internal.libraries.LibraryDirectory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +35,9 @@ final class ChildClassPath implements AutoCloseable {
 
 	private final Set<Path> entries = new LinkedHashSet<>();
 
-	private @Nullable Path directory;
+	private final Set<URI> nested = new LinkedHashSet<>();
+
+	private @Nullable LibraryDirectory directory;
 
 	private ChildClassPath() {
 	}
@@ -41,32 +45,29 @@ final class ChildClassPath implements AutoCloseable {
 	/**
 	 * Find the libraries.
 	 * @param classLoader the class loader that has loaded them
+	 * @param dataDirectory a place for copies if the temporary directory will not do
 	 * @return the class path, to be closed when the process has ended
 	 * @throws IOException if a library is missing or can't be copied
 	 */
-	static ChildClassPath find(ClassLoader classLoader) throws IOException {
+	static ChildClassPath find(ClassLoader classLoader, Path dataDirectory) throws IOException {
 		ChildClassPath classPath = new ChildClassPath();
-		boolean complete = false;
-		try {
-			for (String resource : REQUIRED) {
-				URL url = classLoader.getResource(resource);
-				if (url == null) {
-					throw new IOException("The class path does not contain " + resource);
-				}
-				classPath.add(resource, url);
+
+		for (String resource : REQUIRED) {
+			URL url = classLoader.getResource(resource);
+			if (url == null) {
+				throw new IOException("The class path does not contain " + resource);
 			}
-			URL engine = classLoader.getResource(ENGINE);
-			if (engine != null) {
-				classPath.add(ENGINE, engine);
-			}
-			complete = true;
-			return classPath;
+			classPath.add(resource, url);
 		}
-		finally {
-			if (!complete) {
-				classPath.close();
-			}
+		URL engine = classLoader.getResource(ENGINE);
+		if (engine != null) {
+			classPath.add(ENGINE, engine);
 		}
+		if (!classPath.nested.isEmpty()) {
+			classPath.directory = LibraryDirectory.create(LibraryDirectory.places(dataDirectory),
+					classPath::copyNested);
+		}
+		return classPath;
 	}
 
 	/**
@@ -82,25 +83,29 @@ final class ChildClassPath implements AutoCloseable {
 			root = root.substring("jar:".length(), root.length() - "!/".length());
 		}
 		try {
-			this.entries.add(root.startsWith("file:") ? Path.of(new URI(root)) : copy(new URI(root).toURL()));
+			if (root.startsWith("file:")) {
+				this.entries.add(Path.of(new URI(root)));
+			}
+			else {
+				this.nested.add(new URI(root));
+			}
 		}
 		catch (URISyntaxException | IllegalArgumentException ex) {
 			throw new IOException("The library at " + url + " can't be used by another process", ex);
 		}
 	}
 
-	private Path copy(URL library) throws IOException {
-		if (this.directory == null) {
-			this.directory = Files.createTempDirectory("dqlite-node-");
-		}
-		String path = library.toString();
-		Path target = this.directory.resolve(path.substring(path.lastIndexOf('/') + 1));
-		if (!Files.exists(target)) {
-			try (InputStream content = library.openStream()) {
+	private void copyNested(LibraryDirectory directory) throws IOException {
+		List<Path> copies = new ArrayList<>();
+		for (URI library : this.nested) {
+			String path = library.toString();
+			Path target = directory.path().resolve(path.substring(path.lastIndexOf('/') + 1));
+			try (InputStream content = library.toURL().openStream()) {
 				Files.copy(content, target);
 			}
+			copies.add(target);
 		}
-		return target;
+		this.entries.addAll(copies);
 	}
 
 	/**
@@ -108,35 +113,16 @@ final class ChildClassPath implements AutoCloseable {
 	 * @return the directory, or {@code null} if nothing was copied
 	 */
 	@Nullable Path directory() {
-		return this.directory;
+		return (this.directory != null) ? this.directory.path() : null;
 	}
 
 	/**
 	 * Remove the copies.
-	 * @throws IOException if they can't be removed
 	 */
 	@Override
-	public void close() throws IOException {
+	public void close() {
 		if (this.directory != null) {
-			remove(this.directory);
-		}
-	}
-
-	/**
-	 * Remove a directory with copies. Does nothing if it does not exist.
-	 * @param directory the directory
-	 * @throws IOException if it can't be removed
-	 */
-	static void remove(Path directory) throws IOException {
-		if (Files.isDirectory(directory)) {
-			List<Path> files;
-			try (var list = Files.list(directory)) {
-				files = list.toList();
-			}
-			for (Path file : files) {
-				Files.deleteIfExists(file);
-			}
-			Files.deleteIfExists(directory);
+			this.directory.close();
 		}
 	}
 

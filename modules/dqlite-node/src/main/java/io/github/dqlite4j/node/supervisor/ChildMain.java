@@ -19,6 +19,7 @@ import io.github.dqlite4j.client.tls.TlsException;
 import io.github.dqlite4j.node.DqliteNode;
 import io.github.dqlite4j.node.archive.ArchiveStatus;
 import io.github.dqlite4j.node.failure.NodeStartException;
+import io.github.dqlite4j.node.internal.libraries.LibraryDirectory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -176,10 +177,10 @@ public final class ChildMain {
 		}
 	}
 
-	private static void removeCopies() throws IOException {
+	private static void removeCopies() {
 		String copies = System.getProperty(COPIES_PROPERTY);
 		if (copies != null) {
-			ChildClassPath.remove(Path.of(copies));
+			new LibraryDirectory(Path.of(copies)).close();
 		}
 	}
 

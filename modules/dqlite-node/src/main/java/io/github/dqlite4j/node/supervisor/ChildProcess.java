@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -42,8 +43,7 @@ final class ChildProcess {
 	private static final List<String> FOREIGN_OPTIONS = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS",
 			"_JAVA_OPTIONS");
 
-	private static final List<String> PASSED_PROPERTIES = List.of("dqlite.library.", "jna.", "java.io.tmpdir",
-			"jdk.net.hosts.file");
+	private static final List<String> PASSED_PROPERTIES = List.of("dqlite.library.", "jna.", "jdk.net.hosts.file");
 
 	private static final int FIRST_WITH_NATIVE_ACCESS = 22;
 
@@ -94,8 +94,12 @@ final class ChildProcess {
 	 * @throws IOException if it can't be started
 	 */
 	static ChildProcess launch(Path java, ChildClassPath classPath, ChildSettings settings) throws IOException {
+		Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+		if (!Files.isWritable(temporary)) {
+			temporary = settings.node().dataDirectory().toAbsolutePath();
+		}
 		List<String> command = new ArrayList<>(List.of(java.toString(), "-Xmx128m", "-XX:+UseSerialGC",
-				"-XX:ErrorFile=" + System.getProperty("java.io.tmpdir") + "/dqlite-node-crash-%p.log",
+				"-Djava.io.tmpdir=" + temporary, "-XX:ErrorFile=" + temporary + "/dqlite-node-crash-%p.log",
 				"-Dslf4j.provider=" + ForwardingServiceProvider.class.getName(), "-Dslf4j.internal.verbosity=WARN"));
 		if (settings.tls() == null && settings.secret() == null) {
 			// only the full compiler uses the processor's instructions for AES

@@ -15,16 +15,12 @@ import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.internal.archive.NodeStore;
 import io.github.dqlite4j.node.internal.memory.Hosting;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Builds and starts a {@link SupervisedNode}. Can be used for several starts, by one
  * thread at a time.
  */
 public final class SupervisedNodeBuilder extends NodeBuilder<SupervisedNodeBuilder> {
-
-	private static final Logger logger = LoggerFactory.getLogger(SupervisedNodeBuilder.class);
 
 	private @Nullable RenewableSslContext tls;
 
@@ -133,7 +129,7 @@ public final class SupervisedNodeBuilder extends NodeBuilder<SupervisedNodeBuild
 		}
 		finally {
 			if (!started) {
-				discard(classPath);
+				classPath.close();
 			}
 		}
 	}
@@ -150,27 +146,17 @@ public final class SupervisedNodeBuilder extends NodeBuilder<SupervisedNodeBuild
 		}
 	}
 
-	private static void discard(ChildClassPath classPath) {
-		try {
-			classPath.close();
-		}
-		catch (IOException ex) {
-			// the original exception is more useful
-			logger.warn("Copied libraries could not be removed from the temporary directory", ex);
-		}
-	}
-
 	private ChildClassPath classPath() throws NodeStartException {
 		try {
-			return ChildClassPath.find(SupervisedNode.class.getClassLoader());
+			return ChildClassPath.find(SupervisedNode.class.getClassLoader(), options().dataDirectory());
 		}
 		catch (IOException ex) {
 			throw new NodeStartException(Reason.ENGINE_FAILED,
 					"The libraries for the process of the dqlite node in " + options().dataDirectory()
 							+ " can't be found or copied: " + ex.getMessage() + ".",
 					"Run the node in the application's process, or start the application from jars, from classes or"
-							+ " from an executable Spring Boot jar. Make sure that there is space in the temporary"
-							+ " directory.",
+							+ " from an executable Spring Boot jar. Make sure that the system property java.io.tmpdir"
+							+ " names a writable directory with free space.",
 					ex);
 		}
 	}

@@ -16,6 +16,8 @@ import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.testing.Awaiting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -31,7 +33,7 @@ class EngineLoaderTests {
 
 	@Test
 	void refusesAnotherOperatingSystem() {
-		EngineLoader loader = loader(new EnginePlatform("Mac OS X", "aarch64"), emptyClassPath());
+		EngineLoader loader = loader(new EnginePlatform("Mac OS X", "aarch64", false), emptyClassPath());
 		assertThatExceptionOfType(NodeStartException.class).isThrownBy(() -> loader.load(null)).satisfies((ex) -> {
 			assertThat(ex.reason()).isEqualTo(Reason.UNSUPPORTED_PLATFORM);
 			assertThat(ex).hasMessageContaining("Mac OS X (aarch64)").hasMessageContaining("Linux container");
@@ -40,12 +42,30 @@ class EngineLoaderTests {
 
 	@Test
 	void reportsWhereItLookedForAnEngine() {
-		EngineLoader loader = loader(new EnginePlatform("Linux", "riscv64"), emptyClassPath());
+		EngineLoader loader = loader(new EnginePlatform("Linux", "riscv64", false), emptyClassPath());
 		assertThatExceptionOfType(NodeStartException.class).isThrownBy(() -> loader.load(null)).satisfies((ex) -> {
 			assertThat(ex.reason()).isEqualTo(Reason.ENGINE_NOT_AVAILABLE);
 			assertThat(ex.problem()).contains("the class path has no engine for linux-riscv64", "the system");
 			assertThat(ex.remedy()).contains("dqlite-native", "dqlite.library.path");
 		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "/lib/ld-musl-x86_64.so.1, linux-x86-64-musl",
+			"/usr/lib/x86_64-linux-musl/libc.so (deleted), linux-x86-64-musl", "/usr/lib64/libc-2.28.so, linux-x86-64",
+			"/opt/ld-musl-tools/libc.so.6, linux-x86-64" })
+	void choosesByTheCLibraryOfTheProcess(String mapped, String folder) throws IOException {
+		Path maps = Files.writeString(this.directory.resolve("maps"),
+				"7f00-7f10 r-xp 0 fe:00 12 " + mapped + "\n7f10-7f20 rw-p 0 00:00 0 [stack]\n");
+		assertThat(new EnginePlatform("Linux", "amd64", EnginePlatform.hasMusl(maps)).resourceFolder())
+			.isEqualTo(folder);
+	}
+
+	@Test
+	void doesNotAdviseAddingADependencyThatIsThere() {
+		EngineLoader loader = loader(new EnginePlatform("Linux", "riscv64", true), getClass().getClassLoader());
+		assertThatExceptionOfType(NodeStartException.class).isThrownBy(() -> loader.load(null))
+			.withMessageContainingAll("no engine for linux-riscv64-musl", "is for other platforms");
 	}
 
 	@Test
@@ -80,8 +100,7 @@ class EngineLoaderTests {
 		List<Path> before = extracted();
 		assertThatExceptionOfType(NodeStartException.class).isThrownBy(() -> loader.load(null)).satisfies((ex) -> {
 			assertThat(ex.reason()).isEqualTo(Reason.ENGINE_NOT_AVAILABLE);
-			assertThat(ex.problem()).contains("the bundled engine needs glibc 2.34", "here are glibc 2.",
-					"file too short");
+			assertThat(ex.problem()).contains("can't be loaded with glibc 2.", "file too short");
 			assertThat(ex.getSuppressed()).isNotEmpty();
 		});
 		Awaiting.until("the extracted files are removed", () -> before.containsAll(extracted()));
@@ -155,7 +174,9 @@ class EngineLoaderTests {
 
 	private static List<Path> extracted() throws IOException {
 		try (Stream<Path> files = Files.list(Path.of(System.getProperty("java.io.tmpdir")))) {
-			return files.filter((file) -> file.getFileName().toString().startsWith("dqlite-engine-")).sorted().toList();
+			return files.filter((file) -> file.getFileName().toString().startsWith("dqlite-libraries-"))
+				.sorted()
+				.toList();
 		}
 	}
 

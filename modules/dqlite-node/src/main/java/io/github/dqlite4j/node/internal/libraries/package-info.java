@@ -1,0 +1,7 @@
+/**
+ * Chooses where native libraries and jars are unpacked before they are loaded.
+ */
+@NullMarked
+package io.github.dqlite4j.node.internal.libraries;
+
+import org.jspecify.annotations.NullMarked;
