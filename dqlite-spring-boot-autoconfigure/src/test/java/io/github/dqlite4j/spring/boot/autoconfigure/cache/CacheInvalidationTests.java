@@ -1,7 +1,6 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.cache;
 
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -9,7 +8,6 @@ import javax.sql.DataSource;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
 import io.github.dqlite4j.testing.Awaiting;
-import jakarta.servlet.Filter;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -19,7 +17,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.CacheManager;
@@ -67,7 +64,6 @@ class CacheInvalidationTests {
 			case "sync" -> prices.getOnce(this.id, then);
 			case "future" -> prices.future(this.id, then).join();
 			case "sync future" -> prices.futureOnce(this.id, then).join();
-			case "mono" -> prices.mono(this.id, then).block();
 			case "jsr" -> prices.standardGet(this.id, then);
 			case "loader" -> instance.cache().get(this.id, () -> prices.load(this.id, then));
 			default -> prices.get(this.id, then);
@@ -147,7 +143,7 @@ class CacheInvalidationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "plain", "sync", "future", "sync future", "mono", "jsr", "loader" })
+	@ValueSource(strings = { "plain", "sync", "future", "sync future", "jsr", "loader" })
 	void fillWritesNothing(String how) {
 		int loads = a.prices().loads() + b.prices().loads();
 		for (Instance instance : List.of(a, b, a, b)) {
@@ -158,7 +154,7 @@ class CacheInvalidationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "plain", "sync", "future", "sync future", "mono", "jsr", "loader" })
+	@ValueSource(strings = { "plain", "sync", "future", "sync future", "jsr", "loader" })
 	void loadFromBeforeAnEvictionIsNotKept(String how) {
 		for (Instance reader : List.of(a, b)) {
 			int old = read(reader, how, () -> {
@@ -218,16 +214,14 @@ class CacheInvalidationTests {
 	}
 
 	@Test
-	void valueFromEarlierInARequestWithAnOpenEntityManagerIsNotKept() throws Exception {
-		Filter filter = new DqliteCacheAutoConfiguration.OpenInViewConfiguration()
-			.dqliteCacheRequestFilter(new StaticListableBeanFactory(Map.of("caches", b.bean(ClusterCaches.class)))
-				.getBeanProvider(ClusterCaches.class));
-		filter.doFilter(null, null, (request, response) -> {
-			TransactionSynchronizationManager.bindResource(this, "entity manager");
-			change("evict");
-			b.catchUp().cache().get(this.id, () -> 0);
-			TransactionSynchronizationManager.unbindResource(this);
-		});
+	void valueFromEarlierInARequestWithAnOpenEntityManagerIsNotKept() {
+		Callers callers = b.bean(ClusterCaches.class).callers();
+		callers.beginRequest();
+		TransactionSynchronizationManager.bindResource(this, "entity manager");
+		change("evict");
+		b.catchUp().cache().get(this.id, () -> 0);
+		TransactionSynchronizationManager.unbindResource(this);
+		callers.endRequest();
 		assertThat(b.price(this.id)).isOne();
 	}
 

@@ -5,8 +5,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.cache.annotation.CacheResult;
 
-import reactor.core.publisher.Mono;
-
 import org.springframework.cache.annotation.CacheConfig;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
@@ -61,11 +59,6 @@ class Prices {
 	@Cacheable(key = "#id", sync = true)
 	public CompletableFuture<Integer> futureOnce(int id, Runnable then) {
 		return future(id, then);
-	}
-
-	@Cacheable(key = "#id")
-	public Mono<Integer> mono(int id, Runnable then) {
-		return Mono.fromFuture(() -> future(id, then));
 	}
 
 	@CacheResult(cacheName = "prices")

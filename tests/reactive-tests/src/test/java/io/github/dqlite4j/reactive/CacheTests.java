@@ -1,29 +1,44 @@
-package io.github.dqlite4j.spring.boot.autoconfigure.cache;
+package io.github.dqlite4j.reactive;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 
-import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConnectionDetails;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.spring.boot.autoconfigure.DqliteDataSourceAutoConfiguration;
+import io.github.dqlite4j.spring.boot.autoconfigure.cache.DqliteCacheAutoConfiguration;
+import io.github.dqlite4j.spring.boot.autoconfigure.events.DqliteEventsAutoConfiguration;
+import io.github.dqlite4j.spring.boot.autoconfigure.events.internal.EventLog;
+import io.github.dqlite4j.spring.boot.autoconfigure.r2dbc.DqliteR2dbcAutoConfiguration;
+import io.github.dqlite4j.spring.boot.autoconfigure.versions.DqliteVersionsAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.versions.ReactiveVersionsTemplate;
 import io.github.dqlite4j.testing.Awaiting;
 import io.github.dqlite4j.testing.Sql;
-import io.r2dbc.spi.ConnectionFactories;
 import io.r2dbc.spi.ConnectionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.r2dbc.autoconfigure.R2dbcAutoConfiguration;
+import org.springframework.boot.r2dbc.autoconfigure.R2dbcTransactionManagerAutoConfiguration;
+import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CacheConfig;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
-import org.springframework.context.annotation.Bean;
-import org.springframework.core.env.Environment;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
@@ -37,18 +52,22 @@ import static org.assertj.core.api.Assertions.assertThatException;
 
 /** An application with R2DBC and no data source. */
 @Timeout(300)
-class ReactiveCacheTests {
+class CacheTests {
 
-	private final String url = Instance.newDatabase();
+	private final String url = io.github.dqlite4j.testing.SharedNode.createDatabase();
 
-	private final Instance a = start();
+	private final JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(this.url));
 
-	private final Instance b = start();
+	private final Instance a = new Instance(this.url, false);
+
+	private final Instance b = new Instance(this.url, false);
 
 	private final ReactivePrices prices = this.a.bean(ReactivePrices.class);
 
-	private Instance start() {
-		return new Instance(this.url, List.of(Connections.class, ReactivePrices.class));
+	@BeforeEach
+	void createPrices() {
+		this.jdbc.execute("create table price (id integer primary key, amount integer not null)");
+		this.jdbc.execute("insert into price values (1, 0), (2, 0), (3, 0)");
 	}
 
 	@AfterEach
@@ -77,8 +96,10 @@ class ReactiveCacheTests {
 		assertThat(other()).isEqualTo(2);
 		this.prices.raiseAlone(1).blockLast();
 		assertThat(other()).isEqualTo(3);
-		Instance.withBrokenLog(this.url,
-				() -> assertThatException().isThrownBy(raise::block).withStackTraceContaining("broken log"));
+		this.jdbc.execute(SqlParser.verbatim(
+				"create trigger refuse before insert on vc_dqlite_event begin select raise(abort, 'broken log'); end"));
+		assertThatException().isThrownBy(raise::block).withStackTraceContaining("broken log");
+		this.jdbc.execute(SqlParser.verbatim("drop trigger refuse"));
 		assertThat(this.prices.get(1).block()).isEqualTo(3);
 	}
 
@@ -114,7 +135,7 @@ class ReactiveCacheTests {
 		// a dash marks what the background thread has sent, and no other attempt has
 		// taken a number
 		this.prices.raise(1).block();
-		assertThat(new JdbcTemplate(new DriverManagerDataSource(this.url)).queryForList(
+		assertThat(this.jdbc.queryForList(
 				"select substr(payload, 1, 1) from vc_dqlite_event where type = 'cache' order by rowid", String.class))
 			.containsExactly("-", "-", "1");
 	}
@@ -123,8 +144,7 @@ class ReactiveCacheTests {
 	void otherVersionBypassesTheCache() {
 		String versioned = this.url + (this.url.contains("?") ? "&" : "?") + "versions=true";
 		new JdbcTemplate(new DriverManagerDataSource(versioned)).execute("call dolt_commit('-Am', 'Prices')");
-		try (Instance instance = new Instance(versioned, List.of(Connections.class, ReactivePrices.class),
-				"spring.datasource.dqlite.versions.enabled=true")) {
+		try (Instance instance = new Instance(this.url, true)) {
 			ReactivePrices own = instance.bean(ReactivePrices.class);
 			own.raise(1).block();
 			assertThat(instance.bean(ReactiveVersionsTemplate.class).at("HEAD", own.get(1)).block()).isZero();
@@ -132,17 +152,71 @@ class ReactiveCacheTests {
 		}
 	}
 
-	static class Connections {
+	@Test
+	void loadFromBeforeAnEvictionIsNotKept() {
+		assertThat(this.prices.getSlowly(1, this.prices.raiseAlone(1).then()).block()).isZero();
+		assertThat(this.prices.get(1).block()).isOne();
+	}
 
-		@Bean
-		ConnectionFactory connectionFactory(Environment environment, DqliteConnectionDetails details) {
-			return ConnectionFactories.get(environment.getProperty("spring.datasource.url").replace("jdbc:", "r2dbc:"));
+	private static final class Instance implements EventLog.Subscriber, AutoCloseable {
+
+		private final ConfigurableApplicationContext context;
+
+		private volatile long caughtUp = System.nanoTime();
+
+		Instance(String url, boolean versions) {
+			this.context = new SpringApplicationBuilder(Application.class, ConcurrentMapCacheManager.class,
+					ReactivePrices.class)
+				.web(WebApplicationType.NONE)
+				.properties("spring.datasource.url=" + url, "spring.datasource.dqlite.strict=true",
+						"spring.datasource.dqlite.cache.enabled=true",
+						"spring.datasource.dqlite.cache.max-staleness=10m",
+						"spring.datasource.dqlite.versions.enabled=" + versions)
+				.run();
+			bean(EventLog.class).subscribe(this);
+			catchUp();
 		}
 
-		@Bean
-		R2dbcTransactionManager transactionManager(ConnectionFactory connections) {
-			return new R2dbcTransactionManager(connections);
+		<T> T bean(Class<T> type) {
+			return this.context.getBean(type);
 		}
+
+		Cache cache() {
+			return bean(CacheManager.class).getCache("prices");
+		}
+
+		Instance catchUp() {
+			long now = System.nanoTime();
+			Awaiting.until("the instance has caught up", () -> this.caughtUp - now > 0);
+			return this;
+		}
+
+		@Override
+		public void entry(String type, String text, boolean own) {
+		}
+
+		@Override
+		public void missed(String reason) {
+		}
+
+		@Override
+		public void caughtUp(long nanoTime) {
+			this.caughtUp = nanoTime;
+		}
+
+		@Override
+		public void close() {
+			this.context.close();
+		}
+
+	}
+
+	@EnableCaching
+	@ImportAutoConfiguration({ DqliteDataSourceAutoConfiguration.class, DqliteR2dbcAutoConfiguration.class,
+			DqliteVersionsAutoConfiguration.class, DqliteEventsAutoConfiguration.class,
+			DqliteCacheAutoConfiguration.class, R2dbcAutoConfiguration.class,
+			R2dbcTransactionManagerAutoConfiguration.class, TransactionAutoConfiguration.class })
+	static class Application {
 
 	}
 
@@ -166,6 +240,11 @@ class ReactiveCacheTests {
 		@Cacheable
 		public Mono<Integer> get(int id) {
 			return load(id);
+		}
+
+		@Cacheable(key = "#p0")
+		public Mono<Integer> getSlowly(int id, Mono<Void> meanwhile) {
+			return load(id).delayUntil((price) -> meanwhile);
 		}
 
 		@CachePut
