@@ -69,7 +69,8 @@ class EventTableTests {
 	private static void assertCleared(Instance instance) {
 		instance.bean(EventLog.class).append("before the next poll", "");
 		instance.awaitPoll();
-		assertThat(instance.drain()).containsExactly(Instance.MISSED);
+		// Flyway cleans twice, and a poll may come in between
+		assertThat(instance.drain()).containsOnly(Instance.MISSED);
 	}
 
 	@Test
