@@ -79,7 +79,7 @@ class ChaosTests {
 	private static void survives(Topology topology, FaultKind fault, WritePath path) throws Exception {
 		long seed = Long.getLong("dqlite.chaos.seed", System.currentTimeMillis());
 		Results results = new ChaosRun(Setup.RECOMMENDED.onBusyMachine().with(path), seed,
-				Path.of("target", "chaos", fault + "-" + path))
+				Path.of("target", "chaos", fault.name() + "-" + path))
 			.round(new Scenario(topology, 3, List.of(SetWorkload::new), List.of(fault), Duration.ZERO));
 		assertThat(results.violations()).as(Report.of(results, seed, LoadedEngine.version())).isEmpty();
 		assertThat(results.faults()).containsEntry(fault, 1L);

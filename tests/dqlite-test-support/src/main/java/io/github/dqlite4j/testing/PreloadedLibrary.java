@@ -34,6 +34,11 @@ public final class PreloadedLibrary {
 	 * @throws IOException if it can't be compiled
 	 */
 	public static Path compile(String name, Path directory) throws IOException {
+		if (directory.toAbsolutePath().toString().matches(".*[ :].*")) {
+			// the process would run without the library, and its test prove nothing
+			throw new IOException(
+					"LD_PRELOAD can't name a file in " + directory + ": use a path without blanks and colons.");
+		}
 		try (InputStream source = Objects
 			.requireNonNull(PreloadedLibrary.class.getResourceAsStream("/" + name + ".c"))) {
 			Files.write(directory.resolve(name + ".c"), source.readAllBytes());
