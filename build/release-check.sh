@@ -1,6 +1,6 @@
 #!/bin/sh
 # Tests both ways to get the libraries, with an application outside this project that stores a row and reads it after a restart:
-# from a release, which is deployed into a directory, and after git clone and mvn install.
+# from a release, which is deployed into a directory, and after git clone and mvn install. Then tests the engine for ARM64.
 #
 # usage: build/release-check.sh [option of Maven ...]
 set -eu
@@ -35,3 +35,5 @@ git clone --quiet "file://$project" "$work/clone"
 link_other_artifacts "$work/installed"
 (cd "$work/clone" && mvn install -DskipTests "-Dmaven.repo.local=$work/installed" "$@")
 try_application installed
+
+build/arm64-check.sh -Dengine.kind=release "$@"
