@@ -1,6 +1,5 @@
 #include "statement_memory.h"
 
-#include <malloc.h>
 #include <stddef.h>
 #include <stdlib.h>
 
@@ -114,7 +113,7 @@ void memory_account_use(struct memory_account *account)
 {
 	/* Otherwise the memory would stay with this thread, and the next runaway would take its own on another. */
 	if (current != NULL && (current->exceeded_limit != 0 || current->was_refused)) {
-		malloc_trim(0);
+		freed_pages_return_all();
 	}
 	/* Before the commit, which would otherwise come on top of what VACUUM or a sort has freed. */
 	if (current != NULL && current->most_booked > current->booked) {

@@ -1,10 +1,13 @@
 #include "statement_threads.h"
 
 #include <errno.h>
+#include <linux/futex.h>
 #include <pthread.h>
-#include <semaphore.h>
+#include <stdatomic.h>
 #include <stdlib.h>
+#include <sys/syscall.h>
 #include <time.h>
+#include <unistd.h>
 
 #include "../server.h"
 #include "../utils.h"
@@ -22,21 +25,22 @@ struct job {
 struct idle_thread {
 	queue queue;
 	struct job *job;
-	sem_t has_job;
+	atomic_int has_job;
 };
 
 /* The nodes of a process share the threads. The mutex also guards their finished jobs. */
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 static queue idle_threads = { &idle_threads, &idle_threads };
 
-/* Returns NULL if the thread has been idle for long enough to end. */
+/*
+ * Returns NULL if the thread has been idle for long enough to end. It waits on a futex, because the semaphores of musl and of
+ * glibc 2.28 can only time out by the wall clock.
+ */
 static struct job *await_job(struct idle_thread *self)
 {
-	struct timespec deadline;
-	clock_gettime(CLOCK_MONOTONIC, &deadline);
-	deadline.tv_sec += IDLE_SECONDS;
-	while (sem_clockwait(&self->has_job, CLOCK_MONOTONIC, &deadline) != 0) {
-		if (errno != ETIMEDOUT) {
+	const struct timespec timeout = { .tv_sec = IDLE_SECONDS };
+	while (!atomic_exchange(&self->has_job, 0)) {
+		if (syscall(SYS_futex, &self->has_job, FUTEX_WAIT_PRIVATE, 0, &timeout) == 0 || errno != ETIMEDOUT) {
 			continue;
 		}
 		pthread_mutex_lock(&mutex);
@@ -56,7 +60,7 @@ static void *serve(void *first)
 {
 	pthread_setname_np(pthread_self(), "dqlite-sql");
 	struct idle_thread self;
-	sem_init(&self.has_job, 0, 0);
+	atomic_init(&self.has_job, 0);
 	for (struct job *job = first; job != NULL; job = await_job(&self)) {
 		job->run(job->work);
 		pthread_mutex_lock(&mutex);
@@ -68,20 +72,27 @@ static void *serve(void *first)
 		uv_async_send(&job->finished->signal);
 		pthread_mutex_unlock(&mutex);
 	}
-	sem_destroy(&self.has_job);
 	return NULL;
+}
+
+int thread_start_for_sql(pthread_t *thread, void *(*run)(void *), void *argument)
+{
+	pthread_attr_t attributes;
+	pthread_attr_init(&attributes);
+	pthread_attr_setstacksize(&attributes, STACK_BYTES);
+	const int rv = pthread_create(thread, &attributes, run, argument);
+	pthread_attr_destroy(&attributes);
+	return rv;
 }
 
 static bool start_thread(struct job *job)
 {
-	pthread_attr_t attributes;
-	pthread_attr_init(&attributes);
-	pthread_attr_setdetachstate(&attributes, PTHREAD_CREATE_DETACHED);
-	pthread_attr_setstacksize(&attributes, STACK_BYTES);
 	pthread_t thread;
-	int rv = pthread_create(&thread, &attributes, serve, job);
-	pthread_attr_destroy(&attributes);
-	return rv == 0;
+	if (thread_start_for_sql(&thread, serve, job) != 0) {
+		return false;
+	}
+	pthread_detach(thread);
+	return true;
 }
 
 static bool give_to_idle_thread(struct job *job)
@@ -95,7 +106,8 @@ static bool give_to_idle_thread(struct job *job)
 	}
 	pthread_mutex_unlock(&mutex);
 	if (thread != NULL) {
-		sem_post(&thread->has_job);
+		atomic_store(&thread->has_job, 1);
+		syscall(SYS_futex, &thread->has_job, FUTEX_WAKE_PRIVATE, 1);
 	}
 	return thread != NULL;
 }
