@@ -65,7 +65,9 @@ find_archive() {
 		{ [ -n "$maker" ] && take_local "$makers_name" archive_digest "$(pin "$1" maker 2)"; } ||
 		{ [ -n "$mirror" ] && take "$mirror/pool/main/$pool/$1/$name" "$name" file_digest "$sha256"; } ||
 		{ [ -n "$maker" ] && take "$maker" "$makers_name" archive_digest "$(pin "$1" maker 2)"; } ||
-		take "https://snapshot.debian.org/file/$(pin "$1" "$2" 3)" "$name" file_digest "$sha256"
+		take "https://deb.debian.org/debian/pool/main/$pool/$1/$name" "$name" file_digest "$sha256" ||
+		take "https://snapshot.debian.org/file/$(pin "$1" "$2" 3)" "$name" file_digest "$sha256" ||
+		take "https://launchpad.net/debian/+archive/primary/+files/$name" "$name" file_digest "$sha256"
 }
 
 # record PART VERSION SOURCE PATCHES
