@@ -7,7 +7,7 @@ cd "$(dirname "$0")/.."
 . build/release-cache.sh
 
 # d49a5745 and earlier releases ignore DQLITE_ENGINE_ARCHITECTURES. Given our compiler as CC, they don't see the cross compiler
-# beside it, and can use the SQLite that we have compiled. They then need the other tools from the machine.
+# beside it, and download no tools. They then need the other tools from the machine.
 hide_cross_compiler() {
 	for tool in make patch xz; do
 		command -v "$tool" >/dev/null || return 0

@@ -3,6 +3,7 @@
 <project>
 	<property name="missing.file" location="${project.build.outputDirectory}/io/github/dqlite4j/native/missing.txt"/>
 	<property name="other-platform.file" location="${project.build.directory}/other-platform"/>
+	<property name="lacking.file" location="${project.build.directory}/lacking.txt"/>
 	<condition property="unix">
 		<os family="unix"/>
 	</condition>
@@ -29,7 +30,10 @@
 	<target name="build" depends="bundled, sanitized, without-shell"/>
 
 	<target name="bundled" if="unix">
-		<engine kind="${engine.kind}"/>
+		<condition property="first.kind" value="own" else="${engine.kind}">
+			<equals arg1="${engine.kind}" arg2="local"/>
+		</condition>
+		<engine kind="${first.kind}"/>
 	</target>
 
 	<target name="sanitized" if="sanitized.directory">
@@ -38,6 +42,7 @@
 
 	<target name="without-shell" unless="unix">
 		<echo file="${missing.file}">It only runs on Linux, and this is ${os.name}. Build in a Linux container.</echo>
+		<echo file="${lacking.file}">  any machine, not even a Linux server: The engine can't be built on ${os.name}.${line.separator}</echo>
 		<touch file="${other-platform.file}"/>
 	</target>
 
@@ -62,5 +67,29 @@
 		</condition>
 		<fail if="missing" unless="optional"
 			  message="The engine can't be built. ${missing} To build jars for the development node alone, add -DskipTests -Dengine.optional."/>
+	</target>
+
+	<!-- A jar may be deployed anywhere. So it gets all engines that this machine can build, and a warning names the rest. -->
+	<target name="complete" depends="other-platforms, read-lacking" if="lacking">
+		<property name="tasks" location="${project.build.directory}/ant-tasks"/>
+		<mkdir dir="${tasks}"/>
+		<javac srcdir="${basedir}/src/maven" destdir="${tasks}" release="17" includeantruntime="false"/>
+		<taskdef name="closing-warning" classname="io.github.dqlite4j.natives.ClosingWarning" classpath="${tasks}"/>
+		<loadresource property="warning">
+			<concat>The jars of this build can't start a dqlite node on:
+${lacking}To build and install the engines for all platforms, run this in the root of the project:
+  docker run --rm -v "$${PWD}:/project:ro" -v "$${HOME}/.m2:/root/.m2" debian:12 sh /project/build/install-in-container.sh</concat>
+		</loadresource>
+		<!-- also now, because the Maven of an IDE or a daemon does not exit -->
+		<echo level="warning" message="${warning}"/>
+		<closing-warning text="${warning}"/>
+	</target>
+
+	<target name="other-platforms" if="unix">
+		<engine kind="${engine.kind}"/>
+	</target>
+
+	<target name="read-lacking">
+		<loadfile property="lacking" srcFile="${lacking.file}" failonerror="false" quiet="true"/>
 	</target>
 </project>

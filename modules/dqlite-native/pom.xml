@@ -79,7 +79,7 @@
 						<configuration>
 							<classifier>linux-x86-64</classifier>
 							<excludes>
-								<exclude>**/linux-aarch64/**</exclude>
+								<exclude>**/linux-aarch64*/**</exclude>
 							</excludes>
 						</configuration>
 					</execution>
@@ -91,7 +91,7 @@
 						<configuration>
 							<classifier>linux-aarch64</classifier>
 							<excludes>
-								<exclude>**/linux-x86-64/**</exclude>
+								<exclude>**/linux-x86-64*/**</exclude>
 							</excludes>
 						</configuration>
 					</execution>
@@ -133,6 +133,18 @@
 						<configuration>
 							<target>
 								<ant antfile="${project.basedir}/engine.xml" target="require"/>
+							</target>
+						</configuration>
+					</execution>
+					<execution>
+						<id>build-other-engines</id>
+						<phase>prepare-package</phase>
+						<goals>
+							<goal>run</goal>
+						</goals>
+						<configuration>
+							<target>
+								<ant antfile="${project.basedir}/engine.xml" target="complete"/>
 							</target>
 						</configuration>
 					</execution>

@@ -3,8 +3,10 @@
 #
 # usage: build-engine.sh KIND TARGET_DIRECTORY CACHE_DIRECTORY
 #
-#   local      lays it out as resources in TARGET/classes. If this machine can't build it, the resource missing.txt says why.
-#   release    the same from the pinned sources for both architectures, or fails. TARGET/engine-source gets all sources.
+#   own        builds this machine's engine, and lays it out as resources in TARGET/classes, with any others that the cache has.
+#              If this machine can't build it, the resource missing.txt says why.
+#   local      the same for all platforms that this machine has a compiler for. TARGET/lacking.txt says where the jar won't run.
+#   release    the same from the pinned sources for all platforms, or fails. TARGET/engine-source gets all sources.
 #   sanitized  puts a build with AddressSanitizer and UBSan, and the libraries of these, into TARGET/sanitized
 #
 # With DQLITE_ENGINE_ARCHITECTURES=own, a local build leaves out the other architecture.
@@ -15,44 +17,95 @@ cache=$3
 . "$here/common.sh"
 
 case $kind in
-	local | release) output="$target/classes/io/github/dqlite4j/native" ;;
+	own | local | release) output="$target/classes/io/github/dqlite4j/native" ;;
 	sanitized) output="$target/sanitized" ;;
-	*) fail "The kind of the engine is $kind, and must be local, release or sanitized." ;;
+	*) fail "The kind of the engine is $kind, and must be own, local, release or sanitized." ;;
 esac
-rm -rf "$target/engine-source" "$target/other-platform"
+rm -rf "$target/engine-source" "$target/other-platform" "$target/lacking.txt"
 
 empty_output() {
 	rm -rf "$output"
 	mkdir -p "$output"
 }
 
+is_built() {
+	[ -n "${built:-}" ] && [ -d "$built/$(folder_of "$1")" ]
+}
+
+# Prints a line for each place where a release runs and this build does not.
+lacking_platforms() {
+	for platform in $all_platforms; do
+		if ! is_built "$platform"; then
+			case " $wanted " in
+				*" $platform "*) echo "  Linux on $(title_of "$platform"): $obstacle" ;;
+				*) echo "  Linux on $(title_of "$platform"): DQLITE_ENGINE_ARCHITECTURES=own leaves it out." ;;
+			esac
+		else
+			needs=$(cat "$built/$(folder_of "$platform")/needs.txt")
+			[ "$needs" = "$(supported_on "$platform")" ] ||
+				echo "  Linux on $(title_of "$platform") before ${needs#* }: This machine's compiler can't build for an older one."
+		fi
+	done
+}
+
+lay_out() {
+	# Maven takes a new copy for a change, and would compile every module that uses the engine.
+	if [ ! -d "$output" ] || [ "$(content_digest "$output")" != "$(content_digest "$built")" ]; then
+		empty_output
+		cp -R "$built/." "$output"
+	fi
+	[ "$kind" != local ] || lacking_platforms >"$target/lacking.txt"
+	say "$kind build of $(cat "$output/versions.txt")"
+}
+
 # Ends this script because the machine lacks something. A fault of our own sources is never this, but an error.
 missing() {
-	[ "$kind" = local ] || fail "The engine can't be built. $*"
-	empty_output
-	echo "$*" >"$output/missing.txt"
-	warn "The engine can't be built. $*"
+	[ "$kind" = own ] || [ "$kind" = local ] || fail "The engine can't be built. $*"
+	if is_built "${own:-}"; then
+		obstacle=$*
+		lay_out
+	else
+		empty_output
+		echo "$*" >"$output/missing.txt"
+		echo "  any machine, not even a Linux server: $*" >"$target/lacking.txt"
+		warn "The engine can't be built. $*"
+	fi
 	exit 0
 }
 
+built=
 if ! find_architectures; then
 	touch "$target/other-platform"
-	missing "It only runs on Linux with glibc, on x86-64 and ARM64. This is $(uname -sm) with" \
-		"$(getconf GNU_LIBC_VERSION 2>/dev/null || echo 'another C library'). Build in a Linux container."
+	missing "It only runs on Linux, and is built on Linux with glibc, on x86-64 or ARM64. This is $(uname -sm) with" \
+		"$(getconf GNU_LIBC_VERSION 2>/dev/null || echo 'another C library'). Build in a Debian container."
 fi
 has flock || missing "This machine lacks flock. Install the package util-linux."
 has find || missing "This machine lacks find. Install the package findutils."
+
+checks_other=false
+case $kind-${DQLITE_ENGINE_ARCHITECTURES:-all} in
+	own-* | sanitized-*) wanted=$own ;;
+	local-own) wanted="$own $own-musl" checks_other=true ;;
+	local-all | release-*) wanted=$all_platforms ;;
+	*) fail "DQLITE_ENGINE_ARCHITECTURES is $DQLITE_ENGINE_ARCHITECTURES, and must be all or own." ;;
+esac
 enter_cache
 
-built="$cache/engine-$kind-$({ content_digest "$here" && echo "${CC:-}"; } | digest | cut -c 1-12)"
-# A build that wants both architectures must never find an engine that lacks one.
-[ "$kind" != local ] || wants_other_architecture || [ -d "$built" ] || built="$built-$own"
+# Each platform is a folder in there, so that a build adds to what an earlier one has made.
+built="$cache/engine-$(echo "$kind" | sed s/own/local/)-$({ content_digest "$here" && echo "${CC:-}"; } | digest | cut -c 1-12)"
+
+unbuilt_platforms() {
+	for platform in $wanted; do
+		is_built "$platform" || echo "$platform"
+	done
+}
 
 # Warnings are errors, and differ between the architectures: char is unsigned on ARM64. So our code is checked for the one that is
 # left out, which takes seconds.
 # shellcheck disable=SC2086
 check_other_architecture() (
-	architecture=$other
+	platform=$other
+	$has_pinned_compiler || warnings=
 	cd "$work/dqlite"
 	for file in src/*.c src/lib/*.c src/client/*.c src/raft/*.c src/dqlite4j/*.c; do
 		cmp -s "$file" "../dqlite-unedited/$file" ||
@@ -62,34 +115,24 @@ check_other_architecture() (
 )
 
 build() {
-	say "building the engine, once on this machine; it takes a few minutes"
-	empty_output
-	architectures=$own
-	if wants_other_architecture && has "$other-cc"; then
-		architectures="$own $other"
-	elif [ "$kind" = release ]; then
-		fail "A release needs the library for $other too, and this machine has no compiler for it. Release on Debian."
-	fi
+	say "building the engine for$platforms, once on this machine; it takes a few minutes"
+	is_built "$own" || empty_output
 	compile_engine "$work/result"
 	if [ "$kind" = sanitized ]; then
 		for library in libasan.so libubsan.so; do
 			cp "$("$own-cc" -print-file-name=$library)" "$work/result"
 		done
 		mv "$work/result/$(folder_of "$own")/libdqlite.so.0" "$work/result"
-	elif ! wants_other_architecture && has "$other-cc"; then
+	elif $checks_other && find_compiler "$other"; then
 		check_other_architecture
 	fi
-	# It is moved into place as a whole: where it is, everything is.
-	mv "$work/result" "$built"
+	# Directories are moved into place as a whole: where one is, all of its files are.
+	if [ -d "$built" ]; then mv "$work"/result/linux-* "$built"; else mv "$work/result" "$built"; fi
 }
 
 complete_release() {
-	for architecture in $own $other; do
-		library="$output/$(folder_of "$architecture")/libdqlite.so.0"
-		[ -s "$library" ] || fail "A release needs the library for $architecture, and $built has none. Delete that directory."
-		! grep -aqE 'GLIBC_2\.(3[5-9]|[4-9][0-9])' "$library" ||
-			fail "The library for $architecture needs a newer glibc than 2.34. Delete $built, and release on Debian without CC."
-	done
+	[ -z "$(lacking_platforms)" ] ||
+		fail "Delete $built, and release on Debian without CC. This release would not run on:$(printf '\n' && lacking_platforms)"
 	mkdir -p "$target/engine-source/sources"
 	cp -R "$here" "$target/engine-source/build"
 	for archive in "$work"/archives/*/source "$work"/archives/*/patches; do
@@ -97,18 +140,21 @@ complete_release() {
 	done
 }
 
-if [ ! -d "$built" ] || [ "$kind" = release ]; then
+if [ -n "$(unbuilt_platforms)" ] || [ "$kind" = release ]; then
 	find_tools
 	find_sources "$([ "$kind" = release ] && echo false || echo true)"
 	# An engine from other sources has another name, so that every build looks for the pinned ones again, and warns.
 	[ -z "$unpinned" ] || built="$built-$(cat "$work"/archives/*/* | digest | cut -c 1-12)"
-	[ -d "$built" ] || build
-fi
-# Maven takes a new copy for a change, and would compile every module that uses the engine.
-if [ ! -d "$output" ] || [ "$(content_digest "$output")" != "$(content_digest "$built")" ]; then
-	empty_output
-	cp -R "$built/." "$output"
+	platforms=
+	for unbuilt in $(unbuilt_platforms); do
+		if find_compiler "$unbuilt"; then
+			platforms="$platforms $unbuilt"
+		elif [ "$kind" = release ]; then
+			fail "A release needs the library for $unbuilt too, and this machine has no compiler for it.$note Release on Debian."
+		fi
+	done
+	obstacle="This machine has no compiler for it.$note"
+	[ -z "$platforms" ] || build
 fi
 [ "$kind" != release ] || complete_release
-! wants_other_architecture || [ -d "$output/$(folder_of "$other")" ] || say "no library for $other, because there was no $other-linux-gnu-gcc"
-say "$kind build of $(cat "$output/versions.txt")"
+lay_out

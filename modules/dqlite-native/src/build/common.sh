@@ -31,15 +31,6 @@ content_digest() (
 	find . -path './.*' -prune -o -type f -print0 | sort -z | xargs -0 sha256sum | digest
 )
 
-# Whether a build of $kind also compiles for the architecture that this machine does not have
-wants_other_architecture() {
-	case $kind-${DQLITE_ENGINE_ARCHITECTURES:-all} in
-		release-* | local-all) return 0 ;;
-		sanitized-* | local-own) return 1 ;;
-		*) fail "DQLITE_ENGINE_ARCHITECTURES is $DQLITE_ENGINE_ARCHITECTURES, and must be all or own." ;;
-	esac
-}
-
 # Waits for other builds that use the cache, and creates $work, which is removed at the end.
 enter_cache() {
 	mkdir -p "$cache"
@@ -52,7 +43,10 @@ enter_cache() {
 	trap 'rm -rf "$work"' EXIT
 }
 
+. "$here/platforms.sh"
 . "$here/debian.sh"
 . "$here/tools.sh"
 . "$here/sources.sh"
+. "$here/libraries.sh"
+. "$here/link.sh"
 . "$here/compile.sh"

@@ -38,6 +38,15 @@ debian_packages() {
 		mkdir "$into" && mv "$work/apt-deb-$suite"/archives/*.deb "$into"
 }
 
+# debian_packages_alone RELEASE ARCHITECTURE DIRECTORY PACKAGE…: downloads packages of any architecture, without what they need
+debian_packages_alone() {
+	suite=$1 only="-o APT::Architecture=$2 -o APT::Architectures=$2 -o APT::Get::List-Cleanup=false" into=$3
+	shift 3
+	# shellcheck disable=SC2086
+	[ -n "$mirror" ] && has apt-get && private_apt deb "$suite" $only update && mkdir "$into" &&
+		(cd "$into" && private_apt deb "$suite" $only download "$@")
+}
+
 # debian_source RELEASE DIRECTORY PACKAGE: downloads the current source package
 debian_source() {
 	[ -n "$mirror" ] && has apt-get && private_apt deb-src "$1" update && mkdir "$2" &&

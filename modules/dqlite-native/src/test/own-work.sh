@@ -17,10 +17,8 @@ take_from_cache() {
 	enter_cache
 	find_tools
 	find_sources false
-	architectures=$own
-	! wants_other_architecture || ! has "$other-cc" || architectures="$own $other"
+	platforms=$own
 	build_libraries
-	architectures=$own
 
 	rm -rf "$directory/work"
 	mv "$work" "$directory/work"

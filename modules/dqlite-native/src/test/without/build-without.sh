@@ -20,15 +20,15 @@ rm -f "$directory"/*.so
 build=$here
 here="$work/build"
 
-# In place of those of compile.sh: the libraries are there, and a file is compiled once for all engines in which it is the same.
+# In place of those of the build: the libraries are there, and a file is compiled once for all engines in which it is the same.
 build_libraries() {
-	headers=$({ "$own-cc" --version && cat "$here/compile.sh" && readlink "$work/libraries" &&
+	headers=$({ "$own-cc" --version && cat "$here/compile.sh" && readlink "$work/libraries/$own" &&
 		find "$work/dqlite/src" "$work/dqlite/include" -name '*.h' | sort | xargs cat; } | digest)
 }
 
 objects() (
-	mkdir -p "$work/objects/$architecture/$1"
-	cd "$work/objects/$architecture/$1"
+	mkdir -p "$work/objects/$platform/$1"
+	cd "$work/objects/$platform/$1"
 	shift
 	for file; do :; done
 	object="$directory/objects/$({ echo "$headers $file" && cat "$file" && ! grep -q BUILD_TAG "$file" || cat "$work/tag.h"; } | digest).o"

@@ -19,6 +19,8 @@ class EngineBuildTests {
 
 	private static final String MISSING = "target/classes/io/github/dqlite4j/native/missing.txt";
 
+	private static final String LACKING = "target/lacking.txt";
+
 	private static final String OWN = "DQLITE_ENGINE_ARCHITECTURES=own ";
 
 	private Machine machine;
@@ -34,6 +36,8 @@ class EngineBuildTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "cp made/dqlite_* local", "cp made/dqlite_* mirror/pool/main/d/dqlite",
+			"mkdir web/deb.debian.org; cp made/dqlite_* web/deb.debian.org",
+			"mkdir web/launchpad.net; cp made/dqlite_* web/launchpad.net",
 			"cp made/v1.tar.gz web; cp made/*.debian.* web/kept-patches",
 			"cp made/*.orig.* web/kept-source; cp made/*.debian.* web/kept-patches" })
 	void takesTheSourceFromAnyPlaceAndKeepsIt(String place) throws Exception {
@@ -117,12 +121,52 @@ class EngineBuildTests {
 	@Test
 	void otherArchitectureIsOnlyLeftOutOfALocalBuildThatAsksForIt() throws Exception {
 		provideCrossCompiler("exit 0");
-		assertThat(architecturesAfter(OWN + build("local"))).hasSize(1);
-		assertThat(architecturesAfter(build("local"))).hasSize(2);
-		assertThat(architecturesAfter(OWN + build("release"))).hasSize(2);
+		assertThat(architecturesAfter(OWN + build("local"))).hasSize(2);
+		assertThat(this.machine.file(LACKING)).content().hasLineCount(2).contains("=own leaves it out");
+		assertThat(architecturesAfter(build("local"))).hasSize(4);
+		assertThat(this.machine.file(LACKING)).isEmptyFile();
+		assertThat(architecturesAfter(OWN + build("release"))).hasSize(4);
 		Result result = this.machine.run("DQLITE_ENGINE_ARCHITECTURES=arm " + build("local"));
 		assertThat(result.status()).isOne();
 		assertThat(result.output()).contains("is arm, and must be all or own");
+	}
+
+	@Test
+	void firstCommandBuildsOneEngineAndAJarAddsTheOthers() throws Exception {
+		provideCrossCompiler("exit 0");
+		assertThat(architecturesAfter(build("own"))).hasSize(1);
+		assertThat(architecturesAfter(build("local"))).hasSize(4);
+		assertThat(architecturesAfter(build("own"))).hasSize(4);
+		assertThat(this.machine.file("cache/compiled")).content().hasLineCount(4);
+	}
+
+	@Test
+	void namesThePlatformsWithoutACompilerUntilThereIsOne() throws Exception {
+		provideCrossCompiler("exit 1");
+		assertThat(architecturesAfter(build("local"))).hasSize(2);
+		assertThat(this.machine.file(LACKING)).content()
+			.hasLineCount(2)
+			.contains("with glibc: This machine has no compiler", "with musl (Alpine): This machine has no compiler");
+		this.machine.prepare("for name in aarch64 x86_64; do cp bin/musl-gcc bin/$name-linux-gnu-gcc; done");
+		assertThat(architecturesAfter(build("local"))).hasSize(4);
+	}
+
+	@Test
+	void keepsItsOwnEngineIfTheSourcesForTheOthersAreGone() throws Exception {
+		provideCrossCompiler("exit 0");
+		assertThat(architecturesAfter(build("own") + "; rm -r local/* cache/sources; " + build("local"))).hasSize(1);
+		assertThat(this.machine.file(MISSING)).doesNotExist();
+		assertThat(this.machine.file(LACKING)).content().hasLineCount(3).contains("could not be downloaded");
+	}
+
+	@Test
+	void engineThatNeedsANewerGlibcIsNamedAndIsNoRelease() throws Exception {
+		provideCrossCompiler("exit 0");
+		this.machine.prepare("NEEDED=2.38 " + build("local"));
+		assertThat(this.machine.file(LACKING)).content().hasLineCount(2).contains("x86-64 with glibc before 2.38");
+		Result result = this.machine.run("NEEDED=2.38 " + build("release"));
+		assertThat(result.status()).isOne();
+		assertThat(result.output()).contains("This release would not run on:", "ARM64 with glibc before 2.38");
 	}
 
 	@Test
@@ -140,12 +184,19 @@ class EngineBuildTests {
 		provideAllSources();
 		this.machine.install("aarch64-linux-gnu-gcc", script);
 		this.machine.install("x86_64-linux-gnu-gcc", script);
+		for (String compiler : Machine.MUSL_COMPILERS) {
+			this.machine.install(compiler, "exit 0");
+		}
+		this.machine.install("readelf",
+				"case $PWD in *-musl) ;; *) printf 'Name: GLIBC_%s\\n' 2.3 $NEEDED 2.9 ;; esac");
 		this.machine.prepare("""
 				cat >>build/compile.sh <<'END'
 				build_libraries() { :; }
 				compile_dqlite() {
-					mkdir -p "$work/objects/$architecture"
-					echo library >"$work/objects/$architecture/libdqlite.so.0"
+					mkdir -p "$work/objects/$platform"
+					cd "$work/objects/$platform"
+					echo "$platform" | tee libdqlite.so.0 >>"$cache/compiled"
+					needed_c_library >needs.txt
 				}
 				END
 				""");
@@ -176,6 +227,7 @@ class EngineBuildTests {
 		this.machine.install("uname", "echo Darwin");
 		this.machine.prepare(build("local"));
 		assertThat(this.machine.file(MISSING)).content().contains("only runs on Linux", "This is Darwin");
+		assertThat(this.machine.file(LACKING)).content().contains("not even a Linux server");
 		assertThat(this.machine.file("target/other-platform")).exists();
 		assertThat(this.machine.run(build("release")).status()).isOne();
 	}

@@ -13,7 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that the libraries are built with the stack protector and with
- * {@code _FORTIFY_SOURCE}. Each makes them import a function of glibc.
+ * {@code _FORTIFY_SOURCE}. Each makes them import a function of the C library. musl has
+ * only the first.
  */
 class HardeningTests {
 
@@ -26,8 +27,9 @@ class HardeningTests {
 		assertThat(libraries).isNotEmpty();
 		for (Path library : libraries) {
 			String content = Files.readString(library, StandardCharsets.ISO_8859_1);
-			assertThat(Stream.of("__stack_chk_fail", "__snprintf_chk").filter((name) -> !content.contains(name)))
-				.as("the functions that %s lacks", library)
+			Stream<String> checks = library.getParent().toString().endsWith("-musl") ? Stream.of("__stack_chk_fail")
+					: Stream.of("__stack_chk_fail", "__snprintf_chk");
+			assertThat(checks.filter((name) -> !content.contains(name))).as("the functions that %s lacks", library)
 				.isEmpty();
 		}
 	}

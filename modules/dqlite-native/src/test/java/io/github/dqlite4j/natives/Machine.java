@@ -17,6 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 final class Machine {
 
+	static final List<String> MUSL_COMPILERS = List.of("musl-gcc", "aarch64-linux-musl-gcc", "x86_64-linux-musl-gcc");
+
 	private static final String SETUP = """
 			cp -R "$SCRIPTS" build
 			rm build/edits/*
@@ -57,13 +59,18 @@ final class Machine {
 		this.environment.put("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"));
 		install("curl", """
 				for url; do [ "$before" != --output ] || file=$url; before=$url; done
-				case $url in file:*) cp "${url#file:}" "$file" ;; *) cp "%s/${url##*/}" "$file" ;; esac
+				web="%s" host=$(echo "$url" | cut -d / -f 3)
+				[ ! -d "$web/$host" ] || web="$web/$host"
+				case $url in file:*) cp "${url#file:}" "$file" ;; *) cp "$web/${url##*/}" "$file" ;; esac
 				""".formatted(directory.resolve("web")));
 		if (Files.exists(Path.of("/usr/lib/apt/apt-helper"))) {
 			install("apt-get", "exit 100");
 		}
-		for (String tool : List.of("make", "xz", "aarch64-linux-gnu-gcc", "x86_64-linux-gnu-gcc")) {
+		for (String tool : List.of("make", "readelf", "xz", "aarch64-linux-gnu-gcc", "x86_64-linux-gnu-gcc")) {
 			install(tool, "exit 1");
+		}
+		for (String compiler : MUSL_COMPILERS) {
+			install(compiler, "exit 1");
 		}
 		// a machine without patch has it in the cache of the real build
 		install("patch", """

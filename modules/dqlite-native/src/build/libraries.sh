@@ -1,0 +1,56 @@
+# Compiles SQLite, libuv and LZ4. They take most of the time, and do not change with an edit, so their objects are kept in the cache.
+
+# Checkpoints are the engine's: it switches SQLite's own off when a connection opens, and SQLite switches them on after that.
+sqlite_options="-DSQLITE_THREADSAFE=2 -DSQLITE_DEFAULT_MEMSTATUS=0 -DSQLITE_DEFAULT_WAL_AUTOCHECKPOINT=0
+	-DSQLITE_OMIT_LOAD_EXTENSION -DSQLITE_ENABLE_COLUMN_METADATA -DSQLITE_ENABLE_DBSTAT_VTAB -DSQLITE_ENABLE_FTS3
+	-DSQLITE_ENABLE_FTS3_PARENTHESIS -DSQLITE_ENABLE_FTS5 -DSQLITE_ENABLE_MATH_FUNCTIONS -DSQLITE_ENABLE_RTREE
+	-DSQLITE_ENABLE_UPDATE_DELETE_LIMIT -DSQLITE_MAX_VARIABLE_NUMBER=250000 -DSQLITE_SOUNDEX -DSQLITE_TEMP_STORE=2
+	-DSQLITE_DEFAULT_SYNCHRONOUS=0 -DSQLITE_DEFAULT_WAL_SYNCHRONOUS=0"
+
+libuv_for_linux="async core dl epoll fs getaddrinfo getnameinfo linux-core linux-inotify linux-syscalls loop loop-watcher pipe
+	poll process procfs-exepath proctitle random-devurandom random-getrandom random-sysctl-linux signal stream tcp thread tty udp"
+
+# Prints the directory of the cache for $platform.
+cached_libraries() {
+	echo "$cache/libraries-$platform-$({
+		cat "$here/libraries.sh"
+		compiler_flags
+		"$platform-cc" --version
+		for part in sqlite3 libuv1 lz4; do
+			cat "$work/archives/$part/source" "$work/archives/$part/patches"
+		done
+	} | digest | cut -c 1-12)"
+}
+
+prepare_libraries() {
+	for part in sqlite3 libuv1 lz4; do
+		unpack "$part" "$work/$part"
+	done
+	(cd "$work/sqlite3" && CC="$own-cc" CC_FOR_BUILD="$own-cc" ./configure --disable-tcl --disable-readline --update-limit &&
+		make sqlite3.c) >"$work/sqlite3.log" 2>&1 ||
+		fail "The source of SQLite could not be prepared:$(printf '\n' && tail -n 20 "$work/sqlite3.log")"
+}
+
+# shellcheck disable=SC2086,SC2046
+compile_libraries() {
+	[ ! -d "$(cached_libraries)" ] || return 0
+	top=../../..
+	objects libuv1 -D_FILE_OFFSET_BITS=64 -I$top/libuv1/include -I$top/libuv1/src \
+		$(printf "$top/libuv1/src/unix/%s.c " $libuv_for_linux) $(cd "$work" && printf "$top/%s " libuv1/src/*.c)
+	objects lz4 $(printf "$top/lz4/lib/%s.c " lz4 lz4hc lz4frame xxhash)
+	objects sqlite3 $sqlite_options $top/sqlite3/sqlite3.c
+	mkdir "$work/objects/$platform/include"
+	cp -R "$work/sqlite3/sqlite3.h" "$work"/libuv1/include/* "$work"/lz4/lib/*.h "$work/objects/$platform/include"
+	mv "$work/objects/$platform" "$(cached_libraries)"
+}
+
+# Provides the objects for $platforms in $work/libraries/PLATFORM, and the headers in $work/libraries/include.
+build_libraries() {
+	mkdir -p "$work/libraries"
+	for platform in $platforms; do
+		[ -d "$(cached_libraries)" ] || [ -d "$work/sqlite3" ] || prepare_libraries
+		ln -sfn "$(cached_libraries)" "$work/libraries/$platform"
+		ln -sfn "$platform/include" "$work/libraries/include"
+	done
+	for_each_platform compile_libraries "SQLite, libuv or LZ4"
+}
