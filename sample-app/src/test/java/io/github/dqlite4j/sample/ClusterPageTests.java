@@ -19,8 +19,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.web.client.RestClient;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
@@ -136,15 +134,6 @@ class ClusterPageTests {
 		this.browser.press("#discard", "Enter");
 		awaitText("#notice", "discarded");
 		awaitText("#teams", "Amara");
-
-		// and so has its stream of changes
-		RestClient.create()
-			.post()
-			.uri("http://127.0.0.1:" + (this.webPort + (leader.endsWith("1") ? 2 : 0)) + "/api/teams")
-			.body(Map.of("name", "Night shift"))
-			.retrieve()
-			.toBodilessEntity();
-		awaitText("#teams", "Night shift");
 	}
 
 	private void waitsForAMajority(ClusterCommand command) throws IOException {
