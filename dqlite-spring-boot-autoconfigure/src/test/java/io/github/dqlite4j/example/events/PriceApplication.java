@@ -4,9 +4,9 @@ import java.math.BigDecimal;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.github.dqlite4j.spring.boot.autoconfigure.events.ClusterEvent;
 import io.github.dqlite4j.spring.boot.autoconfigure.events.ClusterEvents;
 import io.github.dqlite4j.spring.boot.autoconfigure.events.ClusterEventsMissed;
+import io.github.dqlite4j.spring.boot.autoconfigure.events.ClusterWide;
 
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.event.EventListener;
@@ -19,7 +19,7 @@ import org.springframework.transaction.annotation.Transactional;
 @SpringBootApplication
 public class PriceApplication {
 
-	@ClusterEvent("price-changed")
+	@ClusterWide("price-changed")
 	public record PriceChanged(long productId, BigDecimal price) {
 	}
 

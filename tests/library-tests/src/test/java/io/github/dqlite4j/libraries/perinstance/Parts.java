@@ -3,7 +3,7 @@ package io.github.dqlite4j.libraries.perinstance;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.github.dqlite4j.spring.boot.autoconfigure.events.ClusterEvent;
+import io.github.dqlite4j.spring.boot.autoconfigure.events.ClusterWide;
 import jakarta.persistence.Cacheable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -140,7 +140,7 @@ final class Parts {
 
 	}
 
-	@ClusterEvent
+	@ClusterWide
 	record Said(String text) {
 	}
 

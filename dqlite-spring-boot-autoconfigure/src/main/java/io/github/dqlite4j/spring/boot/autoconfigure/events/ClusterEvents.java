@@ -10,7 +10,7 @@ public interface ClusterEvents {
 	/**
 	 * Publish an event when the current JDBC or JPA transaction commits, or at once if
 	 * there is none. This is a write, and fails like any other.
-	 * @param event a {@link ClusterEvent} record
+	 * @param event a {@link ClusterWide} record
 	 * @throws IllegalArgumentException if its type is not declared, or its JSON is too
 	 * large or can't be read back
 	 */

@@ -77,13 +77,13 @@ final class EventListeners extends SimpleApplicationEventMulticaster {
 		public boolean supportsEventType(ResolvableType type) {
 			Class<?> payload = type.getGeneric().toClass();
 			return type.toClass() == PayloadApplicationEvent.class
-					&& (this.types.contains(payload) || payload.isAnnotationPresent(ClusterEvent.class));
+					&& (this.types.contains(payload) || payload.isAnnotationPresent(ClusterWide.class));
 		}
 
 		@Override
 		public void onApplicationEvent(ApplicationEvent event) {
 			throw new IllegalArgumentException(((PayloadApplicationEvent<?>) event).getPayload().getClass().getName()
-					+ " is a @ClusterEvent, but ApplicationEventPublisher would deliver it to this instance only."
+					+ " is a @ClusterWide, but ApplicationEventPublisher would deliver it to this instance only."
 					+ " Publish it with the bean ClusterEvents or ReactiveClusterEvents.");
 		}
 

@@ -33,7 +33,7 @@ final class EventTypes {
 		ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false,
 				context.getEnvironment());
 		scanner.setResourceLoader(context);
-		scanner.addIncludeFilter(new AnnotationTypeFilter(ClusterEvent.class, false));
+		scanner.addIncludeFilter(new AnnotationTypeFilter(ClusterWide.class, false));
 		for (String root : AutoConfigurationPackages.has(context) ? AutoConfigurationPackages.get(context)
 				: List.<String>of()) {
 			for (BeanDefinition found : scanner.findCandidateComponents(root)) {
@@ -48,16 +48,16 @@ final class EventTypes {
 
 	private void add(Class<?> type) {
 		if (!type.isRecord()) {
-			throw new DqliteConfigurationException(type.getName() + " has @ClusterEvent, but is not a record.",
+			throw new DqliteConfigurationException(type.getName() + " has @ClusterWide, but is not a record.",
 					"Make it a record.");
 		}
-		ClusterEvent annotation = type.getAnnotation(ClusterEvent.class);
+		ClusterWide annotation = type.getAnnotation(ClusterWide.class);
 		String name = (annotation != null && !annotation.value().isBlank()) ? annotation.value() : type.getName();
 		Class<?> other = this.types.put(name, type);
 		if (other != null && other != type) {
 			throw new DqliteConfigurationException(
 					"The events " + other.getName() + " and " + type.getName() + " both have the name '" + name + "'.",
-					"Give one of them another name in @ClusterEvent.");
+					"Give one of them another name in @ClusterWide.");
 		}
 		this.names.put(type, name);
 	}
@@ -78,7 +78,7 @@ final class EventTypes {
 		String name = this.names.get(type);
 		if (name == null) {
 			throw new IllegalArgumentException(type.getName()
-					+ " is not declared as an event. Add @ClusterEvent to the record, or name it in @ImportClusterEvents if it is outside the packages of the application.");
+					+ " is not declared as an event. Add @ClusterWide to the record, or name it in @ImportClusterEvents if it is outside the packages of the application.");
 		}
 		return name;
 	}

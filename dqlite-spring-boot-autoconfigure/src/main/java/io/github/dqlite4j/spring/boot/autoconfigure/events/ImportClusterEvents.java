@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 import org.springframework.context.annotation.Import;
 
 /**
- * Declares {@link ClusterEvent} records from outside the packages of the application. Put
+ * Declares {@link ClusterWide} records from outside the packages of the application. Put
  * it on a configuration class.
  */
 @Target(ElementType.TYPE)
@@ -19,7 +19,7 @@ import org.springframework.context.annotation.Import;
 public @interface ImportClusterEvents {
 
 	/**
-	 * The records. One without {@link ClusterEvent} has the name of its class.
+	 * The records. One without {@link ClusterWide} has the name of its class.
 	 * @return the records
 	 */
 	Class<? extends Record>[] value();

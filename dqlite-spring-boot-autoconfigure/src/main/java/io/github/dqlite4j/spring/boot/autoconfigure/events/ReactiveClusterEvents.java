@@ -11,7 +11,7 @@ public interface ReactiveClusterEvents {
 	/**
 	 * Publish an event when the transaction of the subscriber commits, or at once if
 	 * there is none.
-	 * @param event a {@link ClusterEvent} record
+	 * @param event a {@link ClusterWide} record
 	 * @return a publisher that does so when it is subscribed to
 	 */
 	Mono<Void> publish(Object event);

@@ -13,7 +13,7 @@ import java.lang.annotation.Target;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
-public @interface ClusterEvent {
+public @interface ClusterWide {
 
 	/**
 	 * The name by which instances know the type. The default is the name of the class.
