@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteConfigurationException;
 import io.github.dqlite4j.spring.boot.autoconfigure.DqliteProperties;
@@ -34,6 +35,7 @@ import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -86,10 +88,10 @@ final class CacheBeanPostProcessor implements SmartInstantiationAwareBeanPostPro
 	private Object proxy(CacheManager manager, String name) {
 		Class<?> type = manager.getClass();
 		Method getCache = ClassUtils.getMethod(ClassUtils.getUserClass(type), "getCache", String.class);
-		if (!Proxy.isProxyClass(type) && (Modifier.isFinal(type.getModifiers() | getCache.getModifiers())
+		if (!Proxy.isProxyClass(type) && (isFinalOrHasFinalMethod(ClassUtils.getUserClass(type))
 				|| getCache.getReturnType() != Cache.class)) {
 			throw refusal("the cache manager " + name + ", a " + type.getName(),
-					"Its class and its method getCache must not be final, and that method must return Cache.");
+					"Its class and its methods must not be final, and getCache must return Cache.");
 		}
 		ClusterCaches covering = this.caches.get();
 		// warns at the start of those that can't be covered
@@ -111,6 +113,18 @@ final class CacheBeanPostProcessor implements SmartInstantiationAwareBeanPostPro
 					? covering.cover(cache) : result;
 		});
 		return proxy.getProxy(this.beans.getBeanClassLoader());
+	}
+
+	/**
+	 * A final method would run on the proxy, whose fields are empty. Only the manager
+	 * itself calls its protected ones.
+	 */
+	private static boolean isFinalOrHasFinalMethod(Class<?> type) {
+		return Modifier.isFinal(type.getModifiers())
+				|| Stream.of(ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS))
+					.map(Method::getModifiers)
+					.anyMatch((modifiers) -> Modifier.isFinal(modifiers)
+							&& (modifiers & (Modifier.STATIC | Modifier.PRIVATE | Modifier.PROTECTED)) == 0);
 	}
 
 	private void replaceInterceptors(Object bean) {

@@ -144,9 +144,10 @@ class CacheManagerTests {
 		}
 	}
 
-	@Test
-	void finalManagerIsRefused() {
-		assertThatException().isThrownBy(() -> start(FinalManager.class))
+	@ParameterizedTest
+	@ValueSource(classes = { FinalManager.class, FinalMethodManager.class })
+	void finalManagerIsRefused(Class<?> manager) {
+		assertThatException().isThrownBy(() -> start(manager))
 			.withStackTraceContaining("cache.enabled does not work with the cache manager");
 	}
 
@@ -204,6 +205,14 @@ class CacheManagerTests {
 	}
 
 	static final class FinalManager extends ConcurrentMapCacheManager {
+
+	}
+
+	static class FinalMethodManager extends ConcurrentMapCacheManager {
+
+		final boolean storesNull() {
+			return isAllowNullValues();
+		}
 
 	}
 
