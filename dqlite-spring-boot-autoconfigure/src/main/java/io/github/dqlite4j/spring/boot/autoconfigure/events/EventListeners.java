@@ -14,6 +14,8 @@ import org.springframework.context.event.GenericApplicationListener;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.core.ResolvableType;
+import org.springframework.transaction.event.TransactionPhase;
+import org.springframework.transaction.event.TransactionalApplicationListener;
 import org.springframework.util.ErrorHandler;
 import org.springframework.util.ReflectionUtils;
 
@@ -56,6 +58,22 @@ final class EventListeners extends SimpleApplicationEventMulticaster {
 	}
 
 	/**
+	 * A transactional listener would wait for a commit, but that of the event is over.
+	 */
+	@Override
+	@SuppressWarnings("unchecked")
+	protected void invokeListener(ApplicationListener<?> listener, ApplicationEvent event) {
+		if (listener instanceof TransactionalApplicationListener<?> waiting
+				&& waiting.getTransactionPhase() != TransactionPhase.AFTER_ROLLBACK) {
+			ApplicationListener<ApplicationEvent> now = ((TransactionalApplicationListener<ApplicationEvent>) waiting)::processEvent;
+			super.invokeListener(now, event);
+		}
+		else {
+			super.invokeListener(listener, event);
+		}
+	}
+
+	/**
 	 * Marks an event that has come from the log.
 	 */
 	@SuppressWarnings("serial")
@@ -83,7 +101,7 @@ final class EventListeners extends SimpleApplicationEventMulticaster {
 		@Override
 		public void onApplicationEvent(ApplicationEvent event) {
 			throw new IllegalArgumentException(((PayloadApplicationEvent<?>) event).getPayload().getClass().getName()
-					+ " is a @ClusterWide, but ApplicationEventPublisher would deliver it to this instance only."
+					+ " is a @ClusterWide record, but ApplicationEventPublisher would deliver it to this instance only."
 					+ " Publish it with the bean ClusterEvents or ReactiveClusterEvents.");
 		}
 

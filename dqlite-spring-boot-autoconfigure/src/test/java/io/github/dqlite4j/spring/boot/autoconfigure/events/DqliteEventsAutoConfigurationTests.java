@@ -2,6 +2,8 @@ package io.github.dqlite4j.spring.boot.autoconfigure.events;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -34,6 +36,8 @@ import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestPropertySource;
+import org.springframework.transaction.event.TransactionPhase;
+import org.springframework.transaction.event.TransactionalApplicationListener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -78,6 +82,19 @@ class DqliteEventsAutoConfigurationTests {
 			.withUserConfiguration(Declaring.class)
 			.run((context) -> assertThat(context).getFailure()
 				.hasStackTraceContaining("Jackson 3 is not on the class path"));
+	}
+
+	@Test
+	void listenerThatWaitsForACommitIsCalled() {
+		this.runner.run((context) -> {
+			List<Object> heard = new ArrayList<>();
+			for (TransactionPhase phase : List.of(TransactionPhase.AFTER_COMMIT, TransactionPhase.AFTER_ROLLBACK)) {
+				context.addApplicationListener(
+						TransactionalApplicationListener.forPayload(phase, (event) -> heard.add(phase + " " + event)));
+			}
+			new EventListeners(context, heard::add).deliver("paid");
+			assertThat(heard).containsExactly("AFTER_COMMIT paid");
+		});
 	}
 
 	@Test
