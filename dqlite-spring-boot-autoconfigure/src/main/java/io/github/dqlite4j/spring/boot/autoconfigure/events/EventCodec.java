@@ -24,7 +24,7 @@ final class EventCodec {
 	EventCodec(EventTypes types, @Nullable ClassLoader classLoader) {
 		if (!types.isEmpty() && !ClassUtils.isPresent("tools.jackson.databind.json.JsonMapper", classLoader)) {
 			throw new DqliteConfigurationException(
-					"The application declares a @ClusterWide, but Jackson 3 is not on the class path.",
+					"The application declares a @ClusterWide record, but Jackson 3 is not on the class path.",
 					"Add the dependency org.springframework.boot:spring-boot-starter-jackson.");
 		}
 		this.types = types;

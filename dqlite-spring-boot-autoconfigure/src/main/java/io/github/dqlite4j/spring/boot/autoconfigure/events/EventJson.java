@@ -1,5 +1,6 @@
 package io.github.dqlite4j.spring.boot.autoconfigure.events;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -36,7 +37,7 @@ final class EventJson {
 
 	/**
 	 * Also reads the result, so that the publisher learns of a record that nobody could
-	 * receive.
+	 * receive as it is.
 	 */
 	String write(Object event) {
 		String subject = "The event " + event.getClass().getName();
@@ -48,7 +49,12 @@ final class EventJson {
 								+ ". Store the data in a table, and publish its key.");
 			}
 			String json = new String(bytes, StandardCharsets.UTF_8);
-			read(json, event.getClass());
+			Field changed = new DeepEquality().firstDifference(event, read(json, event.getClass()));
+			if (changed != null) {
+				throw new IllegalArgumentException(subject + " would arrive with another value in '" + changed.getName()
+						+ "', because JSON does not keep all of it. Use exact types in place of Object, and records in place of other"
+						+ " classes, or leave it out with @JsonIgnore.");
+			}
 			return json;
 		}
 		catch (JacksonException ex) {

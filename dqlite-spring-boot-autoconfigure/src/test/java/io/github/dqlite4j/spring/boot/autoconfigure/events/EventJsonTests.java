@@ -6,8 +6,10 @@ import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +46,41 @@ class EventJsonTests {
 				.isThrownBy(() -> this.json.write(event))
 				.withMessageContaining("can't be written as JSON and read back");
 		}
+	}
+
+	@Test
+	void valueThatWouldChangeIsRefused() {
+		Money money = new Money();
+		money.cents = 995;
+		for (Record event : List.of(new Payment(List.of(money)),
+				new Untyped(Map.of("price", new BigDecimal("12345678901234567.10"))), new Untyped(Map.of("id", 5L)))) {
+			assertThatIllegalArgumentException().isThrownBy(() -> this.json.write(event))
+				.withMessageContaining("would arrive with another value in 'value'");
+		}
+	}
+
+	@Test
+	void valuesNeedNoEquals() {
+		Mixed sent = new Mixed(new byte[][] { { 1, 2 } }, Set.of("a", "b", "c", "d"), new Money(),
+				new Untyped(Map.of("n", 1)), "local");
+		assertThat(this.json.read(this.json.write(sent), Mixed.class)).usingRecursiveComparison()
+			.ignoringFields("ignored")
+			.isEqualTo(sent);
+	}
+
+	static class Money {
+
+		private long cents;
+
+	}
+
+	record Payment(List<Money> value) {
+	}
+
+	record Untyped(Map<String, Object> value) {
+	}
+
+	record Mixed(byte[][] bytes, Set<String> tags, Money money, Untyped more, @JsonIgnore String ignored) {
 	}
 
 	record Values(long id, BigDecimal price, OffsetDateTime offset, ZonedDateTime zoned,

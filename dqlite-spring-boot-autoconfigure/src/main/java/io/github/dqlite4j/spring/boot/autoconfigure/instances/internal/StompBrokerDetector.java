@@ -14,7 +14,7 @@ final class StompBrokerDetector implements Detector {
 		}
 		return Stream.of(new PerInstanceItem("stomp-broker",
 				"A message reaches only the clients of the instance that sends it.",
-				"Use enableStompBrokerRelay, or send from the @EventListener of a @ClusterWide and mark this as intended."));
+				"Use enableStompBrokerRelay, or send from the @EventListener of a @ClusterWide record and mark this as intended."));
 	}
 
 }
