@@ -113,7 +113,9 @@ class PlainWriteTests {
 		try (NodeProcess node = start(List.of())) {
 			insert(5, SMALL);
 			this.system.answer(Call.SYNCHRONOUS_WRITE, Errno.ENOSPC);
-			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> insert(1, SMALL));
+			// the row is not counted, since the driver's last attempt may end in doubt
+			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> Sql.execute(this.url + "?leaderTimeout=2s",
+					"INSERT INTO t VALUES (NULL, zeroblob(" + SMALL + "))"));
 			this.system.answer(Call.SYNCHRONOUS_WRITE, Errno.NONE);
 			insert(1, SMALL);
 			node.kill();
