@@ -17,6 +17,7 @@ import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 
 import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.internal.DataUsage;
 import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.jdbc.DqliteConnection;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
@@ -37,6 +38,11 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class LogWriter implements AutoCloseable {
 
 	private static final String INSERT = SqlParser.verbatim(EventTable.INSERT);
+
+	private static final String DELETE_OLDER_HALF = "DELETE FROM main.%1$s WHERE rowid < (SELECT (min(rowid) + max(rowid)) / 2 FROM main.%1$s)"
+		.formatted(EventTable.NAME);
+
+	private static final String DATABASE_FULL = "53100";
 
 	private final ConnectionOptions options;
 
@@ -126,7 +132,7 @@ final class LogWriter implements AutoCloseable {
 		Connection connection = this.idle.poll();
 		try {
 			connection = (connection != null) ? connection : new DqliteDataSource(this.options).getConnection();
-			insert(connection, type, text);
+			insertAlone(connection, type, text);
 			if (this.idle.offer(connection)) {
 				connection = null;
 			}
@@ -138,6 +144,29 @@ final class LogWriter implements AutoCloseable {
 			JdbcUtils.closeConnection(connection);
 			if (this.closed) {
 				close();
+			}
+		}
+	}
+
+	/**
+	 * A database at its quota still takes updates, so it must take their invalidations.
+	 * The older half of the log makes room, also for the entries of later transactions.
+	 */
+	private void insertAlone(Connection connection, String type, String text) throws SQLException {
+		try {
+			insert(connection, type, text);
+		}
+		catch (SQLException ex) {
+			if (!DATABASE_FULL.equals(ex.getSQLState())) {
+				throw ex;
+			}
+			try (Statement statement = connection.createStatement()) {
+				statement.execute("BEGIN IMMEDIATE");
+				for (String sql : List.of(DataUsage.MAINTENANCE, EventTable.CREATE, DELETE_OLDER_HALF)) {
+					statement.execute(SqlParser.verbatim(sql));
+				}
+				insert(connection, type, text);
+				statement.execute("COMMIT");
 			}
 		}
 	}
