@@ -18,6 +18,16 @@ change 'src/raft/uv_fs.c', qr/\tstruct statfs fs_info; \/\* To check the file sy
 change 'src/raft/uv_fs.c', qr/rv = UvOsSetDirectIo\(fd\);\n\tif \(rv != 0\) \{\n\K.*?(?=^\t\})/ms, "\t\t*size = 0;\n\t\treturn 0;\n";
 change 'src/raft/uv_fs.c', qr/UvOsErrMsg\(errmsg, "$_", rv\);.*?return RAFT_IOERR;/s,
 	"plain_writes_describe(errmsg, \"$_\", rv);\n\t\t*ok = false;\n\t\treturn 0;" for qw(io_setup io_submit);
+change 'src/raft/uv_fs.c', qr/(?=\t\/\* Allocate the write buffer \*\/)/, <<'C';
+	rv = UvOsIoGetevents(ctx, 0, 1, &(struct io_event){ 0 }, &(struct timespec){ 0 });
+	if (rv < 0) {
+		UvOsIoDestroy(ctx);
+		plain_writes_describe(errmsg, "io_getevents", rv);
+		*ok = false;
+		return 0;
+	}
+
+C
 change 'src/raft/uv.c', qr/(?=\tuv->direct_io = direct_io != 0;)/, "\tstrcpy(uv->probe_refusal, io->errmsg);\n\tio->errmsg[0] = '\\0';\n";
 change 'src/server.c', qr/(?=\t\/\* TODO: expose these values through some API)/, "\tplain_writes_init(d);\n";
 

@@ -25,7 +25,7 @@
 
 #define ALSO(name, other) extern __typeof__(other) other __attribute__((alias(#name)))
 
-enum call { IO_SETUP, IO_SUBMIT, DIRECT_IO, SYNCHRONOUS_WRITE, CALLS };
+enum call { IO_SETUP, IO_SUBMIT, IO_GETEVENTS, DIRECT_IO, SYNCHRONOUS_WRITE, CALLS };
 
 enum { BLOCK = 4096 };
 
@@ -85,7 +85,8 @@ long syscall(long number, ...)
 		a[i] = va_arg(more, long);
 	}
 	va_end(more);
-	if ((number == SYS_io_setup && refuses(IO_SETUP)) || (number == SYS_io_submit && refuses(IO_SUBMIT))) {
+	if ((number == SYS_io_setup && refuses(IO_SETUP)) || (number == SYS_io_submit && refuses(IO_SUBMIT)) ||
+	    (number == SYS_io_getevents && refuses(IO_GETEVENTS))) {
 		return -1;
 	}
 	return REAL(syscall)(number, a[0], a[1], a[2], a[3], a[4], a[5]);

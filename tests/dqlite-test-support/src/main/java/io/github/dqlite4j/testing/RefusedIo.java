@@ -64,6 +64,9 @@ public final class RefusedIo {
 		/** Starting an asynchronous write. */
 		IO_SUBMIT,
 
+		/** Fetching its result. */
+		IO_GETEVENTS,
+
 		/** Setting {@code O_DIRECT}. */
 		DIRECT_IO,
 

@@ -74,10 +74,11 @@ class PlainWriteTests {
 			writeOnce(node, Call.IO_SETUP, Errno.EPERM, "io_setup (operation not permitted)");
 			writeOnce(node, Call.IO_SETUP, Errno.EAGAIN, "io_setup (fs.aio-max-nr is used up)");
 			writeOnce(node, Call.IO_SUBMIT, Errno.EPERM, "io_submit (operation not permitted)");
+			writeOnce(node, Call.IO_GETEVENTS, Errno.EPERM, "io_getevents (operation not permitted)");
 			writeOnce(node, Call.DIRECT_IO, Errno.EINVAL, "has no direct I/O");
 			node.restart();
 			insert(1, SMALL);
-			assertThat(wholeRows()).isEqualTo(6);
+			assertThat(wholeRows()).isEqualTo(7);
 			node.stop();
 			assertThat(notices(node)).isEmpty();
 		}
