@@ -14,6 +14,7 @@ import io.github.dqlite4j.client.internal.Build;
 import io.github.dqlite4j.node.RunningNode;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
+import io.github.dqlite4j.node.internal.libraries.NativeDependency;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,7 +75,7 @@ public final class DevelopmentNode implements RunningNode {
 	 */
 	public static DevelopmentNode start(Path dataDirectory, @Nullable String address, @Nullable String bind)
 			throws NodeStartException {
-		loadSqlite();
+		NativeDependency.SQLITE_JDBC.load(dataDirectory, SQLiteJDBCLoader::initialize);
 		ServerSocket listener = listen(Objects.requireNonNullElse(bind, Objects.requireNonNullElse(address, ANY)));
 		boolean started = false;
 		try {
@@ -96,20 +97,6 @@ public final class DevelopmentNode implements RunningNode {
 			if (!started) {
 				close(listener);
 			}
-		}
-	}
-
-	private static void loadSqlite() throws NodeStartException {
-		try {
-			SQLiteJDBCLoader.initialize();
-		}
-		catch (Exception ex) {
-			throw new NodeStartException(Reason.ENGINE_NOT_AVAILABLE,
-					"SQLite cannot be loaded on " + System.getProperty("os.name") + " (" + System.getProperty("os.arch")
-							+ "): " + ex.getMessage() + ".",
-					"Allow the process to write to the temporary directory " + System.getProperty("java.io.tmpdir")
-							+ " and to load libraries from there, or connect to nodes that run elsewhere.",
-					ex);
 		}
 	}
 

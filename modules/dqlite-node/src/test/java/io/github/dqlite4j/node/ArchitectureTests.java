@@ -41,7 +41,7 @@ class ArchitectureTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "failure, ''", "raft, raft.internal", "archive, ''", "internal.log, raft raft.internal directory",
-			"internal.archive, archive internal.log raft directory transport", "internal.libraries, ''",
+			"internal.archive, archive internal.log raft directory transport", "internal.libraries, failure",
 			"engine, failure internal.libraries", "tls, engine", "directory, engine failure",
 			"transport, tls engine failure", "internal.cluster, transport directory failure",
 			"membership, transport directory raft failure internal.cluster" })

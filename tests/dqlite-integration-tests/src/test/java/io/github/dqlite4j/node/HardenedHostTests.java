@@ -12,6 +12,7 @@ import java.util.Properties;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.tls.ClusterSecret;
+import io.github.dqlite4j.development.DevelopmentNode;
 import io.github.dqlite4j.node.supervisor.SupervisedNode;
 import io.github.dqlite4j.testing.JavaProcess;
 import io.github.dqlite4j.testing.Sql;
@@ -113,6 +114,8 @@ public class HardenedHostTests {
 				.limit(1)
 				.forEach((line) -> out.println("mapped " + line));
 		}
+		// loads sqlite-jdbc, as the check of a backup does
+		DevelopmentNode.start(volume.resolve("development"), null, null).close();
 		try (Stream<Path> files = Files.walk(volume.getParent())) {
 			out.println(
 					"left behind: " + files.filter((file) -> file.toString().contains("dqlite-libraries")).toList());

@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.locks.ReentrantLock;
 
+import com.sun.jna.Native;
 import io.github.dqlite4j.node.failure.NodeStartException;
 import io.github.dqlite4j.node.failure.NodeStartException.Reason;
 import io.github.dqlite4j.node.internal.libraries.LibraryDirectory;
+import io.github.dqlite4j.node.internal.libraries.NativeDependency;
 import io.github.dqlite4j.node.internal.libraries.OtherUsers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -80,9 +82,9 @@ public final class EngineLoader {
 			String key = (file != null) ? file.toAbsolutePath().toString() : "";
 			Engine engine = this.engines.get(key);
 			if (engine == null) {
-				List<Path> places = LibraryDirectory.places(dataDirectory);
-				JnaLoader.load(places);
-				engine = (file != null) ? loadFile(file.toAbsolutePath()) : lookUp(places);
+				NativeDependency.JNA.load(dataDirectory, Native::getLastError);
+				engine = (file != null) ? loadFile(file.toAbsolutePath())
+						: lookUp(LibraryDirectory.places(dataDirectory));
 				this.engines.put(key, engine);
 				logger.info("Loaded {}", engine);
 			}

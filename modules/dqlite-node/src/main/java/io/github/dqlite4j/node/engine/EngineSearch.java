@@ -72,7 +72,7 @@ final class EngineSearch {
 		catch (IOException ex) {
 			this.causes.add(ex);
 			this.attempts.add("the bundled engine can't be unpacked, because " + ex.getMessage());
-			this.remedy = JnaLoader.NO_DIRECTORY_REMEDY;
+			this.remedy = LibraryDirectory.REMEDY;
 			return null;
 		}
 	}

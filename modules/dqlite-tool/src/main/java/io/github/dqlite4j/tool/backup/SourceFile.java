@@ -18,9 +18,11 @@ import java.util.TreeSet;
 
 import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.node.internal.libraries.NativeDependency;
 import io.github.dqlite4j.tool.backup.SchemaObject.Kind;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteJDBCLoader;
 
 /**
  * A SQLite file, read by SQLite in one transaction, so that concurrent writes to the file
@@ -55,6 +57,7 @@ final class SourceFile implements Closeable {
 	 */
 	static SourceFile open(Path path) throws IOException, SQLException {
 		FileKind.requireDatabase(path);
+		NativeDependency.SQLITE_JDBC.load(path.toAbsolutePath().getParent(), SQLiteJDBCLoader::initialize);
 		SQLiteConfig config = new SQLiteConfig();
 		config.setReadOnly(true);
 		Connection connection = config.createConnection("jdbc:sqlite:" + path.toAbsolutePath());

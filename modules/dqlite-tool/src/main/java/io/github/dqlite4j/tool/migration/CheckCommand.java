@@ -26,6 +26,7 @@ import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.OptionKey;
 import io.github.dqlite4j.development.DevelopmentNode;
 import io.github.dqlite4j.jdbc.DqliteDataSource;
+import io.github.dqlite4j.node.internal.libraries.NativeDependency;
 import io.github.dqlite4j.tool.cli.ClusterOptions;
 import io.github.dqlite4j.tool.cli.CommandFailure;
 import io.github.dqlite4j.tool.cli.ExitStatus;
@@ -34,6 +35,7 @@ import io.github.dqlite4j.tool.cli.TemporaryDirectory;
 import io.github.dqlite4j.tool.cli.internal.ScriptFile;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteJDBCLoader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -154,7 +156,8 @@ public final class CheckCommand implements Callable<Integer> {
 		}
 	}
 
-	private int checkFile(Path file) throws SQLException {
+	private int checkFile(Path file) throws IOException, SQLException {
+		NativeDependency.SQLITE_JDBC.load(file.toAbsolutePath().getParent(), SQLiteJDBCLoader::initialize);
 		SQLiteConfig config = new SQLiteConfig();
 		config.setReadOnly(true);
 		try (Connection connection = config.createConnection("jdbc:sqlite:" + file.toAbsolutePath().toUri())) {

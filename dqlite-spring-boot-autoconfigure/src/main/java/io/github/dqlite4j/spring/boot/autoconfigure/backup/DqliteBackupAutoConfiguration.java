@@ -14,6 +14,8 @@ import io.github.dqlite4j.spring.boot.autoconfigure.cluster.ClusterObserver;
 import io.github.dqlite4j.spring.boot.autoconfigure.cluster.DqliteClusterAutoConfiguration;
 import io.github.dqlite4j.spring.boot.autoconfigure.internal.QuorumWait;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import org.jspecify.annotations.Nullable;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -58,7 +60,7 @@ public final class DqliteBackupAutoConfiguration {
 		}
 		LocalNode node = localNode.getIfAvailable();
 		LeaderBackupSource source = new LeaderBackupSource(Cluster.shared(observer.options()),
-				() -> node == null || observer.isLeader(node), listener(backup.isCheck(), resources));
+				() -> node == null || observer.isLeader(node), listener(backup.isCheck(), resources, node));
 		return new ScheduledBackup(schedule(backup.getSchedule()), directory(backup), backup.getKeep(), source,
 				Clock.systemUTC(), isTemporary(environment));
 	}
@@ -99,7 +101,7 @@ public final class DqliteBackupAutoConfiguration {
 		}
 	}
 
-	private static BackupListener listener(boolean check, ResourceLoader resources) {
+	private static BackupListener listener(boolean check, ResourceLoader resources, @Nullable LocalNode node) {
 		if (!check) {
 			return BackupListener.NONE;
 		}
@@ -109,7 +111,7 @@ public final class DqliteBackupAutoConfiguration {
 							+ ".directory, but SQLite, which checks them, is not on the class" + " path.",
 					"Add the dependency org.xerial:sqlite-jdbc, or set " + PREFIX + ".check to false.");
 		}
-		return new IntegrityCheck();
+		return new IntegrityCheck((node != null) ? node.dataDirectory() : null);
 	}
 
 	@Configuration(proxyBeanMethods = false)

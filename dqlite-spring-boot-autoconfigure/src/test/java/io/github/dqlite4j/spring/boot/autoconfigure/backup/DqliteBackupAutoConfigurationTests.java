@@ -82,7 +82,8 @@ class DqliteBackupAutoConfigurationTests {
 			jdbc.update("INSERT INTO note VALUES ('kept')");
 			Path file = this.directory.resolve("copy.db");
 			LeaderBackupSource source = new LeaderBackupSource(
-					Cluster.shared(context.getBean(ClusterObserver.class).options()), () -> true, new IntegrityCheck());
+					Cluster.shared(context.getBean(ClusterObserver.class).options()), () -> true,
+					new IntegrityCheck(null));
 			assertThat(source.copyTo("app", file).file()).isEqualTo(file);
 			try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
 					Statement statement = connection.createStatement();
@@ -224,7 +225,7 @@ class DqliteBackupAutoConfigurationTests {
 			statement.execute("UPDATE sqlite_schema SET sql='CREATE INDEX note_text ON note (text DESC)'"
 					+ " WHERE name='note_text'");
 		}
-		assertThatIOException().isThrownBy(() -> new IntegrityCheck().complete(new DatabaseName("app"), file))
+		assertThatIOException().isThrownBy(() -> new IntegrityCheck(null).complete(new DatabaseName("app"), file))
 			.withMessageContaining("is damaged");
 	}
 
@@ -237,7 +238,7 @@ class DqliteBackupAutoConfigurationTests {
 			statement.execute("CREATE VIRTUAL TABLE words USING fts4(content=note, text)");
 			statement.execute("INSERT INTO note VALUES ('not indexed')");
 		}
-		assertThatNoException().isThrownBy(() -> new IntegrityCheck().complete(new DatabaseName("app"), file));
+		assertThatNoException().isThrownBy(() -> new IntegrityCheck(null).complete(new DatabaseName("app"), file));
 	}
 
 	@Test

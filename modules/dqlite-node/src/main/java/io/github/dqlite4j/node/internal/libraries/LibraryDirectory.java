@@ -27,6 +27,12 @@ import org.slf4j.LoggerFactory;
  */
 public record LibraryDirectory(Path path) implements AutoCloseable {
 
+	/**
+	 * The remedy if no place will do.
+	 */
+	public static final String REMEDY = "Set the system property java.io.tmpdir to a writable directory that is"
+			+ " not mounted noexec and has 10 MB free.";
+
 	private static final String PREFIX = "dqlite-libraries-";
 
 	private static final Logger logger = LoggerFactory.getLogger(LibraryDirectory.class);
