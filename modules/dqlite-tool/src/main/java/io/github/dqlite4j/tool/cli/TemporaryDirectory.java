@@ -21,7 +21,13 @@ public record TemporaryDirectory(Path path) implements Closeable {
 	 * @throws IOException if it can't be created
 	 */
 	public static TemporaryDirectory create() throws IOException {
-		return new TemporaryDirectory(Files.createTempDirectory("dqlite-"));
+		try {
+			return new TemporaryDirectory(Files.createTempDirectory("dqlite-"));
+		}
+		catch (IOException ex) {
+			throw new IOException("This command needs a writable temporary directory. Name one with -Djava.io.tmpdir: "
+					+ ex.getMessage(), ex);
+		}
 	}
 
 	@Override

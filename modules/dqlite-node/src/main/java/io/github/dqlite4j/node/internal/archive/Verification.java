@@ -1,6 +1,7 @@
 package io.github.dqlite4j.node.internal.archive;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ final class Verification {
 	}
 
 	private void read(List<Item> items) throws IOException {
-		try (Downloads downloads = new Downloads(this.history, items, Path.of(System.getProperty("java.io.tmpdir")))) {
+		try (Downloads downloads = new Downloads(this.history, items, temporaryDirectory())) {
 			Item before = Item.of(Item.Kind.LOG, 0, 0, 0);
 			for (Item item : items) {
 				try {
@@ -111,7 +112,7 @@ final class Verification {
 	private boolean needsNoBase() throws IOException {
 		Origin.Position source = Origin.of(this.history).restoredFrom().orElse(null);
 		if (source == null) {
-			return this.history.isBlank(Path.of(System.getProperty("java.io.tmpdir")));
+			return this.history.isBlank(temporaryDirectory());
 		}
 		return this.catalog.reach(Seed.INDEX) >= this.catalog.end() && HistoryName.list(this.history.store())
 			.stream()
@@ -130,6 +131,15 @@ final class Verification {
 		else if (this.catalog.bases().stream().noneMatch((base) -> base.last() > reached)) {
 			this.faults.add("No base follows the gap at entry " + (reached + 1) + "." + last);
 		}
+	}
+
+	private static Path temporaryDirectory() throws IOException {
+		Path directory = Path.of(System.getProperty("java.io.tmpdir"));
+		if (!Files.isWritable(directory)) {
+			throw new IOException(
+					"The temporary directory " + directory + " is not writable. Name another with -Djava.io.tmpdir.");
+		}
+		return directory;
 	}
 
 }
