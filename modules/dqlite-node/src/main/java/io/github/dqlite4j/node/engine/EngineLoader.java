@@ -57,6 +57,14 @@ public final class EngineLoader {
 	}
 
 	/**
+	 * Return the platform of this process.
+	 * @return a name such as {@code linux-x86-64-musl}
+	 */
+	public String platform() {
+		return this.platform.resourceFolder();
+	}
+
+	/**
 	 * Return the engine. Loads it on the first call.
 	 * @param explicit the file to load, or {@code null} to search for it
 	 * @return the engine

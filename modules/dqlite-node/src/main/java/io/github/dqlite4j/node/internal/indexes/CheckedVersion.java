@@ -30,13 +30,19 @@ final class CheckedVersion {
 
 	private final boolean namesSqlite;
 
+	private final String platform;
+
 	/**
 	 * Create the file's handle.
 	 * @param directory the data directory
 	 * @param engineVersion the version of the node's engine. It stands for the version of
 	 * SQLite if it does not name that one, as with a library of the system
+	 * @param platform its processor and C library, on which the last digit of functions
+	 * such as {@code sin} depends
 	 */
-	CheckedVersion(Path directory, String engineVersion) {
+	CheckedVersion(Path directory, String engineVersion, String platform) {
+		// earlier releases name none, and read the file unchanged
+		this.platform = platform.equals("linux-x86-64") ? "" : " on " + platform;
 		Matcher sqlite = SQLITE.matcher(engineVersion);
 		this.file = directory.resolve(NAME);
 		this.namesSqlite = sqlite.find();
@@ -70,12 +76,12 @@ final class CheckedVersion {
 	}
 
 	private byte[] content() {
-		return (this.version + "\n").getBytes(StandardCharsets.UTF_8);
+		return (this + "\n").getBytes(StandardCharsets.UTF_8);
 	}
 
 	@Override
 	public String toString() {
-		return this.version;
+		return this.version + this.platform;
 	}
 
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import io.github.dqlite4j.client.internal.BackgroundTask;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.node.engine.EngineLoader;
 import io.github.dqlite4j.node.raft.RaftDirectory;
 import io.github.dqlite4j.node.transport.NodeClient;
 import io.github.dqlite4j.node.transport.NodeEndpoint;
@@ -26,9 +27,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Has the indexes of all databases checked when another version of SQLite may have
- * written to them: after an upgrade of this node, and after an old node has led. The
- * check waits for a leader with the SQLite of this node. A thread exists only while a
- * check is due.
+ * written to them: after an upgrade of this node or its move to another platform, and
+ * after an old node has led. The check waits for a leader with the SQLite of this node. A
+ * thread exists only while a check is due.
  */
 public final class IndexUpgrade implements AutoCloseable {
 
@@ -95,7 +96,7 @@ public final class IndexUpgrade implements AutoCloseable {
 		this.own = own;
 		this.directory = directory;
 		this.transport = transport;
-		this.checked = new CheckedVersion(directory, engineVersion);
+		this.checked = new CheckedVersion(directory, engineVersion, EngineLoader.shared().platform());
 	}
 
 	/**
