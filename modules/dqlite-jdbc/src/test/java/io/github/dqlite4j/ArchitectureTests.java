@@ -70,7 +70,7 @@ class ArchitectureTests {
 					"jdbc.internal.schema jdbc.internal.functions jdbc.type jdbc.sql jdbc.internal.text "
 							+ "jdbc.internal.values jdbc.internal.syntax"),
 
-			Map.entry("jdbc.internal.session", ""),
+			Map.entry("jdbc.internal", ""), Map.entry("jdbc.internal.session", ""),
 			Map.entry("jdbc.internal.hook",
 					"jdbc.internal.session jdbc.internal.schema client jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.definitions",
