@@ -21,6 +21,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.EngineErrors;
+import io.github.dqlite4j.jdbc.internal.translation.Target;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.protocol.DatabaseName;
 
@@ -155,7 +156,7 @@ final class SqlProperties {
 			});
 			for (int mode = 0; mode < 4 && Translator.concerns(statement); mode++) {
 				Translator translator = new Translator((schema, name) -> TABLES.get(name.toLowerCase(Locale.ROOT)),
-						mode % 2 == 0, mode >= 2);
+						Target.ofStatements(mode % 2 == 0, Target.Strictness.of(mode >= 2)));
 				rewrite(sql, () -> translate(translator, statement));
 			}
 		}

@@ -24,6 +24,8 @@ import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.translation.EarlierParts;
 import io.github.dqlite4j.jdbc.internal.translation.EngineErrors;
+import io.github.dqlite4j.jdbc.internal.translation.Target;
+import io.github.dqlite4j.jdbc.internal.translation.Target.Strictness;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -241,11 +243,12 @@ final class Translations {
 	private Translated strictly(SqlStatement statement, Deadline deadline) throws SQLException {
 		this.tables.outdated();
 		this.tables.check(deadline);
-		Translator translator = new Translator(new Reading(this.tables, deadline), this.sessions.hasFunctions(), true,
-				this.sessions.cluster().options().strict(), true);
+		boolean strict = this.sessions.cluster().options().strict();
+		Translator translator = new Translator(new Reading(this.tables, deadline),
+				Target.ofStatements(this.sessions.hasFunctions(), strict ? Strictness.STRICT : Strictness.EXACT));
 		Translation translation = translator.translate(statement, new Object[0], null);
 		Doubt doubt = translation.doubt();
-		if (doubt != null && translator.needsTypes()) {
+		if (doubt != null && strict) {
 			throw doubt.refusal();
 		}
 		return accept(translation, statement, -1);
@@ -276,7 +279,8 @@ final class Translations {
 
 	private Translator translator(Translator.Catalog catalog) {
 		ConnectionOptions options = this.sessions.cluster().options();
-		return new Translator(catalog, this.functions, options.strict(), options.strict(), options.declaredTypeGuard());
+		return new Translator(catalog, Target.ofStatements(this.functions, Strictness.of(options.strict())),
+				options.declaredTypeGuard());
 	}
 
 	private Translated translate(SqlStatement statement, @Nullable Object[] arguments, List<Translated> earlier,

@@ -39,7 +39,7 @@ final class CaseFolding {
 		String text = Texts.text(context, argument);
 		String sql = context.hasFunctions() ? "dqlite_" + (lower ? "lower(" : "upper(") + text + ")"
 				: context.failsClosed() ? stored(context, lower, text) : builtIn;
-		if (context.runsOnWrites() && !context.failsClosed()) {
+		if (context.target().runsOnWrites() && !context.failsClosed()) {
 			Difference.STORED_CASE.appliesTo(lower ? "lower" : "upper");
 		}
 		return Value.of(sql, SqlType.of(Kind.TEXT), lower ? Form.LOWER : Form.UPPER).around(argument.at(text));

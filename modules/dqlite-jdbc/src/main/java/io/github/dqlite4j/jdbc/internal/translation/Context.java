@@ -49,10 +49,7 @@ final class Context {
 
 	private final List<Slot> slots = new ArrayList<>();
 
-	/**
-	 * {@code null} in a definition, whose text must not depend on what rows may hold.
-	 */
-	private final @Nullable Object @Nullable [] arguments;
+	private final @Nullable Object[] arguments;
 
 	private final List<OtherSpellings.Assumption> assumptions = new ArrayList<>();
 
@@ -70,13 +67,7 @@ final class Context {
 
 	private final SequenceCalls sequences;
 
-	private @Nullable String storedClock;
-
 	private @Nullable Doubt firstDoubt;
-
-	private Keeper keeper = Keeper.OTHER;
-
-	private boolean failsClosed;
 
 	private @Nullable String clockSlot;
 
@@ -102,10 +93,10 @@ final class Context {
 	 * Create the context of a definition.
 	 */
 	Context(Translator translator) {
-		this(translator, new Kind[0], null);
+		this(translator, new Kind[0], new Object[0]);
 	}
 
-	Context(Translator translator, Kind[] kinds, @Nullable Object @Nullable [] arguments) {
+	Context(Translator translator, Kind[] kinds, @Nullable Object[] arguments) {
 		this.arguments = arguments;
 		this.translator = translator;
 		this.kinds = kinds;
@@ -116,19 +107,8 @@ final class Context {
 		}
 	}
 
-	/**
-	 * Return the context of SQL that a schema keeps. It has neither parameters nor the
-	 * node's functions, and knows no zone.
-	 * @param clock the SQL for the current instant
-	 */
-	static Context stored(Translator.Catalog catalog, String clock) {
-		Context context = new Context(new Translator(catalog, false, false));
-		context.storedClock = clock;
-		return context;
-	}
-
-	@Nullable String storedClock() {
-		return this.storedClock;
+	Target target() {
+		return this.translator.target();
 	}
 
 	/**
@@ -149,7 +129,7 @@ final class Context {
 	}
 
 	boolean isStored() {
-		return this.storedClock != null;
+		return target().storedClock() != null;
 	}
 
 	FalseFriends falseFriends() {
@@ -222,7 +202,7 @@ final class Context {
 	}
 
 	boolean isStrict() {
-		return this.translator.strict() || this.exact || isStrictTrigger();
+		return target().isStrict() || this.exact;
 	}
 
 	/**
@@ -230,14 +210,14 @@ final class Context {
 	 * that one creates.
 	 */
 	boolean isStrictStatement() {
-		return this.translator.strict() && !isDefinition() || isStrictTrigger();
+		return target().isStrict() && !isDefinition() || isStrictTrigger();
 	}
 
 	/**
 	 * Return whether the node has the functions whose names begin with {@code dqlite_}.
 	 */
 	boolean hasFunctions() {
-		return this.translator.functions();
+		return target().hasFunctions();
 	}
 
 	/**
@@ -245,13 +225,6 @@ final class Context {
 	 */
 	boolean checksOnNode() {
 		return isStrict() && hasFunctions();
-	}
-
-	/**
-	 * Return whether the node should refuse to calculate with a fraction of unknown type.
-	 */
-	boolean checksTypesOnNode() {
-		return this.translator.needsTypes() && hasFunctions();
 	}
 
 	@Nullable Table table(@Nullable String schema, String name) throws SQLException {
@@ -312,7 +285,7 @@ final class Context {
 	}
 
 	boolean isDefinition() {
-		return this.arguments == null;
+		return target().isDefinition();
 	}
 
 	/**
@@ -320,7 +293,7 @@ final class Context {
 	 * of a kind stores.
 	 */
 	boolean isOtherSpelling(Value.Known known, Kind kind) {
-		if (this.arguments == null || known.parameter() > this.arguments.length) {
+		if (isDefinition() || known.parameter() > this.arguments.length) {
 			return false;
 		}
 		if (known.parameter() == 0) {
@@ -337,8 +310,7 @@ final class Context {
 	 * Return whether a parameter that begins a pattern gives it a prefix.
 	 */
 	boolean hasPrefix(int parameter) {
-		boolean lacks = this.arguments != null && parameter <= this.arguments.length
-				&& LikePatterns.lacksPrefix(this.arguments[parameter - 1]);
+		boolean lacks = parameter <= this.arguments.length && LikePatterns.lacksPrefix(this.arguments[parameter - 1]);
 		this.assumptions.add(new OtherSpellings.Assumption(parameter, null, 0, lacks));
 		return !lacks;
 	}
@@ -347,7 +319,7 @@ final class Context {
 	 * Return whether a literal or parameter does not fill a {@code CHAR(n)}.
 	 */
 	boolean leavesBlanks(Value.Known known, int width) {
-		if (known.parameter() == 0 || this.arguments == null || known.parameter() > this.arguments.length) {
+		if (known.parameter() == 0 || known.parameter() > this.arguments.length) {
 			return OtherSpellings.leavesBlanks(known.literal(), width);
 		}
 		boolean leaves = OtherSpellings.leavesBlanks(this.arguments[known.parameter() - 1], width);
@@ -478,37 +450,24 @@ final class Context {
 	}
 
 	/**
-	 * Note what keeps this SQL, and whether a strict connection defines it.
-	 */
-	Context keptBy(Keeper owner, boolean strict) {
-		this.keeper = owner;
-		this.failsClosed = strict;
-		return this;
-	}
-
-	boolean runsOnWrites() {
-		return this.keeper != Keeper.OTHER;
-	}
-
-	/**
 	 * Return whether stored SQL should refuse a row for which plain SQLite has no right
 	 * answer.
 	 */
 	boolean failsClosed() {
-		return this.failsClosed;
+		return target().runsOnWrites() && target().strictness() == Target.Strictness.STRICT;
 	}
 
 	boolean isStrictTrigger() {
-		return this.failsClosed && this.keeper == Keeper.TRIGGER;
+		return target().use() == Target.Use.TRIGGER && target().isStrict();
 	}
 
 	/**
 	 * Note that a rule needs the zone of the JVM, which stored SQL does not know.
 	 */
 	void needsZone() {
-		if (runsOnWrites() && !isInUtc()) {
+		if (target().runsOnWrites() && !isInUtc()) {
 			Difference.STORED_ZONE
-				.appliesTo((this.keeper == Keeper.TRIGGER) ? "A trigger" : "A CHECK or a generated column");
+				.appliesTo((target().use() == Target.Use.TRIGGER) ? "A trigger" : "A CHECK or a generated column");
 		}
 	}
 
@@ -547,15 +506,6 @@ final class Context {
 
 	boolean needsColumnsOf(Query query) {
 		return query.comparesRows() || this.testedForRows.stream().noneMatch((tested) -> tested == query);
-	}
-
-	/**
-	 * What calculates stored SQL when a row is written.
-	 */
-	enum Keeper {
-
-		TABLE, TRIGGER, OTHER
-
 	}
 
 	@FunctionalInterface

@@ -29,7 +29,7 @@ final class Definitions {
 
 	Definitions(Translator translator) {
 		this.translator = translator;
-		this.stored = new StoredSql(translator.catalog(), translator.strict());
+		this.stored = new StoredSql(translator.catalog(), translator.target().isStrict());
 	}
 
 	/**
@@ -50,7 +50,7 @@ final class Definitions {
 		if (words.indexOf("TABLE") == 1 || words.indexOf("TABLE") == 2) {
 			return table(TableDefinition.parse(sql), Map.of(), translates);
 		}
-		String named = (translates && words.get(0).equals("CREATE") && this.translator.strict())
+		String named = (translates && words.get(0).equals("CREATE") && this.translator.target().isStrict())
 				? Placeholders.numbered(sql, true) : sql;
 		String plain = (translates && words.get(0).equals("CREATE")) ? this.stored.definition(named) : named;
 		return (plain.equals(named) && words.contains("VIEW")) ? TextCasts.replace(named) : plain;
@@ -68,7 +68,7 @@ final class Definitions {
 		Splice text = new Splice(table.place());
 		// the engine refuses more columns
 		if (translates && !table.isVirtual() && table.columns().size() <= Limits.COLUMNS) {
-			if (ids != null && this.translator.strict()) {
+			if (ids != null && this.translator.target().isStrict()) {
 				ids.requireSupported();
 			}
 			putExpressions(table, new Table(table, others), text);

@@ -23,6 +23,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.Term;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
+import io.github.dqlite4j.jdbc.internal.translation.Target.Use;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
@@ -33,14 +34,6 @@ import org.jspecify.annotations.Nullable;
  * are only checked for a {@link #doubt()}.
  */
 final class StoredSql {
-
-	private static final String NOW = "strftime('%Y-%m-%d %H:%M:%f000000Z', 'now')";
-
-	/**
-	 * A CHECK may only use this clock. The end of its second is not before any time that
-	 * was just taken.
-	 */
-	private static final String NOW_IN_CHECK = "(CURRENT_TIMESTAMP || '.999999999Z')";
 
 	private static final Translator.Catalog NO_TABLES = (schema, name) -> null;
 
@@ -87,17 +80,17 @@ final class StoredSql {
 	 */
 	String ofRow(Expression written, Table table, Table.@Nullable Column column) throws SQLException {
 		String sql = Placeholders.numbered(written.place().text(), this.strict);
-		String exact = exact(ofTable(), sql, written.place(), table, column);
+		String exact = exact(context(Use.TABLE), sql, written.place(), table, column);
 		if (exact != null) {
 			return exact;
 		}
-		String foreign = foreign(ofTable(), sql, written.place(), scope(table.name(), Relation.of(table)), column);
+		String foreign = foreign(context(Use.TABLE), sql, written.place(), scope(table.name(), Relation.of(table)),
+				column);
 		Expression expression = foreign.equals(sql) ? StatementParser.expression(sql) : null;
 		if (expression == null) {
 			return foreign;
 		}
-		Context context = new Context(new Translator(NO_TABLES, false, false)).keptBy(Context.Keeper.TABLE,
-				this.strict);
+		Context context = context(Use.SQLITE_TABLE);
 		Value value = new Expressions(context, scope(table.name(), decimalsAndSpellings(table))).of(expression);
 		if (column != null && column.type().array() != null) {
 			return ArrayValues.stored(context, value, column.type(), column.fullName());
@@ -195,15 +188,15 @@ final class StoredSql {
 		String sql = value.place().text();
 		if (value instanceof Expression.Literal literal) {
 			// ADD COLUMN gives it to the rows that are there
-			String converted = Coercions.stored(new Context(new Translator(NO_TABLES, false, this.strict)),
-					Literals.value(literal), column.type(), column.fullName());
+			String converted = Coercions.stored(context(Use.LITERAL_DEFAULT), Literals.value(literal), column.type(),
+					column.fullName());
 			// 'now' is no constant, and each INSERT translates it
 			return literal.value().strip().matches("(?i)now(\\(\\))?") ? sql : converted;
 		}
 		String meant = Respelling.expression(sql);
 		Expression array = (column.type().array() != null) ? StatementParser.expression(meant) : null;
 		if (array != null) {
-			Context context = Context.stored(NO_TABLES, NOW);
+			Context context = context(Use.DEFAULT);
 			Value given = new Expressions(context, new Scope()).orArray(array);
 			return "(" + ArrayValues.stored(context, given, column.type(), column.fullName()) + ")";
 		}
@@ -215,8 +208,7 @@ final class StoredSql {
 			return meant;
 		}
 		// what no INSERT could use is refused now
-		Intervals.requireNoneLeft(
-				new Expressions(new Context(new Translator(NO_TABLES, true, false)), new Scope()).of(expression).sql());
+		Intervals.requireNoneLeft(new Expressions(context(Use.INSERTED_DEFAULT), new Scope()).of(expression).sql());
 		String portable = portableDefault(meant, value.place(), column);
 		return (meant.contains("*/") || meant.contains("/*")) ? "(" + portable + ")"
 				: StoredDefault.of(meant, portable);
@@ -224,7 +216,7 @@ final class StoredSql {
 
 	private String portableDefault(String meant, Place part, Table.Column column) throws SQLException {
 		try {
-			String sql = foreign(Context.stored(NO_TABLES, NOW), meant, part, new Scope(), column);
+			String sql = foreign(context(Use.DEFAULT), meant, part, new Scope(), column);
 			return SqlTokens.all(sql).stream().anyMatch((token) -> token.is("SELECT")) ? meant : sql;
 		}
 		catch (SQLFeatureNotSupportedException ex) {
@@ -266,7 +258,7 @@ final class StoredSql {
 		Splice text = new Splice(new Place(respelled.sql(), 0, respelled.sql().length()));
 		if (respelled.tree() instanceof Statement.Derived view) {
 			// the statements that use a view have its doubts
-			Context context = Context.stored(this.catalog, NOW);
+			Context context = context(Use.VIEW);
 			String portable = Rows.of(context, view.query(), new Scope())
 				.write((index, value) -> DecimalSql.loose(context, value));
 			text.put(view.query().place(), WrittenView.of(view.query().place().text(), checked(context, portable)));
@@ -321,7 +313,7 @@ final class StoredSql {
 			return null;
 		}
 		try {
-			Context context = Context.stored(NO_TABLES, NOW_IN_CHECK);
+			Context context = new Context(Translator.forStoredSql(NO_TABLES, Use.INDEX, false));
 			Value value = new Expressions(context, scope).of(expression);
 			return context.slots().isEmpty() ? value : null;
 		}
@@ -338,9 +330,8 @@ final class StoredSql {
 				|| unique && this.strict && meaning.in(expression) != null;
 		String sql = whole ? written : meaning.withBooleans(expression);
 		Place part = sql.equals(written) ? expression.place() : new Place(sql, 0, sql.length());
-		String exact = unique ? exact(Context.stored(NO_TABLES, NOW_IN_CHECK), part.text(), part, table, null) : null;
-		return (exact != null) ? exact
-				: condition(Context.stored(NO_TABLES, NOW_IN_CHECK), part, scope(table.name(), Relation.of(table)));
+		String exact = unique ? exact(context(Use.INDEX), part.text(), part, table, null) : null;
+		return (exact != null) ? exact : condition(context(Use.INDEX), part, scope(table.name(), Relation.of(table)));
 	}
 
 	/**
@@ -404,10 +395,10 @@ final class StoredSql {
 		scope.add("old", row);
 		Expression when = trigger.when();
 		if (when != null) {
-			text.put(when, condition(ofTrigger(), when.place(), scope));
+			text.put(when, condition(context(Use.TRIGGER), when.place(), scope));
 		}
 		for (Place part : trigger.statements()) {
-			Context context = ofTrigger();
+			Context context = context(Use.TRIGGER);
 			Parsed<Statement> parsed = Respelling.statement(part.text(), this.catalog);
 			Splice translated = new Splice(new Place(parsed.sql(), 0, parsed.sql().length()));
 			if (isForeign(part.text(), parsed.sql())) {
@@ -465,12 +456,9 @@ final class StoredSql {
 		note(context, part);
 	}
 
-	private Context ofTable() {
-		return Context.stored(NO_TABLES, NOW_IN_CHECK).keptBy(Context.Keeper.TABLE, this.strict);
-	}
-
-	private Context ofTrigger() {
-		return Context.stored(this.catalog, NOW).keptBy(Context.Keeper.TRIGGER, this.strict);
+	private Context context(Use use) {
+		boolean readsTables = use == Use.VIEW || use == Use.TRIGGER;
+		return new Context(Translator.forStoredSql(readsTables ? this.catalog : NO_TABLES, use, this.strict));
 	}
 
 	@FunctionalInterface

@@ -45,7 +45,7 @@ final class TimeSql {
 	}
 
 	static String now(Context context) {
-		String stored = context.storedClock();
+		String stored = context.target().storedClock();
 		if (stored != null) {
 			return stored;
 		}

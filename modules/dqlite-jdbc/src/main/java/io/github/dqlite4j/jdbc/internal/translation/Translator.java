@@ -26,13 +26,10 @@ import org.jspecify.annotations.Nullable;
  * {@link Translation#doubt()}.
  *
  * @param catalog the tables
- * @param functions whether the node has the functions of the bundled engine; without
- * them, the rules do what SQLite's own functions allow
- * @param strict whether to refuse what PostgreSQL refuses
- * @param needsTypes whether that includes a calculation with a fraction of unknown type
+ * @param target what the SQL is for
  * @param guardsTypes whether the declared types that engines treat specially are replaced
  */
-public record Translator(Catalog catalog, boolean functions, boolean strict, boolean needsTypes, boolean guardsTypes) {
+public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 
 	/**
 	 * The engine's limit.
@@ -42,8 +39,16 @@ public record Translator(Catalog catalog, boolean functions, boolean strict, boo
 	/**
 	 * Create the translator of a connection with the usual options.
 	 */
-	public Translator(Catalog catalog, boolean functions, boolean strict) {
-		this(catalog, functions, strict, strict, true);
+	public Translator(Catalog catalog, Target target) {
+		this(catalog, target, true);
+	}
+
+	/**
+	 * Return the translator of a part of the schema.
+	 * @param strict whether a strict connection defines it
+	 */
+	static Translator forStoredSql(Catalog catalog, Target.Use use, boolean strict) {
+		return new Translator(catalog, new Target(use, Target.Strictness.of(strict)));
 	}
 
 	/**
@@ -106,7 +111,7 @@ public record Translator(Catalog catalog, boolean functions, boolean strict, boo
 		if (statement.has(SqlStatement.Trait.VERBATIM) || statement.parameterCount() > MAX_PARAMETERS) {
 			return Translation.none(unchanged(statement), arguments.length);
 		}
-		String sql = Placeholders.numbered(statement.sql(), this.strict);
+		String sql = Placeholders.numbered(statement.sql(), this.target.isStrict());
 		if (hasParameterZero(sql)) {
 			return Translation.none(unchanged(statement), arguments.length);
 		}

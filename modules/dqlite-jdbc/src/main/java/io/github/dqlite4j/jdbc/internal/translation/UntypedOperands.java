@@ -36,6 +36,11 @@ final class UntypedOperands {
 		return value.is(Form.UNTYPED) && declared(value).matches("(?i)|NUM");
 	}
 
+	private static boolean isCheckedOnNode(Context context) {
+		return context.target().use() == Target.Use.STATEMENT
+				&& context.target().strictness() == Target.Strictness.STRICT;
+	}
+
 	private static String declared(Value value) {
 		return (value.column() != null) ? value.column().declaredType() : "";
 	}
@@ -48,7 +53,7 @@ final class UntypedOperands {
 		if (!value.is(Form.UNTYPED) || value.is(Kind.INTEGER) && !whole) {
 			return value;
 		}
-		if (!isFromCopy(value) && !declared(value).equalsIgnoreCase("MONEY") || !context.checksTypesOnNode()) {
+		if (!isFromCopy(value) && !declared(value).equalsIgnoreCase("MONEY") || !isCheckedOnNode(context)) {
 			context.doubt(problem(value), operand.place(), REMEDY);
 			return value;
 		}
@@ -62,7 +67,7 @@ final class UntypedOperands {
 	 * @param untyped the operand to name
 	 */
 	static Value quotient(Context context, Value result, Value dividend, Value divisor, Value untyped) {
-		if (!untyped.is(Form.UNTYPED) || !context.checksTypesOnNode() || result.interval() != null
+		if (!untyped.is(Form.UNTYPED) || !isCheckedOnNode(context) || result.interval() != null
 				|| result.is(Kind.DECIMAL) || result.is(Kind.DOUBLE)) {
 			return result;
 		}

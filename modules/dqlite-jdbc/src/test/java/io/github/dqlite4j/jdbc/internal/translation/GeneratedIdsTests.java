@@ -100,7 +100,7 @@ class GeneratedIdsTests {
 	}
 
 	private static String rewrite(String sql, boolean strict) throws SQLException {
-		return new Translator((schema, name) -> null, true, strict)
+		return new Translator((schema, name) -> null, new Target(Target.Use.STATEMENT, Target.Strictness.of(strict)))
 			.translate(SqlParser.parse(sql).get(0), new Object[0], null)
 			.statement()
 			.sql();

@@ -95,7 +95,8 @@ class TranslatorTests {
 	private static Translation translate(String sql, Object... values) throws SQLException {
 		SqlStatement statement = SqlParser.parse(sql).get(0);
 		Table item = new Table(ITEM, List.of());
-		return new Translator((schema, name) -> name.equalsIgnoreCase("item") ? item : null, true, false)
+		return new Translator((schema, name) -> name.equalsIgnoreCase("item") ? item : null,
+				new Target(Target.Use.STATEMENT, Target.Strictness.LENIENT))
 			.translate(statement, Arrays.copyOf(values, statement.parameterCount()), null);
 	}
 
