@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 
 import io.github.dqlite4j.hibernate.internal.VarianceFunction;
-import io.github.dqlite4j.jdbc.internal.functions.FunctionTable;
+import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.dialect.Dialect;
 import org.hibernate.dialect.function.CommonFunctionFactory;
@@ -117,9 +117,9 @@ public final class DqliteFunctions {
 	 * Give HQL the types of the driver's functions that it does not know.
 	 */
 	private void registerTable() {
-		FunctionTable.functions().forEach((name, function) -> {
+		Signatures.functions().forEach((name, function) -> {
 			String key = name.toLowerCase(Locale.ROOT);
-			BasicTypeReference<?> result = switch (function.result()) {
+			BasicTypeReference<?> result = !function.hasSql() ? null : switch (function.usualResult().kind()) {
 				case TEXT -> StandardBasicTypes.STRING;
 				case INTEGER -> StandardBasicTypes.INTEGER;
 				case DOUBLE -> StandardBasicTypes.DOUBLE;
@@ -129,7 +129,7 @@ public final class DqliteFunctions {
 			if (result != null && this.registry.findFunctionDescriptor(key) == null) {
 				this.registry.namedDescriptorBuilder(key)
 					.setInvariantType(this.types.getBasicTypeRegistry().resolve(result))
-					.setArgumentCountBetween(function.required(), function.arguments().size())
+					.setArgumentCountBetween(function.least(), function.most())
 					.setUseParenthesesWhenNoArgs(true)
 					.register();
 			}

@@ -1,101 +1,263 @@
 package io.github.dqlite4j.jdbc.internal.functions;
 
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
-import io.github.dqlite4j.jdbc.internal.functions.SqlFunction.Argument;
-import io.github.dqlite4j.jdbc.internal.functions.SqlFunction.Nature;
-import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.functions.SqlFunction.Trait;
 
 /**
- * The functions that SQLite lacks, and whose SQL follows from that of their arguments. An
- * entry makes a function work in queries, definitions, JDBC escapes and HQL. One that
- * must know the types or values of its arguments is a rule of the translation instead.
+ * All functions that a statement can call. An entry has the names, the {@link Signature}s
+ * and the {@link Trait}s.
+ * <p>
+ * To add a function that SQLite lacks, write an entry with its SQL, like that of
+ * {@code left}. It then works in queries, definitions and HQL. An entry without SQL is a
+ * function of the engine, or has a rule in the translation because its SQL depends on the
+ * types or values of its arguments.
  */
-public final class FunctionTable {
+final class FunctionTable {
 
-	private static final Map<String, SqlFunction> FUNCTIONS = new TreeMap<>();
+	static final Map<String, SqlFunction> FUNCTIONS = new HashMap<>(512);
 
 	static {
+		addNumbers();
 		addTexts();
 		addTimes();
-		add("COT", "value", Kind.DOUBLE, (args) -> "(1.0 / tan(" + args.get(0) + "))");
-		add("JSON_TYPEOF JSONB_TYPEOF", "value", Kind.TEXT, (
-				args) -> ("CASE json_type(%1$s) WHEN 'text' THEN 'string' WHEN 'integer' THEN 'number' WHEN 'real' THEN 'number' "
-						+ "WHEN 'true' THEN 'boolean' WHEN 'false' THEN 'boolean' ELSE json_type(%1$s) END")
-					.formatted(args.get(0)));
-		add("GEN_RANDOM_BYTES", "value", Kind.BYTEA, Nature.RANDOM, (args) -> "randomblob(" + args.get(0) + ")");
-		add(names(SystemValue.RANDOM_UUID), "", Kind.UUID, Nature.RANDOM, (args) -> TextSql.RANDOM_UUID);
-		add(names(SystemValue.ORDERED_UUID), "", Kind.UUID, Nature.RANDOM, (args) -> TextSql.ORDERED_UUID);
-		add(names(SystemValue.USER), "", Kind.TEXT, (args) -> SystemValue.USER_NAME);
+		addChoices();
+		addAggregates();
+		addJson();
+		addArrays();
+		addIds();
+		addThoseOfTheEngine();
 	}
 
 	private FunctionTable() {
 	}
 
-	/**
-	 * Return the functions by their names in upper case.
-	 */
-	public static Map<String, SqlFunction> functions() {
-		return Collections.unmodifiableMap(FUNCTIONS);
+	private static void addNumbers() {
+		add("ABS", "number -> number");
+		add("SIGN FLOOR CEIL CEILING", "float -> float | numeric -> numeric", Trait.UNTYPED_IN_DDL);
+		add("ROUND", "float -> float | numeric int? -> numeric | +float int -> float", Trait.UNTYPED_IN_DDL);
+		add("TRUNC", "float -> float | numeric int? -> numeric", Trait.UNTYPED_IN_DDL);
+		add("MOD", "whole whole -> whole | numeric numeric -> numeric | +float float -> float", Trait.UNTYPED_IN_DDL);
+		add("PI", "-> float");
+		add("SQRT", "float -> float");
+		add("DEGREES RADIANS", "float -> float", Trait.UNTYPED_IN_DDL);
+		add("EXP LN LOG10 SIN COS TAN", "float -> float", Trait.PLATFORM_DEPENDENT);
+		add("LOG", "float -> float | numeric numeric -> float | +float float -> float", Trait.PLATFORM_DEPENDENT);
+		add("LOG2", "float -> float", Trait.PLATFORM_DEPENDENT, Trait.EXTENSION);
+		add("POW POWER", "float float -> float", Trait.PLATFORM_DEPENDENT);
+		add("ASIN ACOS ATAN SINH COSH TANH ASINH ACOSH ATANH", "float -> float", Trait.PLATFORM_DEPENDENT,
+				Trait.UNTYPED_IN_DDL);
+		add("ATAN2", "float float -> float", Trait.PLATFORM_DEPENDENT, Trait.UNTYPED_IN_DDL);
+		add("COT", "float -> float", (args) -> "(1.0 / tan(" + args.get(0) + "))", Trait.PLATFORM_DEPENDENT);
+		add("TO_HEX", "bigint -> text");
+		// a fraction with strict, and otherwise an integer
+		add("RANDOM", "-> any", Trait.VOLATILE);
 	}
 
 	private static void addTexts() {
-		add("BTRIM", "text text?", Kind.TEXT, (args) -> "trim(" + String.join(", ", args) + ")");
-		add("CHAR_LENGTH CHARACTER_LENGTH", "text", Kind.INTEGER, (args) -> "length(" + args.get(0) + ")");
-		add("BIT_LENGTH", "value", Kind.INTEGER, (args) -> "(length(CAST(" + args.get(0) + " AS BLOB)) * 8)");
-		add("LOCATE", "text text value?", Kind.INTEGER,
-				(args) -> TextSql.locate(args.get(0), args.get(1), (args.size() > 2) ? args.get(2) : null));
-		add("STARTS_WITH", "text text", Kind.BOOLEAN, (args) -> "(instr(" + String.join(", ", args) + ") = 1)");
-		add("LEFT", "text value", Kind.TEXT, (args) -> TextSql.left(args.get(0), args.get(1)));
-		add("RIGHT", "text value", Kind.TEXT, (args) -> TextSql.right(args.get(0), args.get(1)));
-		add("SPLIT_PART", "text text value", Kind.TEXT,
-				(args) -> TextSql.splitPart(args.get(0), args.get(1), args.get(2)));
-		add("REPEAT", "text value", Kind.TEXT, (args) -> TextSql.repeat(args.get(0), args.get(1)));
-		add("SPACE", "value", Kind.TEXT, (args) -> TextSql.repeat("' '", args.get(0)));
-		add("LPAD", "text value text?", Kind.TEXT, (args) -> pad(true, args));
-		add("RPAD", "text value text?", Kind.TEXT, (args) -> pad(false, args));
-		add("REVERSE", "text", Kind.TEXT, Nature.SUBQUERY, (args) -> TextSql.reverse(args.get(0)));
-		add("ASCII", "text", Kind.INTEGER, (args) -> "ifnull(unicode(%1$s), length(%1$s))".formatted(args.get(0)));
-		add("CHR", "value", Kind.TEXT, (args) -> "(char(%1$s) || substr('', %1$s))".formatted(args.get(0)));
+		add("LENGTH OCTET_LENGTH", "text -> int | bytea -> int");
+		add("CHAR_LENGTH CHARACTER_LENGTH", "text -> int", (args) -> "length(" + args.get(0) + ")");
+		add("BIT_LENGTH", "bytea -> int | text -> int", (args) -> "(length(CAST(" + args.get(0) + " AS BLOB)) * 8)");
+		add("LOWER UPPER INITCAP", "text -> text");
+		add("TRIM LTRIM RTRIM", "text text? -> text");
+		add("BTRIM", "text text? -> text", (args) -> "trim(" + String.join(", ", args) + ")");
+		add("SUBSTR SUBSTRING PG_SUBSTRING", "text int int? -> text | bytea int int? -> bytea");
+		add("REPLACE TRANSLATE", "text text text -> text");
+		add("CONCAT", "any any* -> text");
+		add("CONCAT_WS", "text any any* -> text");
+		add("FORMAT", "text any* -> text", Trait.UNTYPED_IN_DDL);
+		add("STRPOS", "text text -> int | +bytea bytea -> int");
+		add("INSTR", "any any -> int", Trait.EXTENSION);
+		add("LOCATE", "text text bigint? -> int",
+				(args) -> TextSql.locate(args.get(0), args.get(1), (args.size() > 2) ? args.get(2) : null),
+				Trait.EXTENSION);
+		add("STARTS_WITH", "text text -> bool", (args) -> "(instr(" + String.join(", ", args) + ") = 1)");
+		add("LEFT", "text int -> text", (args) -> TextSql.left(args.get(0), args.get(1)));
+		add("RIGHT", "text int -> text", (args) -> TextSql.right(args.get(0), args.get(1)));
+		add("SPLIT_PART", "text text int -> text", (args) -> TextSql.splitPart(args.get(0), args.get(1), args.get(2)));
+		add("REPEAT", "text int -> text", (args) -> TextSql.repeat(args.get(0), args.get(1)));
+		add("SPACE", "bigint -> text", (args) -> TextSql.repeat("' '", args.get(0)), Trait.EXTENSION);
+		add("LPAD", "text int text? -> text", (args) -> pad(true, args));
+		add("RPAD", "text int text? -> text", (args) -> pad(false, args));
+		add("REVERSE", "text -> text", (args) -> TextSql.reverse(args.get(0)), Trait.SUBQUERY);
+		add("ASCII", "text -> int", (args) -> "ifnull(unicode(%1$s), length(%1$s))".formatted(args.get(0)));
+		add("UNICODE", "any -> int", Trait.EXTENSION);
+		add("CHR", "int -> text", (args) -> "(char(%1$s) || substr('', %1$s))".formatted(args.get(0)));
+		add("REGEXP_LIKE", "text text text? -> bool");
+		add("PG_SIMILAR", "text text -> bool");
+		add("REGEXP_REPLACE", "text text text text? -> text");
+		add("MD5", "text -> text | bytea -> text");
+		add("ENCODE", "bytea text -> text");
+		add("DECODE", "text text -> bytea");
 	}
 
 	private static void addTimes() {
+		add(names(SystemValue.INSTANT), "int? -> timestamptz", Trait.STABLE);
+		add(names(SystemValue.LOCAL) + " " + names(SystemValue.UTC), "int? -> timestamp", Trait.STABLE);
+		add(names(SystemValue.DATE), "int? -> date", Trait.STABLE);
+		add(names(SystemValue.TIME), "int? -> time", Trait.STABLE);
+		add("EXTRACT", "text timestamptz -> numeric | text time -> numeric | text interval -> numeric");
+		add("DATE_PART", "text timestamptz -> float | text time -> float | text interval -> float");
+		add("DATE_TRUNC", "text timestamptz -> timestamptz | text timestamp -> timestamp");
+		add("AGE", "timestamptz timestamptz? -> interval", Trait.STABLE);
+		add("MAKE_DATE", "int int int -> date");
+		add("TIMEZONE", "text timestamptz -> timestamp | text timestamp -> timestamptz");
+		add("TO_CHAR", "timestamptz text -> text | time text -> text");
+		add("TO_DATE", "text text -> date");
+		add("TO_TIMESTAMP", "float -> timestamptz | text text -> timestamptz");
+		add("PARSEDATETIME", "text text -> timestamptz", Trait.EXTENSION);
+		// the format or the unit decides whether these give a date
+		add("STR_TO_DATE", "text text -> any", Trait.EXTENSION);
+		add("DATEADD TIMESTAMPADD", "text float any -> any", Trait.EXTENSION);
+		add("DATE_ADD DATE_SUB", "any interval -> any", Trait.EXTENSION);
+		String ofDate = "date -> int | timestamptz -> int";
 		for (String name : List.of("YEAR", "QUARTER", "MONTH", "DAY")) {
-			add(name, "date", Kind.INTEGER, (args) -> field(args, name.toLowerCase(Locale.ROOT)));
+			add(name, ofDate, (args) -> field(args, name.toLowerCase(Locale.ROOT)), Trait.EXTENSION);
 		}
-		add("DAYOFMONTH", "date", Kind.INTEGER, (args) -> field(args, "day"));
-		add("DAYOFYEAR", "date", Kind.INTEGER, (args) -> field(args, "doy"));
-		add("DAYOFWEEK", "date", Kind.INTEGER, (args) -> "(" + field(args, "dow") + " + 1)");
-		add("DAYNAME", "date", Kind.TEXT,
-				(args) -> named(field(args, "isodow"), "Monday Tuesday Wednesday Thursday Friday Saturday Sunday"));
-		add("MONTHNAME", "date", Kind.TEXT, (args) -> named(field(args, "month"),
-				"January February March April May June July August September October November December"));
-		add("HOUR", "time", Kind.INTEGER, (args) -> field(args, "hour"));
-		add("MINUTE", "time", Kind.INTEGER, (args) -> field(args, "minute"));
-		add("SECOND", "time", Kind.INTEGER, (args) -> "CAST(" + field(args, "second") + " AS INTEGER)");
+		add("DAYOFMONTH", ofDate, (args) -> field(args, "day"), Trait.EXTENSION);
+		add("DAYOFYEAR", ofDate, (args) -> field(args, "doy"), Trait.EXTENSION);
+		add("DAYOFWEEK", ofDate, (args) -> "(" + field(args, "dow") + " + 1)", Trait.EXTENSION);
+		add("DAYNAME", "date -> text | timestamptz -> text",
+				(args) -> named(field(args, "isodow"), "Monday Tuesday Wednesday Thursday Friday Saturday Sunday"),
+				Trait.EXTENSION);
+		add("MONTHNAME", "date -> text | timestamptz -> text",
+				(args) -> named(field(args, "month"),
+						"January February March April May June July August September October November December"),
+				Trait.EXTENSION);
+		String ofTime = "time -> int | timestamptz -> int";
+		add("HOUR", ofTime, (args) -> field(args, "hour"), Trait.EXTENSION);
+		add("MINUTE", ofTime, (args) -> field(args, "minute"), Trait.EXTENSION);
+		add("SECOND", ofTime, (args) -> "CAST(" + field(args, "second") + " AS INTEGER)", Trait.EXTENSION);
+		add("DATE", "any* -> date", Trait.STABLE, Trait.EXTENSION);
+		add("TIME", "any* -> time", Trait.STABLE, Trait.EXTENSION);
+		add("DATETIME", "any* -> timestamp", Trait.STABLE, Trait.EXTENSION);
+		add("STRFTIME", "any* -> text", Trait.STABLE, Trait.EXTENSION);
+		add("JULIANDAY", "any* -> float", Trait.STABLE, Trait.SQLITE);
+		add("UNIXEPOCH", "any* -> bigint", Trait.STABLE, Trait.SQLITE);
+		add("TIMEDIFF", "any any -> text", Trait.STABLE, Trait.SQLITE);
 	}
 
-	private static void add(String names, String arguments, Kind result, Function<List<String>, String> body) {
-		add(names, arguments, result, Nature.PLAIN, body);
+	private static void addChoices() {
+		add("COALESCE GREATEST LEAST", "same same* -> same");
+		add("NULLIF", "same same -> first");
+		add("IFNULL", "same same -> same", Trait.EXTENSION);
+		add("IIF IF", "any same same? -> same | any any any any any* -> any", Trait.EXTENSION);
+		add("NUM_NONNULLS NUM_NULLS", "any any* -> int");
+		add("ROW", "any* -> any");
+	}
+
+	private static void addAggregates() {
+		add("COUNT", "any? -> bigint", Trait.AGGREGATE);
+		add("SUM", "int -> bigint | numeric -> numeric | float -> float | interval -> interval", Trait.AGGREGATE);
+		add("AVG", "numeric -> numeric | float -> float | interval -> interval", Trait.AGGREGATE);
+		add("TOTAL", "float -> float", Trait.AGGREGATE, Trait.EXTENSION);
+		add("MIN MAX",
+				"same -> same | +bool -> bool | +uuid -> uuid | +bytea -> first | +json -> json | +same same same* -> same",
+				Trait.AGGREGATE_OF_ONE);
+		add("BOOL_AND BOOL_OR EVERY", "bool -> bool", Trait.AGGREGATE);
+		add("BIT_AND BIT_OR BIT_XOR", "whole -> whole", Trait.AGGREGATE);
+		add("STRING_AGG", "text text -> text", Trait.AGGREGATE);
+		add("GROUP_CONCAT", "any any? -> text", Trait.AGGREGATE, Trait.EXTENSION);
+		add("ARRAY_AGG", "same -> array", Trait.AGGREGATE);
+		add("JSON_AGG JSONB_AGG", "any -> json", Trait.AGGREGATE);
+		add("JSON_OBJECT_AGG JSONB_OBJECT_AGG", "any any -> json", Trait.AGGREGATE);
+		add("ROW_NUMBER RANK DENSE_RANK", "-> bigint", Trait.WINDOW);
+		add("PERCENT_RANK CUME_DIST", "-> float", Trait.WINDOW);
+		add("NTILE", "int -> int", Trait.WINDOW);
+		add("LAG LEAD", "same int? same? -> same", Trait.WINDOW);
+		add("FIRST_VALUE LAST_VALUE", "same -> same", Trait.WINDOW);
+		add("NTH_VALUE", "same int -> same", Trait.WINDOW);
+	}
+
+	private static void addJson() {
+		add("JSON_BUILD_OBJECT JSONB_BUILD_OBJECT JSON_BUILD_ARRAY JSONB_BUILD_ARRAY", "any* -> json");
+		add("TO_JSON TO_JSONB", "any -> json");
+		add("JSON_TYPEOF JSONB_TYPEOF", "json -> text", (
+				args) -> ("CASE json_type(%1$s) WHEN 'text' THEN 'string' WHEN 'integer' THEN 'number' WHEN 'real' THEN 'number' "
+						+ "WHEN 'true' THEN 'boolean' WHEN 'false' THEN 'boolean' ELSE json_type(%1$s) END")
+					.formatted(args.get(0)));
+		add("JSONB_ARRAY_LENGTH", "json -> int");
+		add("JSON_ARRAY_LENGTH", "json -> int | +any any? -> int", Trait.UNTYPED_IN_DDL);
+		add("JSONB_CONTAINS", "json json -> bool | array array -> bool");
+		add("JSONB_EXISTS", "json text -> bool");
+		add("JSONB_EXISTS_ANY JSONB_EXISTS_ALL", "json array -> bool");
+		add("JSON_EXTRACT_PATH JSONB_EXTRACT_PATH", "json text* -> json");
+		add("JSON_EXTRACT_PATH_TEXT JSONB_EXTRACT_PATH_TEXT", "json text* -> text");
+		// with a path such as '$.a', it is SQLite's function of this name
+		add("JSONB_SET", "any any any any? -> any");
+		add("JSONB_STRIP_NULLS", "json -> json");
+		add("JSONB_PATH_EXISTS", "json any -> bool");
+		add("JSONB_PATH_QUERY_FIRST JSONB_PATH_QUERY_ARRAY", "json any -> json");
+		add("JSON_ARRAY_ELEMENTS JSONB_ARRAY_ELEMENTS", "json -> json", Trait.SET_RETURNING);
+		add("JSON_ARRAY_ELEMENTS_TEXT JSONB_ARRAY_ELEMENTS_TEXT JSON_OBJECT_KEYS JSONB_OBJECT_KEYS", "json -> text",
+				Trait.SET_RETURNING);
+	}
+
+	private static void addArrays() {
+		add("PG_ARRAY", "same* -> array");
+		add("PG_ANY", "same array -> bool");
+		add("PG_SUBSCRIPT", "array float -> same | json text -> json | json int -> json");
+		add("CARDINALITY", "array -> int");
+		add("ARRAY_LENGTH ARRAY_UPPER", "array int -> int");
+		add("ARRAY_APPEND ARRAY_REMOVE", "array same -> array");
+		add("ARRAY_PREPEND", "same array -> array");
+		add("ARRAY_CAT", "array array -> array");
+		add("ARRAYOVERLAP", "array array -> bool");
+		add("ARRAY_POSITION", "array same -> int");
+		add("ARRAY_TO_STRING", "array text text? -> text");
+		add("STRING_TO_ARRAY", "text text -> array");
+		add("UNNEST", "array -> same", Trait.SET_RETURNING);
+	}
+
+	private static void addIds() {
+		add(names(SystemValue.RANDOM_UUID), "-> uuid", (args) -> TextSql.RANDOM_UUID, Trait.VOLATILE);
+		add(names(SystemValue.ORDERED_UUID), "-> uuid", (args) -> TextSql.ORDERED_UUID, Trait.VOLATILE);
+		add("GEN_RANDOM_BYTES", "int -> bytea", (args) -> "randomblob(" + args.get(0) + ")", Trait.VOLATILE);
+		add("UUID_TO_BIN BIN_TO_UUID", "any -> uuid", Trait.EXTENSION);
+		add("NEXTVAL CURRVAL", "text -> bigint", Trait.VOLATILE);
+		add("SETVAL", "text bigint bool? -> bigint", Trait.VOLATILE);
+		add("LASTVAL LAST_INSERT_ID", "-> bigint", Trait.VOLATILE);
+		add("PG_GET_SERIAL_SEQUENCE", "text text -> text", Trait.STABLE);
+		add("SET_CONFIG", "text text bool -> text", Trait.STABLE);
+		add(names(SystemValue.USER), "-> text", (args) -> SystemValue.USER_NAME, Trait.EXTENSION);
 	}
 
 	/**
-	 * Add an entry.
-	 * @param arguments their forms; a question mark follows those that may be left out
+	 * These take any value, and the engine checks their number.
 	 */
-	private static void add(String names, String arguments, Kind result, Nature nature,
-			Function<List<String>, String> body) {
-		List<String> words = Stream.of(arguments.split(" ")).filter((word) -> !word.isEmpty()).toList();
-		SqlFunction function = new SqlFunction(
-				words.stream().map((word) -> Argument.valueOf(word.replace("?", "").toUpperCase(Locale.ROOT))).toList(),
-				(int) words.stream().filter((word) -> !word.endsWith("?")).count(), result, nature, body);
+	private static void addThoseOfTheEngine() {
+		add("CHAR HEX PRINTF QUOTE SOUNDEX TYPEOF UNISTR UNISTR_QUOTE JSON_TYPE JSON_PRETTY", "any* -> text",
+				Trait.SQLITE);
+		add("SQLITE_VERSION SQLITE_SOURCE_ID SQLITE_COMPILEOPTION_GET", "any? -> text", Trait.SQLITE);
+		add("RANDOMBLOB", "any -> any", Trait.SQLITE, Trait.VOLATILE);
+		add("CHANGES TOTAL_CHANGES LAST_INSERT_ROWID", "-> bigint", Trait.SQLITE, Trait.VOLATILE);
+		add("GLOB LIKE MATCH LIKELY UNLIKELY LIKELIHOOD UNHEX ZEROBLOB SUBTYPE SQLITE_LOG SQLITE_COMPILEOPTION_USED "
+				+ "RTREECHECK RTREEDEPTH RTREENODE", "any* -> any", Trait.SQLITE);
+		add("JSON JSON_ARRAY JSON_ARRAY_INSERT JSON_ERROR_POSITION JSON_EXTRACT JSON_INSERT JSON_OBJECT JSON_PATCH "
+				+ "JSON_QUOTE JSON_REMOVE JSON_REPLACE JSON_SET JSON_VALID JSONB JSONB_ARRAY JSONB_ARRAY_INSERT "
+				+ "JSONB_EXTRACT JSONB_INSERT JSONB_OBJECT JSONB_PATCH JSONB_REMOVE JSONB_REPLACE", "any* -> any",
+				Trait.SQLITE);
+		add("JSON_GROUP_ARRAY JSON_GROUP_OBJECT JSONB_GROUP_ARRAY JSONB_GROUP_OBJECT MEDIAN MODE PERCENTILE "
+				+ "PERCENTILE_CONT PERCENTILE_DISC STDEV VARIANCE DQLITE_SUM DQLITE_AVG", "any* -> any", Trait.SQLITE,
+				Trait.AGGREGATE);
+		add("BM25 HIGHLIGHT SNIPPET OFFSETS MATCHINFO OPTIMIZE", "any* -> any", Trait.SQLITE, Trait.FULL_TEXT);
+		add("DQLITE_NOW", "-> any", Trait.SQLITE, Trait.STABLE);
+	}
+
+	private static void add(String names, String signatures, Trait... traits) {
+		add(names, new SqlFunction(signatures, null, traits));
+	}
+
+	private static void add(String names, String signatures, Function<List<String>, String> sql, Trait... traits) {
+		add(names, new SqlFunction(signatures, sql, traits));
+	}
+
+	private static void add(String names, SqlFunction function) {
 		for (String name : names.split(" ")) {
 			FUNCTIONS.put(name, function);
 		}

@@ -136,17 +136,17 @@ final class JdbcFunctions {
 	}
 
 	private JdbcFunctions entry(String name, String inTable) {
-		SqlFunction function = Objects.requireNonNull(FunctionTable.functions().get(inTable));
+		SqlFunction function = Objects.requireNonNull(Signatures.function(inTable));
 		List<String> places = new ArrayList<>();
-		for (SqlFunction.Argument argument : function.arguments()) {
+		for (TypePattern argument : function.signatures().get(0).parameters()) {
 			String place = "#" + (places.size() + 1);
 			places.add(switch (argument) {
 				// the engine would round the last half millisecond to the next day
 				case DATE -> "date(substr(" + JdbcEscapes.LOCAL_TIME + place + "), 1, 10))";
 				case TIME -> "datetime(" + JdbcEscapes.LOCAL_TIME + place + "))";
-				case TEXT, VALUE -> place;
+				default -> place;
 			});
-			if (places.size() >= function.required()) {
+			if (places.size() >= function.least()) {
 				form(name, function.sql(places));
 			}
 		}

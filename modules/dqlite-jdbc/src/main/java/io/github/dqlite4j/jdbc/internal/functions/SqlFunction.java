@@ -1,63 +1,213 @@
 package io.github.dqlite4j.jdbc.internal.functions;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 
+import io.github.dqlite4j.jdbc.internal.functions.Resolution.Match;
+import io.github.dqlite4j.jdbc.internal.functions.Resolution.Volatility;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of the {@link FunctionTable}.
- *
- * @param arguments what the arguments are
- * @param required how many of them a call must give
- * @param result the type of the result
- * @param nature what its SQL does besides calculating
- * @param body writes a call from the SQL of its arguments, in what any SQLite has
+ * An entry of the {@link FunctionTable} or the {@link OperatorTable}.
  */
-public record SqlFunction(List<Argument> arguments, int required, Kind result, Nature nature,
-		Function<List<String>, String> body) {
+public final class SqlFunction {
+
+	private final String declaration;
+
+	private final List<Trait> traits;
+
+	private final @Nullable Function<List<String>, String> body;
+
+	/** Parsed at the first use, as most programs call few functions. */
+	private volatile @Nullable List<Signature> signatures;
 
 	/**
-	 * Return the SQL of a call.
+	 * Create an entry.
+	 * @param declaration its {@link Signature}s, separated by {@code |}
 	 */
-	public String sql(List<String> values) {
-		return this.body.apply(values);
+	SqlFunction(String declaration, @Nullable Function<List<String>, String> body, Trait... traits) {
+		this.declaration = declaration;
+		this.body = body;
+		this.traits = List.of(traits);
 	}
 
 	/**
-	 * The form in which a function takes an argument.
+	 * Return its overloads. Of those that fit equally well, the first counts.
 	 */
-	public enum Argument {
-
-		/** Any value as a text. */
-		TEXT,
-
-		/** Any value as it is, but a decimal as a number. */
-		VALUE,
-
-		/** A local time, of which only the date is read. */
-		DATE,
-
-		/** A local time, of which only the time of day is read. */
-		TIME
-
+	public List<Signature> signatures() {
+		List<Signature> parsed = this.signatures;
+		if (parsed == null) {
+			List<Signature> all = new ArrayList<>();
+			for (String text : this.declaration.split("\\|")) {
+				all.add(Signature.parse(text.strip()));
+			}
+			parsed = List.copyOf(all);
+			this.signatures = parsed;
+		}
+		return parsed;
 	}
 
 	/**
-	 * What decides where a function can stand.
+	 * Return whether it has a trait.
 	 */
-	public enum Nature {
+	public boolean is(Trait trait) {
+		return this.traits.contains(trait);
+	}
 
-		/** It can stand anywhere. */
-		PLAIN,
+	/**
+	 * Return how many arguments it needs.
+	 */
+	public int least() {
+		int least = Integer.MAX_VALUE;
+		for (Signature signature : signatures()) {
+			least = Math.min(least, signature.least());
+		}
+		return least;
+	}
 
-		/** It gives another value each time. */
-		RANDOM,
+	/**
+	 * Return how many arguments it takes.
+	 */
+	public int most() {
+		int most = 0;
+		for (Signature signature : signatures()) {
+			most = Math.max(most, signature.most());
+		}
+		return most;
+	}
+
+	/**
+	 * Return whether the entry has the SQL that replaces a call.
+	 */
+	public boolean hasSql() {
+		return this.body != null;
+	}
+
+	/**
+	 * Return the SQL that replaces a call, in what any SQLite has.
+	 * @param arguments their SQL. Where the first signature has {@code text} it is a
+	 * text, and for {@code date} and {@code time} a local timestamp
+	 */
+	public String sql(List<String> arguments) {
+		return Objects.requireNonNull(this.body).apply(arguments);
+	}
+
+	boolean aggregates(int arguments) {
+		return is(Trait.AGGREGATE) || arguments == 1 && is(Trait.AGGREGATE_OF_ONE);
+	}
+
+	Volatility volatility() {
+		return is(Trait.VOLATILE) ? Volatility.VOLATILE : is(Trait.STABLE) ? Volatility.STABLE : Volatility.IMMUTABLE;
+	}
+
+	/**
+	 * Choose the overload that fits best. With an operand of unknown type, any that fits
+	 * may be meant.
+	 */
+	Resolution resolve(List<Operand> operands) {
+		boolean unknown = false;
+		for (Operand operand : operands) {
+			unknown |= operand.kind() == Kind.UNKNOWN;
+		}
+		SqlType type = null;
+		Match match = Match.NONE;
+		int best = TypePattern.NO_FIT;
+		for (Signature signature : signatures()) {
+			int score = signature.score(operands);
+			SqlType result = (score > best) ? signature.resultFor(operands) : null;
+			if (result != null && unknown) {
+				type = either(type, result);
+				match = Match.UNKNOWN;
+			}
+			else if (result != null) {
+				best = score;
+				type = result;
+				match = (signature.extension() || is(Trait.EXTENSION) || is(Trait.SQLITE)) ? Match.EXTENSION
+						: Match.POSTGRESQL;
+			}
+		}
+		return new Resolution((type != null) ? type : usualResult(), match, volatility(), aggregates(operands.size()));
+	}
+
+	/**
+	 * Return what it gives for any operands: {@code length(42)} fits no signature, but is
+	 * an integer.
+	 */
+	public SqlType usualResult() {
+		SqlType type = null;
+		for (Signature signature : signatures()) {
+			type = either(type,
+					(signature.result() == TypePattern.NUMBER) ? SqlType.UNKNOWN : signature.result().type());
+		}
+		return Objects.requireNonNull(type);
+	}
+
+	/**
+	 * A function of texts or bytes takes every other value for a text.
+	 */
+	private static SqlType either(@Nullable SqlType first, SqlType second) {
+		if (first == null || first.equals(second)) {
+			return second;
+		}
+		return (first.kind() == Kind.TEXT && second.kind() == Kind.BYTEA) ? first : SqlType.UNKNOWN;
+	}
+
+	/**
+	 * What sets a function apart from a plain calculation that PostgreSQL has too.
+	 */
+	public enum Trait {
+
+		/** It makes one value of many rows. */
+		AGGREGATE,
+
+		/** It is an aggregate only if it has one argument, like {@code max}. */
+		AGGREGATE_OF_ONE,
+
+		/** It needs OVER. */
+		WINDOW,
+
+		/** It returns rows. */
+		SET_RETURNING,
+
+		/** It reads the current match of a full-text search. */
+		FULL_TEXT,
+
+		/** It can read the clock or a setting. */
+		STABLE,
+
+		/** It can give another value each time. */
+		VOLATILE,
 
 		/**
-		 * It is a subquery, which a CHECK, a generated column or an index can't store.
+		 * The C library calculates it: {@code log10(0.137)} ends in another digit with
+		 * musl than with glibc.
 		 */
-		SUBQUERY
+		PLATFORM_DEPENDENT,
+
+		/**
+		 * Its SQL is a subquery, which a CHECK, a generated column or an index can't
+		 * store.
+		 */
+		SUBQUERY,
+
+		/** PostgreSQL lacks it. */
+		EXTENSION,
+
+		/**
+		 * PostgreSQL lacks it, and SQLite's rules also apply to its result:
+		 * {@code unixepoch() * 0.5} is no decimal.
+		 */
+		SQLITE,
+
+		/**
+		 * SQLite's rules apply to its result in definitions, whose stored text must not
+		 * change.
+		 */
+		UNTYPED_IN_DDL
 
 	}
 

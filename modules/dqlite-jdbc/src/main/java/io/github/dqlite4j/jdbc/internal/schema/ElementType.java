@@ -15,6 +15,7 @@ import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 
 import org.jspecify.annotations.Nullable;
 
@@ -90,6 +91,25 @@ public enum ElementType {
 	public static @Nullable ElementType of(Class<?> type) {
 		Class<?> boxed = MethodType.methodType(type).wrap().returnType();
 		return Arrays.stream(values()).filter((each) -> each.classes.contains(boxed)).findFirst().orElse(null);
+	}
+
+	/**
+	 * Return the widest type for the values of a kind, or {@code null} if there is none.
+	 */
+	public static @Nullable ElementType of(SqlType.Kind kind) {
+		return switch (kind) {
+			case BOOLEAN -> BOOL;
+			case INTEGER -> INT8;
+			case DECIMAL -> NUMERIC;
+			case DOUBLE -> FLOAT8;
+			case TEXT, NULL -> TEXT;
+			case UUID -> UUID;
+			case DATE -> DATE;
+			case TIME -> TIME;
+			case TIMESTAMP, MOMENT -> TIMESTAMP;
+			case INSTANT -> TIMESTAMPTZ;
+			default -> null;
+		};
 	}
 
 	/**

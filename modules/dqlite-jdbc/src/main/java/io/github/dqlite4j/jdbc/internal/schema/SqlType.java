@@ -151,7 +151,17 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 		INSTANT,
 
 		/** A parameter such as {@code Timestamp}: both a local time and an instant. */
-		MOMENT;
+		MOMENT,
+
+		/** Only expressions have this kind. */
+		INTERVAL;
+
+		/**
+		 * Return whether the values are numbers.
+		 */
+		public boolean isNumber() {
+			return this == INTEGER || this == DECIMAL || this == DOUBLE;
+		}
 
 		/**
 		 * Return whether the values are dates or times.

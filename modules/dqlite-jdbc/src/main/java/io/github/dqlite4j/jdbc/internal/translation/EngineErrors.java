@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import io.github.dqlite4j.jdbc.internal.functions.FunctionTable;
+import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
@@ -149,8 +149,7 @@ public final class EngineErrors {
 	 */
 	private static String subqueryIn(SqlStatement statement) {
 		for (SqlToken token : SqlTokens.all(statement.sql())) {
-			SqlFunction function = FunctionTable.functions().get(token.text().toUpperCase(Locale.ROOT));
-			if (function != null && function.nature() == SqlFunction.Nature.SUBQUERY) {
+			if (Signatures.has(token.text().toUpperCase(Locale.ROOT), SqlFunction.Trait.SUBQUERY)) {
 				return token.text();
 			}
 		}

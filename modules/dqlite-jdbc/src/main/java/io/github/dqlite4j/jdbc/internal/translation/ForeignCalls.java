@@ -14,9 +14,9 @@ import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import io.github.dqlite4j.jdbc.internal.functions.FunctionTable;
 import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
 import io.github.dqlite4j.jdbc.internal.functions.RegexSql;
+import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Translates one call of a function that SQLite lacks: an entry of the
- * {@link FunctionTable}, or a rule that needs the types or values of the arguments. With
- * a wrong number of arguments, it goes to the engine, which names it.
+ * {@link Signatures}, or a rule that needs the types or values of the arguments. With a
+ * wrong number of arguments, it goes to the engine, which names it.
  */
 final class ForeignCalls {
 
@@ -54,9 +54,11 @@ final class ForeignCalls {
 	private static final Map<String, Rule> RULES = new HashMap<>();
 
 	static {
-		FunctionTable.functions()
-			.forEach((name, function) -> add(name, function.required(), function.arguments().size(),
-					(call) -> call.ofTable(function)));
+		Signatures.functions().forEach((name, function) -> {
+			if (function.hasSql()) {
+				add(name, function.least(), function.most(), (call) -> call.ofTable(function));
+			}
+		});
 		addTimes();
 		addTexts();
 		add("GREATEST", 1, MANY, (call) -> call.extreme("max"));
@@ -222,15 +224,14 @@ final class ForeignCalls {
 	private Value ofTable(SqlFunction function) throws SQLException {
 		List<String> values = new ArrayList<>();
 		for (int i = 0; i < this.arguments.size(); i++) {
-			values.add(switch (function.arguments().get(i)) {
+			values.add(switch (function.signatures().get(0).parameter(i)) {
 				case TEXT -> text(i);
-				case VALUE -> sql(i);
 				case DATE, TIME -> TimeCalls.wall(this.context, this.arguments.get(i));
+				default -> sql(i);
 			});
 		}
-		Value value = (function.result() == Kind.INTEGER) ? Value.ofInt(function.sql(values))
-				: Value.of(function.sql(values), function.result());
-		return (function.nature() == SqlFunction.Nature.RANDOM) ? this.context.random(value) : value;
+		Value value = Value.of(function.sql(values), function.usualResult(), Form.STORED);
+		return function.is(SqlFunction.Trait.VOLATILE) ? this.context.random(value) : value;
 	}
 
 	private TimeCalls times() {
