@@ -51,6 +51,9 @@ final class StandardSql {
 		boolean inserts = original.skip("INSERT");
 		this.sql = inserts ? withAggregate(sql, original) : sql;
 		this.tokens = inserts ? new SqlTokens(this.sql) : original;
+		if (this.tokens.skip("EXPLAIN")) {
+			this.tokens.skip("QUERY", "PLAN");
+		}
 		if (this.tokens.skip("WITH")) {
 			do {
 				nextUntil(VERBS);
