@@ -1,6 +1,12 @@
 package io.github.dqlite4j;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -31,6 +37,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ArchitectureTests {
 
 	private static final String BASE = "io.github.dqlite4j";
+
+	/**
+	 * The packages that all others may use.
+	 */
+	private static final String SHARED = "internal.catalog";
 
 	/**
 	 * An exception that has moved down extends its former class, which programs catch.
@@ -70,7 +81,8 @@ class ArchitectureTests {
 					"jdbc.internal.schema jdbc.internal.functions jdbc.type jdbc.sql jdbc.internal.text "
 							+ "jdbc.internal.values jdbc.internal.syntax"),
 
-			Map.entry("jdbc.internal", ""), Map.entry("jdbc.internal.session", ""),
+			Map.entry("jdbc.internal", ""), Map.entry("internal.catalog", "jdbc.internal.text"),
+			Map.entry("jdbc.internal.session", ""),
 			Map.entry("jdbc.internal.hook",
 					"jdbc.internal.session jdbc.internal.schema client jdbc.type jdbc.sql jdbc.internal.text"),
 			Map.entry("jdbc.internal.definitions",
@@ -96,7 +108,7 @@ class ArchitectureTests {
 	@ArchTest
 	void packagesOnlyUseAllowedPackages(JavaClasses classes) {
 		ARROWS.forEach((name, below) -> {
-			String[] allowed = Stream.of((name + " " + below).split(" "))
+			String[] allowed = Stream.of((name + " " + SHARED + " " + below).split(" "))
 				.map((each) -> BASE + "." + each)
 				.toArray(String[]::new);
 			noClasses().that()
@@ -106,6 +118,26 @@ class ArchitectureTests {
 						resideInAPackage(BASE + "..").and(resideOutsideOfPackages(allowed)).and(not(FORMER_NAME)))
 				.check(classes);
 		});
+	}
+
+	/**
+	 * {@code EngineErrors} names the table in its advice to users.
+	 */
+	@ArchTest
+	void onlyTheCatalogNamesTheSchemaTable(JavaClasses classes) throws IOException {
+		Pattern schemaTable = Pattern.compile("(?im)^(?!\\s*+(\\*|//)).*sqlite_(temp_)?(schema|master)");
+		Path sources = Path.of("src/main/java/io/github/dqlite4j");
+		List<String> others = new ArrayList<>();
+		try (Stream<Path> files = Files.walk(sources)) {
+			for (Path file : files.filter(Files::isRegularFile).toList()) {
+				if (!file.startsWith(sources.resolve("internal/catalog"))
+						&& schemaTable.matcher(Files.readString(file)).find()) {
+					others.add(file.getFileName().toString());
+				}
+			}
+		}
+		assertThat(others).as("queries of sqlite_schema belong in internal.catalog")
+			.containsExactly("EngineErrors.java");
 	}
 
 	@ArchTest

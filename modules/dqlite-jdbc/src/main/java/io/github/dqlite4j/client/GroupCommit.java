@@ -13,6 +13,7 @@ import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.client.net.NodeConnection;
 import io.github.dqlite4j.client.net.UnsentException;
+import io.github.dqlite4j.internal.catalog.WriteEffectQueries;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
@@ -74,7 +75,8 @@ public final class GroupCommit {
 			return true;
 		}
 		boolean suspicious = false;
-		RowStream rows = this.session.query(GroupingRules.SUSPECTS, Parameters.NONE, this.deadlines);
+		RowStream rows = this.session.query(WriteEffectQueries.CONFLICT_AND_TIMING_CLAUSES, Parameters.NONE,
+				this.deadlines);
 		while (rows.next()) {
 			suspicious |= rows.row().type(0) == ValueType.TEXT && GroupingRules.isSuspicious(rows.row().getText(0));
 		}

@@ -12,12 +12,6 @@ import org.slf4j.LoggerFactory;
 public final class GroupingRules {
 
 	/**
-	 * Selects the definitions that may have a {@link #SUSPICIOUS} clause.
-	 */
-	static final String SUSPECTS = "SELECT sql FROM sqlite_master WHERE sql LIKE '%rollback%' "
-			+ "OR sql LIKE '%fail%' OR sql LIKE '%deferred%'";
-
-	/**
 	 * Clauses that roll back the transaction, keep a part of a failed statement, or defer
 	 * a constraint check to the commit.
 	 */

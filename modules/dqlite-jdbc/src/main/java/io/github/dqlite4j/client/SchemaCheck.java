@@ -2,6 +2,7 @@ package io.github.dqlite4j.client;
 
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.Response;
@@ -23,7 +24,7 @@ final class SchemaCheck {
 	 */
 	private static final int STATEMENT_ID = 0;
 
-	private static final String SQL = "SELECT 1 FROM sqlite_master LIMIT 0";
+	private static final String SQL = ObjectQueries.RELOAD;
 
 	private static final Pattern OUTDATED_SCHEMA = Pattern.compile(
 			"table .+ has \\d+ columns but \\d+ values were "

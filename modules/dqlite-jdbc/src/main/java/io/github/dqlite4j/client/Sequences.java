@@ -8,6 +8,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 import io.github.dqlite4j.client.net.FailureKind;
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.RowBatch;
 
@@ -133,9 +134,7 @@ public final class Sequences {
 
 	private static boolean hasTable(Session session, String name, Deadline deadline)
 			throws IOException, io.github.dqlite4j.client.net.EngineException {
-		return !query(session, "SELECT 1 FROM sqlite_schema WHERE name = ?", Parameters.of(name),
-				(row) -> row.getLong(0), deadline)
-			.isEmpty();
+		return !query(session, ObjectQueries.EXISTS, Parameters.of(name), (row) -> row.getLong(0), deadline).isEmpty();
 	}
 
 	private static <T> List<T> query(Session session, String sql, Parameters parameters, Function<RowBatch, T> reader,

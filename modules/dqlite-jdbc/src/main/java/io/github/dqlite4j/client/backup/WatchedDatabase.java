@@ -13,6 +13,7 @@ import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.protocol.DatabaseName;
 import io.github.dqlite4j.protocol.Parameters;
 import org.jspecify.annotations.Nullable;
@@ -103,7 +104,7 @@ final class WatchedDatabase implements Closeable {
 		try {
 			session.begin("BEGIN IMMEDIATE", deadline());
 			// after a read of the holder, the watcher sees the commits that were pending
-			texts(session, "SELECT name FROM sqlite_schema LIMIT 1");
+			texts(session, ObjectQueries.FIRST_NAME);
 		}
 		catch (EngineException ex) {
 			unlock();

@@ -3,6 +3,7 @@ package io.github.dqlite4j.client.internal;
 import java.io.IOException;
 import java.util.List;
 
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.protocol.Parameters;
 import io.github.dqlite4j.protocol.Request;
 import io.github.dqlite4j.protocol.RowBatch;
@@ -42,7 +43,7 @@ public final class ReaderTable {
 	 * Read the table on a connection that has opened the database.
 	 */
 	public static <E extends Exception> List<ReaderId> read(Queries<E> leader) throws IOException, E {
-		if (!leader.ask(Request.query("SELECT 1 FROM sqlite_schema WHERE name = 'reader'", Parameters.NONE)).next()) {
+		if (!leader.ask(Request.query(ObjectQueries.named("reader"), Parameters.NONE)).next()) {
 			return List.of();
 		}
 		// one row, which always comes in the first message

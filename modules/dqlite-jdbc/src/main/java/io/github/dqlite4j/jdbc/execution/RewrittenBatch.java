@@ -9,6 +9,7 @@ import java.util.List;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.FailureKind;
+import io.github.dqlite4j.internal.catalog.WriteEffectQueries;
 import io.github.dqlite4j.jdbc.sql.MultiRowInsert;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
@@ -53,30 +54,7 @@ public final class RewrittenBatch {
 
 	private static final SqlStatement ROLLBACK = parse("ROLLBACK TO dqlite4j_rewritten_batch");
 
-	private static final String SCHEMA = "WITH s(db, type, name, tbl_name, sql) AS ("
-			+ "SELECT 'main', type, name, tbl_name, sql FROM main.sqlite_schema "
-			+ "UNION ALL SELECT 'temp', type, name, tbl_name, sql FROM temp.sqlite_schema) ";
-
-	/**
-	 * Returns whether a multi-row statement has the same effect as single rows. Triggers
-	 * can make a difference. So can foreign keys, because they are checked at the end of
-	 * a statement: a row may refer to another one of the same statement, or replace one
-	 * that is referred to. Tables with triggers are therefore excluded, and so are
-	 * referenced tables that refer to other tables or replace rows. The triggers of
-	 * dqlite-versions, which store the previous versions of rows, work with any number of
-	 * rows and are allowed. The parameters are the table name and whether the statement
-	 * replaces rows.
-	 */
-	private static final SqlStatement QUALIFIES = parse(
-			SCHEMA + "SELECT EXISTS (SELECT 1 FROM s WHERE type = 'table' AND name = ?1 COLLATE NOCASE "
-					+ "AND sql NOT LIKE 'CREATE VIRTUAL%') "
-					+ "AND NOT EXISTS (SELECT 1 FROM s WHERE type = 'trigger' AND tbl_name = ?1 COLLATE NOCASE "
-					+ "AND name NOT GLOB 'vc_[0-9]*') "
-					+ "AND NOT ((?2 OR EXISTS (SELECT 1 FROM s WHERE type = 'table' AND name = ?1 COLLATE NOCASE "
-					+ "AND (sql LIKE '%REFERENCES%' OR sql LIKE '%REPLACE%'))) "
-					+ "AND EXISTS (SELECT 1 FROM s JOIN pragma_foreign_key_list(s.name, s.db) f "
-					+ "ON f.\"table\" = ?1 COLLATE NOCASE WHERE s.type = 'table' AND s.sql LIKE '%REFERENCES%' "
-					+ "AND instr(lower(s.sql), lower(?1)) > 0))");
+	private static final SqlStatement QUALIFIES = parse(WriteEffectQueries.ROWS_ARE_INDEPENDENT);
 
 	private final StatementExecutor executor;
 

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.internal.catalog.MetadataQueries;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Queries the indexes of tables, including those of constraints, which have the name of
@@ -22,18 +22,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
  */
 public final class CatalogIndexes {
 
-	private static final String INDEXES = CatalogQuery.OBJECTS + """
-			, texts as (
-				select type, name, sql, 'main' as schema from sqlite_schema union all
-				select type, name, sql, 'temp' from sqlite_temp_schema
-			)
-			select o.name, i.name, i."unique", i.origin = 'c', x.name, x."desc",
-				(select t.sql from texts t where t.schema = o.schema and t.type = iif(i.origin = 'c', 'index', 'table')
-					and t.name = iif(i.origin = 'c', i.name, o.name))
-			from objects o
-				cross join pragma_index_list(o.name, o.schema) i
-				cross join pragma_index_xinfo(i.name, o.schema) x
-			where o.kind <> 'view' and x.key""";
+	private static final String INDEXES = CatalogQuery.OBJECTS + MetadataQueries.INDEX_COLUMNS;
 
 	private CatalogIndexes() {
 	}

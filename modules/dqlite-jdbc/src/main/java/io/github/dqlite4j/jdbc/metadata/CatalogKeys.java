@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.internal.catalog.MetadataQueries;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CatalogKeys {
 
-	private static final String TABLES = CatalogQuery.OBJECTS + """
-			, texts as (
-				select name, sql, 'main' as schema from sqlite_schema where type = 'table' union all
-				select name, sql, 'temp' from sqlite_temp_schema where type = 'table'
-			)""";
+	private static final String TABLES = CatalogQuery.OBJECTS + MetadataQueries.TABLE_TEXTS;
 
 	private static final String PRIMARY_KEYS = TABLES + """
 			select o.name, x.name, x.pk, t.sql

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
+import io.github.dqlite4j.internal.catalog.MetadataQueries;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -29,19 +30,7 @@ public final class CatalogQuery {
 	 * order: SQLite 3.40 may otherwise call a function before it has the name, and find
 	 * nothing.
 	 */
-	public static final String OBJECTS = """
-			with objects(name, schema, kind, without_rowid, readable, type) as (
-				select l.name, l.schema, l.type, l.wr, l.ncol > 0,
-					case when l.type = 'shadow' or l.name glob 'sqlite_*' or l.name IN ('dqlite_sequence', 'dqlite_definition', 'vc_dqlite_event')
-						then 'SYSTEM TABLE'
-						when l.type = 'view' then 'VIEW'
-						when l.schema = 'temp' then 'LOCAL TEMPORARY'
-						else 'TABLE' end
-				from pragma_table_list l
-				where l.schema in ('main', 'temp') and not (l.schema = 'main' and exists (
-					select 1 from sqlite_temp_schema t
-					where t.type in ('table', 'view') and t.name = l.name collate nocase)))
-			""";
+	public static final String OBJECTS = MetadataQueries.OBJECTS;
 
 	/**
 	 * The text. Some parts depend on the schemas of the database.

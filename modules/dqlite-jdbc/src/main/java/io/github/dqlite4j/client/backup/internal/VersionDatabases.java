@@ -1,5 +1,6 @@
 package io.github.dqlite4j.client.backup.internal;
 
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.protocol.DatabaseName;
 
 /**
@@ -13,7 +14,7 @@ public record VersionDatabases(DatabaseName main) {
 	/**
 	 * Returns a row if the database of the main branch has versions.
 	 */
-	public static final String HAS_VERSIONS = "SELECT name FROM sqlite_schema WHERE name = 'dolt_log'";
+	public static final String HAS_VERSIONS = ObjectQueries.named("dolt_log");
 
 	/**
 	 * A table that the versions only have since backups include the branches.
@@ -28,7 +29,7 @@ public record VersionDatabases(DatabaseName main) {
 	/**
 	 * Returns a row if the registry has the table that {@link #NUMBERS} reads.
 	 */
-	public static final String HAS_NUMBERS = "SELECT name FROM sqlite_schema WHERE name = 'branch'";
+	public static final String HAS_NUMBERS = ObjectQueries.named("branch");
 
 	/**
 	 * Returns a row if a file is a registry, and not an application's database that has a

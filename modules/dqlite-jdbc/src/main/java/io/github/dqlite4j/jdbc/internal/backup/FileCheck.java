@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
 /**
@@ -41,14 +42,6 @@ public final class FileCheck {
 			"CREATE VIRTUAL TABLE .*\\bfts[45]\\b.*[(,]\\s*content\\s*=.*", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
 
 	private static final Pattern UNKNOWN_TO_SQLITE = Pattern.compile("no such (function|collation)|unknown function");
-
-	private static final String INDEXES = """
-			SELECT i.name FROM sqlite_schema t, pragma_index_list(t.name) i
-			WHERE t.type = 'table' AND t.rootpage > 0 AND\s""";
-
-	private static final String HAS_EXPRESSION = """
-			EXISTS (SELECT 1 FROM pragma_index_info(i.name) k
-			WHERE k.cid = -2 OR k.cid IN (SELECT cid FROM pragma_table_xinfo(t.name) WHERE hidden = 2))""";
 
 	private final Connection sqlite;
 
@@ -125,8 +118,8 @@ public final class FileCheck {
 
 	private FileCheck run() throws SQLException {
 		try {
-			this.partialIndexes.addAll(texts(INDEXES + "i.partial"));
-			this.expressionIndexes.addAll(texts(INDEXES + HAS_EXPRESSION));
+			this.partialIndexes.addAll(texts(ObjectQueries.PARTIAL_INDEXES));
+			this.expressionIndexes.addAll(texts(ObjectQueries.EXPRESSION_INDEXES));
 			checkAll();
 		}
 		catch (SQLException ex) {
@@ -141,7 +134,7 @@ public final class FileCheck {
 	private void checkAll() throws SQLException {
 		List<String> tables = new ArrayList<>();
 		boolean expectsCorrupt = false;
-		for (String table : texts("SELECT name FROM sqlite_schema WHERE type = 'table'")) {
+		for (String table : texts(ObjectQueries.TABLE_NAMES)) {
 			if (hasExternalContent(table)) {
 				expectsCorrupt |= checkFullTextIndex(table);
 			}
@@ -166,9 +159,7 @@ public final class FileCheck {
 	}
 
 	private boolean hasExternalContent(String table) throws SQLException {
-		return texts("SELECT sql FROM sqlite_schema WHERE type = 'table' AND rootpage = 0 AND name = "
-				+ Quoting.literal(table))
-			.stream()
+		return texts(ObjectQueries.tableDefinition("main", table)).stream()
 			.anyMatch(EXTERNAL_CONTENT.asMatchPredicate());
 	}
 

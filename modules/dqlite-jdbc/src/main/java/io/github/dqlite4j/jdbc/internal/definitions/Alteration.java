@@ -12,11 +12,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One ALTER TABLE while it runs. Its actions change a draft, which is then applied with

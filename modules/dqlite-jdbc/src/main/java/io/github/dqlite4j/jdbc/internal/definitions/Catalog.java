@@ -7,6 +7,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
+import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
@@ -19,22 +24,10 @@ import org.jspecify.annotations.Nullable;
 record Catalog(SchemaSession session) {
 
 	/**
-	 * A temporary object hides another one of its name.
-	 */
-	private static final String OBJECTS = """
-			SELECT * FROM (
-			SELECT 'temp' AS place, type, name, tbl_name, sql, rowid AS number FROM sqlite_temp_schema UNION ALL
-			SELECT 'main', type, name, tbl_name, sql, rowid FROM sqlite_schema)
-			WHERE sql IS NOT NULL AND %s ORDER BY place DESC, number""";
-
-	/**
-	 * Return the objects that meet a condition on the columns of {@code sqlite_schema}.
+	 * Return the objects that meet a {@linkplain ObjectQueries#objects condition}.
 	 */
 	List<SchemaObject> objects(String condition, Object... parameters) throws SQLException {
-		return this.session.rows(OBJECTS.formatted(condition), parameters)
-			.stream()
-			.map((row) -> new SchemaObject(row.get(0), row.get(1), row.get(2), row.get(3), row.get(4)))
-			.toList();
+		return this.session.rows(ObjectQueries.objects(condition), parameters).stream().map(SchemaObject::of).toList();
 	}
 
 	/**
@@ -122,9 +115,22 @@ record Catalog(SchemaSession session) {
 
 	private void addViews(String name, Set<SchemaObject> views) throws SQLException {
 		for (SchemaObject view : mentioning("view", name)) {
-			if (view.selectsFrom(name) && views.add(view)) {
+			if (selectsFrom(view, name) && views.add(view)) {
 				addViews(view.name(), views);
 			}
+		}
+	}
+
+	/**
+	 * Return whether a view names a table. One that is beyond the parser may name any.
+	 */
+	static boolean selectsFrom(SchemaObject stored, String other) {
+		try {
+			Parsed<Statement> view = StatementParser.read(stored.sql());
+			return view.doubt() != null || Name.isAmong(other, view.tables());
+		}
+		catch (SQLException ex) {
+			return true;
 		}
 	}
 
@@ -133,7 +139,7 @@ record Catalog(SchemaSession session) {
 	}
 
 	Content content(StoredTable table) throws SQLException {
-		String last = table.object().definition().hasCounter() ? "(SELECT min(seq, " + (Long.MAX_VALUE - 1) + ") FROM "
+		String last = table.definition().hasCounter() ? "(SELECT min(seq, " + (Long.MAX_VALUE - 1) + ") FROM "
 				+ table.schema() + ".sqlite_sequence WHERE name = " + Quoting.literal(table.name()) + ")" : "0";
 		List<String> row = this.session
 			.rows("SELECT EXISTS (SELECT 1 FROM " + table.qualified() + "), coalesce(" + last + ", 0) + 1")

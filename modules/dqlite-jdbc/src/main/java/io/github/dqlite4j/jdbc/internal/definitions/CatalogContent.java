@@ -14,8 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -26,6 +25,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rows of each {@link CatalogView} for the objects of the application. The schema has
@@ -193,7 +193,7 @@ final class CatalogContent {
 	private void addObjects() throws SQLException {
 		List<SchemaObject> objects = new Catalog(this.session).objects("tbl_name NOT GLOB 'dqlite_*'")
 			.stream()
-			.filter((each) -> !each.isOfVersions() && !each.isSortIndex()
+			.filter((each) -> !each.isOfVersions() && !SortIndexes.isSortIndex(each)
 					&& (each.isTemporary() || this.path.schemas().of(Schemas.Member.table(each.table())) != null))
 			.toList();
 		objects.stream()
@@ -332,8 +332,9 @@ final class CatalogContent {
 		addIndex(table, name);
 		// earlier releases did not mark a constraint, but always quoted its name
 		if (index.isConstraint() || this.reading == 0 && index.sql().startsWith("CREATE UNIQUE INDEX \"")
-				&& (!index.keyColumns().isEmpty() || index.treatsNullsAsEqual())) {
-			List<String> columns = index.index()
+				&& (!StoredIndex.of(index).keyColumns().isEmpty() || StoredIndex.of(index).treatsNullsAsEqual())) {
+			List<String> columns = StoredIndex.of(index)
+				.tree()
 				.terms()
 				.stream()
 				.flatMap((term) -> term.walk().stream())

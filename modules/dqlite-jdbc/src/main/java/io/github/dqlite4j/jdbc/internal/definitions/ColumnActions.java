@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
@@ -121,7 +122,7 @@ final class ColumnActions {
 				alteration.needsRebuild();
 			}
 		}
-		alteration.indexes().removeIf((index) -> index.uses(name));
+		alteration.indexes().removeIf((index) -> StoredIndex.of(index).uses(name));
 		if (cascade) {
 			alteration.cascade();
 		}

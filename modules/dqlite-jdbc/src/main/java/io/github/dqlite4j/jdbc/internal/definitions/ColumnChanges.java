@@ -7,8 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.definitions.ColumnChange.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
@@ -20,6 +19,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out what an ALTER TABLE or ALTER TYPE has done to the stored columns of a table.

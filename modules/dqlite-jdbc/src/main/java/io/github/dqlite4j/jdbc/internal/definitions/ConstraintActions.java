@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.TableAction;
@@ -76,8 +77,9 @@ final class ConstraintActions {
 
 	private static @Nullable SchemaObject uniqueIndex(Alteration alteration, String name) throws SQLException {
 		SchemaObject index = IndexActions.find(alteration, name);
-		return (index != null && index.isUniqueIndex() && (!index.keyColumns().isEmpty() || index.treatsNullsAsEqual()))
-				? index : null;
+		return (index != null && index.isUniqueIndex()
+				&& (!StoredIndex.of(index).keyColumns().isEmpty() || StoredIndex.of(index).treatsNullsAsEqual()))
+						? index : null;
 	}
 
 	static void requireNoPrimaryKey(Alteration alteration) throws SQLException {
@@ -158,12 +160,13 @@ final class ConstraintActions {
 	static void addUsingIndex(Alteration alteration, String name, boolean primary, String indexName)
 			throws SQLException {
 		SchemaObject index = uniqueIndex(alteration, indexName);
-		if (index == null || index.keyColumns().isEmpty()) {
+		if (index == null || StoredIndex.of(index).keyColumns().isEmpty()) {
 			throw SqlExceptions.syntax("The table " + alteration.name() + " has no index " + indexName
 					+ " that is unique, not partial and without expressions", "42704");
 		}
 		alteration.indexes().remove(index);
-		Clause key = Clause.ofTable((primary ? "PRIMARY KEY (" : "UNIQUE (") + Name.list(index.keyColumns()) + ")");
+		Clause key = Clause
+			.ofTable((primary ? "PRIMARY KEY (" : "UNIQUE (") + Name.list(StoredIndex.of(index).keyColumns()) + ")");
 		key.rename(name.isEmpty() ? indexName : name);
 		if (primary) {
 			addPrimaryKey(alteration, key);

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
@@ -97,7 +98,8 @@ final class Draft {
 	 */
 	boolean hasKey(List<String> names, List<SchemaObject> indexes) {
 		return clauses().stream().anyMatch((clause) -> clause.isKey() && Name.areSame(clause.columns(), names))
-				|| indexes.stream().anyMatch((index) -> !names.isEmpty() && Name.areSame(index.keyColumns(), names));
+				|| indexes.stream()
+					.anyMatch((index) -> !names.isEmpty() && Name.areSame(StoredIndex.of(index).keyColumns(), names));
 	}
 
 	List<Reference> references() {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.slf4j.Logger;

@@ -5,8 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -14,6 +13,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs CREATE, ALTER and DROP TYPE for enums. Each column of an enum has its own list of
@@ -162,7 +162,7 @@ final class EnumTypes {
 				literal, use.column())) {
 			boolean names = !object.type().equals("table")
 					|| EnumColumn.isNamedIn(TableDefinition.parse(object.sql()), label);
-			if (names && !object.isSortIndex()
+			if (names && !SortIndexes.isSortIndex(object)
 					&& (object.type().equals("view") || object.table().equalsIgnoreCase(use.tableName()))) {
 				throw Refusals.unsupported(
 						"Renaming the label " + literal + ", which the " + object.type() + " " + object.name()

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
+
 /**
  * Tables that are dropped or emptied together. Their foreign keys to each other do not
  * stand in the way, and their triggers do not fire.

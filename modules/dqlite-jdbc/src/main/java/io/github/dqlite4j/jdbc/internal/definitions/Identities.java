@@ -50,7 +50,7 @@ final class Identities {
 	 * Let the ids of an empty table start again.
 	 */
 	static void reset(SchemaSession session, StoredTable table) throws SQLException {
-		TableDefinition definition = table.object().definition();
+		TableDefinition definition = table.definition();
 		if (definition.hasCounter()) {
 			session.executeStored(List.of("DELETE FROM " + table.schema() + ".sqlite_sequence WHERE name = "
 					+ Quoting.literal(table.name())));

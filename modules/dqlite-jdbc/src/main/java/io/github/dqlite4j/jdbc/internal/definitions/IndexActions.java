@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Drops and renames indexes. In other databases, a key is also an index of its name.
@@ -36,7 +36,7 @@ final class IndexActions {
 		if (table == null && index != null && index.is("index") && !cascade && !catalog.session().isStrict()) {
 			// also if a foreign key needs it, because the script may create it again
 			catalog.session().executeStored(List.of(index.drop()));
-			if (!index.isSortIndex()) {
+			if (!SortIndexes.isSortIndex(index)) {
 				SortIndexes.align(catalog, new Name(index.schema(), index.table()));
 			}
 			return;
@@ -84,7 +84,7 @@ final class IndexActions {
 		List<String> columns = key.columns();
 		String index = name.toLowerCase(Locale.ROOT).contains("_ibfk_") ? columns.get(0) : name;
 		boolean indexed = Stream
-			.concat(alteration.indexes().stream().map(SchemaObject::columns),
+			.concat(alteration.indexes().stream().map((each) -> StoredIndex.of(each).columns()),
 					alteration.draft().clauses().stream().filter(Clause::isKey).map(Clause::columns))
 			.anyMatch((terms) -> Name.areSame(terms.stream().limit(columns.size()).toList(), columns));
 		if (!indexed && find(alteration, index) == null) {
@@ -128,7 +128,7 @@ final class IndexActions {
 			return named;
 		}
 		for (SchemaObject index : alteration.indexes()) {
-			List<String> columns = index.columns();
+			List<String> columns = StoredIndex.of(index).columns();
 			String implicit = ConstraintNames.shortened(alteration.name(), String.join("_", columns),
 					index.isUniqueIndex() ? "key" : "idx");
 			if (index.name().equalsIgnoreCase(implicit) && columns.get(0).equalsIgnoreCase(name)) {
@@ -229,7 +229,8 @@ final class IndexActions {
 			.add(new SchemaObject(index.schema(), "index", stored, index.table(),
 					(index.isUniqueIndex() ? "CREATE UNIQUE INDEX " : "CREATE INDEX ") + Quoting.name(stored)
 							+ (index.isConstraint() ? SchemaObject.CONSTRAINT : "") + " ON "
-							+ Quoting.name(index.table()) + " " + index.index().written().body().text()));
+							+ Quoting.name(index.table()) + " "
+							+ StoredIndex.of(index).tree().written().body().text()));
 	}
 
 	private static SQLException missing(String name) {

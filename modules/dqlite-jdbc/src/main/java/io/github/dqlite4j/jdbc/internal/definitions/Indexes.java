@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -17,6 +15,8 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs CREATE INDEX. Names of indexes belong to the database here, and to a table in

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 import java.sql.SQLException;
 import java.util.List;
 
+import io.github.dqlite4j.internal.catalog.WriteEffectQueries;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -76,10 +77,7 @@ record KeyChecks(SchemaSession session, boolean enforced, boolean deferred) {
 	 */
 	@Nullable String pending() throws SQLException {
 		for (String schema : this.session.isAlone() ? List.<String>of() : List.of("main", "temp")) {
-			List<String> violations = this.session.texts("""
-					SELECT 'rows of ' || k."table" || ' refer to missing rows of ' || k.parent
-					FROM %1$s.sqlite_schema s, pragma_foreign_key_check(s.name, '%1$s') k
-					WHERE s.type = 'table' AND s.sql LIKE ? LIMIT 1""".formatted(schema),
+			List<String> violations = this.session.texts(WriteEffectQueries.firstViolation(schema),
 					this.deferred ? "%REFERENCES%" : "%INITIALLY%DEFERRED%");
 			if (!violations.isEmpty()) {
 				return violations.get(0);

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas.Member;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 import java.sql.SQLException;
 import java.util.List;
 
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,7 @@ record Remembered(SchemaSession session, String kind) {
 			)""";
 
 	private boolean exists() throws SQLException {
-		return !this.session.rows("SELECT 1 FROM main.sqlite_schema WHERE name = 'dqlite_definition'").isEmpty();
+		return !this.session.rows(ObjectQueries.named("dqlite_definition")).isEmpty();
 	}
 
 	@Nullable String find(String name) throws SQLException {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
+import io.github.dqlite4j.internal.catalog.WriteEffectQueries;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -31,11 +32,6 @@ final class Settings {
 	private static final Set<String> ENCODINGS = Set.of("CLIENT_ENCODING", "NAMES", "CHARSET", "CHARACTER_SET_CLIENT");
 
 	private static final Set<String> OFF = Set.of("0", "OFF", "FALSE");
-
-	private static final String CHANGING_KEYS = """
-			SELECT DISTINCT t.name FROM main.sqlite_schema t CROSS JOIN pragma_foreign_key_list(t.name) k
-			WHERE t.type = 'table' AND (k.on_delete NOT IN ('NO ACTION', 'RESTRICT')
-				OR k.on_update NOT IN ('NO ACTION', 'RESTRICT'))""";
 
 	private Settings() {
 	}
@@ -138,7 +134,7 @@ final class Settings {
 	 * Their actions would still delete or change rows that the script means to keep.
 	 */
 	private static void suspendKeys(SchemaSession session) throws SQLException {
-		for (String table : session.texts(CHANGING_KEYS)) {
+		for (String table : session.texts(WriteEffectQueries.TABLES_CHANGED_BY_KEYS)) {
 			if (!session.rows("SELECT 1 FROM main." + Quoting.name(table) + " LIMIT 1").isEmpty()) {
 				throw Refusals.unsupported("Turning foreign keys off while those of " + table + " can change its rows",
 						"write PRAGMA defer_foreign_keys = ON to check them at the commit; ON DELETE and ON UPDATE "

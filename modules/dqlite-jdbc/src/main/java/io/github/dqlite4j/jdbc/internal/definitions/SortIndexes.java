@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
@@ -32,6 +33,10 @@ final class SortIndexes {
 	private SortIndexes() {
 	}
 
+	static boolean isSortIndex(SchemaObject object) {
+		return object.is("index") && object.name().startsWith(SortKeys.PREFIX);
+	}
+
 	/**
 	 * Create and drop what is due. A name follows from the definition, so branches agree
 	 * on it.
@@ -42,13 +47,13 @@ final class SortIndexes {
 			return;
 		}
 		Map<String, String> missing = new LinkedHashMap<>();
-		for (String body : bodies(table.object().definition(), table.indexes())) {
+		for (String body : bodies(table.definition(), table.indexes())) {
 			String target = " ON " + Quoting.name(table.name()) + " " + body;
 			missing.put(SortKeys.PREFIX + Digests.md5(target).substring(0, NAME_DIGITS), target);
 		}
 		List<String> steps = new ArrayList<>();
 		for (SchemaObject index : table.indexes()) {
-			if (index.isSortIndex() && missing.remove(index.name()) == null) {
+			if (isSortIndex(index) && missing.remove(index.name()) == null) {
 				steps.add(index.drop());
 			}
 		}
@@ -97,8 +102,8 @@ final class SortIndexes {
 						.toList(),
 					"")));
 		for (SchemaObject stored : indexes) {
-			if (!stored.isSortIndex()) {
-				Statement.Index index = stored.index();
+			if (!isSortIndex(stored)) {
+				Statement.Index index = StoredIndex.of(stored).tree();
 				bodies.addAll(bodies(index.list().stream().map((term) -> term.place().text()).toList(),
 						index.list()
 							.stream()

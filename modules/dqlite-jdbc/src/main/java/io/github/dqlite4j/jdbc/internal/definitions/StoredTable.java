@@ -2,6 +2,9 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 
 import java.util.List;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
+import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
+
 /**
  * A table or view with what belongs to it.
  *
@@ -26,6 +29,10 @@ record StoredTable(SchemaObject object, List<SchemaObject> indexes, List<SchemaO
 
 	String qualified() {
 		return this.object.qualified();
+	}
+
+	TableDefinition definition() {
+		return TableDefinition.parse(this.object.sql());
 	}
 
 }

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import org.jspecify.annotations.Nullable;

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger.Condition;

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -141,7 +142,7 @@ final class Views {
 	private static void dropDependents(SchemaSession session, Set<String> dropped, boolean cascades)
 			throws SQLException {
 		for (SchemaObject view : new Catalog(session).objects("type = 'view'")) {
-			if (!dropped.contains(view.name()) && dropped.stream().anyMatch(view::selectsFrom)
+			if (!dropped.contains(view.name()) && dropped.stream().anyMatch((each) -> Catalog.selectsFrom(view, each))
 					&& !isReadable(session, view)) {
 				if (!cascades) {
 					throw SqlExceptions.syntax("The view \"" + view.name() + "\" depends on a view that would be "
@@ -168,7 +169,7 @@ final class Views {
 			SchemaObject broken = (message.startsWith("error in view ") ? catalog.all("view") : List.<SchemaObject>of())
 				.stream()
 				.filter((view) -> message.startsWith("error in view " + view.name() + ": ")
-						&& !view.selectsFrom(table.name()))
+						&& !Catalog.selectsFrom(view, table.name()))
 				.findFirst()
 				.orElseThrow(() -> ex);
 			List<SchemaObject> triggers = catalog.get(new Name(broken.schema(), broken.name())).triggers();

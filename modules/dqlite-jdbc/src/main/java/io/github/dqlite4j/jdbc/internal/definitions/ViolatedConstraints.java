@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
@@ -90,8 +91,8 @@ public final class ViolatedConstraints {
 					}
 				}
 			}
-			else if (object.isUniqueIndex() && lists(subject, object, object.columns())) {
-				if (object.index().where() == null) {
+			else if (object.isUniqueIndex() && lists(subject, object, StoredIndex.of(object).columns())) {
+				if (StoredIndex.of(object).tree().where() == null) {
 					return DUPLICATE + nameOfIndex(object);
 				}
 				partial.add(object);
@@ -113,7 +114,8 @@ public final class ViolatedConstraints {
 		}
 		boolean madeUp = HASHED.matcher(index.name()).matches() && index.sql().contains(" " + index.name() + " ");
 		return (index.isConstraint() || !madeUp) ? name(index.name()) : name(
-				ConstraintNames.shortened(index.table(), String.join("_", index.columns()), "key"), index.name());
+				ConstraintNames.shortened(index.table(), String.join("_", StoredIndex.of(index).columns()), "key"),
+				index.name());
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.internal.catalog.MetadataQueries;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
 /**
@@ -22,8 +23,7 @@ public record CatalogAdditions(List<View> views) {
 	 * The condition that the column {@code name} is that of an object of versions. The
 	 * driver knows them itself, because a database tool lacks the module.
 	 */
-	public static final String OF_VERSIONS = "((name glob 'vc_*' or name glob 'dolt_*')"
-			+ " and exists (select 1 from sqlite_schema s where s.name = 'dolt_log'))";
+	public static final String OF_VERSIONS = MetadataQueries.OF_VERSIONS;
 
 	private static final String OBJECTS = "select name, schema, iif(type in ('TABLE', 'VIEW') and " + OF_VERSIONS
 			+ ", 'SYSTEM ' || type, type) as type from objects";

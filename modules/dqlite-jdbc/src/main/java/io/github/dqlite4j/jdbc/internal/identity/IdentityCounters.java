@@ -7,6 +7,7 @@ import java.util.Objects;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.nesting.TransactionActions;
 import io.github.dqlite4j.jdbc.internal.schema.StoredIdentity;
@@ -42,8 +43,7 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	public void createTable(SqlStatement statement, Parameters parameters) throws SQLException {
 		TableDefinition table = TableDefinition.parse(statement.sql());
 		String schema = table.isTemporary() ? "temp" : "main";
-		Long existing = number("SELECT 1 FROM " + schema + ".sqlite_schema WHERE type <> 'trigger' AND name = "
-				+ Quoting.literal(table.name()) + " COLLATE NOCASE");
+		Long existing = number(ObjectQueries.nameInUse(schema, table.name()));
 		this.executor.execute(statement, parameters, this.deadline);
 		if (existing == null) {
 			raise(schema, table.name(), StoredIdentity.firstId(table));
@@ -57,9 +57,7 @@ public record IdentityCounters(StatementExecutor executor, Deadline deadline) {
 	public @Nullable Counter find(String sequence) throws SQLException {
 		List<Counter> counters = new ArrayList<>();
 		for (String schema : List.of("temp", "main")) {
-			RowStream rows = this.executor.query(
-					SqlStatement.ofCatalog("SELECT sql FROM " + schema
-							+ ".sqlite_schema WHERE type = 'table' AND instr(upper(sql), 'AUTOINCREMENT')", 0),
+			RowStream rows = this.executor.query(SqlStatement.ofCatalog(ObjectQueries.tablesWithCounters(schema), 0),
 					Parameters.NONE, this.deadline);
 			this.executor.reading(() -> {
 				while (rows.next()) {

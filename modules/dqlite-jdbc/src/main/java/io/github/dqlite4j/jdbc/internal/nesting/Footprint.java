@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
 
 /**
  * What a statement may do, including its triggers, defaults and the actions of foreign
@@ -35,8 +36,7 @@ record Footprint(Set<Table.Name> read, Set<Table.Name> written, boolean varies, 
 	static Map<List<String>, Table.Name> roots(Exchanges exchanges)
 			throws IOException, EngineException, NotRepeatableException {
 		Map<List<String>, Table.Name> roots = new HashMap<>();
-		for (List<String> row : exchanges.rows("SELECT 0, rootpage, 'main', tbl_name FROM main.sqlite_schema "
-				+ "UNION ALL SELECT 1, rootpage, 'temp', tbl_name FROM temp.sqlite_schema")) {
+		for (List<String> row : exchanges.rows(ObjectQueries.ROOT_PAGES)) {
 			roots.put(row.subList(0, 2), new Table.Name(row.get(2), row.get(3)));
 		}
 		return roots;

@@ -21,6 +21,7 @@ import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -162,7 +163,7 @@ public final class IdentityGaps {
 			session.limitLockWait(lockWait, deadline);
 			session.begin("BEGIN IMMEDIATE", deadline);
 			List<String> script = new ArrayList<>();
-			for (List<String> table : exchanges.rows(Table.ORDINARY + " AND name COLLATE NOCASE IN ("
+			for (List<String> table : exchanges.rows(ObjectQueries.ORDINARY_TABLES + " AND name COLLATE NOCASE IN ("
 					+ tables.stream().map(Quoting::literal).collect(Collectors.joining(", ")) + ")")) {
 				TableDefinition definition = TableDefinition.parse(table.get(1));
 				if (definition.hasCounter() && !mayLimitIds(definition)) {

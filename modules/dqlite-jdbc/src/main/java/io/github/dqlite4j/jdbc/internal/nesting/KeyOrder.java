@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.internal.catalog.WriteEffectQueries;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
@@ -27,13 +28,6 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
 final class KeyOrder {
 
 	private static final String QUERYING = "one of its writes or a trigger queries a table that it has changed";
-
-	/**
-	 * The triggers of versions only copy the changed row.
-	 */
-	private static final String VIEWS_AND_TRIGGERS = """
-			SELECT type, name, sql FROM main.sqlite_schema
-			WHERE type = 'view' OR type = 'trigger' AND name NOT GLOB 'vc_*'""";
 
 	private final boolean isolated;
 
@@ -56,7 +50,7 @@ final class KeyOrder {
 		Set<String> queried = new HashSet<>();
 		writes.keySet().forEach((sql) -> queried.addAll(queriedNames(sql)));
 		Map<String, String> views = new HashMap<>();
-		for (List<String> object : exchanges.rows(VIEWS_AND_TRIGGERS)) {
+		for (List<String> object : exchanges.rows(WriteEffectQueries.VIEWS_AND_TRIGGERS)) {
 			if (object.get(0).equals("view")) {
 				views.put(folded(object.get(1)), object.get(2));
 			}

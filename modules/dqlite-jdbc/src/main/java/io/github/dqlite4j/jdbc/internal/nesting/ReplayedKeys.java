@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.protocol.Response;
 import org.jspecify.annotations.Nullable;
@@ -144,7 +145,8 @@ final class ReplayedKeys {
 		Optional<Target> target = this.targets.get(name);
 		if (target == null) {
 			String literal = Quoting.literal(name);
-			List<String> stored = this.exchanges.column(Table.ORDINARY + " AND name = " + literal + " COLLATE NOCASE");
+			List<String> stored = this.exchanges
+				.column(ObjectQueries.ORDINARY_TABLES + " AND name = " + literal + " COLLATE NOCASE");
 			target = stored.isEmpty() ? Optional.empty()
 					: Optional.of(new Target(Table.read(new Table.Name("main", stored.get(0)), true, this.exchanges),
 							this.exchanges.column("SELECT name FROM pragma_table_info(" + literal + ", 'main')")));

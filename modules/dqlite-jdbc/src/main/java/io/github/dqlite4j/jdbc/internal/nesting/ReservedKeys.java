@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.OptionalLong;
 
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
 /**
@@ -105,8 +106,7 @@ public final class ReservedKeys {
 	private static String withKey(String sql, Reservation reservation) {
 		String column = reservation.table().column(0);
 		// an inner transaction may have taken a range of IDs for its branch
-		String counted = "EXISTS (SELECT 1 FROM main.sqlite_schema WHERE name = "
-				+ Quoting.literal(reservation.table().id().name()) + " AND instr(sql, " + Survey.BRANCH_COUNTER + "))";
+		String counted = ObjectQueries.definitionContains(reservation.table().id().name(), Survey.BRANCH_COUNTER);
 		String next = "(SELECT iif(max(" + column + ") >= " + reservation.key() + " OR " + counted + ", NULL, "
 				+ (reservation.key() + 1) + ") FROM " + reservation.table().quoted() + ")";
 		return InsertText.withValues(sql, reservation.columns(), Map.of(reservation.table().columns().get(0),

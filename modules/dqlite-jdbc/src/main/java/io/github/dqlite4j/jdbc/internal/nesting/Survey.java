@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.client.net.EngineException;
-import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.internal.catalog.WriteEffectQueries;
 import io.github.dqlite4j.jdbc.sql.Insertion;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -188,13 +188,8 @@ final class Survey {
 	 */
 	private static List<List<String>> definitions(Collection<Table.Name> names, Exchanges exchanges)
 			throws IOException, EngineException, NotRepeatableException {
-		String list = names.stream().map((name) -> Quoting.literal(name.name())).collect(Collectors.joining(", "));
-		return exchanges.rows("SELECT name, replace(sql, " + BRANCH_COUNTER + ", '') "
-				+ "FROM (SELECT type, name, tbl_name, sql FROM main.sqlite_schema UNION ALL "
-				+ "SELECT type, name, tbl_name, sql FROM temp.sqlite_schema) s WHERE type IN ('table', 'trigger') "
-				+ "AND tbl_name COLLATE NOCASE IN (" + list + ") OR type = 'table' AND sql LIKE '%REFERENCES%' "
-				+ "AND EXISTS (SELECT 1 FROM pragma_foreign_key_list(s.name) f WHERE f.\"table\" COLLATE NOCASE IN ("
-				+ list + ") AND (f.on_update GLOB '[CS]*' OR f.on_delete GLOB '[CS]*')) ORDER BY name, sql");
+		return exchanges
+			.rows(WriteEffectQueries.definitionsAround(names.stream().map(Table.Name::name).toList(), BRANCH_COUNTER));
 	}
 
 	void requireSameSchema(Exchanges exchanges) throws IOException, EngineException, NotRepeatableException {

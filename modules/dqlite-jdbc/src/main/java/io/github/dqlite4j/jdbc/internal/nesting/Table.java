@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.net.EngineException;
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
@@ -36,11 +37,6 @@ record Table(Name id, Rowid rowid, List<String> columns, List<Integer> key, Set<
 	private static final int OPERANDS = 40;
 
 	/**
-	 * Selects the names and definitions of the stored tables that are not virtual.
-	 */
-	static final String ORDINARY = "SELECT name, sql FROM main.sqlite_schema WHERE type = 'table' AND rootpage > 0";
-
-	/**
 	 * Read the definition of a table.
 	 * @param rowidSeen whether the application may know rowids that are not a column
 	 */
@@ -52,8 +48,7 @@ record Table(Name id, Rowid rowid, List<String> columns, List<Integer> key, Set<
 		List<List<String>> indexed = exchanges
 			.rows("SELECT l.name, l.\"unique\", l.origin, i.name, i.coll FROM " + "pragma_index_list" + arguments
 					+ " l, pragma_index_xinfo(l.name, '" + id.schema() + "') i WHERE i.key ORDER BY l.seq, i.seqno");
-		String definition = String.join("", exchanges.column("SELECT sql FROM " + id.schema()
-				+ ".sqlite_schema WHERE type = 'table' AND name = " + Quoting.literal(id.name())));
+		String definition = String.join("", exchanges.column(ObjectQueries.tableDefinition(id.schema(), id.name())));
 		List<String> primary = declared.stream()
 			.filter((row) -> !row.get(2).equals("0"))
 			.map((row) -> row.get(0))

@@ -10,6 +10,7 @@ import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.NodeAddress;
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 
@@ -18,15 +19,6 @@ import io.github.dqlite4j.jdbc.sql.SqlStatement;
  * changes nor locks the original.
  */
 final class EmptyCopy implements AutoCloseable {
-
-	/**
-	 * Selects the definitions of one schema, tables first. A virtual table creates its
-	 * shadow tables itself.
-	 */
-	private static final String DEFINITIONS = """
-			SELECT type, name, sql FROM %1$s.sqlite_schema WHERE sql IS NOT NULL AND name NOT GLOB 'sqlite_*'
-			AND name NOT IN (SELECT name FROM pragma_table_list WHERE schema = '%1$s' AND type = 'shadow')
-			ORDER BY type <> 'table', rowid""";
 
 	/**
 	 * The tables whose rows are definitions.
@@ -61,7 +53,7 @@ final class EmptyCopy implements AutoCloseable {
 		List<String> script = new ArrayList<>();
 		script.add("PRAGMA foreign_keys = " + rows("SELECT * FROM pragma_foreign_keys").get(0).get(0));
 		for (String schema : List.of("main", "temp")) {
-			for (List<String> object : rows(DEFINITIONS.formatted(schema))) {
+			for (List<String> object : rows(ObjectQueries.inOrderOfCreation(schema))) {
 				String type = object.get(0);
 				String name = object.get(1);
 				if (schema.equals("temp")) {

@@ -12,6 +12,8 @@ import java.util.function.Supplier;
 
 import io.github.dqlite4j.client.RowStream;
 import io.github.dqlite4j.client.net.Deadline;
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
+import io.github.dqlite4j.internal.catalog.WriteEffectQueries;
 import io.github.dqlite4j.jdbc.execution.SessionHolder;
 import io.github.dqlite4j.jdbc.execution.StatementExecutor;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
@@ -35,21 +37,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class KnownTables {
 
-	private static final SqlStatement DEFINITIONS = SqlStatement.ofCatalog("""
-			SELECT schema_version, place, type, sql FROM pragma_schema_version LEFT JOIN (
-			SELECT 'main' AS place, * FROM sqlite_schema UNION ALL SELECT 'temp', * FROM sqlite_temp_schema)
-			ON tbl_name = ? COLLATE NOCASE AND (type <> 'trigger' OR name NOT GLOB 'vc_[0-9]*') AND sql IS NOT NULL""",
-			1);
+	private static final SqlStatement DEFINITIONS = SqlStatement.ofCatalog(ObjectQueries.TABLE_WITH_VERSION, 1);
 
-	private static final SqlStatement TABLES_WITH_TEXT = SqlStatement
-		.ofCatalog("SELECT name FROM main.sqlite_schema WHERE type = 'table' AND instr(lower(sql), lower(?))", 1);
+	private static final SqlStatement TABLES_WITH_TEXT = SqlStatement.ofCatalog(ObjectQueries.TABLES_WITH_TEXT, 1);
 
 	/**
 	 * Whether a constraint or trigger may roll back, and the version of the schema.
 	 */
-	static final SqlStatement ROLLBACK_CLAUSES = SqlStatement.ofCatalog("""
-			SELECT EXISTS (SELECT 1 FROM (SELECT sql FROM sqlite_schema UNION ALL SELECT sql FROM sqlite_temp_schema)
-				WHERE sql LIKE '%ROLLBACK%'), schema_version FROM pragma_schema_version""", 0);
+	static final SqlStatement ROLLBACK_CLAUSES = SqlStatement.ofCatalog(WriteEffectQueries.MAY_ROLL_BACK, 0);
 
 	private static final SqlStatement ENUM = SqlStatement
 		.ofCatalog("SELECT definition FROM main.dqlite_definition WHERE kind = 'type' AND name = ?", 1);

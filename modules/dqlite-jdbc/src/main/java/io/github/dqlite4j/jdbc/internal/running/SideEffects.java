@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
+import io.github.dqlite4j.internal.catalog.WriteEffectQueries;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -17,18 +19,6 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
  * Finds the tables that a write may reach through foreign keys and triggers.
  */
 final class SideEffects {
-
-	private static final String CHILDREN = """
-			SELECT s.name, k.on_delete, k.on_update FROM (SELECT * FROM sqlite_schema UNION ALL
-			SELECT * FROM sqlite_temp_schema) s, pragma_foreign_key_list(s.name) k
-			WHERE s.type = 'table' AND k."table" = ? COLLATE NOCASE""";
-
-	private static final String TRIGGERS = """
-			SELECT sql FROM (SELECT * FROM sqlite_schema UNION ALL SELECT * FROM sqlite_temp_schema)
-			WHERE type IN ('trigger', 'view') AND tbl_name = ? COLLATE NOCASE AND name NOT GLOB 'vc_[0-9]*'""";
-
-	private static final String NAMES = """
-			SELECT name FROM sqlite_schema UNION SELECT name FROM sqlite_temp_schema""";
 
 	private static final Set<String> WITHOUT_EFFECT = Set.of("NO ACTION", "RESTRICT");
 
@@ -59,7 +49,7 @@ final class SideEffects {
 		Set<String> tables = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 		Deque<String> parents = new ArrayDeque<>(List.of(table));
 		while (!parents.isEmpty()) {
-			session.rows(CHILDREN, parents.remove())
+			session.rows(WriteEffectQueries.CHILDREN, parents.remove())
 				.stream()
 				.map((key) -> key.get(0))
 				.filter(tables::add)
@@ -73,7 +63,7 @@ final class SideEffects {
 	 */
 	static List<SqlToken> triggerBodies(SchemaSession session, String table, String event) throws SQLException {
 		List<SqlToken> bodies = new ArrayList<>();
-		for (List<String> trigger : session.rows(TRIGGERS, table)) {
+		for (List<String> trigger : session.rows(WriteEffectQueries.TRIGGERS_AND_VIEW, table)) {
 			List<SqlToken> tokens = SqlTokens.all(trigger.get(0));
 			List<SqlToken> head = tokens.stream().takeWhile((token) -> BODY.stream().noneMatch(token::is)).toList();
 			if (TimeTrigger.parse(trigger.get(0)) == null && head.stream().anyMatch((token) -> token.is(event))) {
@@ -85,14 +75,14 @@ final class SideEffects {
 
 	private void follow(String table, boolean deletes, boolean changesKey) throws SQLException {
 		if (deletes || changesKey) {
-			for (List<String> key : this.session.rows(CHILDREN, table)) {
+			for (List<String> key : this.session.rows(WriteEffectQueries.CHILDREN, table)) {
 				if (deletes && !WITHOUT_EFFECT.contains(key.get(1))
 						|| changesKey && !WITHOUT_EFFECT.contains(key.get(2))) {
 					add(key.get(0));
 				}
 			}
 		}
-		for (List<String> trigger : this.session.rows(TRIGGERS, table)) {
+		for (List<String> trigger : this.session.rows(WriteEffectQueries.TRIGGERS_AND_VIEW, table)) {
 			if (TimeTrigger.parse(trigger.get(0)) == null) {
 				addNamed(trigger.get(0));
 			}
@@ -106,7 +96,7 @@ final class SideEffects {
 		SqlTokens tokens = new SqlTokens(definition);
 		tokens.skipTo(BODY);
 		List<SqlToken> body = SqlTokens.all(definition.substring(tokens.start()));
-		for (List<String> name : this.session.rows(NAMES)) {
+		for (List<String> name : this.session.rows(ObjectQueries.NAMES)) {
 			if (body.stream()
 				.anyMatch((token) -> token.type() != SqlToken.Type.LITERAL
 						&& token.name().equalsIgnoreCase(name.get(0)))) {

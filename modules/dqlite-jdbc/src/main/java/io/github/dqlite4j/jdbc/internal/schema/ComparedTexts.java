@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 
 /**
@@ -13,9 +14,7 @@ import io.github.dqlite4j.jdbc.sql.SqlParser;
  */
 public final class ComparedTexts {
 
-	private static final String PARTIAL_INDEXES = SqlParser.verbatim("""
-			SELECT t.sql, i.sql FROM sqlite_schema i JOIN sqlite_schema t ON t.name = i.tbl_name AND t.type = 'table'
-			WHERE i.type = 'index' AND i.sql LIKE '%WHERE%''%'""");
+	private static final String PARTIAL_INDEXES = SqlParser.verbatim(ObjectQueries.PARTIAL_INDEXES_WITH_TEXT);
 
 	private ComparedTexts() {
 	}

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.internal.catalog.ObjectQueries;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import org.jspecify.annotations.Nullable;
 
@@ -49,10 +50,6 @@ public final class Schemas {
 	 */
 	public static final String FIRST = "first schema";
 
-	private static final String TABLES = """
-			SELECT name, 'table' FROM main.sqlite_schema WHERE type IN ('table', 'view')
-			UNION ALL SELECT name, 'temporary' FROM sqlite_temp_schema WHERE type IN ('table', 'view')""";
-
 	private static final Pattern SYSTEM = Pattern.compile("(sqlite|dqlite|vc|dolt)_.*");
 
 	private static final Pattern HISTORY = Pattern.compile("flyway_schema_history|databasechangelog(lock)?");
@@ -81,7 +78,7 @@ public final class Schemas {
 	public static Schemas read(Rows rows) throws SQLException {
 		Schemas schemas = new Schemas();
 		List<String> queries = new ArrayList<>();
-		for (List<String> row : rows.of(TABLES)) {
+		for (List<String> row : rows.of(ObjectQueries.TABLES_AND_VIEWS)) {
 			switch (row.get(0)) {
 				case "dqlite_definition" -> queries
 					.add("SELECT kind, name, iif(kind GLOB 'schema *', definition, '') FROM main.dqlite_definition");
