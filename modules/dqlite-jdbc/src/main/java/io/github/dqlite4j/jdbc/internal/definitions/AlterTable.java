@@ -15,6 +15,10 @@ import io.github.dqlite4j.jdbc.internal.values.Difference;
 
 /**
  * Runs the actions of an ALTER TABLE.
+ * <p>
+ * {@code ALTER TABLE t ADD b int, ADD c text} becomes
+ * {@code ALTER TABLE main."t" ADD COLUMN b int} and
+ * {@code ALTER TABLE main."t" ADD COLUMN c text}.
  *
  * @param tree the statement
  * @param sql its text

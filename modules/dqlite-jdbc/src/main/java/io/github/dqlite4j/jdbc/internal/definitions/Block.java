@@ -25,6 +25,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs a DO block that only guards its statements. As in PostgreSQL, a statement is not
  * looked at until it is reached.
+ * <p>
+ * {@code IF NOT EXISTS (…) THEN INSERT …; END IF} becomes
+ * {@code SELECT CASE WHEN (NOT EXISTS (…)) THEN 1 ELSE 0 END}, and then the INSERT if
+ * that returns 1.
  */
 final class Block {
 

@@ -26,6 +26,9 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
 /**
  * Answers what a statement asks of PostgreSQL's catalog, by writing the rows into it. The
  * result only holds for the current schema.
+ * <p>
+ * {@code FROM pg_tables} becomes
+ * {@code FROM (SELECT … FROM (VALUES ('public', 't'), ('public', 'w')) …) AS pg_tables}.
  */
 public final class CatalogViews {
 

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * An expression for the current time, such as {@code now()}, perhaps in UTC or moved by
  * an interval.
+ * <p>
+ * For a {@code TIMESTAMP} column, a trigger stores {@code now()} as
+ * {@code strftime('%Y-%m-%d %H:%M:%f000000', 'now', 'localtime')}.
  *
  * @param reading what it tells
  * @param digits the digits after the seconds, or -1 for all

@@ -14,6 +14,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Translates the names of collations. Those of PostgreSQL only sort: equal texts are the
  * same under each. Those of MySQL that end with {@code _ci} ignore the case.
+ * <p>
+ * {@code COLLATE utf8mb4_general_ci} becomes {@code COLLATE NOCASE}.
  */
 final class Collations {
 

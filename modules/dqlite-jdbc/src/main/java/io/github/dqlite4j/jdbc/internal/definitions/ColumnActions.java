@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adds, changes and drops columns.
+ * <p>
+ * {@code ALTER b SET NOT NULL} becomes SQLite's {@code ALTER COLUMN "b" SET NOT NULL}.
+ * SQLite has nothing like {@code ALTER c TYPE bigint}, so that becomes a {@link Rebuild}.
  */
 final class ColumnActions {
 

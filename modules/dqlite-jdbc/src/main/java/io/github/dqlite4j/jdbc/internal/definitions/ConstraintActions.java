@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Adds, changes and drops constraints. A unique constraint that is added later is a
  * unique index of its name, which needs no rebuild.
+ * <p>
+ * {@code ALTER TABLE t ADD UNIQUE (a)} becomes
+ * {@code CREATE UNIQUE INDEX "t_a_key" … ON "t" (a)}.
  */
 final class ConstraintActions {
 

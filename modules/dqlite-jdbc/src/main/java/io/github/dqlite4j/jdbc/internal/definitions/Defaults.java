@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Translates default values. SQLite needs parentheses around all but literals, and takes
  * a word that it does not know for a text.
+ * <p>
+ * {@code DEFAULT 1 + 2} becomes {@code DEFAULT (1 + 2)}, and {@code DEFAULT 'a'::text}
+ * becomes {@code DEFAULT 'a'}.
  */
 final class Defaults {
 

@@ -14,6 +14,10 @@ import org.slf4j.LoggerFactory;
 /**
  * A DROP TABLE. SQLite would first delete the rows, and with them those of other tables
  * whose foreign keys say ON DELETE CASCADE.
+ * <p>
+ * If {@code c} has {@code t_id int REFERENCES t}, {@code DROP TABLE t CASCADE} first
+ * rebuilds it as {@code CREATE TABLE c (t_id int)}, and then runs
+ * {@code DROP TABLE main."t"}.
  *
  * @param names the tables
  * @param ifExists whether some may be missing

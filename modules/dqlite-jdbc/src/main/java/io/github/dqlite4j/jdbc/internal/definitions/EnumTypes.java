@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs CREATE, ALTER and DROP TYPE for enums. Each column of an enum has its own list of
  * the labels ({@link EnumColumn}), so a change of the type is one of all its columns.
+ * <p>
+ * After {@code CREATE TYPE mood AS ENUM ('sad', 'ok')}, the column {@code m mood} becomes
+ * {@code m ENUM_TEXT "mood" … CHECK (`m` IN ('sad', 'ok'))}.
  */
 final class EnumTypes {
 

@@ -13,6 +13,9 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 /**
  * Runs CREATE and DROP EXTENSION. An extension is only remembered, for the scripts that
  * ask for it.
+ * <p>
+ * {@code CREATE EXTENSION pgcrypto} becomes
+ * {@code INSERT INTO main.dqlite_definition VALUES ('extension', 'pgcrypto', …)}.
  */
 final class Extensions {
 

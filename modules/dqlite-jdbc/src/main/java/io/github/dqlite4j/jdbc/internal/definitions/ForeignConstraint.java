@@ -16,6 +16,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Translates the constraints in one item of a table, or one of MySQL's indexes among its
  * columns.
+ * <p>
+ * {@code UNIQUE KEY uq (a)} becomes {@code CONSTRAINT "uq" UNIQUE (a)}.
  */
 final class ForeignConstraint {
 

@@ -11,6 +11,9 @@ import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 /**
  * A table, or one of its items, in the spelling of SQLite. Its expressions are not yet
  * translated. Columns keep their order, and constraints follow them.
+ * <p>
+ * {@code CREATE TABLE m (…, KEY i (name)) ENGINE=InnoDB} becomes
+ * {@code CREATE TABLE m (…)}, followed by {@code CREATE INDEX `m.i` ON `m` (name)}.
  *
  * @param sql the text
  * @param before the statements that create its sequences

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Columns whose values are generated. SQLite only counts for a primary key of one column,
  * so any other column gets a sequence.
+ * <p>
+ * In a table {@code n} with another key, {@code no serial} becomes
+ * {@code no integer NOT NULL DEFAULT (nextval('n_no_seq'))}.
  */
 final class Identities {
 

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Drops and renames indexes. In other databases, a key is also an index of its name.
+ * <p>
+ * {@code ALTER INDEX i RENAME TO k} becomes {@code DROP INDEX main."i"} and
+ * {@code CREATE INDEX "k" ON …}.
  */
 final class IndexActions {
 

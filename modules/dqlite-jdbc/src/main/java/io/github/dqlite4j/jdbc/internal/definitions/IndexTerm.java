@@ -10,6 +10,8 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
 /**
  * Writes a column or expression of an index or key as SQLite reads it.
+ * <p>
+ * {@code a DESC NULLS LAST} becomes {@code a DESC}.
  *
  * @param term the term
  */

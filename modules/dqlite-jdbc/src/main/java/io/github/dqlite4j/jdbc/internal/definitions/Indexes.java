@@ -21,6 +21,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs CREATE INDEX. Names of indexes belong to the database here, and to a table in
  * MySQL: a name that another table has is stored as {@code table.name}.
+ * <p>
+ * {@code CREATE INDEX CONCURRENTLY i ON t USING btree (a DESC)} becomes
+ * {@code CREATE INDEX `i` ON `t` (a DESC)}.
  */
 final class Indexes {
 

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The sequences that belong to a table, by {@code OWNED BY} or a serial column. They are
  * dropped with it.
+ * <p>
+ * If {@code n} owns a sequence, {@code DROP TABLE n} is followed by
+ * {@code DELETE FROM main.dqlite_sequence WHERE name = ?}.
  */
 public final class OwnedSequences {
 

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a trigger function that only raises errors does for one event of one table. It is
  * stored as a trigger of SQLite with one CASE, so it holds for every program.
+ * <p>
+ * {@code IF new.id < 0 THEN RAISE EXCEPTION 'negative'; END IF} becomes
+ * {@code SELECT CASE WHEN … new.id < 0 … THEN RAISE(ABORT, '[SQLSTATE P0001] negative') … END}.
  */
 final class RaisingTrigger {
 

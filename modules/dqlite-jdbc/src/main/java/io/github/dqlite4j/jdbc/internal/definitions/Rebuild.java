@@ -22,6 +22,11 @@ import org.jspecify.annotations.Nullable;
  * Creates a table again with another definition, and with its rows, indexes, triggers and
  * next id. The rows wait in a copy meanwhile, because SQLite would let views and foreign
  * keys follow a table that is renamed.
+ * <p>
+ * {@code ALTER TABLE t ALTER c TYPE bigint} becomes
+ * {@code CREATE TABLE main.dqlite_rebuild (…)}, an INSERT into that copy,
+ * {@code DROP TABLE main."t"}, {@code CREATE TABLE t (…, c bigint)}, and an INSERT from
+ * the copy.
  */
 final class Rebuild {
 

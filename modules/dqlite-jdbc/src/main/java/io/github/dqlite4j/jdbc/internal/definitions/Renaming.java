@@ -13,6 +13,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Renames a table or column. In PostgreSQL, constraints keep the names that they got from
  * the old one, and later scripts use those. So they are written into the definition.
+ * <p>
+ * After {@code ALTER TABLE u RENAME TO w}, the column {@code a int UNIQUE} is
+ * {@code a int CONSTRAINT "u_a_key" UNIQUE}.
  */
 final class Renaming {
 

@@ -20,6 +20,9 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
 /**
  * Creates, renames and drops schemas, and records which objects are in them. The caller
  * has the write lock.
+ * <p>
+ * {@code CREATE SCHEMA sales} becomes
+ * {@code INSERT INTO main.dqlite_definition VALUES ('schema', 'sales', …)}.
  *
  * @param session the connection
  * @param path the schemas before the statement

@@ -25,6 +25,9 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
  * Keeps the indexes on {@link SortKeys} in step with the other indexes and the keys of a
  * table. Those stay as they are written, for foreign keys, upserts and other programs. A
  * missing or outdated index on a sort key costs time, but changes no answer.
+ * <p>
+ * For an enum, {@code CREATE INDEX ON e (m)} is followed by
+ * {@code CREATE INDEX dqlite_sort_… ON "e" (CASE `m` WHEN 'sad' THEN 0 WHEN 'ok' THEN 1 END)}.
  */
 final class SortIndexes {
 

@@ -11,6 +11,10 @@ import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 
 /**
  * Runs CREATE TABLE, together with the sequences, indexes and triggers that it declares.
+ * <p>
+ * {@code CREATE TABLE n (id int PRIMARY KEY, no serial)} creates the sequence
+ * {@code n_no_seq}, and then runs
+ * {@code CREATE TABLE n (…, no integer NOT NULL DEFAULT (nextval('n_no_seq')))}.
  */
 final class Tables {
 

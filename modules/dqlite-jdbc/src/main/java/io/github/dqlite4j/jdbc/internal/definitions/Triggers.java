@@ -29,6 +29,10 @@ import org.jspecify.annotations.Nullable;
  * is only remembered. A trigger becomes a {@link TimeTrigger} for each column and event,
  * or a {@link RaisingTrigger} for each event. Its name belongs to its table, as in
  * PostgreSQL.
+ * <p>
+ * If {@code f} sets {@code new.made = now()},
+ * {@code CREATE TRIGGER touch BEFORE UPDATE ON d … EXECUTE FUNCTION f()} becomes
+ * {@code CREATE TRIGGER "d.touch" BEFORE UPDATE ON "d" … BEGIN … UPDATE "d" SET "made" = …; END}.
  */
 final class Triggers {
 

@@ -11,6 +11,9 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
 /**
  * A TRUNCATE. As in other databases, it fires no trigger for rows and performs no ON
  * DELETE. Only the triggers that keep the history of versions see it.
+ * <p>
+ * If {@code c} refers to {@code t}, {@code TRUNCATE t CASCADE} becomes
+ * {@code DELETE FROM main."c"} and {@code DELETE FROM main."t"}.
  *
  * @param names the tables
  * @param restarts whether their ids start again

@@ -22,6 +22,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs CREATE VIEW, CREATE TABLE … AS and DROP VIEW.
+ * <p>
+ * {@code CREATE OR REPLACE VIEW v AS …} becomes {@code DROP VIEW IF EXISTS "v"} and
+ * {@code CREATE VIEW v AS …}. Then {@code SELECT * FROM `v` LIMIT 0} checks its names,
+ * which SQLite would only do on first use.
  */
 final class Views {
 

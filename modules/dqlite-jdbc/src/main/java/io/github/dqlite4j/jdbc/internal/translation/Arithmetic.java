@@ -15,6 +15,9 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
 
 /**
  * The operators {@code + - * / %} on numbers and dates.
+ * <p>
+ * {@code qty / n} becomes {@code qty / dqlite_divisor(…)}, which fails for 0, where
+ * SQLite would return NULL.
  */
 final class Arithmetic {
 

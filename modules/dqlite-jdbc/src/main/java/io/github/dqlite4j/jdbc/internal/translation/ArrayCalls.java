@@ -25,6 +25,9 @@ import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 
 /**
  * The functions and comparisons that take arrays.
+ * <p>
+ * {@code 'a' = ANY(tags)} becomes
+ * {@code ('a') IN (SELECT dqlite_item.value FROM …, json_each(…) AS dqlite_item)}.
  */
 final class ArrayCalls {
 

@@ -18,6 +18,9 @@ import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 
 /**
  * Joins, searches and takes apart arrays.
+ * <p>
+ * {@code tags[1]} becomes {@code json_extract(tags, '$[' || … || ']')}, with a position
+ * that counts from 0.
  */
 final class ArrayOperations {
 

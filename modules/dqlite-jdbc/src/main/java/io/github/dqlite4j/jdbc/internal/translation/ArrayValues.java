@@ -27,6 +27,9 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
 /**
  * Makes, converts and stores arrays. The engine sees them as JSON, so a rule must ask for
  * an array with {@link Expressions#orArray}. All others refuse it.
+ * <p>
+ * {@code ARRAY[1, 2]} becomes {@code '[1,2]'}, and {@code '{a,b}'::text[]} becomes
+ * {@code '["a","b"]'}.
  */
 final class ArrayValues {
 

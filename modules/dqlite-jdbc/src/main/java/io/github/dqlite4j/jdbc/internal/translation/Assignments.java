@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stores values in the columns of a table.
+ * <p>
+ * SQLite ignores the scale and length of a column. So for a {@code NUMERIC(9,2)},
+ * {@code SET price = 1.005} becomes {@code SET price = 1.01}.
  */
 final class Assignments {
 

@@ -22,6 +22,9 @@ import io.github.dqlite4j.jdbc.internal.values.Difference;
 
 /**
  * Translates one call of a function.
+ * <p>
+ * For a {@code NUMERIC(9,2)}, {@code sum(price)} becomes {@code dqlite_sum(price, 2)},
+ * which adds exactly.
  */
 final class Calls {
 

@@ -17,6 +17,8 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
 /**
  * {@code lower} and {@code upper} beyond ASCII. The built-in functions stay as they are,
  * because indexes depend on them.
+ * <p>
+ * {@code lower(name)} becomes {@code dqlite_lower(name)}.
  */
 final class CaseFolding {
 

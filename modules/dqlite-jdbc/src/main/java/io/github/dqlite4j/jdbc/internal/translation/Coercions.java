@@ -26,6 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts a value to a type: for a column, a cast, or beside other values.
+ * <p>
+ * {@code CAST(name AS integer)} becomes
+ * {@code CAST(dqlite_convert(name, 'integer', 32, 'the cast') AS integer)}, which fails
+ * for {@code 'abc'}, where SQLite would return 0.
  */
 final class Coercions {
 

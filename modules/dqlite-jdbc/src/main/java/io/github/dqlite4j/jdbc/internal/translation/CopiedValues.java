@@ -8,6 +8,9 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
  * A column of a {@link SqlType#COPIED} type may hold a text that is not of that type,
  * such as {@code 'n/a'} among prices. A change of form leaves such a text as it is, and a
  * literal beside the column may be one.
+ * <p>
+ * In a comparison, the date {@code due} becomes
+ * {@code … iif(julianday(due) IS NOT NULL, substr(due, 1, 10), due) …}.
  */
 final class CopiedValues {
 

@@ -14,6 +14,9 @@ import io.github.dqlite4j.jdbc.internal.values.Decimals;
  * Calculates with decimals. The node's functions return all digits as text, which becomes
  * a number only where the engine needs one. Without them, doubles are rounded to the
  * scale that the result must have.
+ * <p>
+ * For a {@code NUMERIC(9,2)} and an integer, {@code price * qty} becomes
+ * {@code dqlite_multiply(price, 2, qty, 0)}.
  */
 final class DecimalSql {
 

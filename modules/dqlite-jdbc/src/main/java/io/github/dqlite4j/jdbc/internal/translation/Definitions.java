@@ -20,6 +20,9 @@ import io.github.dqlite4j.jdbc.sql.SqlStatement;
 /**
  * Translates a definition that is in the spelling of SQLite, but for its expressions, its
  * types and its generated ids.
+ * <p>
+ * {@code CREATE TABLE d (id serial PRIMARY KEY, done boolean)} becomes
+ * {@code CREATE TABLE d (id INTEGER PRIMARY KEY AUTOINCREMENT, done BOOL)}.
  */
 final class Definitions {
 

@@ -14,6 +14,9 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
 /**
  * Writes {@code SELECT DISTINCT ON} with a window that numbers the rows of each key.
+ * <p>
+ * {@code SELECT DISTINCT ON (t_id) … FROM u} becomes
+ * {@code SELECT … FROM (SELECT …, row_number() OVER (PARTITION BY t_id ORDER BY …) AS dqlite_number FROM u) WHERE dqlite_number = 1}.
  */
 final class DistinctOn {
 

@@ -26,6 +26,8 @@ import io.github.dqlite4j.jdbc.internal.values.JsonSyntax;
 
 /**
  * The operators of {@code jsonb}.
+ * <p>
+ * {@code doc #>> '{a,b}'} becomes {@code CASE … ELSE doc -> 'a' ->> 'b' END}.
  */
 final class Documents {
 

@@ -19,6 +19,9 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
 /**
  * Sorts the values of an enum by the order of its labels, although they are stored as
  * texts.
+ * <p>
+ * {@code ORDER BY mood} becomes
+ * {@code ORDER BY CASE mood WHEN 'sad' THEN 0 WHEN 'ok' THEN 1 END}.
  *
  * @param labels the labels
  * @param past whether the values are from versions, and so may have labels that were

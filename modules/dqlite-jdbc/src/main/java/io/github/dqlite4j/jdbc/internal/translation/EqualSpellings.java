@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * Lets a literal or parameter find a boolean, a UUID, an IP address or a padded text that
  * a column holds in another spelling. The spellings are listed, so an index finds them
  * too.
+ * <p>
+ * {@code done = 'true'} becomes {@code done IN (1, 'true', 't', 'T', …)}.
  */
 final class EqualSpellings {
 

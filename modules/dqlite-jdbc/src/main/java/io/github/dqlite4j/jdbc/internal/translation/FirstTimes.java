@@ -13,6 +13,9 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
  * not quite that of the values if they have several spellings. But no time of the answer
  * is beyond the first n times of the index, so these give a bound for the rows that are
  * sorted.
+ * <p>
+ * The query gets {@code WHERE … likelihood(made <= (SELECT …), 0.008)}, whose subquery
+ * finds that bound.
  */
 final class FirstTimes {
 

@@ -44,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  * Translates one call of a function that SQLite lacks: an entry of the
  * {@link Signatures}, or a rule that needs the types or values of the arguments. With a
  * wrong number of arguments, it goes to the engine, which names it.
+ * <p>
+ * {@code left(name, 2)} becomes {@code substr(name, 1, 2)}.
  */
 final class ForeignCalls {
 

@@ -19,6 +19,10 @@ import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 /**
  * Finds the {@link IndexKey} of the expressions of one scope. An index whose entries may
  * be far from the values, such as one on {@code price / 4}, gives no key.
+ * <p>
+ * With an index on {@code round(price)}, the test {@code round(price) = 3} becomes
+ * {@code dqlite_round(price, …) … = '3' AND …}, followed by a range of SQLite's own
+ * {@code round(price)} around 3.
  */
 final class IndexedExpressions {
 

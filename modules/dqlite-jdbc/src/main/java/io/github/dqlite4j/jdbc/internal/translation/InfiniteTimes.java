@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Compares times with {@code 'infinity'} and {@code '-infinity'}, also as the last resort
  * of {@code coalesce}. Times are compared as texts that begin with a digit, which lie
  * between these two words.
+ * <p>
+ * {@code made < 'infinity'} becomes
+ * {@code dqlite_convert(made, 'wall', -1, NULL) < 'infinity'}.
  */
 final class InfiniteTimes {
 

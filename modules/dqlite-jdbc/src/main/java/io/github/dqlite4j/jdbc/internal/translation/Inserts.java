@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Translates the rows of an INSERT, and adds the defaults that the engine would store in
  * another form.
+ * <p>
+ * If {@code made} has the default {@code now()}, {@code INSERT INTO d (k) VALUES ('1')}
+ * becomes
+ * {@code INSERT INTO d (k, `made`) VALUES ('1', dqlite_convert(… dqlite_now() …))}.
  */
 final class Inserts {
 

@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Calculates with intervals. The engine has no such values, so one that is neither added
  * to a time, compared, sorted, selected nor taken apart is refused.
+ * <p>
+ * {@code made + interval '1 day'} becomes
+ * {@code … date(substr(…, 1, 10), '1 days') || substr(…, 11, 19) …}: the date moves, and
+ * the time of day keeps all its digits.
  */
 final class Intervals {
 

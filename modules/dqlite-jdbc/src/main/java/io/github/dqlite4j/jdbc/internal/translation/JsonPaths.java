@@ -20,6 +20,9 @@ import io.github.dqlite4j.jdbc.type.ColumnReader;
  * each item of an array, and {@code $[0]} of any other value is that value. So the driver
  * splits the path into steps, and a recursive query applies each to the items of what it
  * has found.
+ * <p>
+ * {@code jsonb_path_exists(doc, '$.a')} becomes
+ * {@code (SELECT … (WITH RECURSIVE dqlite_path(step, part) AS (…) …) …)}.
  */
 final class JsonPaths {
 

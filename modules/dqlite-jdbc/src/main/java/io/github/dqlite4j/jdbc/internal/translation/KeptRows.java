@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rows of a table of WITH that has run by itself. They return to the engine as one
  * parameter, a JSON array of rows, so that the SQL does not depend on their number.
+ * <p>
+ * After {@code WITH gone AS (DELETE … RETURNING id)}, {@code FROM gone} becomes
+ * {@code FROM (WITH dqlite_kept AS MATERIALIZED (SELECT … FROM json_each(?)) …)}, with a
+ * parameter such as {@code [[1]]}.
  */
 public final class KeptRows {
 

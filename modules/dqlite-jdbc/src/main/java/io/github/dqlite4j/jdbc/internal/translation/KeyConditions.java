@@ -21,6 +21,9 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
  * The conditions by which an index finds the rows for the comparisons of one conjunction.
+ * <p>
+ * For {@code lower(name) = 'ab'}, the condition is
+ * {@code lower(name) IN (SELECT … dqlite_spellings('ab', 'lower') …) OR …}.
  */
 final class KeyConditions {
 

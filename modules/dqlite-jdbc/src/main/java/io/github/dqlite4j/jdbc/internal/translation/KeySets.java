@@ -18,6 +18,10 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
  * The conditions by which an index finds the rows that are equal to any of many values.
+ * <p>
+ * For a timestamp, {@code made IN (SELECT …)} gets the condition
+ * {@code made IN (WITH dqlite_items(item) AS (…) SELECT dqlite_row.`made` FROM dqlite_items CROSS JOIN …)},
+ * which looks up the stored spellings of each item.
  */
 final class KeySets {
 

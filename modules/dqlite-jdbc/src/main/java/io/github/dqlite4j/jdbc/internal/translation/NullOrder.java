@@ -10,6 +10,8 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 /**
  * Sorts NULL above all values, as PostgreSQL does. The engine reads an index in that
  * order only for the first term that varies, so a term that can't be NULL is left alone.
+ * <p>
+ * {@code ORDER BY qty} becomes {@code ORDER BY qty NULLS LAST}.
  */
 final class NullOrder {
 

@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * In PostgreSQL a write does not see its own changes. The engine changes one row after
  * the other, and each step sees those before it.
+ * <p>
+ * So {@code UPDATE t SET qty = (SELECT max(qty) FROM t x WHERE x.id < t.id)} gets
+ * {@code FROM (SELECT NULL AS dqlite_dual)}. With a FROM, SQLite calculates all rows
+ * before it changes one.
  */
 final class OwnChanges {
 

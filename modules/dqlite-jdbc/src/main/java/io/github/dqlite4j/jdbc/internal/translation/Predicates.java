@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Translates comparisons, BETWEEN, IN and LIKE, also of rows.
+ * <p>
+ * SQLite's LIKE ignores case. So with {@code strict}, {@code name LIKE 'a%'} becomes
+ * {@code (name) GLOB 'a*'}.
  */
 final class Predicates {
 

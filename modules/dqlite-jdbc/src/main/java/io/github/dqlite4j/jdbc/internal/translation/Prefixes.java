@@ -13,6 +13,9 @@ import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
 /**
  * Lets an index find the texts that begin like a pattern. The engine does that itself
  * only for a column, and a pattern that is neither calculated nor blind to case.
+ * <p>
+ * {@code lower(name) LIKE 'ab%'} becomes
+ * {@code (dqlite_lower(name)) GLOB 'ab*' AND (likelihood(lower(name) >= …) …)}.
  */
 final class Prefixes {
 

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the expressions of other databases as calls and lists.
+ * <p>
+ * {@code a::int} becomes {@code pg_cast(a, 'int')}, and {@code ARRAY[1, 2]} becomes
+ * {@code pg_array(1, 2)}. Later rules translate these calls.
  */
 final class RespelledExpressions {
 

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the parts of queries that only other databases have.
+ * <p>
+ * {@code FROM (VALUES (1)) v(n)} becomes
+ * {@code FROM (WITH dqlite_named(`n`) AS (VALUES (1)) SELECT * FROM dqlite_named) …}.
  */
 final class RespelledQueries {
 

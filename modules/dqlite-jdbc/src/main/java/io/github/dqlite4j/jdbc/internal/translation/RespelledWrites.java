@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the clauses of INSERT, UPDATE and DELETE that only other databases have.
+ * <p>
+ * {@code DELETE FROM u USING t WHERE t.id = u.t_id} becomes
+ * {@code DELETE FROM u WHERE EXISTS (SELECT 1 FROM t WHERE t.id = u.t_id)}.
  */
 final class RespelledWrites {
 

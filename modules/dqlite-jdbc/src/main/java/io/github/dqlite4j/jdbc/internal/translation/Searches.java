@@ -22,6 +22,9 @@ import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
  * answer. Such a condition holds for all rows that pass its test, and the test stays, so
  * the rows are the same. It may turn NULL into false, which only a filter does not
  * notice.
+ * <p>
+ * With an index on {@code lower(name)}, the test {@code lower(name) = 'ab'} becomes
+ * {@code dqlite_lower(name) = 'ab' AND (lower(name) IN (…) OR …)}.
  */
 final class Searches {
 

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Turns the calls of sequences in one statement into parameters, because the engine has
  * no sequences. Where each row needs a value, the rows are counted first, and then
  * numbered.
+ * <p>
+ * {@code VALUES (nextval('s'), 1)} becomes {@code VALUES (… ? …, 1)}, and the driver
+ * binds the next value.
  */
 final class SequenceCalls {
 

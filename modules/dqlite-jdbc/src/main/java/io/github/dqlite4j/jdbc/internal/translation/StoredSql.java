@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * Translates the expressions that a schema keeps. The result has only the functions that
  * any SQLite has. Most that have no spelling of another database stay as they are, and
  * are only checked for a {@link #doubt()}.
+ * <p>
+ * For a {@code NUMERIC(9,2)}, {@code GENERATED ALWAYS AS (p * 2)} becomes
+ * {@code GENERATED ALWAYS AS (round((p) * (2), 2))}.
  */
 final class StoredSql {
 

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Values as text, parts of JSON, and patterns.
+ * <p>
+ * For a {@code NUMERIC(9,2)}, {@code 'EUR ' || price} becomes
+ * {@code 'EUR ' || dqlite_decimal(price, 2)}, which writes 1.50 and not 1.5.
  */
 final class Texts {
 

@@ -21,6 +21,9 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
 /**
  * Lets a write set the columns of {@linkplain TimeTrigger time triggers} itself.
+ * <p>
+ * If a trigger sets {@code made} to {@code now()}, {@code UPDATE d SET n = 1} becomes
+ * {@code UPDATE d SET n = 1, `made` = dqlite_convert(dqlite_now(), …)}.
  */
 final class TimeColumns {
 

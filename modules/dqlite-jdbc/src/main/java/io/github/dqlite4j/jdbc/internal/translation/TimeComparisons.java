@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares times by their value, although they are stored in several spellings. Both
  * sides get one spelling, and a range of spellings lets an index find the rows.
+ * <p>
+ * {@code made > '2026-03-01 10:00'} becomes
+ * {@code dqlite_convert(made, 'wall', -1, NULL) > '2026-03-01 10:00:00.000000000'}.
  */
 final class TimeComparisons {
 

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the spellings of dates and times that PostgreSQL accepts in a literal. The month
  * comes first, unless the year does or the month has a name.
+ * <p>
+ * {@code DATE 'March 9, 2024'} becomes {@code '2024-03-09'}.
  */
 final class TimeLiterals {
 

@@ -12,6 +12,9 @@ import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 
 /**
  * The current time, and conversions between the forms of times.
+ * <p>
+ * With {@code strict}, {@code now()} becomes {@code coalesce(?, dqlite_now())}, whose
+ * parameter is the time of the transaction.
  */
 final class TimeSql {
 

@@ -13,6 +13,9 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
  * Lets a literal such as {@code '2024/03/09'} or {@code '20240309'} find the rows in
  * which an earlier release has stored it unconverted, the second one as a number. Only a
  * comparison with such a literal pays for that.
+ * <p>
+ * In {@code due = '2024/03/09'}, the column becomes
+ * {@code CASE due WHEN '2024/03/09' THEN '2024-03-09' ELSE due END}.
  */
 final class UnconvertedDates {
 

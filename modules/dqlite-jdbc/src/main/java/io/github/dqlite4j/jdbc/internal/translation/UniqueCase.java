@@ -23,6 +23,10 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
 /**
  * Extends a unique index on {@code lower} or {@code upper} of a column beyond ASCII. A
  * write first looks for a row that the index does not take for equal, although it is.
+ * <p>
+ * In an INSERT, the value {@code 'Ä'} becomes
+ * {@code CASE WHEN EXISTS (SELECT … dqlite_spellings(…) …) … END}, which finds a stored
+ * {@code 'ä'}.
  */
 final class UniqueCase {
 
