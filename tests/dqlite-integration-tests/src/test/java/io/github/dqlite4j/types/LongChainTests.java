@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.IntFunction;
 
 import io.github.dqlite4j.testing.Nodes;
 import io.github.dqlite4j.testing.Sql;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Chains of queries and nested calls whose rules repeat an operand do not double with
@@ -104,6 +106,23 @@ class LongChainTests {
 		assertThat(Sql.rows(url, "select lpad(max(" + name + "), count(*) + 3, '-') from v0")).containsExactly("-*cde");
 		assertThat(Sql.rows(url, "select lpad(" + name + ", row_number() over (order by id) + 4, '-') from v0"))
 			.containsExactly("-**ab", "--*cde");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = ';', textBlock = """
+			(select; ); 40; 190
+			(select max(; ) from v0); 30; 100
+			(select 1 where 1 in (select; )); 20; 50
+			abs(; ); 390; 410
+			''; union select 1; 499; 500
+			""")
+	void nestingIsAnsweredOrTooComplex(String before, String behind, int answered, int refused) throws SQLException {
+		IntFunction<String> query = (levels) -> "select " + (before + " ").repeat(levels) + 1
+				+ (" " + behind).repeat(levels);
+		assertThat(Sql.rows(url, query.apply(answered))).containsExactly("1");
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> Sql.rows(url, query.apply(refused)))
+			.withMessageContaining("too complex")
+			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("54001"));
 	}
 
 	private static String nested(String step, String start) {

@@ -23,6 +23,7 @@ import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
 import io.github.dqlite4j.client.net.UnsentException;
 import io.github.dqlite4j.client.tls.TlsException;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -109,6 +110,13 @@ public final class SqlExceptions {
 	 */
 	private static final Pattern STATED = Pattern.compile("\\[([0-9A-Z]{5})] ");
 
+	/**
+	 * SQLite's limits on nesting. It adds up the depths of nested subqueries, so they
+	 * reach one long before the limit of the driver's parser.
+	 */
+	private static final Pattern TOO_COMPLEX = Pattern.compile(
+			"Expression tree is too large|Recursion limit|parser stack overflow|too many terms in compound SELECT");
+
 	private SqlExceptions() {
 	}
 
@@ -161,6 +169,10 @@ public final class SqlExceptions {
 		Matcher stated = STATED.matcher(message);
 		if (stated.lookingAt()) {
 			return ofState(message.substring(stated.end()), stated.group(1), code);
+		}
+		if (TOO_COMPLEX.matcher(message).lookingAt()) {
+			return new SQLSyntaxErrorException(message + ". The statement is too complex: divide it",
+					SqlState.STATEMENT_TOO_COMPLEX, code);
 		}
 		for (Map.Entry<String, String> error : DATA_ERRORS.entrySet()) {
 			if (message.startsWith(error.getKey())) {
