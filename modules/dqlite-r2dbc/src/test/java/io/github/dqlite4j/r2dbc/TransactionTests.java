@@ -68,6 +68,15 @@ class TransactionTests {
 	}
 
 	@Test
+	void advisoryLockIsHeldUntilTheCommit() throws SQLException {
+		await(this.connection.beginTransaction());
+		await(query(this.connection, "select pg_advisory_xact_lock(1)"));
+		assertThat(this.database.isLocked()).isTrue();
+		await(this.connection.commitTransaction());
+		assertThat(this.database.isLocked()).isFalse();
+	}
+
+	@Test
 	void errorAbortsTheTransactionUpToASavepoint() throws SQLException {
 		String url = this.database.url();
 		Connection aborting = this.database.connect(url + (url.contains("?") ? "&" : "?") + "abortOnError=true");

@@ -57,6 +57,7 @@ class RefusedReplayTests extends ReplayCluster {
 	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
 			LOCK             | SELECT n FROM counter FOR UPDATE
 			LOCK             | SELECT n FROM counter FOR SHARE
+			LOCK             | SELECT pg_advisory_xact_lock(1)
 			LOCK             | LOCK TABLE counter
 			LOCK             | BEGIN IMMEDIATE
 			DDL              | CREATE INDEX names ON part (name)

@@ -124,6 +124,17 @@ final class Beginning {
 		}
 	}
 
+	/**
+	 * Take the write lock in a transaction that has begun, and may have only a snapshot.
+	 * Like a first write, this fails if another one has committed since.
+	 */
+	void lockSnapshot(Deadline deadline) throws SQLException {
+		this.retry.run(false, deadline, (session) -> {
+			lockInside(session, this.sessions.exchangeDeadline(deadline));
+			return true;
+		});
+	}
+
 	void sendSavepoints(Deadline deadline) throws SQLException {
 		for (String name : this.transaction.earlySavepoints().take()) {
 			SqlStatement savepoint = SqlParser.parse("SAVEPOINT " + Quoting.name(name)).get(0);
@@ -152,17 +163,25 @@ final class Beginning {
 	private static void lockAfterSavepoint(Session session, Deadline deadline) throws IOException, EngineException {
 		session.beginWithNext(Recording.START);
 		try {
-			session.execute(LOCK, Parameters.NONE, deadline);
+			lockInside(session, deadline);
 		}
 		catch (EngineException ex) {
-			if (session.isInTransaction() && ex.kind() == FailureKind.STATEMENT
-					&& String.valueOf(ex.getMessage()).contains("within a transaction")) {
-				return;
-			}
 			if (session.isInTransaction() && !ex.kind().endsSession()) {
 				rollBack(session, ex, deadline);
 			}
 			throw ex;
+		}
+	}
+
+	private static void lockInside(Session session, Deadline deadline) throws IOException, EngineException {
+		try {
+			session.execute(LOCK, Parameters.NONE, deadline);
+		}
+		catch (EngineException ex) {
+			if (!session.isInTransaction() || ex.kind() != FailureKind.STATEMENT
+					|| !String.valueOf(ex.getMessage()).contains("within a transaction")) {
+				throw ex;
+			}
 		}
 	}
 

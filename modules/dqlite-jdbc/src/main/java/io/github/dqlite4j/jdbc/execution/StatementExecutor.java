@@ -196,6 +196,9 @@ public final class StatementExecutor {
 		if (statement.kind() == StatementKind.RETURNING) {
 			return returning(statement, parameters, deadline, deadlines);
 		}
+		if (statement.has(SqlStatement.Trait.ADVISORY_LOCK) && this.transaction.isBegun()) {
+			this.beginning.lockSnapshot(deadline);
+		}
 		if (this.transaction.hasPermit()) {
 			this.beginning.send(deadline);
 		}

@@ -93,6 +93,14 @@ public final class SqlParser {
 	}
 
 	/**
+	 * Return whether a function takes an advisory lock until its transaction ends.
+	 */
+	public static boolean isAdvisoryLock(String function) {
+		return function.equalsIgnoreCase("pg_advisory_xact_lock")
+				|| function.equalsIgnoreCase("pg_advisory_xact_lock_shared");
+	}
+
+	/**
 	 * Parse a text.
 	 * @param sql the text
 	 * @return the statements in order; empty if there are none
@@ -302,6 +310,9 @@ public final class SqlParser {
 						addTrait(SqlStatement.Trait.ASKS_CONNECTION,
 								CONNECTION_FUNCTIONS.contains(this.previous.name().toUpperCase(Locale.ROOT)));
 						addTrait(SqlStatement.Trait.OPTIMIZES, this.previous.is("OPTIMIZE"));
+						boolean locks = isAdvisoryLock(this.previous.name());
+						addTrait(SqlStatement.Trait.ADVISORY_LOCK, locks);
+						addTrait(SqlStatement.Trait.LOCKS_ROWS, locks);
 					}
 					if (this.depth == 0 && this.mainVerb == null && isBehind(')') && this.words.indexOf("WITH") == 0) {
 						this.mainVerb = "SELECT";

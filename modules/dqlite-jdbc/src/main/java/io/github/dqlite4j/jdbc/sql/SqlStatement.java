@@ -116,6 +116,12 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 		LOCKS_ROWS,
 
 		/**
+		 * Calls {@code pg_advisory_xact_lock}, for which the write lock stands in. Such a
+		 * statement also has {@link #LOCKS_ROWS}.
+		 */
+		ADVISORY_LOCK,
+
+		/**
 		 * Has an INSERT, UPDATE or DELETE as a table of its WITH, which the driver runs
 		 * in steps.
 		 */

@@ -278,9 +278,9 @@ public final class Runner {
 		if (QueryPlan.isAskedBy(statement)) {
 			return QueryPlan.run(this, statement, call);
 		}
-		SqlStatement chosenPath = this.schemas.setConfig(statement, call);
-		if (chosenPath != null) {
-			return translateAndSend(chosenPath, call);
+		Result setting = SetConfig.run(this, statement, call);
+		if (setting != null) {
+			return setting;
 		}
 		if (this.schemas.concerns(statement) && this.schemas.run(statement, call)) {
 			return Result.NO_CHANGES;
@@ -313,11 +313,13 @@ public final class Runner {
 
 	/**
 	 * The rows of a write can't change between their count for a sequence and the write.
-	 * Values that a failed execution has taken are skipped.
+	 * Values that a failed execution has taken are skipped. An advisory lock waits for
+	 * its holder in auto-commit mode too.
 	 */
 	Result bindAndSend(Translations.Translated translated, Call call) throws SQLException {
 		SequenceValues values = this.sequences.values();
-		if (translated.statement().kind().writes() && translated.translation().generation().asksDatabase()) {
+		if (translated.statement().kind().writes() && translated.translation().generation().asksDatabase()
+				|| translated.statement().has(SqlStatement.Trait.ADVISORY_LOCK)) {
 			return Atomically.writing(this.executor, translated.statement(), call.deadline(),
 					() -> send(translated, values.bind(translated, call.arguments(), call.deadline()), call));
 		}

@@ -19,13 +19,11 @@ import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
-import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
 import org.jspecify.annotations.Nullable;
 
@@ -291,31 +289,6 @@ public final class SchemaScope {
 				this.runner.dispatch(SqlParser.parse(drop).get(0), call);
 			}
 		}
-	}
-
-	/**
-	 * Set the path for {@code SELECT set_config('search_path', 'shop', false)}.
-	 * @return the query for its result, or {@code null} for any other statement
-	 */
-	@Nullable SqlStatement setConfig(SqlStatement statement, Call call) throws SQLException {
-		if (statement.words().indexOf("SET_CONFIG") != 1) {
-			return null;
-		}
-		SqlTokens tokens = new SqlTokens(statement.sql());
-		List<String> items = (tokens.skip("SELECT", "SET_CONFIG") && tokens.is('(')) ? tokens.takeItems() : List.of();
-		if (items.size() != 3 || !tokens.isAtEnd() || !items.get(0).equalsIgnoreCase("'search_path'")
-				|| !items.get(2).matches("(?i)true|false")) {
-			return null;
-		}
-		Object value = (items.get(1).equals("?") && call.arguments().length == 1) ? call.arguments()[0]
-				: (StatementParser.expression(items.get(1)) instanceof Expression.Literal literal) ? literal.value()
-						: null;
-		if (!(value instanceof String names)) {
-			return null;
-		}
-		set(Stream.of(names.split(",")).map((name) -> name.strip().replace("\"", "")).toList(),
-				items.get(2).equalsIgnoreCase("true"), call.deadline());
-		return statement.withSql("SELECT " + items.get(1) + " AS set_config");
 	}
 
 	/**

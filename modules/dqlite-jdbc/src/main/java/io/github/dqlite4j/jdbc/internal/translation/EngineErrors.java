@@ -47,7 +47,9 @@ public final class EngineErrors {
 					no such function: (rollup|cube|grouping)\\b => write a query for each grouping, and connect them with UNION ALL
 					no such function: row(_to_json)?\\b => write (a, b) in a comparison, and json_object('a', a) for a value
 					no such function: (stddev|var_|variance|covar_|corr\\b|regr_) => calculate it from count, sum(x) and sum(x * x)
-					no such function: pg_(try_)?advisory => SELECT … FOR UPDATE locks the database against other writers until the transaction ends
+					no such function: pg_try_advisory => all keys share the write lock, so none can be tested: wait with pg_advisory_xact_lock and then check whether the work is done, or use @LeaderOnly
+					no such function: pg_advisory => a lock ends with its transaction: run SELECT pg_advisory_xact_lock(key) in one, or use @LeaderOnly
+					no such function: set_config => select it alone, with literals or parameters, or write SET
 					no such function: (int[248]|float[48]|text|bool|numeric|timestamptz|interval|to_number)\\b => write a cast: value::type
 					no such (function|table: regexp_) => use one of docs/functions.md, or calculate in the application
 					wrong number of arguments => the function has other forms than in PostgreSQL: see docs/functions.md

@@ -23,6 +23,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.IpAddresses;
+import io.github.dqlite4j.jdbc.sql.SqlParser;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -382,6 +383,10 @@ final class Expressions {
 	private Value call(Expression.Call call) throws SQLException {
 		if (ForeignClause.Members.isFunction(call.name())) {
 			return this.scope.selected(call);
+		}
+		if (SqlParser.isAdvisoryLock(call.name()) && !this.context.isDefinition() && !this.scope.isInView()) {
+			// the statement takes the write lock, which covers all keys
+			return Value.of("''", Kind.TEXT);
 		}
 		if (call.name().equals("PG_CAST") && call.arguments().size() == 2
 				&& call.arguments().get(1) instanceof Expression.Literal type) {
