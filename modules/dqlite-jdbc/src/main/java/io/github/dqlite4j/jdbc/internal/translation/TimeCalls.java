@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.functions.CalendarSql;
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
@@ -23,6 +22,7 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The functions of dates and times that SQLite lacks.
@@ -32,6 +32,9 @@ final class TimeCalls {
 	private static final Set<String> UTC = Set.of("UTC", "GMT", "Z", "ETC/UTC", "ETC/GMT");
 
 	private static final int MICROSECONDS = 6;
+
+	private static final List<String> TRUNCATED_UNITS = List.of("year", "quarter", "month", "week", "day", "hour",
+			"minute", "second", "millisecond", "microsecond");
 
 	private final Context context;
 
@@ -168,7 +171,25 @@ final class TimeCalls {
 	}
 
 	Value truncate() throws SQLException {
-		String unit = unit();
+		return (this.arguments.get(0).text() != null) ? truncate(unit()) : truncateToAnyUnit();
+	}
+
+	/**
+	 * {@code date_trunc(?, at)} becomes {@code CASE ? WHEN 'year' THEN … END}, so one
+	 * translation serves all executions.
+	 */
+	private Value truncateToAnyUnit() throws SQLException {
+		StringBuilder sql = new StringBuilder(
+				"CASE ifnull(rtrim(lower(" + this.arguments.get(0).sql() + "), 's'), 0) WHEN 0 THEN NULL");
+		for (String unit : TRUNCATED_UNITS) {
+			sql.append(" WHEN '").append(unit).append("' THEN ").append(truncate(unit).sql());
+		}
+		String failure = this.context.failure(SqlState.INVALID_PARAMETER_VALUE,
+				"date_trunc got an unknown unit. Use one of " + String.join(", ", TRUNCATED_UNITS));
+		return truncate("day").like(sql + " ELSE " + failure + " END");
+	}
+
+	private Value truncate(String unit) throws SQLException {
 		Value time = precise(this.context, this.arguments.get(1));
 		String wall = wall(this.context, time);
 		String sql = required(time.is(Kind.TIME) ? null : CalendarSql.truncated(wall, unit), unit);
