@@ -1,12 +1,12 @@
 package io.github.dqlite4j.jdbc.sql;
 
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-
-import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.text.Strings;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Splits SQL text into tokens by the rules of SQLite, and also reads the
@@ -21,6 +21,13 @@ public final class SqlTokenizer {
 	 * One symbol, because its bracket would otherwise begin a quoted name.
 	 */
 	private static final String ARRAY = "ARRAY[";
+
+	/**
+	 * Blanks may precede the bracket. But {@code array [my list]} is a column with an
+	 * alias or a type in SQLite.
+	 */
+	private static final Pattern ARRAY_START = Pattern
+		.compile("(?i)ARRAY(\\[|\\s++\\[(?!(?!(true|false|null)])[\\p{L}_][\\p{L}\\w ]*+]))");
 
 	/**
 	 * The operators {@code ?}, {@code ?|} and {@code ?&} of JSON, before what can't
@@ -182,8 +189,7 @@ public final class SqlTokenizer {
 			}
 			return SqlToken.Type.NUMBER;
 		}
-		if ((c == 'a' || c == 'A') && this.sql.regionMatches(true, this.position, ARRAY, 0, ARRAY.length())) {
-			this.position += ARRAY.length();
+		if ((c == 'a' || c == 'A') && skipArray()) {
 			return SqlToken.Type.SYMBOL;
 		}
 		if (isWordPart(c)) {
@@ -191,6 +197,22 @@ public final class SqlTokenizer {
 			return SqlToken.Type.WORD;
 		}
 		return symbol();
+	}
+
+	private boolean skipArray() {
+		int start = this.position;
+		if (!this.sql.regionMatches(true, start, ARRAY, 0, ARRAY.length() - 1)) {
+			return false;
+		}
+		Matcher array = ARRAY_START.matcher(this.sql).region(start, this.sql.length());
+		if (!array.lookingAt()) {
+			return false;
+		}
+		this.position = array.end();
+		if (this.position - start > ARRAY.length()) {
+			replace(start, ARRAY);
+		}
+		return true;
 	}
 
 	private boolean isSignOfExponent() {

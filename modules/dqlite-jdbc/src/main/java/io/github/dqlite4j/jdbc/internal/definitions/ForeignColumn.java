@@ -106,8 +106,7 @@ final class ForeignColumn {
 	}
 
 	private String storedType() throws SQLException {
-		// without a size, SQLite has always accepted the word ARRAY, and stored any value
-		if (this.type.array() && (this.type.irregular() || !this.type.name().endsWith(" ARRAY"))) {
+		if (isArray()) {
 			return arrayType();
 		}
 		String ofSerial = this.type.ofSerial();
@@ -126,6 +125,19 @@ final class ForeignColumn {
 			this.added.add("CHECK (" + Quoting.identifier(this.name) + " >= 0)");
 		}
 		return plainType();
+	}
+
+	/**
+	 * SQLite accepts {@code text array} as the name of a type, and stores any value. That
+	 * stays so without {@code strict}, and for elements that an array can't have.
+	 */
+	private boolean isArray() {
+		String words = this.type.name();
+		if (this.type.irregular() || !words.endsWith(" ARRAY")) {
+			return this.type.array();
+		}
+		return ArrayType.ofElements(words.substring(0, words.lastIndexOf(' '))) != null
+				&& this.table.surroundings().isStrict();
 	}
 
 	private String arrayType() throws SQLException {

@@ -65,7 +65,10 @@ public record ArrayType(ElementType element, String size) {
 		return declaration.startsWith(PREFIX) ? ofElements(declaration.substring(PREFIX.length())) : null;
 	}
 
-	private static @Nullable ArrayType ofElements(String type) {
+	/**
+	 * Return the array of a type in upper case, or {@code null} if there is none.
+	 */
+	public static @Nullable ArrayType ofElements(String type) {
 		Matcher sizes = SIZE.matcher(type);
 		String size = sizes.find() ? sizes.group().replace(" ", "") : "";
 		ElementType element = ElementType.named(sizes.replaceFirst(" ").replaceAll(" ++", " ").strip());

@@ -62,12 +62,25 @@ final class TypeParser {
 				array |= brackets;
 				irregular |= !arguments.isEmpty();
 				words.add(this.cursor.take());
+				if (brackets && this.cursor.previous().text().endsWith("[")) {
+					skipBound();
+				}
 			}
 			else {
 				break;
 			}
 		}
 		return new TypeName(this.cursor.since(start), words, arguments, array, irregular);
+	}
+
+	/**
+	 * Skip the rest of {@code ARRAY[3]}.
+	 */
+	private void skipBound() {
+		if (this.cursor.is(0, SqlToken.Type.NUMBER)) {
+			this.cursor.take();
+		}
+		this.cursor.skip(']');
 	}
 
 	/**
@@ -101,7 +114,8 @@ final class TypeParser {
 		}
 		List<Place> arguments = this.cursor.takeItems();
 		boolean zoned = takeWords(words, "WITH", "TIME", "ZONE") || takeWords(words, "WITHOUT", "TIME", "ZONE");
-		boolean array = this.cursor.is(0, SqlToken.Type.QUOTED_NAME) && this.cursor.token().text().startsWith("[");
+		boolean array = this.cursor.is(0, SqlToken.Type.QUOTED_NAME) && this.cursor.token().text().startsWith("[")
+				|| this.cursor.is(0, "ARRAY");
 		if (array) {
 			words.add(this.cursor.take());
 		}

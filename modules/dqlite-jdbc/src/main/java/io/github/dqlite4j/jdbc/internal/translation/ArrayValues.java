@@ -67,6 +67,19 @@ final class ArrayValues {
 		}
 	}
 
+	/**
+	 * Return a text that sorts as an array of integers does: element by element, with
+	 * NULL last. Each element becomes its sign and 16 hex digits, so <code>{1,10}</code>
+	 * follows <code>{1,9}</code>.
+	 */
+	static String sortKey(Value array) throws SQLException {
+		if (type(array).elements().kind() != Kind.INTEGER) {
+			throw refusal("Sorting by an array of anything but integers");
+		}
+		return ArrayOperations.overElements(array, "NULL",
+				"SELECT ifnull(group_concat(ifnull(atom >= 0, 2) || printf('%016x', atom), ''), '') FROM json_each(dqlite_left)");
+	}
+
 	static ArrayType type(Value value) throws SQLException {
 		ArrayType type = value.type().array();
 		if (type == null) {
@@ -190,7 +203,7 @@ final class ArrayValues {
 		Kind target = type.elements().kind();
 		Kind source = value.is(Kind.ARRAY) ? type(value).elements().kind() : Kind.UNKNOWN;
 		if (value.column() == null && context.hasFunctions()
-				&& (source == Kind.TEXT && (target == source || target == Kind.UUID)
+				&& (source == Kind.TEXT && (target == source || target == Kind.UUID || target == Kind.INTEGER)
 						|| source == Kind.INTEGER && target == source)) {
 			Value element = element(type(value), "atom");
 			String checked = context

@@ -191,7 +191,9 @@ final class Comparisons {
 	 * tell apart
 	 */
 	static String order(Context context, Value value, boolean last) throws SQLException {
-		ArrayValues.refuse(value, "Sorting by");
+		if (value.is(Kind.ARRAY)) {
+			return ArrayValues.sortKey(value);
+		}
 		EnumOrder labels = EnumOrder.forSorting(value);
 		if (labels != null) {
 			return labels.position(value.sql());

@@ -58,7 +58,9 @@ final class Statements {
 			Rows rows = Rows.of(this.context, table.query(), this.outermost);
 			this.context.runAs(TableCopy.of(this.context, table, rows));
 			this.text.put(table.query().place(), rows.write((index, value) -> {
-				ArrayValues.refuse(value, "CREATE TABLE … AS with");
+				if (this.context.copy() == null) {
+					ArrayValues.refuse(value, "This form of CREATE TABLE … AS with");
+				}
 				return DecimalSql.loose(this.context, value);
 			}));
 		}

@@ -91,6 +91,9 @@ public record TableCopy(String schema, String name, String definition, int query
 
 	private static StoredType type(Context context, Value value, @Nullable Expression expression) throws SQLException {
 		Table.Column column = value.column();
+		if (value.is(Kind.ARRAY)) {
+			return StoredType.of(ArrayValues.type(value).declaration());
+		}
 		String cast = (expression != null) ? Labels.castType(expression) : null;
 		if (cast != null && value.is(Kind.DECIMAL) && SqlType.declared(cast).scale() >= 0) {
 			return StoredType.of(cast);
