@@ -77,8 +77,11 @@ class ArchitectureTests {
 					"protocol jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.values jdbc.internal.syntax"),
 			Map.entry("jdbc.internal.functions",
 					"protocol jdbc.type jdbc.sql jdbc.internal.text jdbc.internal.syntax jdbc.internal.schema"),
-			Map.entry("jdbc.internal.translation",
+			Map.entry("jdbc.internal.analysis",
 					"jdbc.internal.schema jdbc.internal.functions jdbc.type jdbc.sql jdbc.internal.text "
+							+ "jdbc.internal.values jdbc.internal.syntax"),
+			Map.entry("jdbc.internal.translation",
+					"jdbc.internal.analysis jdbc.internal.schema jdbc.internal.functions jdbc.type jdbc.sql jdbc.internal.text "
 							+ "jdbc.internal.values jdbc.internal.syntax"),
 
 			Map.entry("jdbc.internal", ""), Map.entry("internal.catalog", "jdbc.internal.text"),

@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc.internal.schema;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -54,6 +55,8 @@ public final class Table {
 	private final List<TimeTrigger> timeTriggers = new ArrayList<>();
 
 	private final SpellingUses spellingUses;
+
+	private final Map<String, String> collations = new HashMap<>();
 
 	private @Nullable String rowidAlias;
 
@@ -214,6 +217,12 @@ public final class Table {
 			}
 		}
 		boolean key = primary.stream().anyMatch(column.name()::equalsIgnoreCase);
+		for (Constraint clause : column.constraints()) {
+			if (clause.kind() == Constraint.Kind.COLLATE) {
+				List<SqlToken> words = SqlTokens.all(clause.main().text());
+				this.collations.put(column.name(), words.get(words.size() - 1).name());
+			}
+		}
 		Expression expression = column.defaultValue();
 		String value = (expression != null) ? expression.place().text() : null;
 		return new Column(this.name, column.name(), column.declaredType(), type(column, rowid),
@@ -279,6 +288,13 @@ public final class Table {
 	}
 
 	/**
+	 * Return the name of the collation that a column declares, or {@code null}.
+	 */
+	public @Nullable String collation(Column column) {
+		return this.collations.get(column.name());
+	}
+
+	/**
 	 * Find a column by its name, in any case.
 	 */
 	public @Nullable Column column(String columnName) {
@@ -323,9 +339,7 @@ public final class Table {
 	 */
 	public boolean isSortedBy(String term, Column column) {
 		String wanted = signature(term);
-		boolean collated = this.definition.columns()
-			.stream()
-			.anyMatch((each) -> each.name().equals(column.name()) && each.has(Constraint.Kind.COLLATE));
+		boolean collated = collation(column) != null;
 		Stream<String> ofKeys = this.definition.keys()
 			.stream()
 			.filter((key) -> !key.columns().isEmpty() && !signature(key.place().text()).contains(" COLLATE "))

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An expression. Operators and the names of functions are in upper case.
@@ -123,6 +123,16 @@ public sealed interface Expression permits Expression.Literal, Expression.Parame
 	 * A sign, NOT, a test for NULL, a collation, or IN with the name of a table.
 	 */
 	record Unary(Place place, String operator, Expression operand) implements Expression {
+
+		/**
+		 * Return the name behind COLLATE, without quotes.
+		 */
+		public String collation() {
+			List<SqlToken> words = SqlTokens
+				.all(this.place.sql().substring(this.operand.place().end(), this.place.end()));
+			return words.get(words.size() - 1).name();
+		}
+
 	}
 
 	/**

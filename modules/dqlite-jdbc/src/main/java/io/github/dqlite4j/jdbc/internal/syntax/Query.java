@@ -53,6 +53,14 @@ public record Query(Place place, List<CommonTable> with, List<Part> parts, List<
 	}
 
 	/**
+	 * Return the result column that a term such as {@code 2} names, from 0, or -1.
+	 */
+	public static int position(Expression term) {
+		return (term instanceof Expression.Literal literal && literal.kind() == Expression.Literal.Kind.NUMBER
+				&& literal.value().matches("\\d{1,4}")) ? Integer.parseInt(literal.value()) - 1 : -1;
+	}
+
+	/**
 	 * A SELECT or VALUES.
 	 */
 	public sealed interface Part {
@@ -94,6 +102,18 @@ public record Query(Place place, List<CommonTable> with, List<Part> parts, List<
 	 * says RECURSIVE.
 	 */
 	public record CommonTable(String name, List<String> columns, Query query, boolean recursive) {
+
+		/**
+		 * Return whether a FROM of its query names it.
+		 */
+		public boolean readsItself() {
+			return this.query.parts()
+				.stream()
+				.anyMatch((part) -> part instanceof Select select && select.from()
+					.tables()
+					.anyMatch((source) -> source.schema() == null && source.name().equalsIgnoreCase(this.name)));
+		}
+
 	}
 
 	/**
@@ -125,6 +145,13 @@ public record Query(Place place, List<CommonTable> with, List<Part> parts, List<
 	 */
 	public record Source(Place place, @Nullable String schema, String name, @Nullable String alias,
 			@Nullable List<Expression> arguments, @Nullable Query query, @Nullable From nested, Join join) {
+
+		/**
+		 * Return the name by which expressions refer to it.
+		 */
+		public String aliasOrName() {
+			return (this.alias != null) ? this.alias : this.name;
+		}
 
 		Source joined(Join how) {
 			return new Source(this.place, this.schema, this.name, this.alias, this.arguments, this.query, this.nested,

@@ -7,10 +7,11 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
+import io.github.dqlite4j.jdbc.internal.analysis.Environment;
 import io.github.dqlite4j.jdbc.internal.schema.OtherSpellings;
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -67,6 +68,10 @@ final class Context {
 
 	private final SequenceCalls sequences;
 
+	private final Environment environment;
+
+	private final Analysis analysis;
+
 	private @Nullable Doubt firstDoubt;
 
 	private @Nullable String clockSlot;
@@ -100,11 +105,17 @@ final class Context {
 		this.arguments = arguments;
 		this.translator = translator;
 		this.kinds = kinds;
+		this.environment = new StatementEnvironment(this, translator.catalog(), kinds);
+		this.analysis = new Analysis(this.environment);
 		this.sequences = new SequenceCalls(this, kinds.length);
 		this.usedKinds = new Kind[kinds.length];
 		for (int number = 1; number <= kinds.length; number++) {
 			this.slots.add(new Slot(number, null, null));
 		}
+	}
+
+	Analysis analysis() {
+		return this.analysis;
 	}
 
 	Target target() {
@@ -228,9 +239,7 @@ final class Context {
 	}
 
 	@Nullable Table table(@Nullable String schema, String name) throws SQLException {
-		String lower = name.toLowerCase(Locale.ROOT);
-		boolean builtIn = lower.startsWith("sqlite_") || lower.startsWith("pragma_");
-		Table table = builtIn ? null : this.translator.catalog().table(schema, name);
+		Table table = this.environment.find(schema, name);
 		if (table != null && !isStored()) {
 			if (this.indexedExpressions.addAll(table.indexedExpressions())) {
 				table.indexes()

@@ -47,6 +47,10 @@ public final class EarlierParts {
 		return !this.last;
 	}
 
+	@Nullable KeptRows results(Query.Source source, boolean inView) {
+		return (source.schema() == null && !inView) ? this.results.get(source.name()) : null;
+	}
+
 	void returns(Relation columns) {
 		this.own = columns;
 	}
@@ -67,7 +71,7 @@ public final class EarlierParts {
 	@Nullable Relation replace(Context context, Splice text, Query.Source source, Scope scope) throws SQLException {
 		String name = source.name();
 		String alias = (source.alias() == null) ? " AS " + Quoting.identifier(name) : "";
-		KeptRows rows = (source.schema() == null && !scope.isInView()) ? this.results.get(name) : null;
+		KeptRows rows = results(source, scope.isInView());
 		if (rows != null) {
 			if (rows.relation().columns().isEmpty()) {
 				throw Unsupported.of("Reading " + name + ", a write without RETURNING,", "Add RETURNING to it");

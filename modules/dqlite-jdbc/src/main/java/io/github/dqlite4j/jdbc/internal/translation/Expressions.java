@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.analysis.Binding;
 import io.github.dqlite4j.jdbc.internal.functions.JdbcEscapes;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
@@ -74,6 +75,7 @@ final class Expressions {
 	 * long, so it is done in a loop. Other levels count more, because they need stack.
 	 */
 	Value orArray(Expression expression) throws SQLException {
+		this.context.analysis().add(expression, this.scope.names());
 		Deque<Expression.Binary> chain = new ArrayDeque<>();
 		Expression first = expression;
 		while (first instanceof Expression.Binary binary && !Comparisons.isOperator(binary.operator())) {
@@ -243,28 +245,26 @@ final class Expressions {
 	}
 
 	private Value name(Expression.Name name) throws SQLException {
-		Value returned = this.scope.isReturned(name.qualifier()) ? this.scope.star(null).find(name.name()) : null;
-		if (returned != null) {
-			return returned;
-		}
+		Binding binding = this.context.analysis().binding(name);
 		Value value = TimeSql.word(this.context, name);
-		value = (value != null) ? value : this.scope.find(name);
-		if (value == null && name.qualifier() != null && name.name().equalsIgnoreCase("nextval")) {
+		value = (value != null) ? value : this.scope.value(name, binding);
+		boolean free = value == null && binding != Binding.Unresolved.UNCERTAIN;
+		if (free && name.qualifier() != null && name.name().equalsIgnoreCase("nextval")) {
 			return this.context.sequences().next(Literals.text(Quoting.name(name.qualifier())));
 		}
 		if (value == null || value.is(Kind.UNKNOWN) && value.column() == null) {
 			if (name.isWord("TRUE") || name.isWord("FALSE")) {
 				return Value.of(name.place().text(), Kind.BOOLEAN);
 			}
-			Value given = systemValue(name, value == null);
+			Value given = systemValue(name, free);
 			value = (given != null) ? given : value;
 		}
-		if (value == null && this.scope.isLateral(name)) {
+		if (value == null && binding == Binding.Unresolved.LATERAL) {
 			this.context.doubt(
 					"A query or series in FROM that uses " + name.name() + " of an earlier table is not supported",
 					name.place(), "make it independent of that table, and put the condition into ON or WHERE");
 		}
-		if (value == null && name.qualifier() == null && this.scope.hasTable(name.name())) {
+		if (value == null && binding == Binding.Unresolved.WHOLE_ROW) {
 			this.context.doubt("A row as a value is not supported", name.place(), Doubt.ROW_REMEDY);
 		}
 		return (value != null) ? value : Value.of(name.place().text(), Kind.UNKNOWN);

@@ -1,13 +1,14 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.analysis.Binding;
+import io.github.dqlite4j.jdbc.internal.analysis.JoinedTables;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -17,6 +18,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds what the engine accepts, but with another meaning than PostgreSQL.
@@ -88,19 +90,20 @@ final class FalseFriends {
 	/**
 	 * For the engine a comma is a join like any other. In PostgreSQL it binds less.
 	 */
-	void inJoin(Query.Source source, JoinedTables left, JoinedTables right) {
-		List<String> apart = left.namesBeforeComma();
-		if (left.hasComma() && source.join().keepsRight() || left.shared(right, source.join())
-			.stream()
-			.anyMatch((name) -> apart.stream().anyMatch(name::equalsIgnoreCase))) {
+	void inJoin(Query.Source source, JoinedTables.Join join, Scope scope) throws SQLException {
+		if (join.acrossComma()) {
 			differs("This join behind a comma", source.place(), "put the joined tables in parentheses");
 		}
-		for (String name : left.shared(right, source.join())) {
-			Value shared = right.column(name);
-			if (shared != null && shared.is(Kind.JSON)) {
+		for (JoinedTables.Shared column : join.shared()) {
+			String name = column.right().name();
+			Value shared = scope.value(column.right());
+			for (Binding.Column earlier : column.left()) {
+				Comparisons.requireOneForm(name, shared, scope.value(earlier));
+			}
+			if (shared.is(Kind.JSON)) {
 				differs("Sharing the JSON in " + name, source.place(), "join with ON");
 			}
-			if (!keepsType(left.column(name), right.column(name), source.join())) {
+			if (!keepsType(scope.value(column.left().get(0)), shared, source.join())) {
 				differs("Sharing the column " + name + ", whose numbers have two types,", source.place(),
 						"join with ON, and name the table of that column");
 			}
@@ -112,8 +115,8 @@ final class FalseFriends {
 	 * A shared column has the type of the left table here, and the wider one in
 	 * PostgreSQL.
 	 */
-	private static boolean keepsType(@Nullable Value left, @Nullable Value right, Query.Join join) {
-		if (left == null || right == null || !left.isNumber() || !right.isNumber()) {
+	private static boolean keepsType(Value left, Value right, Query.Join join) {
+		if (!left.isNumber() || !right.isNumber()) {
 			return true;
 		}
 		return join.keepsRight() ? left.kind() == right.kind() && left.type().scale() == right.type().scale()
@@ -127,10 +130,10 @@ final class FalseFriends {
 		for (Query.Item item : change.joins() ? change.returning() : List.<Query.Item>of()) {
 			if (item.expression() == null && item.name() == null) {
 				differs("RETURNING * with other tables", item.place(),
-						"write " + Sources.name(change.target()) + ".*, and select the other columns afterwards");
+						"write " + change.target().aliasOrName() + ".*, and select the other columns afterwards");
 			}
 			if (item.expression() instanceof Expression.Name name && name.qualifier() != null
-					&& !name.qualifier().equalsIgnoreCase(Sources.name(change.target()))
+					&& !name.qualifier().equalsIgnoreCase(change.target().aliasOrName())
 					&& !name.qualifier().equalsIgnoreCase(change.target().name())) {
 				this.context.doubt("RETURNING of a column of another table is not supported", item.place(),
 						"select it afterwards");

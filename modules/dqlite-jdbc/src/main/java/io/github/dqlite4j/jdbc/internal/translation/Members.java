@@ -5,12 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.analysis.RowType;
+import io.github.dqlite4j.jdbc.internal.analysis.SetReturningCalls;
 import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -29,15 +28,6 @@ import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
  */
 final class Members {
 
-	/**
-	 * What such a function in FROM is respelled as. Its arguments are the name, the
-	 * value, whether the rows are numbered, and the names for the columns.
-	 */
-	static final String RESPELLED = "pg_members";
-
-	private static final Set<String> ENGINE_COLUMNS = Set.of("key", "value", "type", "atom", "id", "parent", "fullkey",
-			"path", "json", "root");
-
 	private final Context context;
 
 	private final String function;
@@ -45,7 +35,7 @@ final class Members {
 	private final Value argument;
 
 	private Members(Context context, String function, Expression argument, Scope scope) throws SQLException {
-		scope.tables().expectMembers();
+
 		this.context = context;
 		this.function = function.toLowerCase(Locale.ROOT);
 		Expressions expressions = new Expressions(context, scope);
@@ -55,44 +45,27 @@ final class Members {
 	}
 
 	static String respelled(ForeignClause.Members members, String argument) {
-		return RESPELLED + "('" + members.function() + "', " + argument + (members.numbered() ? ", 1" : ", 0")
+		return SetReturningCalls.RESPELLED + "('" + members.function() + "', " + argument
+				+ (members.numbered() ? ", 1" : ", 0")
 				+ members.columns().stream().map((name) -> ", " + Quoting.literal(name)).collect(Collectors.joining())
 				+ ") AS " + Quoting.identifier(members.alias());
 	}
 
 	/**
-	 * Return whether the engine would take a name without a table for a column of
-	 * {@code json_each}.
+	 * Translate a source of FROM.
 	 */
-	static boolean hide(String name) {
-		return ENGINE_COLUMNS.contains(name.toLowerCase(Locale.ROOT));
-	}
-
-	/**
-	 * Translate a source of FROM, or return {@code null} if it is none of these.
-	 */
-	static @Nullable Relation inFrom(Context context, Splice text, Query.Source source, Scope scope)
-			throws SQLException {
-		List<Expression> arguments = source.arguments();
-		if (!source.name().equals(RESPELLED) || arguments == null || arguments.size() < 3) {
-			return null;
-		}
-		Members members = new Members(context, word(arguments.get(0)), arguments.get(1), scope);
+	static Relation inFrom(Context context, Splice text, Query.Source source, Scope scope) throws SQLException {
+		List<Expression> arguments = Objects.requireNonNull(source.arguments());
+		Members members = new Members(context, SetReturningCalls.word(arguments.get(0)), arguments.get(1), scope);
 		text.put(source.place(), members.table());
-		String alias = Sources.name(source);
-		List<Relation.Output> columns = new ArrayList<>(members.columns(alias));
-		if (word(arguments.get(2)).equals("1")) {
-			columns.add(new Relation.Output("ordinality",
-					Value.of("(" + Quoting.identifier(alias) + ".rowid + 1)", SqlType.BIGINT, Form.STORED)));
-		}
-		for (int i = 0; i < columns.size() && i + 3 < arguments.size(); i++) {
-			columns.set(i, new Relation.Output(word(arguments.get(i + 3)), columns.get(i).value()));
+		String alias = source.aliasOrName();
+		List<Value> values = new ArrayList<>(members.columns(alias));
+		values.add(Value.of("(" + Quoting.identifier(alias) + ".rowid + 1)", SqlType.BIGINT, Form.STORED));
+		List<Relation.Output> columns = new ArrayList<>();
+		for (RowType.Field field : context.analysis().of(source).row().fields()) {
+			columns.add(new Relation.Output(field.name(), values.get(columns.size())));
 		}
 		return new Relation(columns, true);
-	}
-
-	private static String word(Expression argument) {
-		return (argument instanceof Expression.Literal literal) ? literal.value() : "";
 	}
 
 	/**
@@ -101,16 +74,12 @@ final class Members {
 	 * groups.
 	 */
 	static void inColumns(Context context, Splice text, Query.Select select, Scope scope) throws SQLException {
-		List<Expression.Call> calls = calls(
-				select.items().stream().map(Query.Item::expression).filter(Objects::nonNull));
-		Expression.Call call = calls.stream()
-			.filter((each) -> ForeignClause.Members.isFunction(each.name()) && !each.name().contains("EACH")
-					&& each.arguments().size() == 1)
-			.findFirst()
-			.orElse(null);
+		Expression.Call call = context.analysis().of(select).setReturning();
 		if (call == null) {
 			return;
 		}
+		List<Expression.Call> calls = calls(
+				select.items().stream().map(Query.Item::expression).filter(Objects::nonNull));
 		boolean key = calls(select.groups().stream().map(select::meant)).stream()
 			.anyMatch((each) -> each.place().text().equals(call.place().text()));
 		if (!key && (!select.groups().isEmpty() || select.having() != null
@@ -124,7 +93,7 @@ final class Members {
 		boolean alone = select.from().sources().isEmpty();
 		text.put(select.behindFrom(), (alone ? " FROM " : " CROSS JOIN ") + members.table() + " AS " + alias
 				+ ((alone && select.where() == null) ? " WHERE true" : ""));
-		scope.select(call, members.columns(alias).get(0).value());
+		scope.select(call, members.columns(alias).get(0));
 	}
 
 	private static List<Expression.Call> calls(Stream<Expression> expressions) {
@@ -153,20 +122,19 @@ final class Members {
 				+ ")";
 	}
 
-	private List<Relation.Output> columns(String alias) throws SQLException {
+	private List<Value> columns(String alias) throws SQLException {
 		String row = Quoting.identifier(alias);
 		if (this.function.equals("unnest")) {
-			return List
-				.of(new Relation.Output(alias, ArrayValues.element(ArrayValues.type(this.argument), row + ".atom")));
+			return List.of(ArrayValues.element(ArrayValues.type(this.argument), row + ".atom"));
 		}
 		Value key = Value.of(row + ".key", Kind.TEXT);
 		if (this.function.endsWith("keys")) {
-			return List.of(new Relation.Output(alias, key));
+			return List.of(key);
 		}
-		Relation.Output value = new Relation.Output("value", this.function.endsWith("text") ? Value.of(
+		Value value = this.function.endsWith("text") ? Value.of(
 				"iif(%1$s.type IN ('text', 'null'), %1$s.atom, (%2$s) || '')".formatted(row, JsonSql.member(row)),
-				Kind.TEXT) : Value.of(JsonSql.member(row), Kind.JSON));
-		return this.function.contains("each") ? List.of(new Relation.Output("key", key), value) : List.of(value);
+				Kind.TEXT) : Value.of(JsonSql.member(row), Kind.JSON);
+		return this.function.contains("each") ? List.of(key, value) : List.of(value);
 	}
 
 }

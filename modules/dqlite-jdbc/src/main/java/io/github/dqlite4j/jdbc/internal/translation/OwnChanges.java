@@ -120,7 +120,7 @@ final class OwnChanges {
 			tests.add("(" + condition + ")");
 		}
 		String keys = "SELECT 1 FROM (SELECT *" + omitted(columns, upsert, table) + " FROM dqlite_new) AS "
-				+ Quoting.identifier(Sources.name(this.target)) + " WHERE " + String.join(" AND ", tests) + " GROUP BY "
+				+ Quoting.identifier(this.target.aliasOrName()) + " WHERE " + String.join(" AND ", tests) + " GROUP BY "
 				+ String.join(", ", key) + " HAVING count(*) > 1";
 		return "WITH dqlite_new(" + columns.stream().map(Quoting::identifier).collect(Collectors.joining(", "))
 				+ ") AS MATERIALIZED (" + rows + ") SELECT * FROM dqlite_new WHERE CASE WHEN EXISTS (" + keys

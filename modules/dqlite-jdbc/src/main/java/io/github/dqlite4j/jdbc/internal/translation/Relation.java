@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
+import io.github.dqlite4j.jdbc.internal.analysis.Facts;
+import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import org.jspecify.annotations.Nullable;
 
@@ -32,11 +34,12 @@ record Relation(List<Output> columns, boolean complete) {
 	}
 
 	/**
-	 * Return whether all columns are those of a table, and not results of a query.
+	 * Return the names and types, for the analysis of a later statement.
 	 */
-	boolean isTable() {
-		return this.complete && this.columns.stream()
-			.allMatch((column) -> column.value.column() != null && column.value.sql().isEmpty());
+	RowType rowType() {
+		return new RowType(this.columns.stream()
+			.map((column) -> new RowType.Field(column.name, Facts.of(column.value.type())))
+			.toList(), this.complete, null);
 	}
 
 	/**

@@ -6,16 +6,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.ForeignClause;
-import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result columns of a SELECT, a row of VALUES or RETURNING.
@@ -62,13 +60,11 @@ final class Results {
 				this.values.add(column.value());
 				this.columns.add(column);
 			}
-			if (this.values.size() > Limits.COLUMNS) {
-				throw Limits.exceeded("has a result with more than " + Limits.COLUMNS + " columns");
-			}
+
 		}
 	}
 
-	private static String name(Query.Item item, Expression expression) {
+	static String name(Query.Item item, Expression expression) {
 		if (item.name() != null) {
 			return item.name();
 		}
@@ -102,15 +98,6 @@ final class Results {
 			.mapToObj((i) -> new Relation.Output(this.columns.get(i).name(), this.values.get(i).fromOutside(), 1,
 					this.columns.get(i).label()))
 			.toList(), isComplete());
-	}
-
-	void declareAliases(Scope scope) {
-		for (int i = 0; i < this.items.size(); i++) {
-			Query.Item item = this.items.get(i);
-			if (item.expression() != null && item.name() != null) {
-				scope.alias(item.name(), this.written.get(i).at(0));
-			}
-		}
 	}
 
 	/**

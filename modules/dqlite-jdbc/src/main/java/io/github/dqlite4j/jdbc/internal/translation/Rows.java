@@ -11,8 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.analysis.Binding;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -23,6 +22,7 @@ import io.github.dqlite4j.jdbc.internal.translation.IndexKey.Fit;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A translated query whose result columns are not written yet, because their form depends
@@ -82,7 +82,7 @@ final class Rows {
 		Rows rows = new Rows(context, query);
 		SequenceCalls.Numbering numbering = context.sequences().number(null);
 		int randomValues = context.randomValues();
-		Scope scope = new Sources(context, rows.text).with(query.with(), outer);
+		Scope scope = new Sources(context, rows.text).with(query.with(), context.analysis().of(query).names(), outer);
 		for (Query.Part part : query.parts()) {
 			if (part instanceof Query.Select select) {
 				rows.select(select, scope);
@@ -128,11 +128,11 @@ final class Rows {
 	}
 
 	private void select(Query.Select select, Scope outer) throws SQLException {
-		Scope scope = outer.inner();
+		Scope scope = outer.enter(this.context.analysis().of(select).names());
 		Expressions expressions = new Expressions(this.context, scope);
-		new Sources(this.context, this.text).from(select, scope, outer);
+		new Sources(this.context, this.text).from(select, scope);
 		if (this.query.order().isEmpty()) {
-			scope.findOnlyExtreme(select);
+			scope.findOnlyExtreme(select, this.context.analysis());
 		}
 		else if (!this.query.limit().isEmpty()) {
 			scope.takeFirstBy(select.meant(this.query.order().get(0)));
@@ -141,13 +141,13 @@ final class Rows {
 		this.context.sequences().number(numbering(select, outer, expressions));
 		Results results = new Results(expressions, scope, select.items(), true);
 		this.context.sequences().number(null);
-		results.declareAliases(scope);
+		scope.declare(results.values());
 		if (select.distinct()) {
 			results.values().forEach((value) -> PaddedTexts.noteUnseenValues(value.column()));
 		}
 		expressions.putFilter(this.text, select.where());
 		for (Expression term : select.groups()) {
-			Value item = item(term, results, scope, false);
+			Value item = item(term, scope);
 			Value value = (item != null) ? item : expressions.orArray(term);
 			boolean named = item != null && !(term instanceof Expression.Name name && scope.tables().hides(name));
 			this.text.put(term, key(term, value, named, Comparisons.group(this.context, value)));
@@ -158,7 +158,7 @@ final class Rows {
 		}
 		boolean indexed = false;
 		for (Expression term : (this.query.parts().size() == 1) ? this.query.order() : List.<Expression>of()) {
-			Value item = item(term, results, scope, true);
+			Value item = item(term, scope);
 			Value value = (item != null) ? item : expressions.of(term);
 			this.context.falseFriends().ordered(select.meant(term), value);
 			boolean last = term == this.query.order().get(this.query.order().size() - 1);
@@ -202,7 +202,12 @@ final class Rows {
 			}
 		}
 		uses.forEach((name, count) -> {
-			int each = scope.tables().copies(name);
+			int each = scope.tables()
+				.named(name)
+				.stream()
+				.mapToInt((column) -> scope.output(column).copies())
+				.max()
+				.orElse(0);
 			int all = (int) Math.min((long) count * each, MOST_COPIES + 1);
 			this.copies.merge(index, all, Math::max);
 			this.multiplies |= count > 1 && each > 1 && all > MOST_COPIES;
@@ -233,19 +238,9 @@ final class Rows {
 	/**
 	 * Return the result column that a term names by its position or its alias.
 	 */
-	private static @Nullable Value item(Expression term, Results results, Scope scope, boolean aliasFirst) {
-		if (term instanceof Expression.Name name && name.qualifier() == null
-				&& (aliasFirst || !scope.tables().hasColumn(name.name()))) {
-			return scope.alias(name.name());
-		}
-		int index = position(term);
-		return (index >= 0 && index < results.values().size() && results.isComplete()) ? results.values().get(index)
-				: null;
-	}
-
-	private static int position(Expression term) {
-		return (term instanceof Expression.Literal literal && literal.kind() == Expression.Literal.Kind.NUMBER
-				&& literal.value().matches("\\d{1,4}")) ? Integer.parseInt(literal.value()) - 1 : -1;
+	private @Nullable Value item(Expression term, Scope scope) {
+		return (this.context.analysis().binding(term) instanceof Binding.ResultColumn result
+				&& result.query() == scope.names()) ? scope.result(result) : null;
 	}
 
 	/**
@@ -331,7 +326,7 @@ final class Rows {
 		List<String> names = this.relation.columns().stream().map(Relation.Output::name).toList();
 		for (Expression term : this.query.order()) {
 			int index = (term instanceof Expression.Name name && name.qualifier() == null) ? names.indexOf(name.name())
-					: position(term);
+					: Query.position(term);
 			boolean required = aligned && index >= 0 && index < names.size()
 					&& this.parts.stream().allMatch((part) -> NullOrder.isNeverNull(part.values().get(index)));
 			if (!required) {
@@ -346,7 +341,7 @@ final class Rows {
 	private void refuseOrderByEnum() throws SQLException {
 		for (Expression term : this.query.order()) {
 			Value value = (term instanceof Expression.Name name) ? this.relation.find(name.name())
-					: (position(term) >= 0) ? this.relation.at(position(term)) : null;
+					: (Query.position(term) >= 0) ? this.relation.at(Query.position(term)) : null;
 			if ((value != null) ? value.is(Kind.ARRAY) : ArrayValues.occurIn(firstValues())) {
 				throw ArrayValues.refusal("Sorting by an array, or by an expression in a UNION with arrays,");
 			}
@@ -373,7 +368,7 @@ final class Rows {
 		for (Expression term : this.query.order()) {
 			boolean isName = term instanceof Expression.Name name && name.qualifier() == null
 					&& this.relation.find(name.name()) != null;
-			for (int i = 0; !isName && position(term) < 0 && i < items.size(); i++) {
+			for (int i = 0; !isName && Query.position(term) < 0 && i < items.size(); i++) {
 				if (Objects.requireNonNull(items.get(i).expression())
 					.place()
 					.text()

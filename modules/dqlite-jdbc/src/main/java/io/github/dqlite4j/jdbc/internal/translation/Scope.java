@@ -1,48 +1,46 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
+import io.github.dqlite4j.jdbc.internal.analysis.Binding;
+import io.github.dqlite4j.jdbc.internal.analysis.FromItem;
+import io.github.dqlite4j.jdbc.internal.analysis.JoinedTables;
+import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The names that an expression can use.
+ * A {@link Namespace} while its query is printed. The analysis has decided which column a
+ * name means; this gives that column its SQL and the form in which its query delivers it.
  */
 final class Scope {
 
+	private final Namespace names;
+
 	private final @Nullable Scope outer;
 
-	private final Map<String, Relation> commonTables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-
-	private final JoinedTables tables = new JoinedTables();
-
-	private final Map<String, Value> aliases = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-
 	/**
-	 * The query that uses the view whose scope this is.
+	 * The view whose definition begins with this scope, or an empty text.
 	 */
-	private final @Nullable Scope user;
-
 	private final String view;
 
 	/**
-	 * In RETURNING, the name that the statement gives its table. The engine does not know
-	 * an alias there.
+	 * The translated sources and tables of WITH, by their nodes. Inner scopes share them.
 	 */
-	private @Nullable String returned;
+	private final Map<Object, Relation> relations;
 
-	/**
-	 * The tables before the query of FROM whose scope this is, which it can't see.
-	 */
-	private @Nullable JoinedTables neighbours;
+	private List<Value> results = List.of();
+
+	private boolean withKeys;
 
 	/**
 	 * The text of the call of {@link Members} in the columns of this query, and its
@@ -58,57 +56,42 @@ final class Scope {
 	private @Nullable Expression firstBy;
 
 	Scope() {
-		this(null, null, "");
+		this(Namespace.empty());
 	}
 
-	private Scope(@Nullable Scope outer, @Nullable Scope user, String view) {
-		this.view = view;
+	Scope(Namespace names) {
+		this(names, null, "");
+	}
+
+	private Scope(Namespace names, @Nullable Scope outer, String view) {
+		this.names = names;
 		this.outer = outer;
-		this.user = user;
+		this.view = view;
+		this.relations = (outer != null && view.isEmpty()) ? outer.relations : new IdentityHashMap<>(4);
 	}
 
-	Scope inner() {
-		return new Scope(this, null, "");
-	}
-
-	/**
-	 * Return the scope of a query in FROM.
-	 * @param before has the tables before it
-	 */
-	Scope beside(Scope before) {
-		Scope scope = inner();
-		scope.neighbours = before.tables;
-		return scope;
-	}
-
-	/**
-	 * Return whether only LATERAL would find a column.
-	 */
-	boolean isLateral(Expression.Name name) {
-		Value column = (this.neighbours != null) ? this.neighbours.find(name) : null;
-		return column != null && !column.is(Kind.UNKNOWN) || this.outer != null && this.outer.isLateral(name);
+	Scope enter(Namespace inner) {
+		return (inner == this.names) ? this : new Scope(inner, this, "");
 	}
 
 	Scope ofView(String name) {
-		return new Scope(null, this, name);
+		return new Scope(Namespace.empty(), this, name);
+	}
+
+	Namespace names() {
+		return this.names;
+	}
+
+	JoinedTables tables() {
+		return this.names.tables();
 	}
 
 	boolean isInView() {
-		return this.user != null || this.outer != null && this.outer.isInView();
+		return !this.view.isEmpty() || this.outer != null && this.outer.isInView();
 	}
 
 	boolean isInView(String name) {
-		Scope next = (this.outer != null) ? this.outer : this.user;
-		return this.view.equalsIgnoreCase(name) || next != null && next.isInView(name);
-	}
-
-	void define(String name, Relation relation) {
-		this.commonTables.put(name, relation);
-	}
-
-	@Nullable Relation commonTable(String name) {
-		Relation relation = this.commonTables.get(name);
-		return (relation != null || this.outer == null) ? relation : this.outer.commonTable(name);
+		return this.view.equalsIgnoreCase(name) || this.outer != null && this.outer.isInView(name);
 	}
 
 	/**
@@ -116,74 +99,85 @@ final class Scope {
 	 * statement.
 	 */
 	boolean hides(String name) {
-		Scope next = (this.outer != null) ? this.outer : this.user;
-		return this.commonTables.containsKey(name) || next != null && next.hides(name);
-	}
-
-	/**
-	 * Add a table.
-	 */
-	void add(String name, Relation relation) {
-		this.tables.add(name, relation);
-	}
-
-	/**
-	 * Return the tables of this scope, without those of outer ones.
-	 */
-	JoinedTables tables() {
-		return this.tables;
-	}
-
-	void returnAs(String name) {
-		this.returned = name;
-	}
-
-	boolean isReturned(@Nullable String qualifier) {
-		return qualifier != null && qualifier.equalsIgnoreCase(this.returned);
-	}
-
-	void alias(String name, Value value) {
-		this.aliases.putIfAbsent(name, value);
-	}
-
-	@Nullable Value alias(String name) {
-		return this.aliases.get(name);
+		return this.names.commonTable(name) != null || this.outer != null && isInView() && this.outer.hides(name);
 	}
 
 	/**
 	 * Return whether an expression may be evaluated for each row of a table.
 	 */
 	boolean hasRows() {
-		return !this.tables.isEmpty() || this.outer != null && this.outer.hasRows() || this.user != null;
-	}
-
-	boolean hasTable(String name) {
-		return this.tables.hasTable(name) || this.outer != null && this.outer.hasTable(name);
+		return this.names.hasRows() || isInView();
 	}
 
 	/**
-	 * Find a column or an alias.
-	 * @return the value, which has no type if a table may have it, or {@code null} if
-	 * there certainly is none
+	 * Note the translated columns of a source or of a table of WITH.
 	 */
-	@Nullable Value find(Expression.Name name) throws SQLException {
-		return find(name, false);
+	void define(Object node, Relation relation) {
+		this.relations.put(node, relation);
 	}
 
-	private @Nullable Value find(Expression.Name name, boolean hiddenInside) throws SQLException {
-		boolean hidden = hiddenInside || this.tables.hides(name);
-		Value column = hidden ? this.tables.findQualified(name) : this.tables.find(name);
-		if (column != null) {
-			return column;
+	@Nullable Relation defined(Query.CommonTable table) {
+		return this.relations.get(table);
+	}
+
+	void declare(List<Value> values) {
+		this.results = List.copyOf(values);
+	}
+
+	/**
+	 * Return a result column, or {@code null} if it is not translated yet.
+	 */
+	@Nullable Value result(Binding.ResultColumn result) {
+		if (result.query() != this.names) {
+			return (this.outer != null) ? this.outer.result(result) : null;
 		}
-		Value aliased = (name.qualifier() == null) ? alias(name.name()) : null;
-		if (aliased != null) {
-			// the result column may be delivered in another form
-			return (aliased.is(Form.DIGITS) || aliased.is(Form.ROW)
-					|| aliased.interval() != null && aliased.inner() != null) ? aliased
-							: aliased.like(name.place().text());
+		return (result.index() < this.results.size()) ? this.results.get(result.index()) : null;
+	}
+
+	@Nullable Value alias(String name) {
+		Binding.ResultColumn result = this.names.alias(name);
+		return (result != null) ? result(result) : null;
+	}
+
+	/**
+	 * Return the value of a name, or {@code null} if it is unresolved.
+	 */
+	@Nullable Value value(Expression.Name name, Binding binding) {
+		String qualifier = name.qualifier();
+		if (binding instanceof Binding.Column column) {
+			return value(column,
+					this.names.isReturned(qualifier) ? Quoting.identifier(column.name()) : name.place().text());
 		}
-		return (this.outer != null) ? this.outer.find(name, hidden) : null;
+		if (binding instanceof Binding.SystemColumn system) {
+			// as in the views of the catalog, the ID of a table is its name
+			return system.isRowId() ? Value
+				.of(((qualifier != null) ? Quoting.identifier(qualifier) + "." : "") + "_rowid_", Kind.INTEGER)
+					: Value.of(Quoting.literal(system.table().name()), Kind.TEXT);
+		}
+		Value aliased = (binding instanceof Binding.ResultColumn result) ? result(result) : null;
+		// the result column may be delivered in another form
+		return (aliased == null || aliased.is(Form.DIGITS) || aliased.is(Form.ROW)
+				|| aliased.interval() != null && aliased.inner() != null) ? aliased : aliased.like(name.place().text());
+	}
+
+	Value value(Binding.Column column) {
+		return value(column, Quoting.identifier(column.name()));
+	}
+
+	private Value value(Binding.Column column, String written) {
+		FromItem table = column.table();
+		Value value = table.nullable() ? output(column).value().optional() : output(column).value();
+		return table.isSetReturning() ? value
+				: value.at(column.needsTable() ? Quoting.identifier(table.name()) + "." + written : written);
+	}
+
+	Relation.Output output(Binding.Column column) {
+		Relation relation = this.relations.get(column.table().source());
+		if (relation != null && column.index() < relation.columns().size()) {
+			return relation.columns().get(column.index());
+		}
+		Table.Column stored = column.table().row().fields().get(column.index()).facts().column();
+		return new Relation.Output(column.name(), (stored != null) ? Value.of(stored) : Value.untyped(""));
 	}
 
 	/**
@@ -191,21 +185,32 @@ final class Scope {
 	 * @param table the name before it, if any
 	 */
 	Relation star(@Nullable String table) {
-		return this.tables.star(isReturned(table) ? null : table);
+		JoinedTables.Star star = this.names.star(table);
+		return new Relation(star.columns()
+			.stream()
+			.map((column) -> new Relation.Output(column.name(), value(column), 1, output(column).label()))
+			.toList(), star.complete());
+	}
+
+	/**
+	 * Note that a table has added columns, which a star must not show.
+	 */
+	void expectKeys() {
+		this.withKeys = true;
 	}
 
 	/**
 	 * Return whether the engine would not give the columns of {@link #star}.
 	 */
 	boolean mustList(@Nullable String table, boolean strict) {
-		return isReturned(table) || this.tables.mustList(table, strict);
+		return this.withKeys || this.names.isReturned(table) || tables().mustList(table, strict);
 	}
 
 	/**
 	 * Note the call of {@code min} or {@code max} if a query without groups selects
 	 * nothing else of its rows.
 	 */
-	void findOnlyExtreme(Query.Select select) {
+	void findOnlyExtreme(Query.Select select, Analysis analysis) {
 		Expression item = select.items().get(0).expression();
 		if (item == null || select.items().size() > 1 || !select.groups().isEmpty() || select.having() != null) {
 			return;
@@ -216,8 +221,10 @@ final class Scope {
 					|| part instanceof Expression.Call call && (call.name().equals("MIN") || call.name().equals("MAX")))
 			.toList();
 		if (extremes.size() == 1 && extremes.get(0) instanceof Expression.Call call && call.arguments().size() == 1
-				&& call.window() == null && call.filter() == null && parts.stream()
-					.allMatch((part) -> !(part instanceof Expression.Name name) || this.tables.find(name) != null)) {
+				&& call.window() == null && call.filter() == null
+				&& parts.stream()
+					.allMatch((part) -> !(part instanceof Expression.Name name)
+							|| analysis.binding(name) instanceof Binding.Column column && tables().contains(column))) {
 			this.onlyExtreme = call;
 		}
 	}

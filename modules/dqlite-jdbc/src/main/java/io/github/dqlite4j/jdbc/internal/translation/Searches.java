@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.analysis.Binding;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the tests of one conjunction in WHERE, ON or HAVING conditions that an index can
@@ -80,7 +80,7 @@ final class Searches {
 			}
 			else {
 				tests.put(part, searches);
-				if (operator.equals("=") && isPlainJoin(scope, Expression.operands(part))) {
+				if (operator.equals("=") && isPlainJoin(context, scope, Expression.operands(part))) {
 					searches.conditions.noteJoin();
 				}
 			}
@@ -104,21 +104,22 @@ final class Searches {
 	private static boolean givesKey(Context context, Scope scope, List<Expression> operands) throws SQLException {
 		boolean given = operands.get(1) instanceof Expression.Parameter
 				|| operands.get(1) instanceof Expression.Literal;
-		Table.Column column = (given && scope.tables().isOneTable()) ? plainKey(scope, operands.get(0)) : null;
+		Table.Column column = (given && scope.tables().isOneTable()) ? plainKey(context, scope, operands.get(0)) : null;
 		Table table = (column != null) ? context.table(null, column.table()) : null;
 		return column != null && table != null && table.keys().contains(List.of(column.name()));
 	}
 
-	private static boolean isPlainJoin(Scope scope, List<Expression> operands) {
+	private static boolean isPlainJoin(Context context, Scope scope, List<Expression> operands) {
 		return operands.stream().allMatch(Expression.Name.class::isInstance)
-				&& operands.stream().anyMatch((operand) -> plainKey(scope, operand) != null);
+				&& operands.stream().anyMatch((operand) -> plainKey(context, scope, operand) != null);
 	}
 
 	/**
 	 * Return a column that is compared as its index has it, or {@code null}.
 	 */
-	private static Table.@Nullable Column plainKey(Scope scope, Expression operand) {
-		Value value = (operand instanceof Expression.Name name) ? scope.tables().find(name) : null;
+	private static Table.@Nullable Column plainKey(Context context, Scope scope, Expression operand) {
+		Value value = (context.analysis().binding(operand) instanceof Binding.Column column
+				&& scope.tables().contains(column)) ? scope.value(column) : null;
 		return (value != null && value.column() != null && value.column().leads()
 				&& (value.is(Kind.INTEGER) || value.is(Kind.UUID) || value.is(Kind.TEXT))) ? value.column() : null;
 	}

@@ -9,8 +9,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
+import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
+import io.github.dqlite4j.jdbc.internal.analysis.RowType;
+import io.github.dqlite4j.jdbc.internal.analysis.SetReturningCalls;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -21,18 +23,14 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the tables of WITH and FROM to a scope.
+ * Translates the tables of WITH and FROM.
  */
 final class Sources {
 
 	private static final int LEVELS_OF_A_VIEW = 5;
-
-	/**
-	 * Stands for a table of WITH that is not translated yet.
-	 */
-	private static final Relation LATER = new Relation(List.of(), false);
 
 	private final Context context;
 
@@ -49,11 +47,10 @@ final class Sources {
 	}
 
 	/**
-	 * Return the scope that has some tables of WITH.
+	 * Translate the tables of WITH, and return the scope that has them.
 	 */
-	Scope with(List<Query.CommonTable> tables, Scope outer) throws SQLException {
-		Scope scope = tables.isEmpty() ? outer : outer.inner();
-		tables.forEach((table) -> scope.define(table.name(), LATER));
+	Scope with(List<Query.CommonTable> tables, Namespace names, Scope outer) throws SQLException {
+		Scope scope = outer.enter(names);
 		for (Query.CommonTable table : tables) {
 			define(table, scope, outer);
 		}
@@ -61,19 +58,14 @@ final class Sources {
 	}
 
 	private void define(Query.CommonTable table, Scope scope, Scope outer) throws SQLException {
-		Relation declared = StoredRows.declaredBy(table.query());
+		Table declared = StoredRows.declaredBy(table.query());
 		if (declared != null) {
-			scope.define(table.name(), declared);
+			scope.define(table, Relation.of(declared));
 			return;
 		}
-		boolean recursive = table.query()
-			.parts()
-			.stream()
-			.anyMatch((part) -> part instanceof Query.Select select && select.from()
-				.tables()
-				.anyMatch((source) -> source.schema() == null && source.name().equalsIgnoreCase(table.name())));
-		if (recursive && !table.recursive()
-				&& (outer.commonTable(table.name()) != null || this.context.table(null, table.name()) != null)) {
+		boolean recursive = table.readsItself();
+		if (recursive && !table.recursive() && (outer.names().commonTable(table.name()) != null
+				|| this.context.table(null, table.name()) != null)) {
 			this.context.doubt(
 					"The query " + table.name() + " of WITH would read itself instead of the table of that name",
 					table.query().place(), "give it another name, or write WITH RECURSIVE");
@@ -82,7 +74,7 @@ final class Sources {
 		Rows rows = Rows.of(this.context, table.query(), scope, (first) -> {
 			if (recursive) {
 				exact.addAll(exactColumns(first));
-				scope.define(table.name(), numbers(first, exact).named(table.columns()));
+				scope.define(table, numbers(first, exact).named(table.columns()));
 			}
 		});
 		boolean asNumbers = recursive || !rows.relation().complete() && !table.columns().isEmpty();
@@ -97,8 +89,7 @@ final class Sources {
 					? Comparisons.distinct(this.context, DecimalSql.digits(this.context, value)).sql()
 					: asNumbers ? DecimalSql.number(this.context, value) : value.sql();
 		}));
-		scope.define(table.name(),
-				(asNumbers ? numbers(rows.relation(), exact) : rows.relation()).named(table.columns()));
+		scope.define(table, (asNumbers ? numbers(rows.relation(), exact) : rows.relation()).named(table.columns()));
 	}
 
 	/**
@@ -130,35 +121,26 @@ final class Sources {
 		return new Relation(columns, relation.complete());
 	}
 
-	/**
-	 * Add the tables of FROM, and translate the conditions of their joins.
-	 * @param outer the scope of their queries, which do not see each other
-	 */
-	void from(Query.Select query, Scope scope, Scope outer) throws SQLException {
+	void from(Query.Select query, Scope scope) throws SQLException {
 		this.select = query;
-		from(query.from(), scope, outer, this.context.isStrict());
+		from(query.from(), scope);
 	}
 
 	/**
-	 * Add the FROM of an UPDATE, whose tables are joined with each other first.
+	 * Translate the tables of FROM and the conditions of their joins.
 	 */
-	void besides(Query.From from, Scope target, Scope outer) throws SQLException {
-		Scope tables = target.inner();
-		from(from, tables, outer, this.context.isStrict());
-		target.tables().join(tables.tables(), Query.Join.NONE, false);
-	}
-
-	private void from(Query.From from, Scope scope, Scope outer, boolean sharedFirst) throws SQLException {
+	void from(Query.From from, Scope outer) throws SQLException {
+		Scope scope = outer;
 		for (Query.Source source : from.sources()) {
-			if (source.nested() != null && source.alias() == null && source == from.sources().get(0)) {
-				// these parentheses change nothing
-				from(source.nested(), scope, outer, sharedFirst);
+			Analysis.OfSource analyzed = this.context.analysis().of(source);
+			scope = scope.enter(analyzed.names());
+			if (source.nested() != null) {
+				from(source.nested(), scope);
 			}
 			else {
-				JoinedTables right = tables(source, scope, outer);
-				this.context.falseFriends().inJoin(source, scope.tables(), right);
-				scope.tables().join(right, source.join(), sharedFirst);
+				scope.define(source, relation(source, scope));
 			}
+			this.context.falseFriends().inJoin(source, analyzed.join(), scope);
 		}
 		for (Expression condition : from.conditions()) {
 			new Expressions(this.context, scope).putFilter(this.text, condition);
@@ -166,27 +148,15 @@ final class Sources {
 	}
 
 	/**
-	 * Return the tables of one source.
+	 * Translate a source. A stored table needs no relation, because its columns are as
+	 * the analysis has found them.
 	 */
-	private JoinedTables tables(Query.Source source, Scope scope, Scope outer) throws SQLException {
-		Scope tables = outer.inner();
-		if (source.nested() != null) {
-			from(source.nested(), tables, outer, true);
-			return (source.alias() != null) ? tables.tables().as(source.alias()) : tables.tables();
+	private Relation relation(Query.Source source, Scope scope) throws SQLException {
+		if (SetReturningCalls.isRespelled(source)) {
+			return Members.inFrom(this.context, this.text, source, scope);
 		}
-		Relation members = Members.inFrom(this.context, this.text, source, scope);
-		if (members != null) {
-			tables.tables().addMembers(name(source), members);
-		}
-		else {
-			tables.add(name(source), relation(source, scope, outer));
-		}
-		return tables.tables();
-	}
-
-	private Relation relation(Query.Source source, Scope scope, Scope outer) throws SQLException {
 		if (source.query() != null) {
-			Rows rows = Rows.of(this.context, source.query(), outer.beside(scope));
+			Rows rows = Rows.of(this.context, source.query(), scope);
 			exposeKeys(rows, source, scope);
 			this.text.put(source.query().place(), rows.writeAsTable((index, value) -> value.sql()));
 			return rows.relation();
@@ -211,20 +181,20 @@ final class Sources {
 		boolean star = this.select.items().stream().anyMatch((item) -> item.expression() == null);
 		for (Query.Source other : this.select.from().sources()) {
 			if (other.nested() != null || !other.join().using().isEmpty() || other.join().words().contains("NATURAL")
-					|| star && other != source && (name(source).isEmpty() || !isTable(other, scope))) {
+					|| star && other != source && (source.aliasOrName().isEmpty() || !isTable(other, scope))) {
 				return List.of();
 			}
 		}
 		List<String> names = rows.exposeKeys();
 		if (!names.isEmpty()) {
-			scope.tables().expectKeys();
+			scope.expectKeys();
 		}
 		return names;
 	}
 
 	private boolean isTable(Query.Source source, Scope scope) throws SQLException {
 		return source.query() == null && source.arguments() == null && !scope.hides(source.name())
-				&& Relation.of(this.context.table(source.schema(), source.name())).complete();
+				&& RowType.of(this.context.table(source.schema(), source.name())).complete();
 	}
 
 	/**
@@ -238,14 +208,20 @@ final class Sources {
 		return text.text(new Place(last.sql(), 0, last.end())) + ")";
 	}
 
-	static String name(Query.Source source) {
-		return (source.alias() != null) ? source.alias() : source.name();
+	/**
+	 * Return whether a source is the table with one row that MySQL and H2 have.
+	 */
+	static boolean isDual(Context context, Query.Source source) throws SQLException {
+		return source.schema() == null && source.name().equalsIgnoreCase("dual")
+				&& context.table(null, source.name()) == null;
 	}
 
 	private Relation named(Query.Source source, Scope scope) throws SQLException {
 		this.context.sources().add(source.name());
-		Relation common = (source.schema() == null) ? scope.commonTable(source.name()) : null;
-		if (common == LATER) {
+		Query.CommonTable defined = (source.schema() == null) ? scope.names().commonTable(source.name()) : null;
+		Relation common = (defined != null) ? scope.defined(defined) : null;
+		if (defined != null && common == null) {
+			common = Relation.UNKNOWN;
 			this.context.doubt("The query " + source.name() + " of WITH is used before it is defined", source.place(),
 					"define it first, and under a name that no table has");
 		}
@@ -257,8 +233,7 @@ final class Sources {
 			return common;
 		}
 		Table table = this.context.table(source.schema(), source.name());
-		if (table == null && source.schema() == null && source.name().equalsIgnoreCase("dual")) {
-			// the table with one row that MySQL and H2 have
+		if (isDual(this.context, source)) {
 			this.text.put(source.place(), "(SELECT NULL AS dqlite_dual)");
 			return new Relation(List.of(), true);
 		}
@@ -267,7 +242,7 @@ final class Sources {
 		if (relation == null && source.schema() == null && !this.context.isStored() && scope.hides(source.name())) {
 			this.text.put(source.place(), "main." + source.place().text());
 		}
-		return (relation != null) ? relation : Relation.of(table);
+		return (relation != null) ? relation : Relation.UNKNOWN;
 	}
 
 	/**
@@ -278,10 +253,9 @@ final class Sources {
 			// the engine reports the circle
 			return Relation.UNKNOWN;
 		}
-		Relation history = this.context.isStored() ? null
-				: StoredRows.ofHistory(this.context, this.text, source, view.query());
-		if (history != null) {
-			return history;
+		if (this.context.analysis().of(source).row().table() != null) {
+			StoredRows.putHistory(this.context, this.text, source);
+			return Relation.UNKNOWN;
 		}
 		this.context.descend(LEVELS_OF_A_VIEW);
 		Rows rows = Rows.of(this.context, view.query(), scope.ofView(source.name()));

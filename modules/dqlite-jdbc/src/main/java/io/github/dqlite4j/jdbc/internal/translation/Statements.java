@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -17,7 +18,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates a query or a write.
@@ -51,6 +51,7 @@ final class Statements {
 	 * them
 	 */
 	List<Translation.Result> translate(Statement statement) throws SQLException {
+		this.context.analysis().add(statement, this.outermost.names());
 		if (statement instanceof Query query) {
 			return query(query);
 		}
@@ -137,14 +138,9 @@ final class Statements {
 		return types;
 	}
 
-	private Scope scope(String name, @Nullable Table table, Scope outer) throws SQLException {
-		Scope scope = outer.inner();
-		scope.add(name, Relation.of(table));
-		return scope;
-	}
-
 	private List<Translation.Result> insert(Statement.Insert insert) throws SQLException {
-		Scope outer = new Sources(this.context, this.text).with(insert.with(), this.outermost);
+		Analysis.OfWrite names = this.context.analysis().ofWrite(insert);
+		Scope outer = new Sources(this.context, this.text).with(insert.with(), names.outer(), this.outermost);
 		OwnChanges changes = new OwnChanges(this.context, this.text, insert.target());
 		Table table = this.context.table(insert.target().schema(), insert.target().name());
 		Statement.Upsert checked = changes.checkedKey(insert);
@@ -159,26 +155,26 @@ final class Statements {
 			this.text.wrap(query.place(),
 					(rows) -> changes.withoutRepeatedKey(rows, inserts.columns(), checked, condition, table));
 		}
-		String name = Sources.name(insert.target());
-		Scope scope = scope(name, table, outer);
-		scope.add("excluded", Relation.of(table).optional());
+		String name = insert.target().aliasOrName();
+		Scope scope = outer.enter(names.target());
 		for (Statement.Upsert upsert : insert.upserts()) {
 			int mark = changes.mark();
 			new Assignments(this.context, table).put(this.text, upsert.assignments(), name, scope);
 			new Expressions(this.context, scope).put(this.text, upsert.where());
 			changes.inUpsert(insert, upsert, mark);
 		}
-		return returning(insert.returning(), insert.target(), table, outer, changes);
+		return returning(insert.returning(), outer.enter(names.returning()), changes);
 	}
 
 	private List<Translation.Result> change(Statement.Change change) throws SQLException {
 		Sources sources = new Sources(this.context, this.text);
-		Scope outer = sources.with(change.with(), this.outermost);
+		Analysis.OfWrite names = this.context.analysis().ofWrite(change);
+		Scope outer = sources.with(change.with(), names.outer(), this.outermost);
 		OwnChanges changes = new OwnChanges(this.context, this.text, change.target());
 		Table table = this.context.table(change.target().schema(), change.target().name());
-		String name = Sources.name(change.target());
-		Scope scope = scope(name, table, outer);
-		sources.besides(change.from(), scope, outer);
+		String name = change.target().aliasOrName();
+		Scope scope = outer.enter(names.target());
+		sources.from(change.from(), scope);
 		boolean plain = change.from().sources().isEmpty() && change.order().isEmpty() && table != null
 				&& table.hasRowid() && table.view() == null;
 		this.context.sequences().number(plain ? () -> "dqlite_numbers.dqlite_number" : null);
@@ -198,7 +194,7 @@ final class Statements {
 		if (table != null && change.assignments().isEmpty()) {
 			FalseFriends.inDelete(change, table);
 		}
-		return returning(change.returning(), change.target(), table, outer, changes);
+		return returning(change.returning(), outer.enter(names.returning()), changes);
 	}
 
 	/**
@@ -206,7 +202,7 @@ final class Statements {
 	 */
 	private void joinNumbers(Statement.Change change, Expressions expressions) throws SQLException {
 		Expression where = change.where();
-		String name = Quoting.identifier(Sources.name(change.target()));
+		String name = Quoting.identifier(change.target().aliasOrName());
 		String rows = "SELECT _rowid_ AS dqlite_row, row_number() OVER (ORDER BY _rowid_) AS dqlite_number FROM "
 				+ change.target().place().text() + " AS " + name
 				+ ((where != null) ? " WHERE " + expressions.filter(where) : "");
@@ -216,11 +212,10 @@ final class Statements {
 		this.context.sequences().count(Sources.clause(this.text, change.with()), rows);
 	}
 
-	private List<Translation.Result> returning(List<Query.Item> items, Query.Source target, @Nullable Table table,
-			Scope outer, OwnChanges changes) throws SQLException {
+	private List<Translation.Result> returning(List<Query.Item> items, Scope scope, OwnChanges changes)
+			throws SQLException {
 		int mark = changes.mark();
-		Scope scope = scope(target.name(), table, outer);
-		scope.returnAs(Sources.name(target));
+
 		Results results = new Results(new Expressions(this.context, scope), scope, items, true);
 		changes.inReturning(items, mark);
 		results.write(this.text, this::deliver);

@@ -9,8 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -19,7 +18,9 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The queries with which versions read rows as a table has stored them. They are not
@@ -49,17 +50,17 @@ public final class StoredRows {
 	/**
 	 * Return the columns that a query declares, or {@code null} if it does not.
 	 */
-	static @Nullable Relation declaredBy(Query query) throws SQLException {
+	static @Nullable Table declaredBy(Query query) throws SQLException {
 		if (query.with().size() == 1 && query.with().get(0).name().equals(NAME)
 				&& query.with().get(0).query().parts().get(0) instanceof Query.Values values
 				&& values.rows().get(0).items().get(0) instanceof Expression.Literal columns) {
-			return relation(columns.value());
+			return table(columns.value());
 		}
 		return null;
 	}
 
-	private static Relation relation(String columns) throws SQLException {
-		return Relation.of(new Table("CREATE TABLE " + NAME + " (" + columns + ")", List.of()));
+	private static Table table(String columns) throws SQLException {
+		return new Table("CREATE TABLE " + NAME + " (" + columns + ")", List.of());
 	}
 
 	/**
@@ -78,11 +79,35 @@ public final class StoredRows {
 	 * {@code null} for another view. A column that had another type earlier has what both
 	 * have in common.
 	 */
-	static @Nullable Relation ofHistory(Context context, Splice text, Query.Source source, Query view)
+	static @Nullable Table history(Context context, Query.Source source) throws SQLException {
+		List<HistoryColumn> columns = historyColumns(context, source);
+		return (columns != null) ? table(columns.stream()
+			.map((column) -> column.type.definition(column.label))
+			.collect(Collectors.joining(", "))) : null;
+	}
+
+	/**
+	 * Put a query with these types in the place of such a view.
+	 */
+	static void putHistory(Context context, Splice text, Query.Source source) throws SQLException {
+		String cells = Objects.requireNonNull(historyColumns(context, source))
+			.stream()
+			.map(HistoryColumn::sql)
+			.collect(Collectors.joining(", "));
+		text.put(source.place(), "(SELECT " + cells + " FROM main." + Quoting.name(source.name()) + " v)"
+				+ ((source.alias() == null) ? " AS " + Quoting.name(source.name()) : ""));
+	}
+
+	private static @Nullable List<HistoryColumn> historyColumns(Context context, Query.Source source)
 			throws SQLException {
 		Matcher name = VIEW.matcher(source.name());
-		Matcher number = HISTORY.matcher(view.place().text());
-		if (!name.matches() || !number.find() || !(view.parts().get(0) instanceof Query.Select select)) {
+		Table stored = (name.matches() && !context.isStored()) ? context.table(source.schema(), source.name()) : null;
+		Statement.Derived view = (stored != null) ? stored.view() : null;
+		if (view == null || !(view.query().parts().get(0) instanceof Query.Select select)) {
+			return null;
+		}
+		Matcher number = HISTORY.matcher(view.query().place().text());
+		if (!number.find()) {
 			return null;
 		}
 		Table table = context.table("main", name.group(2));
@@ -92,8 +117,7 @@ public final class StoredRows {
 		}
 		Map<String, StoredType> types = table.storedTypes();
 		Set<String> seen = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-		List<String> definitions = new ArrayList<>();
-		List<String> cells = new ArrayList<>();
+		List<HistoryColumn> columns = new ArrayList<>();
 		for (Query.Item item : select.items()) {
 			String label = (item.name() != null) ? item.name()
 					: (item.expression() instanceof Expression.Name column) ? column.name() : null;
@@ -103,18 +127,10 @@ public final class StoredRows {
 			boolean prefixed = name.group(1).equalsIgnoreCase("diff") && item.name() == null;
 			String column = prefixed ? label.substring(label.indexOf('_') + 1) : label;
 			StoredType type = commonType(types.get(column), images, column);
-			definitions.add(type.definition(label));
-			// the engine has no type for these, and takes it from the last part of a
-			// union
-			String value = (prefixed && types.containsKey(column) && !type.declared().isEmpty())
-					? "(SELECT v.%s UNION ALL SELECT m.%s FROM main.%s m)".formatted(Quoting.name(label),
-							Quoting.name(column), Quoting.name(table.name()))
-					: Quoting.name(label);
-			cells.add(value + type.collation() + " AS " + Quoting.name(label));
+			boolean untyped = prefixed && types.containsKey(column) && !type.declared().isEmpty();
+			columns.add(new HistoryColumn(label, type, untyped ? table.column(column) : null));
 		}
-		text.put(source.place(), "(SELECT " + String.join(", ", cells) + " FROM main." + Quoting.name(source.name())
-				+ " v)" + ((source.alias() == null) ? " AS " + Quoting.name(source.name()) : ""));
-		return relation(String.join(", ", definitions));
+		return columns;
 	}
 
 	private static StoredType commonType(@Nullable StoredType present, Table images, String column) {
@@ -132,6 +148,23 @@ public final class StoredRows {
 		}
 		boolean numbers = Set.of(Kind.INTEGER, Kind.DECIMAL).containsAll(List.of(now.kind(), then.kind()));
 		return StoredType.of(!numbers ? "" : now.keepsText() ? "DECIMAL_TEXT" : "NUMERIC");
+	}
+
+	/**
+	 * A column of such a view.
+	 *
+	 * @param model the column from which the engine must take its type, if it has none
+	 */
+	private record HistoryColumn(String label, StoredType type, Table.@Nullable Column model) {
+
+		String sql() {
+			String name = Quoting.name(this.label);
+			// the engine takes the type from the last part of a union
+			String value = (this.model == null) ? name : "(SELECT v.%s UNION ALL SELECT m.%s FROM main.%s m)"
+				.formatted(name, Quoting.name(this.model.name()), Quoting.name(this.model.table()));
+			return value + this.type.collation() + " AS " + name;
+		}
+
 	}
 
 }

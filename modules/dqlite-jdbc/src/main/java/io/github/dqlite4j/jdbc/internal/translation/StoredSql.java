@@ -8,6 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
+import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredDefault;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -87,7 +89,7 @@ final class StoredSql {
 		if (exact != null) {
 			return exact;
 		}
-		String foreign = foreign(context(Use.TABLE), sql, written.place(), scope(table.name(), Relation.of(table)),
+		String foreign = foreign(context(Use.TABLE), sql, written.place(), scope(table.name(), RowType.of(table)),
 				column);
 		Expression expression = foreign.equals(sql) ? StatementParser.expression(sql) : null;
 		if (expression == null) {
@@ -133,23 +135,19 @@ final class StoredSql {
 			return null;
 		}
 		Value value = context
-			.strictly(() -> new Expressions(context, scope(table.name(), Relation.of(table))).of(expression));
+			.strictly(() -> new Expressions(context, scope(table.name(), RowType.of(table))).of(expression));
 		return stored(context, value, part, column);
 	}
 
 	/**
 	 * Without the node's functions, the comparison of two times would be a long text.
 	 */
-	private static Relation decimalsAndSpellings(Table table) {
-		return new Relation(
-				Relation.of(table).columns().stream().filter((column) -> !column.value().kind().isTemporal()).toList(),
-				false);
+	private static RowType decimalsAndSpellings(Table table) {
+		return RowType.of(table).only((type) -> !type.kind().isTemporal());
 	}
 
-	private static Scope scope(String name, Relation columns) throws SQLException {
-		Scope scope = new Scope();
-		scope.add(name, columns);
-		return scope;
+	private static Scope scope(String name, RowType columns) {
+		return new Scope(Namespace.of(columns, name));
 	}
 
 	/**
@@ -262,6 +260,7 @@ final class StoredSql {
 		if (respelled.tree() instanceof Statement.Derived view) {
 			// the statements that use a view have its doubts
 			Context context = context(Use.VIEW);
+			context.analysis().add(view, Namespace.empty());
 			String portable = Rows.of(context, view.query(), new Scope())
 				.write((index, value) -> DecimalSql.loose(context, value));
 			text.put(view.query().place(), WrittenView.of(view.query().place().text(), checked(context, portable)));
@@ -294,7 +293,7 @@ final class StoredSql {
 		for (Expression part : Stream.concat(calculated.stream(), Stream.ofNullable(index.where())).toList()) {
 			this.doubt = (this.doubt != null) ? this.doubt : new StoredMeaning(table).booleanAsText(part);
 			String cast = (index.unique() || part == index.where()) ? null
-					: IndexedExpressions.ofCast(part, scope(table.name(), Relation.of(table)));
+					: IndexedExpressions.ofCast(part, scope(table.name(), RowType.of(table)));
 			text.put(part, (cast != null) ? cast : ofIndex(part, table, index.unique()));
 		}
 		this.doubt = index.unique() ? this.doubt : null;
@@ -334,7 +333,7 @@ final class StoredSql {
 		String sql = whole ? written : meaning.withBooleans(expression);
 		Place part = sql.equals(written) ? expression.place() : new Place(sql, 0, sql.length());
 		String exact = unique ? exact(context(Use.INDEX), part.text(), part, table, null) : null;
-		return (exact != null) ? exact : condition(context(Use.INDEX), part, scope(table.name(), Relation.of(table)));
+		return (exact != null) ? exact : condition(context(Use.INDEX), part, scope(table.name(), RowType.of(table)));
 	}
 
 	/**
@@ -393,9 +392,8 @@ final class StoredSql {
 
 	private String trigger(String sql, Definition.Trigger trigger) throws SQLException {
 		Splice text = new Splice(new Place(sql, 0, sql.length()));
-		Relation row = Relation.of(this.catalog.table(null, trigger.table().text()));
-		Scope scope = scope("new", row);
-		scope.add("old", row);
+		RowType row = RowType.of(this.catalog.table(null, trigger.table().text()));
+		Scope scope = new Scope(Namespace.of(row, "new", "old"));
 		Expression when = trigger.when();
 		if (when != null) {
 			text.put(when, condition(context(Use.TRIGGER), when.place(), scope));

@@ -1,0 +1,165 @@
+package io.github.dqlite4j.jdbc.internal.analysis;
+
+import java.sql.SQLException;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The meaning of one statement, kept beside its tree. Nodes count by identity: in
+ * {@code SELECT a FROM t WHERE EXISTS (SELECT a FROM u)}, each {@code a} has its own
+ * binding.
+ */
+public final class Analysis {
+
+	private final Environment environment;
+
+	private final Map<Expression, Facts> facts = new IdentityHashMap<>();
+
+	private final Map<Expression, Binding> bindings = new IdentityHashMap<>();
+
+	/**
+	 * What was found for queries, their parts, sources and writes.
+	 */
+	private final Map<Object, Object> clauses = new IdentityHashMap<>();
+
+	private final QueryAnalyzer queries;
+
+	/**
+	 * Create an analysis that has seen no node yet.
+	 */
+	public Analysis(Environment environment) {
+		this.environment = environment;
+		this.queries = new QueryAnalyzer(this);
+	}
+
+	/**
+	 * Analyze a query or a write, with the views that it reads.
+	 * @param outer has the rows of a trigger, and is otherwise empty
+	 */
+	public void add(Statement statement, Namespace outer) throws SQLException {
+		this.queries.statement(statement, outer);
+	}
+
+	/**
+	 * Analyze an expression from outside the statement, such as a default or a CHECK.
+	 * Nothing happens if it is known already.
+	 */
+	public void add(Expression expression, Namespace names) throws SQLException {
+		if (!this.facts.containsKey(expression)) {
+			this.queries.expressions().analyze(expression, names);
+		}
+	}
+
+	/**
+	 * Return what is known of an expression.
+	 */
+	public Facts of(Expression expression) {
+		return this.facts.getOrDefault(expression, Facts.UNKNOWN);
+	}
+
+	/**
+	 * Return what a name refers to, or a position in GROUP BY or ORDER BY.
+	 */
+	public Binding binding(Expression name) {
+		return this.bindings.getOrDefault(name, Binding.Unresolved.MISSING);
+	}
+
+	/**
+	 * Return what is known of a query.
+	 */
+	public OfQuery of(Query query) {
+		return get(query, OfQuery.class);
+	}
+
+	/**
+	 * Return what is known of a SELECT.
+	 */
+	public OfSelect of(Query.Select select) {
+		return get(select, OfSelect.class);
+	}
+
+	/**
+	 * Return what is known of a source in FROM.
+	 */
+	public OfSource of(Query.Source source) {
+		return get(source, OfSource.class);
+	}
+
+	/**
+	 * Return the namespaces of an INSERT, UPDATE or DELETE.
+	 */
+	public OfWrite ofWrite(Statement write) {
+		return get(write, OfWrite.class);
+	}
+
+	private <T> T get(Object node, Class<T> type) {
+		return type.cast(Objects.requireNonNull(this.clauses.get(node), "The node was not analyzed"));
+	}
+
+	Environment environment() {
+		return this.environment;
+	}
+
+	boolean has(Query query) {
+		return this.clauses.containsKey(query);
+	}
+
+	void put(Expression expression, Facts found) {
+		this.facts.put(expression, found);
+	}
+
+	void bind(Expression name, Binding binding) {
+		this.bindings.put(name, binding);
+	}
+
+	void putClause(Object node, Record found) {
+		this.clauses.put(node, found);
+	}
+
+	/**
+	 * A query.
+	 *
+	 * @param names has the tables of its WITH
+	 * @param row its result columns
+	 * @param traits those that it passes on to an expression around it
+	 */
+	public record OfQuery(Namespace names, RowType row, Set<Facts.Trait> traits) {
+	}
+
+	/**
+	 * A SELECT.
+	 *
+	 * @param names has its tables and aliases
+	 * @param setReturning the call of a function such as {@code unnest} in its columns
+	 */
+	public record OfSelect(Namespace names, Expression.@Nullable Call setReturning) {
+	}
+
+	/**
+	 * A source.
+	 *
+	 * @param names the namespace of the FROM that lists it
+	 * @param row its columns; unknown for joins in parentheses
+	 * @param join how it meets the sources before it
+	 */
+	public record OfSource(Namespace names, RowType row, JoinedTables.Join join) {
+	}
+
+	/**
+	 * A write.
+	 *
+	 * @param outer has the tables of its WITH
+	 * @param target the namespace of SET and WHERE
+	 * @param returning that of RETURNING
+	 */
+	public record OfWrite(Namespace outer, Namespace target, Namespace returning) {
+	}
+
+}

@@ -1,0 +1,157 @@
+package io.github.dqlite4j.jdbc.internal.analysis;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Limits;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives each expression its {@link Facts}, from the leaves up.
+ */
+final class ExpressionAnalyzer {
+
+	/**
+	 * Bounds the stack. Translation accepts no more.
+	 */
+	private static final int MAX_DEPTH = 550;
+
+	private final Analysis analysis;
+
+	private final QueryAnalyzer queries;
+
+	private int depth;
+
+	ExpressionAnalyzer(Analysis analysis, QueryAnalyzer queries) {
+		this.analysis = analysis;
+		this.queries = queries;
+	}
+
+	void descend() throws SQLException {
+		if (++this.depth > MAX_DEPTH) {
+			throw Limits.exceeded("has expressions, queries and views that are nested too deeply");
+		}
+	}
+
+	void ascend() {
+		this.depth--;
+	}
+
+	/**
+	 * Analyze the condition of WHERE, ON or HAVING, if there is one.
+	 */
+	void condition(@Nullable Expression condition, Namespace names) throws SQLException {
+		if (condition != null) {
+			analyze(condition, names);
+		}
+	}
+
+	List<Facts> analyze(List<Expression> expressions, Namespace names) throws SQLException {
+		List<Facts> all = new ArrayList<>(expressions.size());
+		for (Expression expression : expressions) {
+			all.add(analyze(expression, names));
+		}
+		return all;
+	}
+
+	/**
+	 * Analyze an expression. A chain such as {@code (a OR b) OR c} is as deep as it is
+	 * long, so it is done in a loop.
+	 */
+	Facts analyze(Expression expression, Namespace names) throws SQLException {
+		List<Expression> chain = new ArrayList<>();
+		Expression first = expression;
+		while (first instanceof Expression.Binary
+				|| first instanceof Expression.Group group && group.items().size() == 1) {
+			chain.add(first);
+			first = Expression.operands(first).get(0);
+		}
+		descend();
+		Facts facts = keep(first, (first instanceof Expression.Name name) ? name(name, names)
+				: operation(first, analyze(Expression.operands(first), names), names));
+		for (int i = chain.size() - 1; i >= 0; i--) {
+			facts = keep(chain.get(i), (chain.get(i) instanceof Expression.Binary binary)
+					? operation(binary, List.of(facts, analyze(binary.right(), names)), names) : facts);
+		}
+		ascend();
+		return facts;
+	}
+
+	private Facts keep(Expression expression, Facts facts) {
+		this.analysis.put(expression, facts);
+		this.queries.note(facts);
+		return facts;
+	}
+
+	private Facts name(Expression.Name name, Namespace names) throws SQLException {
+		Binding binding = names.resolve(name);
+		this.analysis.bind(name, binding);
+		if (binding instanceof Binding.Column column) {
+			return column.facts();
+		}
+		if (binding instanceof Binding.ResultColumn result) {
+			return result.query().result(result.index()).with(Trait.ALIAS);
+		}
+		if (binding instanceof Binding.SystemColumn system) {
+			return Facts.of(SqlType.of(system.isRowId() ? Kind.INTEGER : Kind.TEXT));
+		}
+		return Facts.UNKNOWN;
+	}
+
+	private Facts operation(Expression expression, List<Facts> operands, Namespace names) throws SQLException {
+		Query query = (expression instanceof Expression.Subquery subquery) ? subquery.query()
+				: (expression instanceof Expression.In in) ? in.query() : null;
+		Analysis.OfQuery rows = (query != null) ? this.queries.query(query, names) : null;
+		Facts facts = Facts.UNKNOWN;
+		if (expression instanceof Expression.Unary unary && unary.operator().equals("COLLATE")) {
+			facts = facts.collated(unary.collation()).with(Trait.COLLATE);
+		}
+		else if (expression instanceof Expression.Cast
+				|| expression instanceof Expression.Unary unary && unary.operator().equals("+")) {
+			// these keep even the collation of a column
+			facts = facts.collated(operands.get(0).collation());
+		}
+		for (Facts operand : operands) {
+			facts = facts.over(operand);
+		}
+		if (expression instanceof Expression.Call call) {
+			return clauses(call, facts, names);
+		}
+		return (rows != null) ? facts.with(rows.traits()) : facts;
+	}
+
+	/**
+	 * Add ORDER BY, FILTER and OVER to a call.
+	 */
+	private Facts clauses(Expression.Call call, Facts ofArguments, Namespace names) throws SQLException {
+		List<Expression> terms = new ArrayList<>(call.order());
+		Facts facts = ofArguments;
+		if (call.filter() != null) {
+			terms.add(call.filter());
+		}
+		if (call.window() != null) {
+			terms.addAll(call.window().partition());
+			terms.addAll(call.window().order());
+			facts = facts.with(Trait.WINDOW);
+		}
+		for (Facts term : analyze(terms, names)) {
+			facts = facts.with(term.traits());
+		}
+		return facts;
+	}
+
+	/**
+	 * Return the type that several values of one column share.
+	 */
+	Facts common(List<Facts> values) throws SQLException {
+		SqlType first = values.get(0).type();
+		return values.stream().allMatch((value) -> value.type().equals(first)) ? Facts.of(first) : Facts.UNKNOWN;
+	}
+
+}

@@ -1,0 +1,111 @@
+package io.github.dqlite4j.jdbc.internal.analysis;
+
+import java.util.EnumSet;
+import java.util.Set;
+
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is known of an expression.
+ *
+ * @param type its type
+ * @param column the stored column, if it is just that
+ * @param collation the name from its COLLATE or that of its column, or {@code null}
+ * @param traits what it contains
+ */
+public record Facts(SqlType type, Table.@Nullable Column column, @Nullable String collation, Set<Trait> traits) {
+
+	static final Facts UNKNOWN = of(SqlType.UNKNOWN);
+
+	/**
+	 * Return the facts of a value of which only the type is known.
+	 */
+	public static Facts of(SqlType type) {
+		return new Facts(type, null, null, Set.of());
+	}
+
+	static Facts of(Table table, Table.Column column) {
+		return new Facts(column.type(), column, table.collation(column), Set.of());
+	}
+
+	/**
+	 * Return whether the expression or one of its operands has a trait.
+	 */
+	public boolean has(Trait trait) {
+		return this.traits.contains(trait);
+	}
+
+	Facts with(Trait trait) {
+		return with(Set.of(trait));
+	}
+
+	Facts with(Set<Trait> more) {
+		if (more.isEmpty() || this.traits.containsAll(more)) {
+			return this;
+		}
+		Set<Trait> all = EnumSet.copyOf(more);
+		all.addAll(this.traits);
+		return new Facts(this.type, this.column, this.collation, all);
+	}
+
+	Facts collated(@Nullable String name) {
+		return new Facts(this.type, this.column, name, this.traits);
+	}
+
+	/**
+	 * Add what an operand passes on: its traits, and the first explicit collation.
+	 */
+	Facts over(Facts operand) {
+		boolean passes = this.collation == null && operand.has(Trait.COLLATE);
+		return (passes ? collated(operand.collation) : this).with(operand.traits);
+	}
+
+	/**
+	 * Return a result column as an outer query sees it: a value that is calculated
+	 * already.
+	 */
+	Facts fromOutside() {
+		return new Facts(this.type, this.column, this.collation, Set.of());
+	}
+
+	/**
+	 * Something in an expression that limits where a rule may move or repeat it.
+	 */
+	public enum Trait {
+
+		/**
+		 * A function such as {@code random()}, also in a subquery or in a view that it
+		 * reads.
+		 */
+		VOLATILE,
+
+		/**
+		 * An aggregate outside of subqueries.
+		 */
+		AGGREGATE,
+
+		/**
+		 * A window function outside of subqueries.
+		 */
+		WINDOW,
+
+		/**
+		 * A subquery.
+		 */
+		SUBQUERY,
+
+		/**
+		 * A written COLLATE, also in a subquery or in a view that it reads.
+		 */
+		COLLATE,
+
+		/**
+		 * The alias of a result column, also in a subquery.
+		 */
+		ALIAS
+
+	}
+
+}

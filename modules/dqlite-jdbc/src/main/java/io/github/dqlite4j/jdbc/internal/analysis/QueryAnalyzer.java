@@ -1,0 +1,247 @@
+package io.github.dqlite4j.jdbc.internal.analysis;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Limits;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+
+/**
+ * Visits the clauses of queries and writes, each with the names that it can see.
+ */
+final class QueryAnalyzer {
+
+	private final Analysis analysis;
+
+	private final SourceAnalyzer sources;
+
+	private final ExpressionAnalyzer expressions;
+
+	/**
+	 * The traits that were met in the current query.
+	 */
+	private Set<Facts.Trait> traits = EnumSet.noneOf(Facts.Trait.class);
+
+	QueryAnalyzer(Analysis analysis) {
+		this.analysis = analysis;
+		this.sources = new SourceAnalyzer(analysis, this);
+		this.expressions = new ExpressionAnalyzer(analysis, this);
+	}
+
+	ExpressionAnalyzer expressions() {
+		return this.expressions;
+	}
+
+	void note(Facts facts) {
+		if (!facts.traits().isEmpty()) {
+			this.traits.addAll(facts.traits());
+		}
+	}
+
+	void statement(Statement statement, Namespace outer) throws SQLException {
+		if (statement instanceof Query query) {
+			query(query, outer);
+		}
+		else if (statement instanceof Statement.Derived derived) {
+			query(derived.query(), outer);
+		}
+		else if (statement instanceof Statement.Insert insert) {
+			insert(insert, this.sources.with(insert.with(), outer));
+		}
+		else if (statement instanceof Statement.Change change) {
+			change(change, this.sources.with(change.with(), outer));
+		}
+	}
+
+	private void insert(Statement.Insert insert, Namespace outer) throws SQLException {
+		RowType row = row(insert.target());
+		Analysis.OfWrite write = write(insert, insert.target(), row, outer);
+		if (insert.query() != null) {
+			query(insert.query(), outer);
+		}
+		write.target().tables().add(new FromItem("excluded", row, null, true));
+		for (Statement.Upsert upsert : insert.upserts()) {
+			assign(upsert.assignments(), write.target());
+			this.expressions.condition(upsert.where(), write.target());
+		}
+		results(insert.returning(), write.returning());
+	}
+
+	private void change(Statement.Change change, Namespace outer) throws SQLException {
+		Analysis.OfWrite write = write(change, change.target(), row(change.target()), outer);
+		// the tables of FROM are joined with each other first
+		Namespace others = write.target().inner();
+		this.sources.from(change.from(), others, outer);
+		write.target().tables().join(others.tables(), Query.Join.NONE, false);
+		assign(change.assignments(), write.target());
+		this.expressions.condition(change.where(), write.target());
+		this.expressions.analyze(change.order(), write.target());
+		results(change.returning(), write.returning());
+	}
+
+	private RowType row(Query.Source target) throws SQLException {
+		return RowType.of(this.analysis.environment().find(target.schema(), target.name()));
+	}
+
+	private Analysis.OfWrite write(Statement statement, Query.Source target, RowType row, Namespace outer) {
+		Analysis.OfWrite write = new Analysis.OfWrite(outer, outer.inner(), outer.inner());
+		write.target().tables().add(new FromItem(target.aliasOrName(), row, target, false));
+		write.returning().tables().add(new FromItem(target.name(), row, target, false));
+		write.returning().returnAs(target.aliasOrName());
+		this.analysis.putClause(statement, write);
+		return write;
+	}
+
+	private void assign(List<Statement.Assignment> assignments, Namespace names) throws SQLException {
+		for (Statement.Assignment assignment : assignments) {
+			this.expressions.analyze(assignment.value(), names);
+		}
+	}
+
+	/**
+	 * Analyze a query. That of a view is analyzed once, however often it is used.
+	 */
+	Analysis.OfQuery query(Query query, Namespace outer) throws SQLException {
+		if (this.analysis.has(query)) {
+			this.traits.addAll(this.analysis.of(query).traits());
+			return this.analysis.of(query);
+		}
+		return query(query, outer, (first) -> {
+		});
+	}
+
+	/**
+	 * Analyze a query.
+	 * @param afterFirst gets the columns of the first part before the others are read
+	 */
+	Analysis.OfQuery query(Query query, Namespace outer, Consumer<RowType> afterFirst) throws SQLException {
+		this.expressions.descend();
+		Set<Facts.Trait> around = this.traits;
+		this.traits = EnumSet.of(Facts.Trait.SUBQUERY);
+		Namespace names = this.sources.with(query.with(), outer);
+		List<RowType> parts = new ArrayList<>();
+		for (Query.Part part : query.parts()) {
+			if (part instanceof Query.Select select) {
+				parts.add(select(select, (query.parts().size() == 1) ? query.order() : List.of(), names));
+			}
+			else {
+				for (Expression.Group row : ((Query.Values) part).rows()) {
+					parts.add(values(row, names));
+				}
+			}
+			if (part == query.parts().get(0)) {
+				afterFirst.accept(combine(parts.subList(0, 1)));
+			}
+		}
+		this.expressions.analyze(query.limit(), names);
+		this.traits.remove(Facts.Trait.AGGREGATE);
+		this.traits.remove(Facts.Trait.WINDOW);
+		Analysis.OfQuery result = new Analysis.OfQuery(names, combine(parts), this.traits);
+		this.analysis.putClause(query, result);
+		around.addAll(this.traits);
+		this.traits = around;
+		this.expressions.ascend();
+		return result;
+	}
+
+	private RowType values(Expression.Group row, Namespace names) throws SQLException {
+		List<RowType.Field> fields = new ArrayList<>();
+		for (Facts item : this.expressions.analyze(row.items(), names)) {
+			fields.add(new RowType.Field("column" + (fields.size() + 1), item));
+		}
+		return new RowType(fields, true, null);
+	}
+
+	private RowType select(Query.Select select, List<Expression> order, Namespace outer) throws SQLException {
+		Namespace names = outer.inner();
+		this.sources.from(select.from(), names, outer);
+		Expression.Call setReturning = SetReturningCalls.inColumns(select);
+		if (setReturning != null) {
+			names.tables().expectJsonEach();
+		}
+		this.analysis.putClause(select, new Analysis.OfSelect(names, setReturning));
+		RowType row = results(select.items(), names);
+		this.expressions.condition(select.where(), names);
+		for (Expression term : select.groups()) {
+			term(term, row, names, false);
+		}
+		this.expressions.condition(select.having(), names);
+		for (Expression.Window window : select.windows()) {
+			this.expressions.analyze(window.partition(), names);
+			this.expressions.analyze(window.order(), names);
+		}
+		for (Expression term : order) {
+			term(term, row, names, true);
+		}
+		return row;
+	}
+
+	private RowType results(List<Query.Item> items, Namespace names) throws SQLException {
+		List<RowType.Field> fields = new ArrayList<>();
+		List<Integer> aliased = new ArrayList<>();
+		boolean complete = true;
+		for (Query.Item item : items) {
+			Expression expression = item.expression();
+			if (expression == null) {
+				JoinedTables.Star star = names.star(item.name());
+				star.columns().forEach((column) -> fields.add(new RowType.Field(column.name(), column.facts())));
+				complete &= star.complete();
+			}
+			else {
+				if (item.name() != null) {
+					aliased.add(fields.size());
+				}
+				fields.add(new RowType.Field(this.analysis.environment().nameOf(item),
+						this.expressions.analyze(expression, names)));
+			}
+			if (fields.size() > Limits.COLUMNS) {
+				throw Limits.exceeded("has a result with more than " + Limits.COLUMNS + " columns");
+			}
+		}
+		names.declare(fields, aliased);
+		return new RowType(fields, complete, null);
+	}
+
+	/**
+	 * Analyze a term that may name a result column. In {@code SELECT -a AS a},
+	 * {@code ORDER BY a} means the result, and {@code GROUP BY a} the table's column.
+	 */
+	private void term(Expression term, RowType row, Namespace names, boolean aliasFirst) throws SQLException {
+		int position = Query.position(term);
+		Binding.ResultColumn result = (row.complete() && position >= 0 && position < row.fields().size())
+				? new Binding.ResultColumn(names, position) : null;
+		if (term instanceof Expression.Name name && name.qualifier() == null
+				&& (aliasFirst || !names.tables().hasColumn(name.name()))) {
+			result = names.alias(name.name());
+		}
+		if (result == null) {
+			this.expressions.analyze(term, names);
+			return;
+		}
+		this.analysis.bind(term, result);
+		this.analysis.put(term, names.result(result.index()));
+	}
+
+	/**
+	 * Give each column one type in all parts of a UNION or rows of VALUES.
+	 */
+	private RowType combine(List<RowType> parts) throws SQLException {
+		RowType first = parts.get(0);
+		List<RowType.Field> fields = new ArrayList<>();
+		for (RowType.Field field : first.fields()) {
+			int index = fields.size();
+			Facts facts = (parts.size() == 1) ? field.facts()
+					: this.expressions.common(parts.stream().map((part) -> part.at(index)).toList())
+						.collated(field.facts().collation());
+			fields.add(new RowType.Field(field.name(), facts.fromOutside()));
+		}
+		return new RowType(fields, first.complete(), null);
+	}
+
+}

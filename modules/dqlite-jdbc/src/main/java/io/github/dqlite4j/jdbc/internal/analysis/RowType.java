@@ -1,0 +1,71 @@
+package io.github.dqlite4j.jdbc.internal.analysis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The columns of a table or a query.
+ *
+ * @param fields those that are known
+ * @param complete whether these are all, so that their positions are right
+ * @param table the table, if they are its stored columns
+ */
+public record RowType(List<Field> fields, boolean complete, @Nullable Table table) {
+
+	static final RowType UNKNOWN = new RowType(List.of(), false, null);
+
+	/**
+	 * Return the columns of a table. They are unknown if it is missing or virtual.
+	 */
+	public static RowType of(@Nullable Table table) {
+		if (table == null || table.columns().isEmpty()) {
+			return UNKNOWN;
+		}
+		List<Field> fields = new ArrayList<>(table.columns().size());
+		for (Table.Column column : table.columns()) {
+			fields.add(new Field(column.name(), Facts.of(table, column)));
+		}
+		return new RowType(fields, true, table);
+	}
+
+	/**
+	 * Return some of these columns. The others count as unknown.
+	 */
+	public RowType only(Predicate<SqlType> test) {
+		return new RowType(this.fields.stream().filter((field) -> test.test(field.facts.type())).toList(), false, null);
+	}
+
+	int indexOf(String name) {
+		for (int i = 0; i < this.fields.size(); i++) {
+			if (this.fields.get(i).name.equalsIgnoreCase(name)) {
+				return i;
+			}
+		}
+		return -1;
+	}
+
+	Facts at(int index) {
+		return (this.complete && index < this.fields.size()) ? this.fields.get(index).facts : Facts.UNKNOWN;
+	}
+
+	/**
+	 * Give the columns the names that a view or a table of WITH lists, if it has any.
+	 */
+	RowType named(List<String> names) {
+		return names.isEmpty() ? this : new RowType(
+				IntStream.range(0, names.size()).mapToObj((i) -> new Field(names.get(i), at(i))).toList(), true, null);
+	}
+
+	/**
+	 * A column.
+	 */
+	public record Field(String name, Facts facts) {
+	}
+
+}

@@ -1,0 +1,98 @@
+package io.github.dqlite4j.jdbc.internal.analysis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.ForeignClause;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recognizes the functions that return rows, such as {@code unnest} and
+ * {@code jsonb_each}, and knows their columns.
+ */
+public final class SetReturningCalls {
+
+	/**
+	 * What such a function in FROM is respelled as. Its arguments are the name, the
+	 * value, whether the rows are numbered, and the names for the columns.
+	 */
+	public static final String RESPELLED = "pg_members";
+
+	private static final Set<String> JSON_EACH_COLUMNS = Set.of("key", "value", "type", "atom", "id", "parent",
+			"fullkey", "path", "json", "root");
+
+	private SetReturningCalls() {
+	}
+
+	/**
+	 * Return whether a source of FROM is such a function.
+	 */
+	public static boolean isRespelled(Query.Source source) {
+		return source.arguments() != null && source.name().equals(RESPELLED) && source.arguments().size() >= 3;
+	}
+
+	/**
+	 * Return the text of one of the literals in a respelled call.
+	 */
+	public static String word(Expression argument) {
+		return (argument instanceof Expression.Literal literal) ? literal.value() : "";
+	}
+
+	/**
+	 * Return whether the engine would take a name without a table for a column of
+	 * {@code json_each}, which runs these functions.
+	 */
+	static boolean hide(String name) {
+		return JSON_EACH_COLUMNS.contains(name.toLowerCase(Locale.ROOT));
+	}
+
+	/**
+	 * Return the first such call among the result columns, or {@code null}.
+	 */
+	static Expression.@Nullable Call inColumns(Query.Select select) {
+		for (Query.Item item : select.items()) {
+			Expression expression = item.expression();
+			for (Expression part : (expression == null || expression instanceof Expression.Name) ? List.<Expression>of()
+					: expression.walk()) {
+				if (part instanceof Expression.Call call && ForeignClause.Members.isFunction(call.name())
+						&& !call.name().contains("EACH") && call.arguments().size() == 1) {
+					return call;
+				}
+			}
+		}
+		return null;
+	}
+
+	static RowType row(String alias, List<Expression> arguments, Facts value) {
+		String function = word(arguments.get(0)).toUpperCase(Locale.ROOT);
+		List<RowType.Field> fields = new ArrayList<>();
+		if (function.contains("EACH")) {
+			fields.add(new RowType.Field("key", Facts.of(SqlType.of(Kind.TEXT))));
+		}
+		fields.add(new RowType.Field((function.equals("UNNEST") || function.endsWith("KEYS")) ? alias : "value",
+				member(function, value)));
+		if (word(arguments.get(2)).equals("1")) {
+			fields.add(new RowType.Field("ordinality", Facts.of(SqlType.BIGINT)));
+		}
+		for (int i = 0; i < fields.size() && i + 3 < arguments.size(); i++) {
+			fields.set(i, new RowType.Field(word(arguments.get(i + 3)), fields.get(i).facts()));
+		}
+		return new RowType(fields, true, null);
+	}
+
+	static Facts member(String function, Facts value) {
+		if (function.equals("UNNEST")) {
+			ArrayType array = value.type().array();
+			return (array != null) ? Facts.of(array.unlimited().elements()) : Facts.UNKNOWN;
+		}
+		return Facts.of(SqlType.of((function.endsWith("KEYS") || function.endsWith("TEXT")) ? Kind.TEXT : Kind.JSON));
+	}
+
+}

@@ -1,0 +1,60 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+
+import io.github.dqlite4j.jdbc.internal.analysis.Environment;
+import io.github.dqlite4j.jdbc.internal.analysis.RowType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the analysis of one statement about the schema, the parameters and the target.
+ */
+record StatementEnvironment(Context context, Translator.Catalog catalog, Kind[] kinds) implements Environment {
+
+	@Override
+	public @Nullable Table find(@Nullable String schema, String name) throws SQLException {
+		String lower = name.toLowerCase(Locale.ROOT);
+		return (lower.startsWith("sqlite_") || lower.startsWith("pragma_")) ? null : this.catalog.table(schema, name);
+	}
+
+	@Override
+	public @Nullable RowType supplied(Query.Source source, boolean inView) throws SQLException {
+		EarlierParts earlier = this.catalog.earlierParts();
+		KeptRows rows = (earlier != null) ? earlier.results(source, inView) : null;
+		if (rows != null) {
+			return rows.relation().rowType();
+		}
+		Table history = StoredRows.history(this.context, source);
+		if (history != null) {
+			return RowType.of(history);
+		}
+		return Sources.isDual(this.context, source) ? new RowType(List.of(), true, null) : null;
+	}
+
+	@Override
+	public @Nullable Table declaredBy(Query query) throws SQLException {
+		return StoredRows.declaredBy(query);
+	}
+
+	@Override
+	public String nameOf(Query.Item item) {
+		return Results.name(item, Objects.requireNonNull(item.expression()));
+	}
+
+	@Override
+	public Kind boundKind(int parameter) {
+		return (parameter <= this.kinds.length) ? this.kinds[parameter - 1] : Kind.UNKNOWN;
+	}
+
+	@Override
+	public boolean isStrict() {
+		return this.context.isStrict();
+	}
+
+}
