@@ -45,4 +45,9 @@ public interface Environment {
 	 */
 	boolean isStrict();
 
+	/**
+	 * Return whether to report what PostgreSQL would refuse.
+	 */
+	boolean checksStatement();
+
 }

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
+import io.github.dqlite4j.jdbc.internal.functions.Operand;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Limits;
-import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,11 +26,20 @@ final class ExpressionAnalyzer {
 
 	private final QueryAnalyzer queries;
 
+	private final List<Expression> visited = new ArrayList<>();
+
 	private int depth;
 
 	ExpressionAnalyzer(Analysis analysis, QueryAnalyzer queries) {
 		this.analysis = analysis;
 		this.queries = queries;
+	}
+
+	/**
+	 * Return all expressions so far, each after its operands.
+	 */
+	List<Expression> visited() {
+		return this.visited;
 	}
 
 	void descend() throws SQLException {
@@ -85,6 +94,7 @@ final class ExpressionAnalyzer {
 
 	private Facts keep(Expression expression, Facts facts) {
 		this.analysis.put(expression, facts);
+		this.visited.add(expression);
 		this.queries.note(facts);
 		return facts;
 	}
@@ -101,14 +111,22 @@ final class ExpressionAnalyzer {
 		if (binding instanceof Binding.SystemColumn system) {
 			return Facts.of(SqlType.of(system.isRowId() ? Kind.INTEGER : Kind.TEXT));
 		}
-		return Facts.UNKNOWN;
+		return NodeTypes.ofWord(name, binding != Binding.Unresolved.UNCERTAIN);
 	}
 
 	private Facts operation(Expression expression, List<Facts> operands, Namespace names) throws SQLException {
-		Query query = (expression instanceof Expression.Subquery subquery) ? subquery.query()
-				: (expression instanceof Expression.In in) ? in.query() : null;
-		Analysis.OfQuery rows = (query != null) ? this.queries.query(query, names) : null;
-		Facts facts = Facts.UNKNOWN;
+		if (expression instanceof Expression.Literal literal) {
+			return NodeTypes.of(literal);
+		}
+		if (expression instanceof Expression.Parameter parameter) {
+			return Facts.of(Operand.parameter(SqlType.of(this.analysis.environment().boundKind(parameter.number()))));
+		}
+		if (expression instanceof Expression.Subquery subquery) {
+			Analysis.OfQuery rows = this.queries.query(subquery.query(), names);
+			SqlType single = (rows.row().fields().size() == 1) ? rows.row().at(0).type() : SqlType.UNKNOWN;
+			return Facts.of(subquery.exists() ? SqlType.of(Kind.BOOLEAN) : single).with(rows.traits());
+		}
+		Facts facts = NodeTypes.of(expression, operands);
 		if (expression instanceof Expression.Unary unary && unary.operator().equals("COLLATE")) {
 			facts = facts.collated(unary.collation()).with(Trait.COLLATE);
 		}
@@ -123,7 +141,8 @@ final class ExpressionAnalyzer {
 		if (expression instanceof Expression.Call call) {
 			return clauses(call, facts, names);
 		}
-		return (rows != null) ? facts.with(rows.traits()) : facts;
+		return (expression instanceof Expression.In in && in.query() != null)
+				? facts.with(this.queries.query(in.query(), names).traits()) : facts;
 	}
 
 	/**
@@ -138,20 +157,12 @@ final class ExpressionAnalyzer {
 		if (call.window() != null) {
 			terms.addAll(call.window().partition());
 			terms.addAll(call.window().order());
-			facts = facts.with(Trait.WINDOW);
+
 		}
 		for (Facts term : analyze(terms, names)) {
 			facts = facts.with(term.traits());
 		}
 		return facts;
-	}
-
-	/**
-	 * Return the type that several values of one column share.
-	 */
-	Facts common(List<Facts> values) throws SQLException {
-		SqlType first = values.get(0).type();
-		return values.stream().allMatch((value) -> value.type().equals(first)) ? Facts.of(first) : Facts.UNKNOWN;
 	}
 
 }

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.analysis;
 import java.util.EnumSet;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.functions.Operand;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import org.jspecify.annotations.Nullable;
@@ -10,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * What is known of an expression.
  *
- * @param type its type
+ * @param operand its type, and whether it is a literal or parameter
  * @param column the stored column, if it is just that
  * @param collation the name from its COLLATE or that of its column, or {@code null}
  * @param traits what it contains
  */
-public record Facts(SqlType type, Table.@Nullable Column column, @Nullable String collation, Set<Trait> traits) {
+public record Facts(Operand operand, Table.@Nullable Column column, @Nullable String collation, Set<Trait> traits) {
 
 	static final Facts UNKNOWN = of(SqlType.UNKNOWN);
 
@@ -23,11 +24,22 @@ public record Facts(SqlType type, Table.@Nullable Column column, @Nullable Strin
 	 * Return the facts of a value of which only the type is known.
 	 */
 	public static Facts of(SqlType type) {
-		return new Facts(type, null, null, Set.of());
+		return of(Operand.of(type));
+	}
+
+	static Facts of(Operand operand) {
+		return new Facts(operand, null, null, Set.of());
 	}
 
 	static Facts of(Table table, Table.Column column) {
-		return new Facts(column.type(), column, table.collation(column), Set.of());
+		return new Facts(Operand.of(column.type()), column, table.collation(column), Set.of());
+	}
+
+	/**
+	 * Return its type.
+	 */
+	public SqlType type() {
+		return this.operand.type();
 	}
 
 	/**
@@ -47,11 +59,11 @@ public record Facts(SqlType type, Table.@Nullable Column column, @Nullable Strin
 		}
 		Set<Trait> all = EnumSet.copyOf(more);
 		all.addAll(this.traits);
-		return new Facts(this.type, this.column, this.collation, all);
+		return new Facts(this.operand, this.column, this.collation, all);
 	}
 
 	Facts collated(@Nullable String name) {
-		return new Facts(this.type, this.column, name, this.traits);
+		return new Facts(this.operand, this.column, name, this.traits);
 	}
 
 	/**
@@ -67,7 +79,7 @@ public record Facts(SqlType type, Table.@Nullable Column column, @Nullable Strin
 	 * already.
 	 */
 	Facts fromOutside() {
-		return new Facts(this.type, this.column, this.collation, Set.of());
+		return new Facts(Operand.of(type()), this.column, this.collation, Set.of());
 	}
 
 	/**

@@ -166,6 +166,7 @@ final class QueryAnalyzer {
 			names.tables().expectJsonEach();
 		}
 		this.analysis.putClause(select, new Analysis.OfSelect(names, setReturning));
+		int first = this.expressions.visited().size();
 		RowType row = results(select.items(), names);
 		this.expressions.condition(select.where(), names);
 		for (Expression term : select.groups()) {
@@ -178,6 +179,10 @@ final class QueryAnalyzer {
 		}
 		for (Expression term : order) {
 			term(term, row, names, true);
+		}
+		List<Expression> visited = this.expressions.visited();
+		if (this.analysis.environment().checksStatement()) {
+			new GroupingCheck(this.analysis, select, names).check(order, visited.subList(first, visited.size()));
 		}
 		return row;
 	}
@@ -237,7 +242,7 @@ final class QueryAnalyzer {
 		for (RowType.Field field : first.fields()) {
 			int index = fields.size();
 			Facts facts = (parts.size() == 1) ? field.facts()
-					: this.expressions.common(parts.stream().map((part) -> part.at(index)).toList())
+					: NodeTypes.common(parts.stream().map((part) -> part.at(index)).toList())
 						.collated(field.facts().collation());
 			fields.add(new RowType.Field(field.name(), facts.fromOutside()));
 		}

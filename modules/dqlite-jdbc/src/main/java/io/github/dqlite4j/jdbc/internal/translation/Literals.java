@@ -7,7 +7,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 
-import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.analysis.NodeTypes;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
@@ -21,10 +21,6 @@ import org.jspecify.annotations.Nullable;
  * Reads and writes literals.
  */
 final class Literals {
-
-	private static final Pattern DECIMAL = Pattern.compile("-?(\\d{0,1000}+\\.\\d{0,1000}+|\\d{19,1000}+)");
-
-	private static final Pattern INTEGER = Pattern.compile("-?\\d{1,19}+");
 
 	private static final Pattern QUOTED = Pattern.compile("-?\\d{1,1000}+(\\.\\d{1,1000}+)?");
 
@@ -49,19 +45,13 @@ final class Literals {
 	 * Return the value of a number, which may have a minus sign.
 	 */
 	static Value number(String sql, String digits) {
-		if (INTEGER.matcher(digits).matches() && new BigDecimal(digits).unscaledValue().bitLength() < Long.SIZE) {
-			long number = Long.parseLong(digits);
-			return ((number == (int) number) ? Value.ofInt(sql) : Value.of(sql, Kind.INTEGER))
-				.knownAs(new Value.Known(0, number));
-		}
-		if (DECIMAL.matcher(digits).matches()) {
-			BigDecimal number = new BigDecimal(digits);
-			return Value.of(sql, SqlType.decimal(number.scale()), Form.STORED)
-				.softIf(true)
-				.knownAs(new Value.Known(0, TypedText.decimal(number.toPlainString())));
-		}
-		return Value.of(sql,
-				(digits.contains("x") || digits.contains("X") || digits.contains("_")) ? Kind.UNKNOWN : Kind.DOUBLE);
+		Value value = Value.of(sql, NodeTypes.ofNumber(digits), Form.STORED);
+		return switch (value.kind()) {
+			case INTEGER -> value.knownAs(new Value.Known(0, Long.parseLong(digits)));
+			case DECIMAL -> value.softIf(true)
+				.knownAs(new Value.Known(0, TypedText.decimal(new BigDecimal(digits).toPlainString())));
+			default -> value;
+		};
 	}
 
 	/**

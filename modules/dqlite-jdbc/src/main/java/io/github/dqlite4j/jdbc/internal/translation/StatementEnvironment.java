@@ -57,4 +57,9 @@ record StatementEnvironment(Context context, Translator.Catalog catalog, Kind[] 
 		return this.context.isStrict();
 	}
 
+	@Override
+	public boolean checksStatement() {
+		return this.context.isStrictStatement();
+	}
+
 }

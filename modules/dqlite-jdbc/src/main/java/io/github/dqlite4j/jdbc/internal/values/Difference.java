@@ -16,6 +16,9 @@ public enum Difference {
 			"Texts are sorted by code point, as with PostgreSQL's locale C: Z comes before a, and letters with accents come last. "
 					+ "For the order of a language, sort by a column with the bytes of a java.text.CollationKey"),
 
+	UNGROUPED("This column is neither in GROUP BY nor in an aggregate, so it has the value of any row of its group. "
+			+ "PostgreSQL refuses that. Add it to GROUP BY, or use an aggregate such as min"),
+
 	APPROXIMATE(
 			"Roots, powers and logarithms of decimals are doubles with 15 digits. Round the result, or use BigDecimal"),
 

@@ -1,0 +1,174 @@
+package io.github.dqlite4j.jdbc.internal.analysis;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
+import io.github.dqlite4j.jdbc.internal.functions.Signatures;
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Warns of a column outside of GROUP BY, as in
+ * {@code SELECT team, name FROM employee GROUP BY team}. SQLite takes it from any row of
+ * the group. That is right if all of them agree, so the statement still runs.
+ * <p>
+ * As in PostgreSQL, a column may stand in an aggregate, in an expression that GROUP BY
+ * lists, or beside the grouped primary key of its table.
+ */
+final class GroupingCheck {
+
+	private final Analysis analysis;
+
+	private final Query.Select select;
+
+	private final Namespace names;
+
+	private final List<Binding.Column> groupedColumns = new ArrayList<>();
+
+	private final List<Expression> groupedExpressions = new ArrayList<>();
+
+	GroupingCheck(Analysis analysis, Query.Select select, Namespace names) {
+		this.analysis = analysis;
+		this.select = select;
+		this.names = names;
+	}
+
+	/**
+	 * Check the SELECT.
+	 * @param nodes its expressions outside of FROM, with those of subqueries, each after
+	 * its operands
+	 */
+	void check(List<Expression> order, List<Expression> nodes) {
+		if (!isGrouped(order) || !this.select.groups().stream().allMatch(this::addKey)) {
+			return;
+		}
+		for (Query.Item item : this.select.items()) {
+			if (item.expression() == null) {
+				this.names.star(item.name()).columns().forEach(this::check);
+			}
+		}
+		Place allowed = new Place("", 0, 0);
+		for (int i = nodes.size() - 1; i >= 0; i--) {
+			Expression node = nodes.get(i);
+			Place place = node.place();
+			// the nodes of a view have another text
+			if (!place.sql().equals(this.select.behindFrom().sql())
+					|| place.start() >= allowed.start() && place.end() <= allowed.end()) {
+				continue;
+			}
+			if (node == this.select.where() || isAggregate(node)
+					|| this.groupedExpressions.stream().anyMatch((key) -> isSame(key, node))) {
+				allowed = place;
+			}
+			else if (this.analysis.binding(node) instanceof Binding.Column column
+					&& this.names.tables().contains(column)) {
+				check(column);
+			}
+		}
+	}
+
+	private boolean isGrouped(List<Expression> order) {
+		boolean grouped = !this.select.groups().isEmpty() || this.select.having() != null;
+		for (Query.Item item : this.select.items()) {
+			grouped |= item.expression() != null && this.analysis.of(item.expression()).has(Trait.AGGREGATE);
+		}
+		for (Expression term : order) {
+			grouped |= this.analysis.of(term).has(Trait.AGGREGATE);
+		}
+		return grouped;
+	}
+
+	/**
+	 * Add a term of GROUP BY, and return whether its meaning is known.
+	 */
+	private boolean addKey(Expression term) {
+		Binding binding = this.analysis.binding(term.bare());
+		if (binding instanceof Binding.ResultColumn result && result.query() == this.names) {
+			return addResult(result.index());
+		}
+		if (binding instanceof Binding.Column column) {
+			this.groupedColumns.add(column);
+		}
+		else {
+			this.groupedExpressions.add(term);
+		}
+		return binding != Binding.Unresolved.UNCERTAIN;
+	}
+
+	private boolean addResult(int index) {
+		int rest = index;
+		for (Query.Item item : this.select.items()) {
+			Expression expression = item.expression();
+			List<Binding.Column> star = (expression == null) ? this.names.star(item.name()).columns() : List.of();
+			if (expression != null && rest-- == 0) {
+				return addKey(expression);
+			}
+			if (rest < star.size()) {
+				return this.groupedColumns.add(star.get(rest));
+			}
+			rest -= star.size();
+		}
+		return false;
+	}
+
+	private static boolean isAggregate(Expression node) {
+		return node instanceof Expression.Call call && call.window() == null
+				&& Signatures.isAggregate(call.name(), call.arguments().size());
+	}
+
+	private void check(Binding.Column column) {
+		Table table = column.table().row().table();
+		List<String> key = (table != null) ? table.key(null) : List.of();
+		if (!isKey(column) && (key.isEmpty() || !key.stream().allMatch((name) -> isKey(column.table().find(name))))) {
+			Table.Column stored = column.facts().column();
+			Difference.UNGROUPED.appliesTo((stored != null) ? stored.fullName() : "A calculated column");
+		}
+	}
+
+	private boolean isKey(Binding.@Nullable Column column) {
+		return column != null && this.groupedColumns.stream().anyMatch(column::isSame);
+	}
+
+	/**
+	 * Return whether two trees calculate the same, as {@code (t.a) + 1} and {@code A+1}
+	 * do.
+	 */
+	private boolean isSame(Expression one, Expression other) {
+		Expression first = one.bare();
+		Expression second = other.bare();
+		if (this.analysis.binding(first) instanceof Binding.Column column) {
+			return this.analysis.binding(second) instanceof Binding.Column partner && column.isSame(partner);
+		}
+		List<Expression> left = Expression.operands(first);
+		List<Expression> right = Expression.operands(second);
+		boolean same = first.getClass() == second.getClass() && left.size() == right.size()
+				&& symbol(first).equals(symbol(second));
+		for (int i = left.size() - 1; same && i >= 0; i--) {
+			same = isSame(left.get(i), right.get(i));
+		}
+		return same;
+	}
+
+	/**
+	 * Return what tells a node from others of its class with the same operands.
+	 */
+	private static String symbol(Expression node) {
+		if (node instanceof Expression.Call call) {
+			return call.name();
+		}
+		if (node instanceof Expression.Binary binary) {
+			return binary.operator();
+		}
+		if (node instanceof Expression.Unary unary) {
+			return unary.operator();
+		}
+		return (node instanceof Expression.Cast cast) ? Table.signature(cast.type().text())
+				: Expression.operands(node).isEmpty() ? Table.signature(node) : "";
+	}
+
+}
