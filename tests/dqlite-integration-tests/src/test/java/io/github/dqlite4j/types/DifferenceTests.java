@@ -52,6 +52,22 @@ class DifferenceTests {
 					true  | select id from item where qty = ?[text many]                          | item.qty: A String
 					true  | select ?[text many] / 2 from item                                     | A number: A String
 					true  | select id from item where qty = '1' and name = ?[text a]              |
+					true  | select qty, name, sum(price) from item group by qty                   | item.name: This column is neither
+					true  | select name, max(price) from item                                     | item.name: This column is neither
+					true  | select * from item group by qty                                       | item.id: This column is neither
+					true  | select qty from item group by qty + 1                                 | item.qty: This column is neither
+					true  | select qty from item group by qty having price > 1                    | item.price: This column is neither
+					true  | select qty from item group by qty order by price                      | item.price: This column is neither
+					true  | select sum(price) over () from item group by qty                      | item.price: This column is neither
+					true  | select (select 1 from tree where up = i.id) from item i group by qty  | item.id: This column is neither
+					true  | select b.name from item a, item b group by a.id                       | item.name: This column is neither
+					true  | select * from item group by 1                                         |
+					true  | select i.name, count(up) from item i, tree group by i.id              |
+					true  | select (item.qty+1) * 2 from item where price > 1 group by QTY + 1    |
+					true  | select qty / 2 h, count(*) filter (where id > 1) from item group by h |
+					true  | select rank() over (order by sum(price)) from item group by qty       |
+					true  | select name, (select max(up) from tree) from item                     |
+					false | select qty, name, sum(price) from item group by qty                   |
 					true  | select sqrt(price) from item                                          | sqrt: Roots
 					true  | delete from tree where id > 1                                         | tree: DELETE neither
 					true  | select id from tree order by coalesce(ip, '::1')                      | : Values of this type
