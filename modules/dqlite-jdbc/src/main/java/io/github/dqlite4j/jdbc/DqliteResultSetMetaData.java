@@ -65,7 +65,7 @@ final class DqliteResultSetMetaData implements ResultSetMetaData, DqliteWrapper 
 		ValueType value = this.types[column - 1];
 		// calculated decimals, and those with many digits, arrive as text
 		boolean digits = origin != null && origin.type() == CatalogType.NUMERIC && value == ValueType.TEXT
-				&& (origin.table().isEmpty() || origin.typeName().equalsIgnoreCase("decimal_text"));
+				&& (origin.table().isEmpty() || origin.typeName().matches("(?i)decimal_text|numeric"));
 		return (origin != null && (digits || origin.type().mayHold(value))) ? origin : null;
 	}
 

@@ -11,6 +11,7 @@ import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,7 @@ public final class CatalogColumns {
 				select *, case when type glob '%1$s "*"' then replace(substr(type, %2$d, length(type) - %2$d), '%3$s', '')
 						when type = '%1$s' then 'ENUM' when type in ('OID_BLOB', 'XML_TEXT') then substr(type, 1, 3)
 						when %6$s then '_' || lower(substr(iif(open, substr(type, 1, open - 1), type), %7$d))
+					when instr(type, '%9$s') then 'numeric'
 					when type glob '%8$s*' then substr(iif(open, rtrim(substr(type, 1, open - 1)), type), length('%8$s') + 1)
 					when open then rtrim(substr(type, 1, open - 1)) else type end as type_name,
 					iif(open, rtrim(substr(type, open + 1), ') '), '') as arguments
@@ -56,11 +58,14 @@ public final class CatalogColumns {
 			)
 			"""
 		.formatted(EnumColumn.TYPE, EnumColumn.TYPE.length() + 3, EnumColumn.BREAK, CatalogType.BIGINT.jdbcType(),
-				CatalogTypes.numberSql(), CatalogTypes.IS_ARRAY, ArrayType.PREFIX.length() + 1, SqlType.COPIED);
+				CatalogTypes.numberSql(), CatalogTypes.IS_ARRAY, ArrayType.PREFIX.length() + 1, SqlType.COPIED,
+				WideDecimals.TYPE);
+
+	private static final String WIDE = "instr(typed.type, '" + WideDecimals.TYPE + "')";
 
 	private static final String SIZE = "iif(size is null or "
-			+ CatalogTypes.anySql((type) -> !type.isExact() && !type.isCharacter() && !type.isBinary()) + ", "
-			+ CatalogTypes.precisionSql() + ", size)";
+			+ CatalogTypes.anySql((type) -> !type.isExact() && !type.isCharacter() && !type.isBinary()) + ", " + "iif("
+			+ WIDE + ", 0, " + CatalogTypes.precisionSql() + "), size)";
 
 	private static final String DIGITS = "case when " + CatalogTypes.anySql(CatalogType::isInteger) + " then 0 when "
 			+ CatalogTypes.anySql(CatalogType::isExact) + " then iif(size is null, null, ifnull(scale, 0)) when "
@@ -71,14 +76,15 @@ public final class CatalogColumns {
 				jdbc_type as DATA_TYPE, ifnull(nullif(type_name, ''), 'ANY') as TYPE_NAME, %1$s as COLUMN_SIZE,
 				null as BUFFER_LENGTH,
 				%2$s as DECIMAL_DIGITS, iif(%3$s, 10, null) as NUM_PREC_RADIX,
-				not (not_null or is_rowid) as NULLABLE, null as REMARKS, default_value as COLUMN_DEF,
+				not (not_null or is_rowid) as NULLABLE, null as REMARKS,
+				iif(%5$s, trim(default_value, ''''), default_value) as COLUMN_DEF,
 				null as SQL_DATA_TYPE, null as SQL_DATETIME_SUB, iif(%4$s, %1$s, null) as CHAR_OCTET_LENGTH,
 				cid + 1 as ORDINAL_POSITION, iif(not_null or is_rowid, 'NO', 'YES') as IS_NULLABLE,
 				null as SCOPE_CATALOG, null as SCOPE_SCHEMA, null as SCOPE_TABLE, null as SOURCE_DATA_TYPE,
 				iif(is_rowid, 'YES', 'NO') as IS_AUTOINCREMENT, iif(hidden, 'YES', 'NO') as IS_GENERATEDCOLUMN
 			from typed order by TABLE_NAME, ORDINAL_POSITION""".formatted(SIZE, DIGITS,
 			CatalogTypes.anySql(CatalogType::isNumeric),
-			CatalogTypes.anySql((type) -> type.isCharacter() || type.isBinary()));
+			CatalogTypes.anySql((type) -> type.isCharacter() || type.isBinary()), WIDE);
 
 	private static final String DESCRIPTION = """
 			select table_name, name, jdbc_type, type_name, %s, %s, not (not_null or is_rowid), is_rowid, hidden"""

@@ -230,6 +230,7 @@ final class Alteration {
 				session().executeStored(without(this.table.indexes(), this.indexes).map(SchemaObject::drop).toList());
 				takeShortcuts();
 				createIndexes();
+				new DecimalKeys(this.catalog).align(addedKeys());
 			}
 		}
 		List<SchemaChange> steps = List.copyOf(this.afterwards);
@@ -291,9 +292,21 @@ final class Alteration {
 			orphans.put(key, parents.orphans(key));
 		}
 		this.empty = !new Rebuild(this.catalog, this.table, this.draft, this.indexes, this.conversions).run();
+		new DecimalKeys(this.catalog).align(Stream.concat(addedKeys().stream(), orphans.keySet().stream()).toList());
 		for (Map.Entry<Reference, Long> key : orphans.entrySet()) {
 			parents.requireRows(key.getKey(), key.getValue());
 		}
+	}
+
+	private List<Reference> addedKeys() throws SQLException {
+		List<String> old = new Draft(this.table.object()).references()
+			.stream()
+			.map((key) -> key.columns() + key.clause().body())
+			.toList();
+		return this.draft.references()
+			.stream()
+			.filter((key) -> !old.contains(key.columns() + key.clause().body()))
+			.toList();
 	}
 
 	private List<Reference> convertedKeys() throws SQLException {

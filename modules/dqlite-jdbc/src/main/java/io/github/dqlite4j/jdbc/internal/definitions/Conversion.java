@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 
@@ -23,7 +24,7 @@ final class Conversion {
 	static String plainType(Column column) {
 		TypeName type = TypeName.parse(column.type());
 		return type.name().startsWith(EnumColumn.TYPE) ? "TEXT"
-				: type.name().contains("SERIAL") ? "BIGINT" : column.type();
+				: type.name().contains("SERIAL") ? "BIGINT" : WideDecimals.notWidened(column.type());
 	}
 
 	/**

@@ -16,6 +16,7 @@ import io.github.dqlite4j.jdbc.internal.schema.CatalogType;
 import io.github.dqlite4j.jdbc.internal.schema.EnumColumn;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
+import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
@@ -124,7 +125,10 @@ final class ForeignColumn {
 				&& !this.table.isOnlyKey(this.name)) {
 			this.added.add("CHECK (" + Quoting.identifier(this.name) + " >= 0)");
 		}
-		return plainType();
+		String plain = plainType();
+		boolean widens = WideDecimals.isNarrow(plain) && this.column.identity() == null
+				&& this.table.surroundings().widensDecimals();
+		return widens ? WideDecimals.widened(plain) : plain;
 	}
 
 	/**

@@ -254,10 +254,14 @@ final class Rebuild {
 	 */
 	private void insert() throws SQLException {
 		String columns = Name.list(storedColumns().stream().map(Column::name).toList());
+		List<String> values = new ArrayList<>();
+		for (Column column : storedColumns()) {
+			values.add(DecimalKeys.copied(this.draft, column.name()));
+		}
 		String rowid = (this.draft.hasRowid() && this.draft.rowidAlias() == null) ? rowidName(this.draft) : null;
 		try {
 			this.session.executeStored(List.of("INSERT OR ABORT INTO " + this.table.qualified() + " (" + columns
-					+ ((rowid != null) ? ", " + rowid : "") + ") SELECT " + columns
+					+ ((rowid != null) ? ", " + rowid : "") + ") SELECT " + String.join(", ", values)
 					+ ((rowid != null) ? ", " + COPIED_ROWID : "") + " FROM " + copyName()));
 		}
 		catch (SQLIntegrityConstraintViolationException ex) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -17,6 +18,7 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
@@ -49,6 +51,9 @@ final class Retranslation {
 
 	private final Map<String, String> triggers = new LinkedHashMap<>();
 
+	/** Whether the column becomes a wide decimal, or is no longer one. */
+	private boolean changesWidth;
+
 	private Retranslation(Alteration alteration, Column column) {
 		this.alteration = alteration;
 		this.session = alteration.session();
@@ -67,11 +72,30 @@ final class Retranslation {
 				&& (old.kind() != type.kind() || old.scale() != type.scale());
 		boolean days = old.kind().isTemporal() && type.kind().isTemporal()
 				&& (old.kind() == SqlType.Kind.DATE) != (type.kind() == SqlType.Kind.DATE);
-		if (decimals || days) {
+		result.changesWidth = old.isWide() != type.isWide();
+		if (result.changesWidth) {
+			result.replaceIndexes();
+		}
+		if (decimals || days || result.changesWidth) {
 			result.findClauses();
 			result.findTriggers();
 		}
 		return result;
+	}
+
+	/**
+	 * Create the indexes again that calculate with the column, once it has its new type.
+	 */
+	private void replaceIndexes() throws SQLException {
+		for (SchemaObject index : List.copyOf(this.alteration.indexes())) {
+			Statement.Index tree = StoredIndex.of(index).tree();
+			if (!SortIndexes.isSortIndex(index) && Stream.concat(tree.terms().stream(), Stream.ofNullable(tree.where()))
+				.anyMatch((part) -> !(part instanceof Expression.Name) && part.uses(this.column.name()))) {
+				this.alteration.indexes().remove(index);
+				this.alteration.afterwards(
+						(steps) -> steps.executeWithoutRules(StoredCalculations.withoutDecimalTexts(index.sql())));
+			}
+		}
 	}
 
 	private void findClauses() throws SQLException {
@@ -116,6 +140,10 @@ final class Retranslation {
 					return guess;
 				}
 			}
+		}
+		if (this.changesWidth) {
+			// as it is stored, it would compare texts with numbers
+			return StoredCalculations.withoutDecimalTexts(stored);
 		}
 		if (!stores || (isDate ? CUTS_TIME : ROUNDS).matcher(stored).find()) {
 			warn(name, "that may keep the rules of the old type: drop it, and define it again");

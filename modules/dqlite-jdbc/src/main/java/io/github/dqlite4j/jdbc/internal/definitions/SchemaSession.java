@@ -69,6 +69,11 @@ public interface SchemaSession {
 	boolean isStrict();
 
 	/**
+	 * Return whether the node has the functions whose names begin with {@code dqlite_}.
+	 */
+	boolean hasFunctions();
+
+	/**
 	 * Return whether the change has a transaction to itself, so that nothing was written
 	 * before it.
 	 */

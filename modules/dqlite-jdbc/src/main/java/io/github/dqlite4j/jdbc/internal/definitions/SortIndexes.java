@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
@@ -25,6 +27,9 @@ import io.github.dqlite4j.jdbc.sql.SqlTokens;
  * Keeps the indexes on {@link SortKeys} in step with the other indexes and the keys of a
  * table. Those stay as they are written, for foreign keys, upserts and other programs. A
  * missing or outdated index on a sort key costs time, but changes no answer.
+ * <p>
+ * There is one exception. A wide decimal without a scale stores 1.0 and 1.00 as they are
+ * given, so the sort index of its unique key is unique too.
  * <p>
  * For an enum, {@code CREATE INDEX ON e (m)} is followed by
  * {@code CREATE INDEX dqlite_sort_… ON "e" (CASE `m` WHEN 'sad' THEN 0 WHEN 'ok' THEN 1 END)}.
@@ -49,20 +54,23 @@ final class SortIndexes {
 		if (table == null || table.hidden() || !table.object().isPlainTable()) {
 			return;
 		}
-		Map<String, String> missing = new LinkedHashMap<>();
-		for (String body : bodies(table.definition(), table.indexes())) {
-			String target = " ON " + Quoting.name(table.name()) + " " + body;
-			missing.put(SortKeys.PREFIX + Digests.md5(target).substring(0, NAME_DIGITS), target);
+		Map<String, SortIndex> missing = new LinkedHashMap<>();
+		for (SortIndex index : needed(table.definition(), table.indexes())) {
+			missing.merge(index.name(table), index, (one, other) -> one.unique() ? one : other);
 		}
 		List<String> steps = new ArrayList<>();
 		for (SchemaObject index : table.indexes()) {
-			if (isSortIndex(index) && missing.remove(index.name()) == null) {
+			SortIndex wanted = missing.get(index.name());
+			if (wanted != null && wanted.unique() == index.isUniqueIndex()) {
+				missing.remove(index.name());
+			}
+			else if (isSortIndex(index)) {
 				steps.add(index.drop());
 			}
 		}
 		// another program may have renamed a table that had this name
-		missing.forEach((index, target) -> steps
-			.addAll(List.of("DROP INDEX IF EXISTS " + table.schema() + "." + index, "CREATE INDEX " + index + target)));
+		missing.forEach((index, wanted) -> steps.addAll(List.of("DROP INDEX IF EXISTS " + table.schema() + "." + index,
+				(wanted.unique() ? "CREATE UNIQUE INDEX " : "CREATE INDEX ") + index + wanted.target(table))));
 		if (!steps.isEmpty()) {
 			catalog.session().executeStored(steps);
 		}
@@ -85,38 +93,73 @@ final class SortIndexes {
 	}
 
 	static boolean areNeededByKeys(TableDefinition table) {
-		return !bodies(table, List.of()).isEmpty();
+		return !needed(table, List.of()).isEmpty();
 	}
 
-	private static List<String> bodies(TableDefinition table, List<SchemaObject> indexes) {
+	/**
+	 * Return how SQLite reports the key for which a unique sort index stands, such as
+	 * {@code t.a, t.b}.
+	 */
+	static Optional<String> keyOf(StoredTable table, String name) {
+		return needed(table.definition(), table.indexes()).stream()
+			.filter((index) -> index.unique() && index.name(table).equals(name))
+			.map(SortIndex::key)
+			.findFirst();
+	}
+
+	private static List<SortIndex> needed(TableDefinition table, List<SchemaObject> indexes) {
 		Map<String, String> keys = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 		table.columns()
 			.forEach((column) -> Optional.ofNullable(SortKeys.of(column))
 				.ifPresent((key) -> keys.put(column.name(), key)));
-		List<String> bodies = new ArrayList<>();
+		List<SortIndex> needed = new ArrayList<>();
 		if (keys.isEmpty()) {
-			return bodies;
+			return needed;
 		}
-		table.keys()
-			.forEach((key) -> bodies.addAll(bodies(key.columns().stream().map(Quoting::identifier).toList(),
-					key.columns()
-						.stream()
-						.map((column) -> keys.getOrDefault(column, Quoting.identifier(column)))
-						.toList(),
-					"")));
+		for (Constraint key : table.keys()) {
+			List<String> columns = key.columns();
+			// an index has no clause such as ON CONFLICT REPLACE
+			boolean unique = hasFreeScale(table, columns)
+					&& SqlTokens.all(key.place().text()).stream().noneMatch((word) -> word.is("CONFLICT"));
+			add(needed, unique
+					? columns.stream().map((column) -> table.name() + "." + column).collect(Collectors.joining(", "))
+					: "",
+					bodies(columns.stream().map(Quoting::identifier).toList(),
+							columns.stream()
+								.map((column) -> keys.getOrDefault(column, Quoting.identifier(column)))
+								.toList(),
+							""));
+		}
 		for (SchemaObject stored : indexes) {
 			if (!isSortIndex(stored)) {
 				Statement.Index index = StoredIndex.of(stored).tree();
-				bodies.addAll(bodies(index.list().stream().map((term) -> term.place().text()).toList(),
-						index.list()
+				boolean unique = index.unique() && hasFreeScale(table, StoredIndex.of(stored).columns());
+				add(needed, unique ? "index " + Quoting.literal(stored.name()) : "",
+						bodies(index.list().stream().map((term) -> term.place().text()).toList(), index.list()
 							.stream()
 							.map((term) -> keys.containsKey(term.name())
 									? keys.get(term.name()) + Query.direction(term.expression()) : term.place().text())
-							.toList(),
-						(index.where() != null) ? " WHERE " + index.where().place().text() : ""));
+							.toList(), (index.where() != null) ? " WHERE " + index.where().place().text() : ""));
 			}
 		}
-		return bodies;
+		return needed;
+	}
+
+	private static boolean hasFreeScale(TableDefinition table, List<String> columns) {
+		return table.columns()
+			.stream()
+			.filter((column) -> Name.isAmong(column.name(), columns))
+			.map((column) -> SqlType.declared(column.declaredType()))
+			.anyMatch((type) -> type.isWide() && type.scale() < 0);
+	}
+
+	/**
+	 * Only the first body has the sort keys of all terms.
+	 */
+	private static void add(List<SortIndex> needed, String key, List<String> bodies) {
+		for (int i = 0; i < bodies.size(); i++) {
+			needed.add(new SortIndex(bodies.get(i), (i == 0) ? key : ""));
+		}
 	}
 
 	/**
@@ -129,6 +172,28 @@ final class SortIndexes {
 			.mapToObj((i) -> Stream.concat(terms.stream().limit(i), sorted.stream().skip(i))
 				.collect(Collectors.joining(", ", "(", ")" + condition)))
 			.toList();
+	}
+
+	/**
+	 * An index on sort keys.
+	 *
+	 * @param body its terms and its condition
+	 * @param key the result of {@link #keyOf}; empty unless it is unique
+	 */
+	private record SortIndex(String body, String key) {
+
+		boolean unique() {
+			return !this.key.isEmpty();
+		}
+
+		String target(StoredTable table) {
+			return " ON " + Quoting.name(table.name()) + " " + this.body;
+		}
+
+		String name(StoredTable table) {
+			return SortKeys.PREFIX + Digests.md5(target(table)).substring(0, NAME_DIGITS);
+		}
+
 	}
 
 }

@@ -2,7 +2,9 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
@@ -32,6 +34,13 @@ final class StoredCalculations {
 			new Shape("CASE typeof(#) WHEN 'text' THEN substr(#, 1, 10) ELSE # END", "%s"),
 			new Shape("CASE typeof(#) WHEN 'text' THEN substr(#, 1, 29) ELSE # END", "%s"));
 
+	private static final List<Shape> OF_WIDE_DECIMALS = Stream
+		.of(DecimalTexts.nearest("#"), DecimalTexts.number("#", "#"), DecimalTexts.ofNumber("#"),
+				DecimalTexts.scientific("#"), DecimalTexts.scaled("#", "#"), DecimalTexts.trimmed("#"),
+				DecimalTexts.key("#"), DecimalTexts.keyOfLiteral("#", "#"))
+		.map((stored) -> new Shape(stored, "%s"))
+		.toList();
+
 	private StoredCalculations() {
 	}
 
@@ -39,7 +48,14 @@ final class StoredCalculations {
 	 * Return SQL with plain operators for its decimals.
 	 */
 	static String plainDecimals(String sql) {
-		return replace(sql, OF_DECIMALS);
+		return replace(withoutDecimalTexts(sql), OF_DECIMALS);
+	}
+
+	/**
+	 * Return SQL without the conversions of {@link DecimalTexts}.
+	 */
+	static String withoutDecimalTexts(String sql) {
+		return replace(sql, OF_WIDE_DECIMALS);
 	}
 
 	/**

@@ -23,6 +23,13 @@ interface Surroundings {
 	boolean isStrict();
 
 	/**
+	 * Return whether new decimals keep all their digits.
+	 */
+	default boolean widensDecimals() {
+		return isStrict();
+	}
+
+	/**
 	 * Warn of a construct when the statement runs.
 	 */
 	default void tolerate(String construct, String remedy) {
@@ -45,6 +52,11 @@ interface Surroundings {
 			@Override
 			public boolean isStrict() {
 				return session.isStrict();
+			}
+
+			@Override
+			public boolean widensDecimals() {
+				return session.isStrict() && session.hasFunctions();
 			}
 
 		};

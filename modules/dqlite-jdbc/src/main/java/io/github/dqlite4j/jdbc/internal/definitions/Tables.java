@@ -2,7 +2,9 @@ package io.github.dqlite4j.jdbc.internal.definitions;
 
 import java.sql.SQLException;
 import java.sql.SQLSyntaxErrorException;
+import java.util.List;
 
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
@@ -51,6 +53,15 @@ final class Tables {
 		}
 		if (SortIndexes.areNeededByKeys(TableDefinition.parse(table.sql()))) {
 			SortIndexes.align(catalog, name);
+		}
+		boolean wide = TableDefinition.parse(table.sql())
+			.columns()
+			.stream()
+			.anyMatch((column) -> SqlType.declared(column.declaredType()).isWide());
+		if (wide || !definition.constraints(Constraint.Kind.FOREIGN_KEY).isEmpty()) {
+			StoredTable stored = catalog.get(name);
+			new DecimalKeys(catalog).align(new Draft(stored.object()).references());
+			new DecimalKeys(catalog).align(wide ? catalog.referencesTo(stored) : List.of());
 		}
 		if (table.calculates() || !definition.constraints(Constraint.Kind.FOREIGN_KEY).isEmpty()) {
 			check(new Draft(catalog.get(name).object()), catalog);

@@ -66,6 +66,14 @@ public final class ViolatedConstraints {
 		};
 	}
 
+	/**
+	 * Return a message of SQLite without the long conversions of wide decimals in its
+	 * condition.
+	 */
+	public static String readable(String message) {
+		return message.startsWith("CHECK") ? StoredCalculations.withoutDecimalTexts(message) : message;
+	}
+
 	private static String ofNull(String column, String target) {
 		int dot = column.regionMatches(true, 0, target + ".", 0, target.length() + 1) ? target.length()
 				: column.indexOf('.');
@@ -80,6 +88,11 @@ public final class ViolatedConstraints {
 		Matcher named = INDEX.matcher(subject);
 		if (named.matches()) {
 			SchemaObject index = this.catalog.named(new Name("", named.group(1).replace("''", "'")));
+			if (index != null && SortIndexes.isSortIndex(index)) {
+				String key = SortIndexes.keyOf(this.catalog.get(new Name(index.schema(), index.table())), index.name())
+					.orElse(null);
+				return (key != null) ? ofKey(key) : null;
+			}
 			return (index != null) ? DUPLICATE + nameOfIndex(index) : null;
 		}
 		List<SchemaObject> partial = new ArrayList<>();

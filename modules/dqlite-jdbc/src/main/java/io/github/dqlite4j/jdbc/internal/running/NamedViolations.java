@@ -57,8 +57,10 @@ record NamedViolations(Runner runner, Deadline deadline) {
 		boolean unconfirmed = transaction.isUnconfirmed();
 		try {
 			String description = search.run();
-			return (description == null) ? failure : new SQLIntegrityConstraintViolationException(
-					failure.getMessage() + ": " + description, failure.getSQLState(), failure.getErrorCode());
+			return (description == null) ? failure
+					: new SQLIntegrityConstraintViolationException(
+							ViolatedConstraints.readable(String.valueOf(failure.getMessage())) + ": " + description,
+							failure.getSQLState(), failure.getErrorCode());
 		}
 		catch (SQLException | RuntimeException ex) {
 			failure.addSuppressed(ex);

@@ -303,4 +303,9 @@ final class SchemaStatements implements SchemaSession {
 		return this.alone;
 	}
 
+	@Override
+	public boolean hasFunctions() {
+		return this.runner.sessions().hasFunctions();
+	}
+
 }

@@ -97,7 +97,7 @@ public record ArrayType(ElementType element, String size) {
 	 * Return this type as that of an expression.
 	 */
 	public SqlType sqlType() {
-		return new SqlType(Kind.ARRAY, -1, -1, true, this, false);
+		return new SqlType(Kind.ARRAY, -1, -1, true, this, false, SqlType.Width.OTHER);
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package io.github.dqlite4j.jdbc.internal.schema;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -88,6 +89,21 @@ public final class SortKeys {
 		}
 		SqlType type = SqlType.declared(column.declaredType());
 		return (type.kind() == SqlType.Kind.DECIMAL && type.keepsText()) ? ofDecimal(name) : null;
+	}
+
+	/**
+	 * Return the value that {@link #ofDecimal} calculates for a number.
+	 */
+	public static String of(BigDecimal number) {
+		if (number.signum() == 0) {
+			return "5";
+		}
+		int magnitude = number.precision() - number.scale();
+		String digits = number.stripTrailingZeros().unscaledValue().abs().toString();
+		return (number.signum() > 0) ? (7500 + magnitude) + digits
+				: (2500 - magnitude) + digits.chars()
+					.mapToObj((digit) -> Character.toString('j' - (digit - '0')))
+					.collect(Collectors.joining()) + "~";
 	}
 
 }

@@ -18,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param array the type of an array, or {@code null}; also for a bound array, which gets
  * it from its use
  * @param copied whether it is declared with {@link #COPIED}
+ * @param width whether it is a {@linkplain WideDecimals wide decimal}
  */
-public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullable ArrayType array, boolean copied) {
+public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullable ArrayType array, boolean copied,
+		Width width) {
 
 	public static final SqlType UNKNOWN = of(Kind.UNKNOWN);
 
@@ -50,7 +52,7 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 	 * Create a type that is no array.
 	 */
 	public SqlType(Kind kind, int size, int scale, boolean keepsText) {
-		this(kind, size, scale, keepsText, null, false);
+		this(kind, size, scale, keepsText, null, false, Width.OTHER);
 	}
 
 	/**
@@ -93,14 +95,15 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 					: WHOLE.matcher(name).find() ? Kind.INTEGER : keepsText ? Kind.TEXT : Kind.UNKNOWN;
 		};
 		return new SqlType(kind, (kind == Kind.INTEGER) ? bits(listed) : size, (kind == Kind.DECIMAL) ? scale : -1,
-				keepsText, null, copied);
+				keepsText, null, copied,
+				(kind == Kind.DECIMAL && declaration.contains(WideDecimals.TYPE)) ? Width.WIDE : Width.OTHER);
 	}
 
 	/**
 	 * Return this type for an expression that may pick its value from a copy.
 	 */
 	public SqlType copiedIf(boolean isCopied) {
-		return new SqlType(this.kind, this.size, this.scale, this.keepsText, this.array, isCopied);
+		return new SqlType(this.kind, this.size, this.scale, this.keepsText, this.array, isCopied, this.width);
 	}
 
 	/**
@@ -131,6 +134,43 @@ public record SqlType(Kind kind, int size, int scale, boolean keepsText, @Nullab
 	 */
 	public boolean isCopiedNumeric() {
 		return this.copied && this.kind == Kind.DECIMAL && !this.keepsText;
+	}
+
+	/**
+	 * Return this decimal type with another width.
+	 */
+	public SqlType withWidth(Width other) {
+		return new SqlType(this.kind, this.size, this.scale, this.keepsText, this.array, this.copied, other);
+	}
+
+	/**
+	 * Return whether this is a {@linkplain WideDecimals wide decimal}, trimmed or not.
+	 */
+	public boolean isWide() {
+		return this.width != Width.OTHER;
+	}
+
+	/**
+	 * Return whether its width is {@link Width#TRIMMED}.
+	 */
+	public boolean isTrimmed() {
+		return this.width == Width.TRIMMED;
+	}
+
+	/**
+	 * Whether a type is a {@linkplain WideDecimals wide decimal}, and how it spells
+	 * values.
+	 */
+	public enum Width {
+
+		OTHER,
+
+		/** Stores {@code 1.50} with its scale. */
+		WIDE,
+
+		/** Stores {@code 1.50} as {@code 1.5}, which a foreign key may need. */
+		TRIMMED
+
 	}
 
 	/**

@@ -147,7 +147,8 @@ public record StoredValues(SqlType type, String name, boolean strict) implements
 		}
 		BigDecimal number = Decimals.fit(Decimals.of(plain), this.strict ? Math.max(this.type.size(), 0) : 0,
 				this.type.scale(), asText ? "text" : "exact", this.name);
-		return asText ? number.toPlainString() : Decimals.number(number);
+		return asText ? (this.type.isTrimmed() ? number.stripTrailingZeros() : number).toPlainString()
+				: Decimals.number(number);
 	}
 
 	private @Nullable Object integer(Object value) throws SQLException {

@@ -41,9 +41,9 @@ public final class Table {
 	private final Set<String> indexedExpressions = new HashSet<>();
 
 	/**
-	 * The terms of the indexes on {@link SortKeys}, which are not among the others.
+	 * The indexes on {@link SortKeys}, which are not among the others.
 	 */
-	private final List<Expression> sortTerms = new ArrayList<>();
+	private final List<Statement.Index> sortIndexes = new ArrayList<>();
 
 	private final Statement.@Nullable Derived view;
 
@@ -97,7 +97,7 @@ public final class Table {
 			}
 			else if (!sql.startsWith("CREATE TRIGGER") && StatementParser.parse(sql) instanceof Statement.Index index) {
 				if (index.name().startsWith(SortKeys.PREFIX)) {
-					this.sortTerms.addAll(index.terms());
+					this.sortIndexes.add(index);
 					continue;
 				}
 				this.indexes.add(index);
@@ -234,8 +234,8 @@ public final class Table {
 	/**
 	 * A generated id is a whole number, whatever its type is called until it is stored.
 	 */
-	private static SqlType type(TableDefinition.Column column, boolean rowid) {
-		SqlType declared = SqlType.declared(column.declaredType());
+	private SqlType type(TableDefinition.Column column, boolean rowid) {
+		SqlType declared = WideDecimals.type(this.definition, column);
 		return (rowid || column.identity() != null && declared.kind() == SqlType.Kind.UNKNOWN)
 				? SqlType.declared("BIGINT") : declared;
 	}
@@ -330,7 +330,9 @@ public final class Table {
 	 * Return whether an index has the {@linkplain SortKeys sort key} of a column.
 	 */
 	public boolean hasSortKey(Column column) {
-		return this.sortTerms.stream().anyMatch((term) -> term instanceof Expression.Case && term.uses(column.name()));
+		return this.sortIndexes.stream()
+			.flatMap((index) -> index.terms().stream())
+			.anyMatch((term) -> term instanceof Expression.Case && term.uses(column.name()));
 	}
 
 	/**
@@ -376,6 +378,13 @@ public final class Table {
 	 */
 	public boolean hasRowid() {
 		return !this.definition.withoutRowid();
+	}
+
+	/**
+	 * Return the indexes on {@link SortKeys}.
+	 */
+	public List<Statement.Index> sortIndexes() {
+		return this.sortIndexes;
 	}
 
 	/**

@@ -43,7 +43,8 @@ final class Arithmetic {
 		}
 		boolean approximate = left.is(Kind.DOUBLE) || right.is(Kind.DOUBLE);
 		if (!approximate && (isDecimalBeside(left, right) || isDecimalBeside(right, left))) {
-			boolean translated = context.isStrictTrigger() && !left.is(Form.DIGITS) && !right.is(Form.DIGITS);
+			boolean translated = left.isWide() || right.isWide()
+					|| context.isStrictTrigger() && !left.is(Form.DIGITS) && !right.is(Form.DIGITS);
 			if (!translated && (left.column() != null && left.is(Kind.DECIMAL)
 					|| right.column() != null && right.is(Kind.DECIMAL))) {
 				context.doubtIfLeftAsWritten(

@@ -113,7 +113,7 @@ final class Calls {
 				sql.add(Texts.text(this.context, argument));
 			}
 			else {
-				sql.add(DecimalSql.loose(this.context, argument));
+				sql.add(DecimalSql.forFunction(this.context, name, argument));
 			}
 		}
 		if (positions && sql.size() >= 2 && sql.size() <= 3) {
@@ -229,6 +229,9 @@ final class Calls {
 		List<String> sql = new ArrayList<>(this.arguments.subList(0, from).stream().map(Value::sql).toList());
 		for (Value result : results) {
 			sql.add(compares ? Comparisons.distinct(this.context, result).sql() : result.sql());
+		}
+		if (compares && StoredDecimals.apply(this.context, results.get(0))) {
+			return Comparisons.distinct(this.context, results.get(0)).like(write(sql));
 		}
 		return results.isEmpty() ? Value.of(write(sql), Kind.UNKNOWN)
 				: compares ? results.get(0).like(write(sql)) : results.get(0).picked(write(sql));

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
@@ -73,6 +74,9 @@ final class Coercions {
 		if (given.is(Kind.ARRAY) || type.kind() == Kind.ARRAY) {
 			return ArrayValues.stored(context, given, type, name);
 		}
+		if (type.isWide() || given.isWide()) {
+			context.noteWideDecimal();
+		}
 		Value value = withoutTimeWord(context, given, type);
 		if (value.known() != null) {
 			return known(context, value, type, name);
@@ -84,6 +88,7 @@ final class Coercions {
 		return switch (type.kind()) {
 			case DECIMAL -> {
 				String number = decimal(context, value, type, name);
+				number = type.isTrimmed() ? DecimalTexts.trimmed(number) : number;
 				yield (type.copied() && (value.type().copied() || value.is(Form.UNTYPED)))
 						? CopiedValues.ifNumber(value, number) : number;
 			}
@@ -122,6 +127,10 @@ final class Coercions {
 		if (type.isCopiedNumeric() || type.copied() && value.is(Kind.TEXT)) {
 			return (type.scale() < 0 || value.is(Kind.TEXT)) ? DecimalSql.loose(context, value)
 					: DecimalSql.fit(context, value, type, "near", name).sql();
+		}
+		if (type.isWide()) {
+			return context.hasFunctions() ? DecimalSql.fit(context, value, type, "text", name).sql()
+					: StoredDecimals.stored(context, value, type);
 		}
 		boolean asText = type.keepsText();
 		if (!context.isStrict() && (value.is(Kind.TEXT)
@@ -294,7 +303,8 @@ final class Coercions {
 			return Value.of(plain.of(value.sql()), SqlType.decimal(0), Form.STORED);
 		}
 		if (!context.hasFunctions()) {
-			Value number = Value.of(plain.of(value.sql()), SqlType.decimal(DecimalSql.scale(value)), Form.STORED);
+			Value number = StoredDecimals.apply(context, value) ? value
+					: Value.of(plain.of(value.sql()), SqlType.decimal(DecimalSql.scale(value)), Form.STORED);
 			return DecimalSql.fit(context, number, type, "text", CAST);
 		}
 		return DecimalSql.fit(context, textOf(context, value), type, "text", CAST);
@@ -397,6 +407,11 @@ final class Coercions {
 				&& (typed.stream().anyMatch((value) -> value.is(Form.DIGITS)) || least != most && !soft);
 		boolean approximate = typed.stream().anyMatch((value) -> value.is(Kind.DOUBLE));
 		SqlType type = SqlType.decimal((least == most) ? least : -1).copiedIf(CopiedValues.occurIn(values));
+		if (exact && typed.stream().anyMatch((value) -> StoredDecimals.apply(context, value))) {
+			return values.stream()
+				.map((value) -> StoredDecimals.result(context, value, (least < 0) ? -1 : most))
+				.toList();
+		}
 		List<Value> unified = new ArrayList<>();
 		for (Value value : values) {
 			String sql = CopiedValues.ifValid(value,

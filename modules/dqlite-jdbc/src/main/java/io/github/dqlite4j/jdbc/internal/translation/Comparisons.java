@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
+import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
@@ -99,6 +100,11 @@ final class Comparisons {
 		boolean inHand = operands.stream().allMatch((value) -> value.known() != null);
 		boolean onlyDigits = operands.stream().allMatch((value) -> value.is(Form.DIGITS) || value.known() != null);
 		boolean asStored = !orders && !inHand && areWholeDigits(operands);
+		List<String> keys = operands.stream().anyMatch((value) -> StoredDecimals.apply(context, value))
+				? StoredDecimals.forms(context, operands) : null;
+		if (keys != null) {
+			return keys;
+		}
 		boolean withText = operands.stream().anyMatch((value) -> value.is(Kind.TEXT) && value.column() != null);
 		boolean withKnown = operands.stream().anyMatch((value) -> value.known() != null);
 		boolean asDigits = (onlyDigits || comparesDigitsWithDigits(operands)) && context.hasFunctions();
@@ -147,9 +153,8 @@ final class Comparisons {
 		if (other != null && (column.is(Kind.ARRAY) || other.is(Kind.ARRAY))) {
 			throw ArrayValues.refusal("USING or NATURAL with the array " + name);
 		}
-		boolean differ = other != null && (column.is(Form.DIGITS) && other.is(Form.DIGITS)
-				? column.type().scale() != other.type().scale() || column.type().scale() < 0
-				: column.kind().isTemporal() && other.kind().isTemporal() && column.kind() != other.kind());
+		boolean differ = other != null && column.kind().isTemporal() && other.kind().isTemporal()
+				&& column.kind() != other.kind();
 		if (differ) {
 			throw SqlExceptions
 				.syntax("The columns named " + name + " have different types, whose equal values USING and "
@@ -197,6 +202,10 @@ final class Comparisons {
 		EnumOrder labels = EnumOrder.forSorting(value);
 		if (labels != null) {
 			return labels.position(value.sql());
+		}
+		if (StoredDecimals.apply(context, value)) {
+			context.noteWideDecimal();
+			return DecimalTexts.key(value.sql());
 		}
 		IndexKey key = IndexKey.of(context, value);
 		if (key != null && key.sorts() && (last || key.fit() != Fit.NEAR)) {

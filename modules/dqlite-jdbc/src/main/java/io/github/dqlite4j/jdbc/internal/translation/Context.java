@@ -84,6 +84,8 @@ final class Context {
 
 	private boolean arrays;
 
+	private int wideDecimals;
+
 	private int randomValues;
 
 	private int depth;
@@ -186,6 +188,17 @@ final class Context {
 	Value foreign(Value value) {
 		this.foreign = true;
 		return value;
+	}
+
+	/**
+	 * Note a use of a wide decimal, which must not be left as it is written.
+	 */
+	void noteWideDecimal() {
+		this.wideDecimals++;
+	}
+
+	int wideDecimals() {
+		return this.wideDecimals;
 	}
 
 	void noteArray() {

@@ -43,6 +43,9 @@ final class DecimalSql {
 		if (value.known() != null) {
 			return context.derive(value, (given) -> Decimals.number(Decimals.of(TypedText.plain(given))));
 		}
+		if (StoredDecimals.apply(context, value)) {
+			return StoredDecimals.number(context, value);
+		}
 		return context.hasFunctions() ? "dqlite_number(" + value.sql() + ")" : "CAST(" + value.sql() + " AS NUMERIC)";
 	}
 
@@ -62,7 +65,7 @@ final class DecimalSql {
 		if (value.known() != null) {
 			sql = context.derive(value, (given) -> TypedText.plain(given).toString());
 		}
-		else if (!value.is(Form.DIGITS) || value.column() != null) {
+		else if (!value.is(Form.DIGITS) || value.column() != null || value.type().isTrimmed()) {
 			sql = "dqlite_decimal(" + sql + ", " + value.type().leastScale() + ")";
 		}
 		return Value.of(sql, SqlType.decimal(scale(value)), Form.DIGITS).softIf(isSoft(value));
@@ -145,7 +148,11 @@ final class DecimalSql {
 		}
 		String factor = "CAST('1e' || (" + digits + ") AS REAL)";
 		String function = mode.equals("nearest") ? "round" : mode.equals("zero") ? "trunc" : mode;
-		String whole = function + "(round((" + number(context, value) + ") * " + factor + ", 6))";
+		boolean cuts = StoredDecimals.apply(context, value) && scale >= 0
+				&& (mode.equals("nearest") || mode.equals("zero"));
+		String whole = function + "(round(("
+				+ number(context, cuts ? StoredDecimals.beforeRounding(value, scale) : value) + ") * " + factor
+				+ ", 6))";
 		return Value.of("round(" + whole + " / " + factor + ", " + digits + ")", SqlType.decimal(scale), Form.STORED)
 			.softIf(isSoft(value));
 	}
@@ -163,6 +170,18 @@ final class DecimalSql {
 		int precision = context.isStrict() ? Math.max(type.size(), 0) : 0;
 		return result("dqlite_fit(" + argument(context, value) + ", " + precision + ", " + type.scale() + ", '"
 				+ storage + "', " + Quoting.literal(name) + ")", type.scale(), false);
+	}
+
+	/**
+	 * Return the argument of a function of SQLite, which must not take a wide decimal for
+	 * a text: {@code json_array(a)} becomes {@code json_array(json(a))}.
+	 */
+	static String forFunction(Context context, String function, Value value) throws SQLException {
+		if (!value.isWide()) {
+			return loose(context, value);
+		}
+		context.noteWideDecimal();
+		return function.startsWith("JSON") ? "json(" + Texts.text(context, value) + ")" : number(context, value);
 	}
 
 }

@@ -13,6 +13,7 @@ import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.text.Remedies;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -31,6 +32,10 @@ public final class EngineErrors {
 	 */
 	private static final Pattern RAISED = Pattern
 		.compile("(?:bad JSON path:|JSON path error near) '!(\\w{5}) ([^']*+)'");
+
+	/** How nodes of any release, and the driver, refuse a value for a narrow decimal. */
+	private static final Pattern NARROW = Pattern
+		.compile("(The value \\S+ of (.+)\\.(.+) has more than the 15 digits that its column keeps: round it) or ");
 
 	private static final Pattern FUNCTION = Pattern.compile("no such function: (\\w+)");
 
@@ -98,6 +103,14 @@ public final class EngineErrors {
 			return new SQLDataException(raised.group(2), raised.group(1), failure.getErrorCode(), failure.getCause());
 		}
 		boolean data = failure instanceof SQLDataException;
+		Matcher narrow = NARROW.matcher(message);
+		if (data && narrow.lookingAt()) {
+			return new SQLDataException(
+					narrow.group(1) + ", or widen the column with strict=true: ALTER TABLE "
+							+ Quoting.name(narrow.group(2)) + " ALTER COLUMN " + Quoting.name(narrow.group(3))
+							+ " TYPE NUMERIC, adding its precision and scale if it has any",
+					failure.getSQLState(), failure.getErrorCode(), failure.getCause());
+		}
 		if (!data && !(failure instanceof SQLSyntaxErrorException) || failure.getErrorCode() == 0
 				|| message.contains(ForeignSql.PREFIX)) {
 			return failure;

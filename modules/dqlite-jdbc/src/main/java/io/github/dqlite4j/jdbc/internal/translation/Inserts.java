@@ -183,7 +183,7 @@ final class Inserts {
 		boolean foreign = ForeignCalls.occurIn(Respelling.expression(written));
 		generates(column, foreign && value.known() == null);
 		boolean clock = value.kind().isTemporal() && !value.is(Form.SPELLED) && column.type().kind().isTemporal();
-		if (value.known() != null || clock || foreign) {
+		if (value.known() != null || clock || foreign || column.type().isWide()) {
 			String sql = this.assignments.sql(column, value);
 			if (!sql.equals(written) || this.assignments.spellings().concerns(column, value)) {
 				this.defaults.put(column, sql);

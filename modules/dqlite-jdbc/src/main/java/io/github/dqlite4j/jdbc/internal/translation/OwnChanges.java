@@ -114,7 +114,10 @@ final class OwnChanges {
 	 */
 	String withoutRepeatedKey(String rows, List<String> columns, Statement.Upsert upsert, @Nullable String condition,
 			Table table) {
-		List<String> key = upsert.key().stream().map((term) -> term.place().text()).toList();
+		List<String> key = upsert.key()
+			.stream()
+			.map((term) -> term.place().text() + (StoredDecimals.occurIn(term, table) ? DecimalSql.COLLATION : ""))
+			.toList();
 		List<String> tests = new ArrayList<>(key.stream().map((term) -> "(" + term + ") NOTNULL").toList());
 		if (condition != null) {
 			tests.add("(" + condition + ")");

@@ -39,7 +39,8 @@ final class Predicates {
 			List<Value> values = operands(text, List.of(between.value(), between.low(), between.high()), true, false);
 			Searches searches = this.expressions.searches(between);
 			return (between.negated() || values.isEmpty() || searches == null) ? text.text()
-					: searches.range(values.get(0), values.get(1), values.get(2), text.text());
+					: StoredDecimals.withIndexCondition(this.context, this.scope, between, values,
+							searches.range(values.get(0), values.get(1), values.get(2), text.text()));
 		}
 		if (predicate instanceof Expression.In in) {
 			return (in.query() != null) ? inQuery(in, in.query()) : inList(in);
@@ -80,8 +81,9 @@ final class Predicates {
 			whole = CaseFolding.byPattern(this.context, values.get(0), values.get(1));
 		}
 		Searches searches = this.expressions.searches(binary);
-		return (whole != null) ? whole : (searches == null) ? text.text()
-				: searches.comparison(values.get(0), operator, values.get(1), text.text());
+		return (whole != null) ? whole
+				: (searches == null) ? text.text() : StoredDecimals.withIndexCondition(this.context, this.scope, binary,
+						values, searches.comparison(values.get(0), operator, values.get(1), text.text()));
 	}
 
 	private static List<Expression> items(Expression expression) {

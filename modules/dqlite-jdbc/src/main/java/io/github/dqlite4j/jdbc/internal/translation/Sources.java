@@ -141,6 +141,7 @@ final class Sources {
 				scope.define(source, relation(source, scope));
 			}
 			this.context.falseFriends().inJoin(source, analyzed.join(), scope);
+			SharedDecimals.put(this.context, this.text, analyzed.join(), scope);
 		}
 		for (Expression condition : from.conditions()) {
 			new Expressions(this.context, scope).putFilter(this.text, condition);
@@ -258,6 +259,7 @@ final class Sources {
 			return Relation.UNKNOWN;
 		}
 		this.context.descend(LEVELS_OF_A_VIEW);
+		int wideDecimals = this.context.wideDecimals();
 		Rows rows = Rows.of(this.context, view.query(), scope.ofView(source.name()));
 		List<String> keys = exposeKeys(rows, source, scope);
 		boolean asNumbers = !rows.relation().complete() && !view.columns().isEmpty();
@@ -265,7 +267,14 @@ final class Sources {
 			.writeAsTable((index, value) -> asNumbers ? DecimalSql.number(this.context, value) : value.sql());
 		this.context.ascend(LEVELS_OF_A_VIEW);
 		if (this.context.isStored()) {
-			return numbers(rows.relation(), Set.of()).named(view.columns());
+			if (!this.context.target().runsOnWrites() || this.context.wideDecimals() == wideDecimals) {
+				return rows.relation().columns().stream().anyMatch((column) -> column.value().isWide())
+						? rows.relation().named(view.columns())
+						: numbers(rows.relation(), Set.of()).named(view.columns());
+			}
+			// the stored view would compare texts
+			this.context.doubt("A trigger keeps a copy of the view " + source.name() + ", which has wide decimals",
+					source.place(), "create the trigger again whenever the view changes");
 		}
 		if (!sql.equals(view.query().place().text())) {
 			if (!view.columns().isEmpty()) {

@@ -57,12 +57,14 @@ final class Statements {
 		}
 		if (statement instanceof Statement.Derived table && !table.view()) {
 			Rows rows = Rows.of(this.context, table.query(), this.outermost);
-			this.context.runAs(TableCopy.of(this.context, table, rows));
+			TableCopy copy = TableCopy.of(this.context, table, rows);
+			this.context.runAs(copy);
 			this.text.put(table.query().place(), rows.write((index, value) -> {
 				if (this.context.copy() == null) {
 					ArrayValues.refuse(value, "This form of CREATE TABLE … AS with");
 				}
-				return DecimalSql.loose(this.context, value);
+				return (copy != null) ? copy.stored(this.context, index, value)
+						: TableCopy.untyped(this.context, value);
 			}));
 		}
 		if (statement instanceof Statement.Insert insert) {
@@ -148,7 +150,9 @@ final class Statements {
 		Inserts inserts = new Inserts(this.context, this.text, insert, table, outer);
 		inserts.translate();
 		if (table != null) {
-			insert.upserts().forEach((upsert) -> StoredSql.putTarget(this.text, upsert, table));
+			for (Statement.Upsert upsert : insert.upserts()) {
+				StoredSql.putTarget(this.text, upsert, table);
+			}
 		}
 		if (checked != null && query != null && table != null && !inserts.columns().isEmpty()) {
 			String condition = (checked.condition() != null) ? this.text.text(checked.condition().place()) : null;

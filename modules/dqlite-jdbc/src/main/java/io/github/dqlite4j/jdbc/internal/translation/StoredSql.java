@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
 import io.github.dqlite4j.jdbc.internal.analysis.RowType;
+import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredDefault;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -26,6 +28,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Term;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
 import io.github.dqlite4j.jdbc.internal.translation.Target.Use;
+import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
@@ -107,8 +110,8 @@ final class StoredSql {
 					"round the value");
 		}
 		String translated = (column != null && (column.type().kind() == SqlType.Kind.DECIMAL || rounds && this.strict)
-				&& value.is(SqlType.Kind.DECIMAL)) ? Coercions.stored(context, value, column.type(), column.fullName())
-						: value.sql();
+				&& (value.is(SqlType.Kind.DECIMAL) || column.type().isWide()))
+						? Coercions.stored(context, value, column.type(), column.fullName()) : value.sql();
 		note(context, written.place());
 		CaseFolding.warnOfGuards(translated);
 		return context.slots().isEmpty()
@@ -194,6 +197,10 @@ final class StoredSql {
 			// 'now' is no constant, and each INSERT translates it
 			return literal.value().strip().matches("(?i)now(\\(\\))?") ? sql : converted;
 		}
+		if (column.type().isWide() && value instanceof Expression.Unary sign
+				&& sign.operand() instanceof Expression.Literal && Decimals.parse(sql) != null) {
+			return Coercions.stored(context(Use.LITERAL_DEFAULT), Literals.text(sql), column.type(), column.fullName());
+		}
 		String meant = Respelling.expression(sql);
 		Expression array = (column.type().array() != null) ? StatementParser.expression(meant) : null;
 		if (array != null) {
@@ -231,17 +238,10 @@ final class StoredSql {
 	static boolean needsTables(Parsed<Statement> parsed) {
 		Statement tree = parsed.tree();
 		return tree instanceof Definition.Trigger
-				|| tree instanceof Statement.Index index && (index.unique() || hasText(index.where())
+				|| tree instanceof Statement.Index index && (index.unique() || index.where() != null
 						|| index.terms().stream().anyMatch((term) -> IndexedExpressions.target(term) != null))
 				|| (tree instanceof Statement.Derived || tree instanceof Statement.Index)
 						&& (!parsed.spellings().isEmpty() || ForeignCalls.occurIn(parsed.sql()));
-	}
-
-	private static boolean hasText(@Nullable Expression condition) {
-		return condition != null && condition.walk()
-			.stream()
-			.anyMatch((part) -> part instanceof Expression.Literal literal
-					&& literal.kind() == Expression.Literal.Kind.TEXT);
 	}
 
 	/**
@@ -294,7 +294,7 @@ final class StoredSql {
 			this.doubt = (this.doubt != null) ? this.doubt : new StoredMeaning(table).booleanAsText(part);
 			String cast = (index.unique() || part == index.where()) ? null
 					: IndexedExpressions.ofCast(part, scope(table.name(), RowType.of(table)));
-			text.put(part, (cast != null) ? cast : ofIndex(part, table, index.unique()));
+			text.put(part, (cast != null) ? cast : ofIndex(part, table, index.unique(), part == index.where()));
 		}
 		this.doubt = index.unique() ? this.doubt : null;
 	}
@@ -324,8 +324,17 @@ final class StoredSql {
 		}
 	}
 
-	private String ofIndex(Expression expression, Table table, boolean unique) throws SQLException {
+	private String ofIndex(Expression expression, Table table, boolean unique, boolean isCondition)
+			throws SQLException {
 		String written = expression.place().text();
+		Expression wide = ((unique || isCondition) && StoredDecimals.occurIn(expression, table))
+				? StatementParser.expression(Respelling.expression(written)) : null;
+		if (wide != null) {
+			Context context = context(Use.INDEX);
+			Value value = new Expressions(context, scope(table.name(), RowType.of(table))).of(wide);
+			return stored(context, value.isWide() ? value.at(DecimalTexts.trimmed(value.sql())) : value,
+					expression.place(), null);
+		}
 		StoredMeaning meaning = new StoredMeaning(table);
 		// what is translated as a whole gets its booleans that way
 		boolean whole = isForeign(written, Respelling.expression(written))
@@ -340,8 +349,9 @@ final class StoredSql {
 	 * Write the key and the condition of an upsert as the table's unique indexes have
 	 * them, because the engine compares the texts.
 	 */
-	static void putTarget(Splice text, Statement.Upsert upsert, Table table) {
-		if (upsert.key().stream().allMatch((term) -> term instanceof Expression.Name)) {
+	static void putTarget(Splice text, Statement.Upsert upsert, Table table) throws SQLException {
+		if (!putSortKeys(text, upsert, table)
+				&& upsert.key().stream().allMatch((term) -> term instanceof Expression.Name)) {
 			putNullsAsEqual(text, upsert.key(), table);
 		}
 		List<Expression> calculated = Stream
@@ -353,7 +363,7 @@ final class StoredSql {
 				continue;
 			}
 			try {
-				String sql = new StoredSql(NO_TABLES, true).ofIndex(part, table, true);
+				String sql = new StoredSql(NO_TABLES, true).ofIndex(part, table, true, part == upsert.condition());
 				Expression stored = StatementParser.expression(sql);
 				if (stored != null && isInUniqueIndex(stored, table)) {
 					text.put(part, sql);
@@ -368,17 +378,52 @@ final class StoredSql {
 	/**
 	 * An index with NULLS NOT DISTINCT has two terms for each column.
 	 */
-	private static void putNullsAsEqual(Splice text, List<Expression> key, Table table) {
-		Set<String> terms = key.stream()
-			.map(Table::signature)
-			.flatMap((name) -> Stream.of(name + " IS NULL", "IFNULL " + name + " , 0"))
-			.collect(Collectors.toSet());
+	private static void putNullsAsEqual(Splice text, List<Expression> key, Table table) throws SQLException {
+		Set<String> terms = new HashSet<>();
+		List<String> pairs = new ArrayList<>();
+		for (Expression column : key) {
+			String missing = column.place().text() + " IS NULL";
+			String value = "ifnull(" + column.place().text() + ", 0)";
+			Expression wide = StoredDecimals.occurIn(column, table) ? StatementParser.expression(value) : null;
+			value = (wide != null) ? new StoredSql(NO_TABLES, true).ofIndex(wide, table, true, false) : value;
+			terms.addAll(List.of(Table.signature(missing), Table.signature(value)));
+			pairs.add(missing + ", " + value);
+		}
 		if (table.indexes()
 			.stream()
 			.anyMatch((index) -> index.unique()
 					&& index.terms().stream().map(Table::signature).collect(Collectors.toSet()).equals(terms))) {
-			key.forEach((column) -> text.put(column, "%1$s IS NULL, ifnull(%1$s, 0)".formatted(column.place().text())));
+			text.put(key, pairs);
 		}
+	}
+
+	/**
+	 * Only its sort index knows that 1.0 conflicts with 1.00, so {@code ON CONFLICT (a)}
+	 * becomes {@code ON CONFLICT (key(a))}.
+	 * @return whether the key has a unique sort index
+	 */
+	private static boolean putSortKeys(Splice text, Statement.Upsert upsert, Table table) {
+		List<Expression.Name> names = upsert.key()
+			.stream()
+			.filter(Expression.Name.class::isInstance)
+			.map(Expression.Name.class::cast)
+			.toList();
+		for (Statement.Index index : table.sortIndexes()) {
+			List<String> terms = names.stream()
+				.flatMap((name) -> index.terms()
+					.stream()
+					.filter((term) -> (term instanceof Expression.Name || term instanceof Expression.Case)
+							&& term.uses(name.name()))
+					.limit(1))
+				.map((term) -> term.place().text())
+				.toList();
+			if (index.unique() && index.terms().size() == upsert.key().size() && terms.size() == names.size()
+					&& (index.where() == null || upsert.condition() != null)) {
+				text.put(names, terms);
+				return true;
+			}
+		}
+		return false;
 	}
 
 	private static boolean isInUniqueIndex(Expression part, Table table) {
@@ -408,8 +453,9 @@ final class StoredSql {
 				note(context, part);
 			}
 			else {
-				check(context, part, () -> new Statements(context, translated, scope).translate(parsed.tree()));
-				if (this.strict && context.firstDoubt() == null) {
+				boolean needed = check(context, part,
+						() -> new Statements(context, translated, scope).translate(parsed.tree()));
+				if (needed || this.strict && context.firstDoubt() == null) {
 					text.put(part, checked(context, translated.text()));
 				}
 			}
@@ -428,8 +474,9 @@ final class StoredSql {
 		}
 		Expression expression = StatementParser.expression(sql);
 		if (expression != null) {
-			check(context, part, () -> new Expressions(context, scope).of(expression));
-			if (context.isStrictTrigger() && context.firstDoubt() == null) {
+			boolean needed = check(context, part, () -> new Expressions(context, scope).of(expression));
+			if (needed && context.target().runsOnWrites()
+					|| context.isStrictTrigger() && context.firstDoubt() == null) {
 				return stored(context, new Expressions(context, scope).of(expression), part, null);
 			}
 		}
@@ -439,11 +486,15 @@ final class StoredSql {
 	/**
 	 * Apply the rules to a part in the spelling of SQLite, and note their doubts. What a
 	 * rule refuses is one too.
+	 * @return whether the result must be stored even with a doubt, because SQLite would
+	 * take wide decimals for texts
 	 */
-	private void check(Context context, Place part, Trial rules) throws SQLException {
+	private boolean check(Context context, Place part, Trial rules) throws SQLException {
+		boolean needed = false;
 		context.leaveAsWritten();
 		try {
 			rules.run();
+			needed = context.wideDecimals() > 0 && context.slots().isEmpty();
 		}
 		catch (SQLException ex) {
 			context.doubt("A query would be refused for this (" + ex.getMessage() + ")", part,
@@ -455,6 +506,7 @@ final class StoredSql {
 			throw SqlExceptions.state(found.problem() + ": " + found.remedy(), SqlExceptions.NOT_SUPPORTED);
 		}
 		note(context, part);
+		return needed;
 	}
 
 	private Context context(Use use) {

@@ -12,6 +12,7 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredType;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
@@ -33,8 +34,9 @@ import org.jspecify.annotations.Nullable;
  * @param name the name of the new table
  * @param definition the statement that creates it without rows
  * @param queryStart where the query begins in the translated statement
+ * @param wide the positions of the columns that are wide decimals
  */
-public record TableCopy(String schema, String name, String definition, int queryStart) {
+public record TableCopy(String schema, String name, String definition, int queryStart, Set<Integer> wide) {
 
 	private static final Pattern KEPT_BY_SQLITE = Pattern.compile("(?i)|INT|TEXT|REAL|NUM|BLOB");
 
@@ -54,13 +56,20 @@ public record TableCopy(String schema, String name, String definition, int query
 		StringJoiner definition = new StringJoiner(", ", head + " (", ")");
 		Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 		boolean needed = false;
+		Set<Integer> wide = new TreeSet<>();
 		for (Relation.Output output : rows.relation().columns()) {
 			Value value = rows.firstValues().get(names.size());
 			if (!names.add(output.name())) {
 				return null;
 			}
 			Expression aliased = aliased(table.query(), output.name());
-			StoredType type = withoutLimit(type(context, value, rows.hasOnePart() ? aliased : null), value, plainName);
+			StoredType source = type(context, value, rows.hasOnePart() ? aliased : null);
+			boolean widens = context.checksOnNode() && WideDecimals.isNarrow(source.declared());
+			StoredType type = withoutLimit(widens ? StoredType.of(WideDecimals.widened(source.declared())) : source,
+					value, plainName);
+			if (context.hasFunctions() && SqlType.declared(type.declared()).isWide()) {
+				wide.add(names.size() - 1);
+			}
 			Table.Column column = value.column();
 			definition.add(
 					type.definition((aliased == null && column != null && column.name().equalsIgnoreCase(output.name()))
@@ -69,7 +78,8 @@ public record TableCopy(String schema, String name, String definition, int query
 			needed |= !KEPT_BY_SQLITE.matcher(SqlType.withoutCopied(type.declared()) + type.collation()).matches()
 					&& (column != null || !value.is(Kind.INTEGER));
 		}
-		return needed ? new TableCopy(schema(head), plainName, definition.toString(), table.query().place().start())
+		return needed
+				? new TableCopy(schema(head), plainName, definition.toString(), table.query().place().start(), wide)
 				: null;
 	}
 
@@ -167,6 +177,23 @@ public record TableCopy(String schema, String name, String definition, int query
 			.parse("INSERT INTO " + this.schema + "." + Quoting.name(this.name) + " "
 					+ translated.sql().substring(this.queryStart))
 			.get(0);
+	}
+
+	/**
+	 * Return the SQL that fills a column.
+	 */
+	String stored(Context context, int index, Value value) throws SQLException {
+		return this.wide.contains(index) ? CopiedValues.ifValid(value, DecimalSql.digits(context, value).sql())
+				: DecimalSql.loose(context, value);
+	}
+
+	/**
+	 * Return the SQL that fills a column whose type SQLite chooses. It would declare a
+	 * wide decimal as TEXT, so that becomes a number, or is refused.
+	 */
+	static String untyped(Context context, Value value) throws SQLException {
+		return !value.isWide() ? DecimalSql.loose(context, value) : "CAST("
+				+ DecimalSql.fit(context, value, SqlType.decimal(-1), "exact", "the copy").sql() + " AS NUMERIC)";
 	}
 
 }

@@ -69,6 +69,10 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 		return is(Kind.DECIMAL) || is(Kind.INTEGER) || is(Kind.DOUBLE);
 	}
 
+	boolean isWide() {
+		return is(Form.DIGITS) && this.type.isWide();
+	}
+
 	boolean isBigint() {
 		return is(Kind.INTEGER) && this.type.size() == Long.SIZE;
 	}

@@ -1,0 +1,78 @@
+package io.github.dqlite4j.jdbc.internal.schema;
+
+/**
+ * Conversions of {@linkplain WideDecimals wide decimals} that need only the functions of
+ * SQLite, so that a schema can store them. Each method takes and returns SQL.
+ * {@code ALTER COLUMN … TYPE} recognizes these texts in a stored schema, so they must not
+ * change.
+ */
+public final class DecimalTexts {
+
+	private DecimalTexts() {
+	}
+
+	/**
+	 * Return the nearest number.
+	 */
+	public static String nearest(String text) {
+		return "CAST(+(" + text + ") AS NUMERIC)";
+	}
+
+	/**
+	 * Return the number, or a failure if that would lose digits.
+	 */
+	public static String number(String text, String failure) {
+		return ("CAST(iif(length(trim(replace((%1$s), '.', ''), '-0')) > 15 AND CAST((%1$s) AS INTEGER) || '' <> (%1$s), "
+				+ "%2$s, (%1$s)) AS NUMERIC)")
+			.formatted(text, failure);
+	}
+
+	/**
+	 * Return the plain text of a number with 15 digits: {@code 1e-5} gives
+	 * {@code '0.00001'}. SQLite's own conversion has exponents, and differs between its
+	 * versions.
+	 */
+	public static String ofNumber(String number) {
+		return ("iif(typeof(%1$s) = 'real', rtrim(rtrim(printf('%%.*f', max(1, 14 - substr(printf('%%.14e', abs(%1$s)), 18)), "
+				+ "(%1$s) + 0.0), '0'), '.'), (%1$s) || '')")
+			.formatted(number);
+	}
+
+	/**
+	 * Like {@link #ofNumber}, but shorter, for a sort key, which takes any spelling.
+	 */
+	public static String scientific(String number) {
+		return "iif(typeof(%1$s) = 'real', printf('%%.14e', (%1$s)), (%1$s))".formatted(number);
+	}
+
+	/**
+	 * Pad or cut a fraction: with the zeros {@code '00'}, {@code '1'} gives
+	 * {@code '1.00'} and {@code '1.239'} gives {@code '1.23'}.
+	 */
+	public static String scaled(String text, String zeros) {
+		return "substr((%1$s) || iif(instr((%1$s), '.'), '', '.') || (%2$s), 1, instr((%1$s) || '.', '.') + length(%2$s))"
+			.formatted(text, zeros);
+	}
+
+	/**
+	 * Remove the zeros at the end of a fraction: {@code '10.00'} gives {@code '10'}.
+	 */
+	public static String trimmed(String text) {
+		return "iif(instr((%1$s), '.'), rtrim(rtrim((%1$s), '0'), '.'), (%1$s))".formatted(text);
+	}
+
+	/**
+	 * Return the sort key of a text.
+	 */
+	public static String key(String text) {
+		return SortKeys.ofDecimal("(" + text + ")");
+	}
+
+	/**
+	 * Return a sort key that is already calculated, with the literal that it stands for.
+	 */
+	public static String keyOfLiteral(String literal, String key) {
+		return "iif(0, (" + literal + "), " + key + ")";
+	}
+
+}
