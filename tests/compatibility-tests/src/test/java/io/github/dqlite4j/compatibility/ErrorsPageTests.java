@@ -6,21 +6,25 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Compares {@code docs/errors.md} with the SQLStates that the sources have as literals of
- * Java or SQL.
+ * Compares {@code docs/errors.md} with the SQLStates that the sources have as names of
+ * {@code SqlState} or as literals.
  */
 class ErrorsPageTests {
 
 	private static final Pattern LITERAL = Pattern.compile("[\"']((?:\\d[\\dA-Z]|HY|P0|XX)[\\dA-Z]{3})[\"']");
+
+	private static final Pattern NAME = Pattern.compile("\\bSqlState\\.([A-Z_]+)");
 
 	private static final Pattern LISTED = Pattern.compile("\\b[\\dA-Z]{2}[\\dA-Zx]{3}\\b");
 
@@ -29,11 +33,15 @@ class ErrorsPageTests {
 	private static final Set<String> listed = new TreeSet<>();
 
 	@BeforeAll
-	static void readSourcesAndPage() throws IOException {
+	static void readSourcesAndPage() throws IOException, ReflectiveOperationException {
 		for (String module : List.of("dqlite-jdbc", "dqlite-r2dbc", "dqlite-versions")) {
 			try (Stream<Path> files = Files.walk(Path.of("../../modules", module, "src/main/java"))) {
 				for (Path file : files.filter(Files::isRegularFile).toList()) {
-					LITERAL.matcher(Files.readString(file)).results().forEach((state) -> thrown.add(state.group(1)));
+					String source = file.endsWith("SqlState.java") ? "" : Files.readString(file);
+					LITERAL.matcher(source).results().forEach((state) -> thrown.add(state.group(1)));
+					for (MatchResult name : NAME.matcher(source).results().toList()) {
+						thrown.add((String) SqlState.class.getField(name.group(1)).get(null));
+					}
 				}
 			}
 		}
