@@ -18,6 +18,8 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 
 import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
@@ -42,6 +44,12 @@ class ArchitectureTests {
 	 * The packages that all others may use.
 	 */
 	private static final String SHARED = "internal.catalog";
+
+	/**
+	 * The layers that have a package for each subject. Their rules call each other as SQL
+	 * nests, a query in an expression in a query, so each counts as one package.
+	 */
+	private static final List<String> DIVIDED = List.of("jdbc.internal.translation", "jdbc.internal.definitions");
 
 	/**
 	 * An exception that has moved down extends its former class, which programs catch.
@@ -112,10 +120,10 @@ class ArchitectureTests {
 	void packagesOnlyUseAllowedPackages(JavaClasses classes) {
 		ARROWS.forEach((name, below) -> {
 			String[] allowed = Stream.of((name + " " + SHARED + " " + below).split(" "))
-				.map((each) -> BASE + "." + each)
+				.map(ArchitectureTests::withSubjects)
 				.toArray(String[]::new);
 			noClasses().that()
-				.resideInAPackage(BASE + "." + name)
+				.resideInAPackage(withSubjects(name))
 				.should()
 				.dependOnClassesThat(
 						resideInAPackage(BASE + "..").and(resideOutsideOfPackages(allowed)).and(not(FORMER_NAME)))
@@ -145,12 +153,12 @@ class ArchitectureTests {
 
 	@ArchTest
 	void packagesAreKnown(JavaClasses classes) {
-		assertThat(classes.stream().map(JavaClass::getPackageName).distinct())
+		assertThat(classes.stream().map(ArchitectureTests::layerOf).distinct())
 			.containsExactlyInAnyOrderElementsOf(ARROWS.keySet().stream().map((name) -> BASE + "." + name).toList());
 	}
 
 	@ArchTest
-	static final ArchRule packagesHaveNoCycles = slices().matching("io.github.dqlite4j.(**)")
+	static final ArchRule packagesHaveNoCycles = slices().assignedFrom(new Layers())
 		.should()
 		.beFreeOfCycles()
 		.ignoreDependency(alwaysTrue(), FORMER_NAME);
@@ -185,6 +193,32 @@ class ArchitectureTests {
 	@ArchTest
 	void locksDoNotPinVirtualThreads(JavaClasses classes) {
 		noMethods().should().haveModifier(JavaModifier.SYNCHRONIZED).check(classes);
+	}
+
+	private static String withSubjects(String name) {
+		return BASE + "." + name + (DIVIDED.contains(name) ? ".." : "");
+	}
+
+	private static String layerOf(JavaClass type) {
+		return DIVIDED.stream()
+			.map((name) -> BASE + "." + name)
+			.filter((layer) -> type.getName().startsWith(layer + "."))
+			.findFirst()
+			.orElse(type.getPackageName());
+	}
+
+	private static final class Layers implements SliceAssignment {
+
+		@Override
+		public SliceIdentifier getIdentifierOf(JavaClass type) {
+			return type.getName().startsWith(BASE) ? SliceIdentifier.of(layerOf(type)) : SliceIdentifier.ignore();
+		}
+
+		@Override
+		public String getDescription() {
+			return "the layers of the driver";
+		}
+
 	}
 
 	/**
