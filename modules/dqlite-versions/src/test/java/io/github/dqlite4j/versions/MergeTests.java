@@ -61,7 +61,9 @@ class MergeTests {
 	private static void assertRejected(ThrowingCallable merge, String... reasons) {
 		assertThatExceptionOfType(SQLException.class).isThrownBy(merge)
 			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("23000"))
-			.satisfies((ex) -> assertThat(ex.getMessage()).contains(reasons).startsWith("Nothing was changed"));
+			.satisfies((ex) -> assertThat(ex.getMessage()).contains(reasons)
+				.startsWith("Nothing was changed")
+				.containsOnlyOnce("Nothing was changed"));
 	}
 
 	@Test

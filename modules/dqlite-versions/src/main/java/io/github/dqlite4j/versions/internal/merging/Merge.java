@@ -14,15 +14,15 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
 import io.github.dqlite4j.versions.Conflict;
 import io.github.dqlite4j.versions.ConflictResolver;
+import io.github.dqlite4j.versions.ConstraintViolationException;
 import io.github.dqlite4j.versions.MergeConflictException;
 import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.internal.storage.Alteration;
 import io.github.dqlite4j.versions.internal.storage.Database;
 import io.github.dqlite4j.versions.internal.storage.History;
+import io.github.dqlite4j.versions.internal.storage.RefusedChangeException;
 import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Row;
@@ -30,6 +30,7 @@ import io.github.dqlite4j.versions.internal.storage.RowChanges;
 import io.github.dqlite4j.versions.internal.storage.SchemaObject;
 import io.github.dqlite4j.versions.internal.storage.TableShape;
 import io.github.dqlite4j.versions.internal.text.RowText;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the changes of another branch to the tables of a repository, in the open
@@ -114,13 +115,11 @@ public final class Merge {
 		}
 		catch (SQLException ex) {
 			if (!INVALID.matcher(String.valueOf(ex.getSQLState())).matches() || ex instanceof MergeConflictException
-					|| String.valueOf(ex.getMessage()).startsWith("Nothing was changed")) {
+					|| ex instanceof ConstraintViolationException || ex instanceof RefusedChangeException) {
 				throw ex;
 			}
-			throw new SQLException(
-					"Nothing was changed, because the result would be invalid: " + ex.getMessage()
-							+ ". Correct this on one of the branches, commit, and try again",
-					ex.getSQLState(), ex.getErrorCode(), ex);
+			throw new RefusedChangeException("Nothing was changed, because the result would be invalid: "
+					+ ex.getMessage() + ". Correct this on one of the branches, commit, and try again", ex);
 		}
 	}
 

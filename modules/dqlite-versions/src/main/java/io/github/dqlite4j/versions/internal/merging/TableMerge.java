@@ -17,6 +17,7 @@ import io.github.dqlite4j.versions.ConflictResolver;
 import io.github.dqlite4j.versions.RowChange;
 import io.github.dqlite4j.versions.internal.storage.ColumnTypes;
 import io.github.dqlite4j.versions.internal.storage.Database;
+import io.github.dqlite4j.versions.internal.storage.RefusedChangeException;
 import io.github.dqlite4j.versions.internal.storage.RenamedColumns;
 import io.github.dqlite4j.versions.internal.storage.Repository;
 import io.github.dqlite4j.versions.internal.storage.Row;
@@ -166,10 +167,8 @@ final class TableMerge {
 			this.database.insertTranslated(SCRATCH, columns, TableContent.values(columns, row));
 		}
 		catch (SQLDataException | SQLIntegrityConstraintViolationException ex) {
-			throw new SQLException(
-					"Nothing was changed, because a resolved row is invalid: "
-							+ String.valueOf(ex.getMessage()).replace(SCRATCH, this.table),
-					ex.getSQLState(), ex.getErrorCode(), ex);
+			throw new RefusedChangeException("Nothing was changed, because a resolved row is invalid: "
+					+ String.valueOf(ex.getMessage()).replace(SCRATCH, this.table), ex);
 		}
 		this.database.forEach((stored) -> row.putAll(Row.read(stored, columns, 1)),
 				"SELECT " + Database.quote(columns) + " FROM " + SCRATCH + " ORDER BY _rowid_ DESC LIMIT 1");
@@ -206,14 +205,14 @@ final class TableMerge {
 		unknown.removeAll(row.keySet());
 		unknown.removeAll(this.shape.columns());
 		if (!unknown.isEmpty()) {
-			throw new SQLException("Nothing was changed: a resolved row of table " + this.table + " has the columns "
-					+ unknown + ", but the table has " + this.shape.columns(), "23000");
+			throw new RefusedChangeException("Nothing was changed: a resolved row of table " + this.table
+					+ " has the columns " + unknown + ", but the table has " + this.shape.columns());
 		}
 		row.putAll(resolved);
 		for (String column : this.shape.key().keySet()) {
 			if (row.get(column) == null) {
-				throw new SQLException("Nothing was changed: a resolved row of table " + this.table
-						+ " has no value in its key " + column, "23000");
+				throw new RefusedChangeException("Nothing was changed: a resolved row of table " + this.table
+						+ " has no value in its key " + column);
 			}
 		}
 		return row;

@@ -374,10 +374,9 @@ public final class TrackedSchema {
 				.stream()
 				.allMatch((column) -> sources.containsKey(column.getKey())
 						&& column.getValue().startsWith(key.getOrDefault(sources.get(column.getKey()), "")))) {
-				throw new SQLException(
+				throw new RefusedChangeException(
 						"Nothing was changed: table '" + table.name() + "' was replaced by another one, whose key is "
-								+ shape.key().keySet() + ". Rename or drop one of them, commit, and try again",
-						"23000");
+								+ shape.key().keySet() + ". Rename or drop one of them, commit, and try again");
 			}
 			this.database
 				.run("INSERT OR ABORT INTO " + Database.quote(table.name()) + " (" + Database.quote(sources.keySet())
