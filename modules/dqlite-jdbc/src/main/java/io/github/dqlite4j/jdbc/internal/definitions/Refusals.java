@@ -89,6 +89,9 @@ final class Refusals {
 					: words.matches("(ATTACH|DETACH|(NO )?INHERIT|PARTITION)\\b.*")
 							? "there are no partitions and no inheritance. Use one table with an index" : null;
 		};
+		if (action.place().text().matches("(?is).*\\sDELETE\\s+SET\\s+(NULL|DEFAULT)\\s*\\(.*")) {
+			remedy = "ON DELETE takes no list of columns. Remove the action, and set them in a trigger BEFORE DELETE on the parent";
+		}
 		if (remedy != null) {
 			return new SQLFeatureNotSupportedException(
 					"ALTER TABLE … " + action.place().text() + " is not supported: " + remedy,
