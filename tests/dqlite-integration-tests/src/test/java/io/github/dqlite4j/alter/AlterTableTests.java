@@ -24,8 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Runs the cases in {@code alter}. Those of {@code postgresql.txt} have the answers of
- * PostgreSQL.
+ * Runs the cases in {@code alter}. Those of {@code postgresql.txt} and {@code names.txt}
+ * have the answers of PostgreSQL.
  * <p>
  * A case is a title, and a statement on each line. After {@code =>} come the rows, or
  * {@code !} with an SQLState and a part of the message. A statement that fails must

@@ -68,15 +68,18 @@ record AlterTable(Definition.AlterTable tree, String sql) implements SchemaChang
 	}
 
 	/**
-	 * PostgreSQL also renames a sequence with ALTER TABLE.
+	 * PostgreSQL also renames a sequence with ALTER TABLE. A name such as
+	 * {@code t_id_seq} may mean the counter of a serial key.
 	 */
 	private void runWithoutTable(Catalog catalog) throws SQLException {
 		Name name = Name.of(this.tree.table());
-		if (this.tree.actions().get(0) instanceof TableAction.RenameTable rename
-				&& name.text().toLowerCase(Locale.ROOT).endsWith("_seq")) {
-			catalog.session()
-				.execute("ALTER SEQUENCE " + (this.tree.conditional() ? "IF EXISTS " : "") + Quoting.name(name.text())
-						+ " RENAME TO " + Quoting.name(rename.newName()));
+		if (this.tree.actions().size() == 1 && this.tree.actions().get(0) instanceof TableAction.RenameTable rename
+				&& (name.text().toLowerCase(Locale.ROOT).endsWith("_seq")
+						|| OwnedSequences.exists(catalog.session(), name.text()))) {
+			OwnedSequences.rename(
+					catalog.session(), "ALTER SEQUENCE " + (this.tree.conditional() ? "IF EXISTS " : "")
+							+ Quoting.name(name.text()) + " RENAME TO " + Quoting.name(rename.newName()),
+					name.text(), rename.newName());
 		}
 		else if (!this.tree.conditional()) {
 			catalog.get(name);

@@ -237,9 +237,11 @@ final class CatalogContent {
 		if (this.reading > 0 && key != null && key.name().isEmpty()) {
 			addFormerKeyNames(table, key);
 		}
-		ConstraintNames.among(draft, this.tables.values().stream().map(Draft::table).toList())
-			.forEach((clause, name) -> addConstraint(table, clause,
-					clause.name().isEmpty() ? madeUp(name, draft) : folded(name, table.definition)));
+		Map<Clause, String> names = ConstraintNames.among(draft,
+				this.tables.values().stream().map(Draft::table).toList());
+		names.keySet().removeIf((clause) -> draft.repeatsKey(clause, true));
+		names.forEach((clause, name) -> addConstraint(table, clause,
+				clause.name().isEmpty() ? madeUp(name, draft) : folded(name, table.definition)));
 	}
 
 	/**

@@ -39,7 +39,6 @@ final class ColumnActions {
 
 	/**
 	 * Add a column.
-	 * @param place where it goes, or {@code null} for the end
 	 */
 	static void add(Alteration alteration, TableAction.AddColumn action) throws SQLException {
 		TableDefinition.Column definition = Objects.requireNonNull(action.item().column());
@@ -56,8 +55,7 @@ final class ColumnActions {
 		}
 		Column column = alteration.translateColumn(action.item(), null);
 		Draft draft = alteration.draft();
-		draft.columns()
-			.add((action.position() != null) ? index(action.position(), draft) : draft.columns().size(), column);
+		draft.add((action.position() != null) ? index(action.position(), draft) : draft.columns().size(), column);
 		alteration.added(column);
 		if (column.has(Kind.PRIMARY_KEY)) {
 			column.setNotNull();
@@ -119,7 +117,8 @@ final class ColumnActions {
 					"a table needs a column: add the new one first, or drop the table");
 		}
 		for (Clause clause : draft.clauses()) {
-			boolean goesWithIt = column.clauses().contains(clause) && !clause.isKey();
+			boolean goesWithIt = column.clauses().contains(clause) && !clause.isKey()
+					&& !ConstraintNames.numbersOthers(draft, column, clause);
 			if (clause.uses(name) && !goesWithIt) {
 				draft.remove(clause);
 				alteration.needsRebuild();

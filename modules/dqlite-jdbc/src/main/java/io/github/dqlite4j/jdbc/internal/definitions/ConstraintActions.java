@@ -45,7 +45,7 @@ final class ConstraintActions {
 			for (String column : clause.columns()) {
 				alteration.draft().column(column);
 			}
-			if (!clause.name().isEmpty() && exists(alteration, clause.name())) {
+			if (!clause.name().isEmpty() && isTaken(alteration, clause.name())) {
 				throw SqlExceptions.syntax(
 						"The constraint " + clause.name() + " of " + alteration.name() + " already exists", "42710");
 			}
@@ -62,16 +62,23 @@ final class ConstraintActions {
 	 * SQLite's own statement would also refuse a row for which the condition is NULL.
 	 */
 	private static void addCheck(Alteration alteration, Clause check) throws SQLException {
+		boolean sharesName = ConstraintNames.find(alteration.draft(), check.name()) != null;
 		alteration.draft().constraints().add(check);
-		if (alteration.hasStoredColumns() && alteration.session()
-			.rows("SELECT 1 FROM " + alteration.table().qualified() + " WHERE (" + check.expression()
-					+ ") IS NULL LIMIT 1")
-			.isEmpty()) {
+		if (!sharesName && alteration.hasStoredColumns()
+				&& alteration.session()
+					.rows("SELECT 1 FROM " + alteration.table().qualified() + " WHERE (" + check.expression()
+							+ ") IS NULL LIMIT 1")
+					.isEmpty()) {
 			alteration.shortcut("ADD " + check, () -> Violations.ofCheck(alteration.name(), check.toString()));
 		}
 		else {
 			alteration.needsRebuild();
 		}
+	}
+
+	private static boolean isTaken(Alteration alteration, String name) throws SQLException {
+		Clause holder = ConstraintNames.find(alteration.draft(), name);
+		return holder != null && !alteration.draft().repeatsKey(holder, false) || uniqueIndex(alteration, name) != null;
 	}
 
 	private static boolean exists(Alteration alteration, String name) throws SQLException {
@@ -186,8 +193,9 @@ final class ConstraintActions {
 			clause = ConstraintNames.findNumbered(draft, name);
 		}
 		if (clause == null && name.matches(".*\\d")) {
-			for (Map.Entry<Clause, String> each : ConstraintNames.among(draft, alteration.catalog().all("table"))
-				.entrySet()) {
+			List<SchemaObject> tables = alteration.catalog().all("table");
+			clause = ConstraintNames.findColliding(draft, name, tables);
+			for (Map.Entry<Clause, String> each : ConstraintNames.among(draft, tables).entrySet()) {
 				clause = each.getValue().equalsIgnoreCase(name) ? each.getKey() : clause;
 			}
 		}
@@ -276,7 +284,7 @@ final class ConstraintActions {
 			.anyMatch((old) -> old.name().equals(clause.name()));
 		List<String> others = draft.clauses().stream().filter((other) -> other != clause).map(Clause::name).toList();
 		draft.remove(clause);
-		if (known && (clause.is(Kind.CHECK) || clause.is(Kind.NOT_NULL))
+		if (known && !Name.isAmong(clause.name(), others) && (clause.is(Kind.CHECK) || clause.is(Kind.NOT_NULL))
 				&& others.equals(draft.clauses().stream().map(Clause::name).toList())) {
 			alteration.shortcut("DROP CONSTRAINT " + Quoting.name(clause.name()), null);
 		}
@@ -295,7 +303,7 @@ final class ConstraintActions {
 			}
 		}
 		Clause other = ConstraintNames.find(alteration.draft(), newName);
-		if (other != null && other != clause || uniqueIndex(alteration, newName) != null) {
+		if (other != clause && isTaken(alteration, newName) || uniqueIndex(alteration, newName) != null) {
 			throw SqlExceptions.syntax("The constraint " + newName + " of " + alteration.name() + " already exists",
 					"42710");
 		}

@@ -1,12 +1,15 @@
 package io.github.dqlite4j.jdbc.internal.definitions;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
@@ -79,17 +82,75 @@ final class ConstraintNames {
 	 * taken.
 	 */
 	static String choose(Draft draft, Clause clause, List<String> taken) {
-		List<String> columns = clause.is(Kind.PRIMARY_KEY) ? List.of() : clause.columns();
-		if (clause.is(Kind.CHECK)) {
-			columns = draft.columns().stream().map(Column::name).filter(clause::checks).toList();
-			columns = (columns.size() == 1) ? columns : List.of();
-		}
-		String label = LABELS.getOrDefault(clause.kind(), "");
-		String name = shortened(draft.table().name(), String.join("_", columns), label);
+		String name = implicit(draft, clause, 0);
 		for (int number = 1; Name.isAmong(name, taken); number++) {
-			name = shortened(draft.table().name(), String.join("_", columns), label + number);
+			name = implicit(draft, clause, number);
 		}
 		return name;
+	}
+
+	private static String implicit(Draft draft, Clause clause, int number) {
+		return shortened(draft.table().name(), columnsInName(draft, clause),
+				label(clause) + ((number > 0) ? number : ""));
+	}
+
+	private static String label(Clause clause) {
+		return LABELS.getOrDefault(clause.kind(), "");
+	}
+
+	private static String columnsInName(Draft draft, Clause clause) {
+		if (clause.is(Kind.CHECK)) {
+			List<String> columns = draft.columns().stream().map(Column::name).filter(clause::checks).toList();
+			return (columns.size() == 1) ? columns.get(0) : "";
+		}
+		return clause.is(Kind.PRIMARY_KEY) ? "" : String.join("_", clause.columns());
+	}
+
+	private static boolean mayGetNumber(Clause clause) {
+		return clause.name().isEmpty() && (clause.isKey() || clause.is(Kind.FOREIGN_KEY) || clause.is(Kind.CHECK));
+	}
+
+	/**
+	 * Return whether a constraint outside a column has a number in its implicit name
+	 * because of a clause of that column.
+	 */
+	static boolean numbersOthers(Draft draft, Column column, Clause clause) {
+		return mayGetNumber(clause) && draft.clauses()
+			.stream()
+			.dropWhile((other) -> other != clause)
+			.anyMatch((other) -> mayGetNumber(other) && !column.clauses().contains(other)
+					&& implicit(draft, other, 0).equalsIgnoreCase(implicit(draft, clause, 0)));
+	}
+
+	/**
+	 * Find a constraint whose name has a number in PostgreSQL because of another table.
+	 * The checks of {@code sale.item_qty} and {@code sale_item.qty} both want
+	 * {@code sale_item_qty_check}, and long names often collide once they are cut.
+	 * <p>
+	 * The schema does not say which came first, and the other constraint may be gone. So
+	 * a constraint answers to as many numbers as there are such tables.
+	 * @return {@code null} unless exactly one constraint fits
+	 */
+	static @Nullable Clause findColliding(Draft draft, String name, List<SchemaObject> tables) {
+		List<Draft> others = tables.stream()
+			.filter((other) -> other.isPlainTable() && !other.equals(draft.table()))
+			.map(Draft::new)
+			.toList();
+		List<Clause> found = new ArrayList<>();
+		for (Clause clause : draft.clauses().stream().filter(ConstraintNames::mayGetNumber).toList()) {
+			int rivals = (int) others.stream().filter((other) -> mayCollide(draft, clause, other)).count();
+			if (IntStream.rangeClosed(1, rivals)
+				.anyMatch((number) -> implicit(draft, clause, number).equalsIgnoreCase(name))) {
+				found.add(clause);
+			}
+		}
+		return (found.size() == 1) ? found.get(0) : null;
+	}
+
+	private static boolean mayCollide(Draft draft, Clause clause, Draft other) {
+		return Stream.concat(Stream.of(columnsInName(draft, clause)), other.columns().stream().map(Column::name))
+			.map((columns) -> shortened(other.table().name(), columns, label(clause)))
+			.anyMatch(implicit(draft, clause, 0)::equalsIgnoreCase);
 	}
 
 	/**
@@ -113,7 +174,7 @@ final class ConstraintNames {
 			.stream()
 			.filter((each) -> each.getValue().equalsIgnoreCase(name) || each.getValue().equalsIgnoreCase(cut))
 			.map(Map.Entry::getKey)
-			.findFirst()
+			.min(Comparator.comparing((clause) -> draft.repeatsKey(clause, false)))
 			.orElse(null);
 	}
 

@@ -102,6 +102,36 @@ final class Draft {
 					.anyMatch((index) -> !names.isEmpty() && Name.areSame(StoredIndex.of(index).keyColumns(), names));
 	}
 
+	/**
+	 * Return whether a unique constraint only repeats a named key. PostgreSQL does not
+	 * create the {@code u} of
+	 * {@code CONSTRAINT p PRIMARY KEY (id), CONSTRAINT u UNIQUE (id)}, so a script may
+	 * use its name again. We store it, because a script for H2 or MySQL may drop it.
+	 * @param certainly whether the other key must stand before it. A primary key behind
+	 * it may have been added later
+	 */
+	boolean repeatsKey(Clause unique, boolean certainly) {
+		List<Clause> all = unique.is(Kind.UNIQUE) ? clauses() : List.of();
+		return all.stream()
+			.filter((key) -> all.indexOf(key) < all.indexOf(unique) || !certainly && key.is(Kind.PRIMARY_KEY))
+			.anyMatch((key) -> key.isKey() && !key.name().isEmpty()
+					&& Name.list(key.columns()).equalsIgnoreCase(Name.list(unique.columns())));
+	}
+
+	/**
+	 * Insert a column. The other constraints keep their implicit names.
+	 */
+	void add(int position, Column column) {
+		List<String> taken = new ArrayList<>(ConstraintNames.of(this).values());
+		this.columns.add(position, column);
+		ConstraintNames.of(this).forEach((clause, name) -> {
+			if (column.clauses().contains(clause) && clause.name().isEmpty() && Name.isAmong(name, taken)) {
+				clause.rename(ConstraintNames.choose(this, clause, taken));
+				taken.add(clause.name());
+			}
+		});
+	}
+
 	List<Reference> references() {
 		return clauses().stream()
 			.filter((clause) -> clause.is(Kind.FOREIGN_KEY))

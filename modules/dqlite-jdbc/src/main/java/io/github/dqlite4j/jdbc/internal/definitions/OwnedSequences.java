@@ -91,7 +91,7 @@ public final class OwnedSequences {
 		owners(session).remove(name);
 	}
 
-	private static void rename(SchemaSession session, String sql, String name, String newName) throws SQLException {
+	static void rename(SchemaSession session, String sql, String name, String newName) throws SQLException {
 		boolean existed = exists(session, name);
 		session.executeWithoutRules(sql);
 		String definition = owners(session).find(name);
@@ -133,7 +133,7 @@ public final class OwnedSequences {
 		}
 	}
 
-	private static boolean exists(SchemaSession session, String name) throws SQLException {
+	static boolean exists(SchemaSession session, String name) throws SQLException {
 		return new Catalog(session).named(new Name("", "dqlite_sequence")) != null
 				&& !session.rows("SELECT 1 FROM main.dqlite_sequence WHERE name = ?", name).isEmpty();
 	}

@@ -112,7 +112,7 @@ public final class Placement {
 	}
 
 	private boolean isMeant(Subject subject) throws SQLException {
-		Member object = subject.object();
+		Member object = objectOf(subject);
 		String written = take(object.name());
 		String actual = this.path.schemas().of(object);
 		if (!written.isEmpty() && (subject.creates() || !subject.conditional())) {
@@ -138,6 +138,17 @@ public final class Placement {
 			requireFree(new Member(object.kind(), subject.newName()));
 		}
 		return true;
+	}
+
+	/**
+	 * {@code ALTER TABLE s RENAME TO …} means the sequence {@code s} if there is no such
+	 * table.
+	 */
+	private Member objectOf(Subject subject) {
+		Member object = subject.object();
+		boolean renamesMissingTable = subject.newName() != null && object.equals(Member.table(object.name()))
+				&& this.path.schemas().of(object) == null && !isTemporary(object);
+		return renamesMissingTable ? new Member(Schemas.Kind.SEQUENCE, object.name()) : object;
 	}
 
 	private void requireFree(Member object) throws SQLException {
