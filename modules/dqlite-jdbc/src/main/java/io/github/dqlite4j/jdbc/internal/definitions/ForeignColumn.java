@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Translates the definition of one column. What SQLite understands stays as it is
  * written.
+ * <p>
+ * {@code tags text[]} becomes {@code tags JSON_ARRAY_OF_TEXT}.
  */
 final class ForeignColumn {
 

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Brings operands into forms that the engine compares by value.
+ * <p>
+ * In SQLite, a calculated number equals no text. So {@code qty + 1 = '3'} becomes
+ * {@code qty + 1 = 3}.
  */
 final class Comparisons {
 

@@ -25,6 +25,9 @@ import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
  * The functions that return a row for each member of an array or of JSON. Only
  * {@code json_each} can use the tables before it in FROM, so it takes their place, and
  * their columns become expressions of its own.
+ * <p>
+ * {@code SELECT x FROM t, unnest(tags) x} becomes
+ * {@code SELECT `x`.atom FROM t, json_each(tags) AS `x`}.
  */
 final class Members {
 

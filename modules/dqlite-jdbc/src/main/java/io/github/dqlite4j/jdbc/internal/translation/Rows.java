@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A translated query whose result columns are not written yet, because their form depends
  * on where they go.
+ * <p>
+ * In {@code SELECT due FROM t UNION SELECT made FROM t}, the date {@code due} meets a
+ * timestamp, and becomes {@code dqlite_convert(… due, 'timestamp' …)}.
  */
 final class Rows {
 

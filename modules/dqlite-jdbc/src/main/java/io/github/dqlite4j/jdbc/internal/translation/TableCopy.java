@@ -29,6 +29,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The two steps of a {@code CREATE TABLE … AS} that keeps its types. SQLite would declare
  * only affinities, such as {@code NUM} for decimals, times and booleans.
+ * <p>
+ * {@code CREATE TABLE c AS SELECT price FROM t} becomes
+ * {@code CREATE TABLE c ("price" COPIED_NUMERIC(9,2))} and
+ * {@code INSERT INTO main."c" SELECT price FROM t}.
  *
  * @param schema {@code main} or {@code temp}
  * @param name the name of the new table

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The functions of dates and times that SQLite lacks.
+ * <p>
+ * {@code date_trunc('month', due)} becomes
+ * {@code substr(…, 1, 7) || '-01 00:00:00.000000000' …}.
  */
 final class TimeCalls {
 
