@@ -79,6 +79,8 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 
 	private boolean ownsChangeLog;
 
+	private String shortName = "dqlite";
+
 	private @Nullable HookableConnection migrating;
 
 	private @Nullable List<String> originalPath;
@@ -95,7 +97,15 @@ public class DqliteDatabase extends AbstractJdbcDatabase {
 
 	@Override
 	public String getShortName() {
-		return "dqlite";
+		return this.shortName;
+	}
+
+	/**
+	 * Set the name with which Liquibase compares {@code dbms}. Applications use the
+	 * parameter {@code dqlite.dbms} instead.
+	 */
+	public void setShortName(String shortName) {
+		this.shortName = shortName;
 	}
 
 	@Override

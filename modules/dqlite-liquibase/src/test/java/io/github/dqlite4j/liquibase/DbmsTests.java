@@ -46,6 +46,8 @@ class DbmsTests {
 	private static final String MIXED = set("mixed", "",
 			"<sql>create table job (owner int)</sql><sql dbms='postgresql'>" + INDEX + "</sql>");
 
+	private static final Map<String, String> SETTING = Map.of("dqlite.dbms", "postgresql");
+
 	private final TestDatabase database;
 
 	DbmsTests(TestDatabase database) {
@@ -106,7 +108,9 @@ class DbmsTests {
 	void stopsAtAProperty() throws Exception {
 		String log = "<property name='stamp' value='timestamp' dbms='postgresql'/>"
 				+ set("job", "", "<sql>create table job (at ${stamp})</sql>");
-		assertThatException().isThrownBy(() -> update(log)).withMessageContaining("The property stamp in log.xml");
+		assertThatException().isThrownBy(() -> update(log))
+			.withMessageContaining("The property stamp in log.xml")
+			.withMessageContaining("spring.liquibase.parameters.dqlite.dbms=postgresql");
 		update(log, Map.of("stamp", "date"));
 		assertThat(objects()).containsExactly("job");
 	}
@@ -171,6 +175,92 @@ class DbmsTests {
 		assertThat(objects()).containsExactly("job", "later", "one");
 		assertThatException().isThrownBy(() -> update(MIXED.replace("owner int", "owner text")))
 			.withMessageContaining("check sum");
+	}
+
+	@Test
+	void settingSelectsAndSumsAsPostgreSql() throws Exception {
+		Files.writeString(this.database.directory().resolve("postgresql.sql"),
+				"--liquibase formatted sql\n--changeset ada:sql dbms:postgresql\ninsert into job values (6);\n");
+		Files.writeString(this.database.directory().resolve("plain.sql"), "insert into job values (5)");
+		String log = "<property name='a' value='0' dbms='!postgresql'/>"
+				+ "<property name='a' value='1' dbms='postgresql'/><property name='b' value='${a}'/><preConditions><dbms type='postgresql'/></preConditions>"
+				+ JOB + set("1", "dbms='postgresql'", insert("all", "${b}"))
+				+ set("0", "dbms='!postgresql'", insert("all", "0"))
+				+ set("2", "", insert("postgresql", "2") + insert("!postgresql", "0"))
+				+ set("3", "", "<preConditions><dbms type='postgresql'/></preConditions>" + insert("all", "3"))
+				+ set("4", "",
+						insert("all", "0") + "<modifySql dbms='postgresql'><replace replace='0' with='4'/></modifySql>")
+				+ set("5", "", "<sqlFile dbms='postgresql' path='plain.sql'/>")
+				+ "<include file='${database.typeName}.sql'/>";
+		update(log, SETTING);
+		update(log, SETTING);
+		assertThat(this.database.query("select owner from job")).containsExactly("1", "2", "3", "4", "5", "6");
+		ChangeLogParameters parameters = new ChangeLogParameters();
+		parameters.setDatabase("postgresql");
+		parameters.set("database.typeName", "postgresql");
+		DirectoryResourceAccessor files = new DirectoryResourceAccessor(this.database.directory());
+		List<String> checksums = Scope.child(
+				Map.of(Scope.Attr.database.name(), new PostgresDatabase(), Scope.Attr.resourceAccessor.name(), files),
+				() -> new XMLChangeLogSAXParser().parse(FILE, parameters, files)
+					.getChangeSets()
+					.stream()
+					.map((each) -> each.generateCheckSum(ChecksumVersion.latest()).toString())
+					.toList());
+		assertThat(this.database.query("select md5sum from databasechangelog order by orderexecuted"))
+			.isEqualTo(checksums);
+	}
+
+	@Test
+	void settingYieldsToWhatNamesDqlite() throws Exception {
+		update("<property name='a' value='0' dbms='postgresql'/><property name='a' value='1' dbms='dqlite'/>"
+				+ "<property name='b' value='0' dbms='dqlite'/>" + JOB
+				+ set("1", "dbms='dqlite'", insert("all", "${a}"))
+				+ set("0", "dbms='postgresql,!dqlite'", insert("all", "0"))
+				+ set("2", "",
+						"<preConditions><dbms type='dqlite'/></preConditions>" + insert("dqlite", "${b}")
+								+ insert("!dqlite", "0"))
+				+ set("3", "",
+						insert("all", "0") + "<modifySql dbms='dqlite'><replace replace='0' with='3'/></modifySql>"),
+				Map.of("dqlite.dbms", "postgresql", "b", "2"));
+		assertThat(this.database.query("select owner from job")).containsExactly("1", "2", "3");
+	}
+
+	@Test
+	void settingAcceptsTheChecksumsOfEarlierUpdates() throws Exception {
+		String log = "<property name='a' value='0' dbms='postgresql'/><property name='a' value='1' dbms='!postgresql'/>"
+				+ MIXED + set("other", "", insert("!postgresql", "2")) + set("row", "", insert("dqlite", "${a}"));
+		update(log);
+		update(log + LATER + ONLY, SETTING);
+		update(log + LATER + ONLY, SETTING);
+		assertThat(objects()).containsExactly("job", "later", "one");
+		assertThatException().isThrownBy(() -> update(log.replace("owner int", "owner text"), SETTING))
+			.withMessageContaining("check sum");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "all", "!postgresql" })
+	void settingDoesNotRunASkippedChangeSetLate(String dbms) throws Exception {
+		String next = set("next", "dbms='" + dbms + "'", insert("all", "1"));
+		update(JOB + next);
+		assertThatException().isThrownBy(() -> update(JOB + ONLY + next, SETTING))
+			.withMessageContaining("only by ada in log.xml is for postgresql");
+		update(JOB + ONLY.replace("postgresql", "postgresql,!dqlite") + next, SETTING);
+		assertThat(objects()).containsExactly("job");
+		update(JOB + ONLY.replace("postgresql", "postgresql,dqlite") + next, SETTING);
+		assertThat(objects()).containsExactly("job", "one");
+	}
+
+	@Test
+	void settingIsNeverIgnored() {
+		assertThatException().isThrownBy(() -> update(JOB, Map.of("dqlite.dbms", "postgres")))
+			.withMessageContaining("Write postgresql or dqlite");
+		assertThatException().isThrownBy(() -> update("<property name='dqlite.dbms' value='postgresql'/>" + JOB))
+			.withMessageContaining("not as a property");
+	}
+
+	private static String insert(String dbms, String owner) {
+		return "<insert tableName='job' dbms='" + dbms + "'><column name='owner' valueNumeric='" + owner
+				+ "'/></insert>";
 	}
 
 	private static String set(String id, String attributes, String changes) {

@@ -93,7 +93,9 @@ public final class ChangeLogTrial implements Callable<List<List<String>>> {
 		DatabaseChangeLog changeLog = ChangeLogParserFactory.getInstance()
 			.getParser(this.path, files)
 			.parse(this.path, values, files);
-		for (Omission omission : new PostgreSqlReading(changeLog, this.database, List.of()).omissions()) {
+		List<Omission> omissions = (changeLog.getChangeLogParameters() instanceof DbmsParameters) ? List.of()
+				: new PostgreSqlReading(changeLog, this.database, List.of()).omissions();
+		for (Omission omission : omissions) {
 			this.problems.add(List.of(omission.file(), omission.subject(), "It " + omission.advice()));
 		}
 		try {

@@ -95,6 +95,21 @@ public final class DbmsValidation implements ValidatingVisitorGenerator {
 		if (parameters.hasValue(passed, changeLog)) {
 			return List.of();
 		}
+		List<String> errors = (parameters instanceof DbmsParameters withSetting)
+				? new EarlierUpdates(changeLog, database, history).reconcile(withSetting)
+				: omissions(changeLog, database, history);
+		if (errors.isEmpty()) {
+			parameters.set(passed, true);
+		}
+		return errors;
+	}
+
+	private static List<String> omissions(DatabaseChangeLog changeLog, Database database, List<RanChangeSet> history) {
+		if (!database.getShortName().equals(DbmsParameters.DQLITE) || PostgreSqlParameters.POSTGRESQL
+			.equals(changeLog.getChangeLogParameters().getValue(DbmsParameters.SETTING, changeLog))) {
+			return List.of("The change log " + changeLog.getFilePath() + " was parsed without " + DbmsParameters.SETTING
+					+ ". Give that to each update as a parameter, not as a property, and let the update parse the file");
+		}
 		Logger log = Scope.getCurrentScope().getLog(DbmsValidation.class);
 		List<Omission> omissions = List.of();
 		try {
@@ -111,11 +126,8 @@ public final class DbmsValidation implements ValidatingVisitorGenerator {
 			.filter((omission) -> !omission.stops())
 			.forEach((omission) -> log
 				.warning((omission.added() ? "Applied on dqlite: " : "Left out on dqlite: ") + omission.message()));
-		List<String> errors = omissions.stream().filter(Omission::stops).map(Omission::message).toList();
-		if (errors.isEmpty()) {
-			parameters.set(passed, true);
-		}
-		return errors;
+		return omissions.stream().filter(Omission::stops).map(Omission::message).toList();
+
 	}
 
 }

@@ -28,7 +28,6 @@ import liquibase.changelog.filter.LabelChangeSetFilter;
 import liquibase.database.Database;
 import liquibase.database.DatabaseList;
 import liquibase.database.core.PostgresDatabase;
-import liquibase.parser.ChangeLogParserFactory;
 import liquibase.precondition.Precondition;
 import liquibase.precondition.PreconditionLogic;
 import liquibase.precondition.core.DBMSPrecondition;
@@ -47,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PostgreSqlReading {
 
-	private static final String DQLITE = "dqlite";
+	private static final String DQLITE = DbmsParameters.DQLITE;
 
 	private final Database postgreSql = new PostgresDatabase();
 
@@ -71,8 +70,7 @@ final class PostgreSqlReading {
 		this.parameters = new PostgreSqlParameters(given);
 		String path = ours.getPhysicalFilePath();
 		ResourceAccessor files = Scope.getCurrentScope().getResourceAccessor();
-		DatabaseChangeLog theirs = Scope.child(Map.of(Scope.Attr.database.name(), database),
-				() -> ChangeLogParserFactory.getInstance().getParser(path, files).parse(path, this.parameters, files));
+		DatabaseChangeLog theirs = DbmsParser.delegate(path, this.parameters, files, database);
 		this.providesForDqlite = Stream
 			.concat(Stream.of(theirs.getChangeSets(), ours.getChangeSets(), ours.getSkippedChangeSets())
 				.flatMap(List::stream)
@@ -83,16 +81,17 @@ final class PostgreSqlReading {
 		this.changeSets = selected(theirs).stream()
 			.filter((changeSet) -> dbms.accepts(changeSet).isAccepted())
 			.toList();
-		history.forEach((ran) -> this.history.put(key(ran.getChangeLog(), ran.getId(), ran.getAuthor()), ran));
+		history.forEach((ran) -> this.history.put(key(ran), ran));
 	}
 
 	/**
 	 * Return the change sets of the contexts and labels of this update.
 	 */
-	private List<ChangeSet> selected(DatabaseChangeLog changeLog) {
+	static List<ChangeSet> selected(DatabaseChangeLog changeLog) {
+		ChangeLogParameters parameters = Objects.requireNonNullElseGet(changeLog.getChangeLogParameters(),
+				ChangeLogParameters::new);
 		List<ChangeSetFilter> filters = List.of(new IgnoreChangeSetFilter(),
-				new ContextChangeSetFilter(this.parameters.getContexts()),
-				new LabelChangeSetFilter(this.parameters.getLabels()));
+				new ContextChangeSetFilter(parameters.getContexts()), new LabelChangeSetFilter(parameters.getLabels()));
 		return changeLog.getChangeSets()
 			.stream()
 			.filter((changeSet) -> filters.stream().allMatch((filter) -> filter.accepts(changeSet).isAccepted()))
@@ -106,7 +105,7 @@ final class PostgreSqlReading {
 	void acceptChecksums() throws Exception {
 		for (ChangeSet changeSet : this.changeSets) {
 			RanChangeSet ran = this.history.get(key(changeSet));
-			if (ran != null && differs(changeSet) && ranOnPostgreSql(changeSet, ran)) {
+			if (ran != null && differs(changeSet) && ranOn(this.postgreSql, changeSet, ran)) {
 				this.ours.getChangeSets(ran).forEach((same) -> same.addValidCheckSum(ran.getLastCheckSum().toString()));
 			}
 		}
@@ -117,9 +116,9 @@ final class PostgreSqlReading {
 				|| this.parameters.properties().stream().anyMatch((property) -> property.dbms() != null);
 	}
 
-	private boolean ranOnPostgreSql(ChangeSet changeSet, RanChangeSet ran) throws Exception {
+	static boolean ranOn(Database database, ChangeSet changeSet, RanChangeSet ran) throws Exception {
 		CheckSum stored = ran.getLastCheckSum();
-		return stored != null && stored.equals(Scope.child(Map.of(Scope.Attr.database.name(), this.postgreSql),
+		return stored != null && stored.equals(Scope.child(Map.of(Scope.Attr.database.name(), database),
 				() -> changeSet.generateCheckSum(ChecksumVersion.enumFromChecksumVersion(stored.getVersion()))));
 	}
 
@@ -147,7 +146,7 @@ final class PostgreSqlReading {
 			boolean isPending = ran == null && isAlwaysRecorded(changeSet);
 			isNew |= isPending && i > lastRan;
 			if (conditions(changeSet).anyMatch(PostgreSqlReading::isLeftOut) && (ran == null
-					|| ran.getExecType() == ChangeSet.ExecType.MARK_RAN || !ranOnPostgreSql(changeSet, ran))) {
+					|| ran.getExecType() == ChangeSet.ExecType.MARK_RAN || !ranOn(this.postgreSql, changeSet, ran))) {
 				omissions.add(Omission.of(changeSet, false, (isNew || isPending) && !this.providesForDqlite));
 			}
 		}
@@ -177,11 +176,15 @@ final class PostgreSqlReading {
 	 * Return whether each successful update leaves the change set in the history.
 	 */
 	private static boolean isAlwaysRecorded(ChangeSet changeSet) {
+		return applies(changeSet.getDbmsSet()) && !mayStayPending(changeSet)
+				&& changeSet.getChanges().stream().anyMatch((change) -> applies(dbms(change)));
+	}
+
+	static boolean mayStayPending(ChangeSet changeSet) {
 		PreconditionContainer preconditions = changeSet.getPreconditions();
-		return applies(changeSet.getDbmsSet()) && !Boolean.FALSE.equals(changeSet.getFailOnError())
-				&& changeSet.getChanges().stream().anyMatch((change) -> applies(dbms(change)))
-				&& (preconditions == null || preconditions.getOnFail() != PreconditionContainer.FailOption.CONTINUE
-						&& preconditions.getOnError() != PreconditionContainer.ErrorOption.CONTINUE);
+		return Boolean.FALSE.equals(changeSet.getFailOnError())
+				|| preconditions != null && (preconditions.getOnFail() == PreconditionContainer.FailOption.CONTINUE
+						|| preconditions.getOnError() == PreconditionContainer.ErrorOption.CONTINUE);
 	}
 
 	/**
@@ -195,7 +198,7 @@ final class PostgreSqlReading {
 		return Stream.concat(lists.stream().filter(Objects::nonNull), conditions(changeSet.getPreconditions()));
 	}
 
-	private static Stream<Set<String>> conditions(@Nullable Precondition precondition) {
+	static Stream<Set<String>> conditions(@Nullable Precondition precondition) {
 		if (precondition instanceof NotPrecondition not) {
 			return not.getNestedPreconditions()
 				.stream()
@@ -211,19 +214,19 @@ final class PostgreSqlReading {
 				? Stream.ofNullable(DatabaseList.toDbmsSet(dbms.getType())) : Stream.empty();
 	}
 
-	private static @Nullable Set<String> dbms(Change change) {
+	static @Nullable Set<String> dbms(Change change) {
 		return (change instanceof DbmsTargetedChange targeted) ? DatabaseList.toDbmsSet(targeted.getDbms()) : null;
 	}
 
-	private static boolean applies(@Nullable Collection<String> dbms) {
+	static boolean applies(@Nullable Collection<String> dbms) {
 		return DatabaseList.definitionMatches(dbms, DQLITE, true);
 	}
 
-	private static boolean namesDqlite(@Nullable Collection<String> dbms) {
+	static boolean namesDqlite(@Nullable Collection<String> dbms) {
 		return dbms != null && (dbms.contains(DQLITE) || dbms.contains("!" + DQLITE));
 	}
 
-	private static boolean isLeftOut(@Nullable Collection<String> dbms) {
+	static boolean isLeftOut(@Nullable Collection<String> dbms) {
 		return DatabaseList.definitionMatches(dbms, PostgreSqlParameters.POSTGRESQL, true) && !applies(dbms)
 				&& !namesDqlite(dbms);
 	}
@@ -233,8 +236,12 @@ final class PostgreSqlReading {
 				&& !namesDqlite(dbms);
 	}
 
-	private static String key(ChangeSet changeSet) {
+	static String key(ChangeSet changeSet) {
 		return key(changeSet.getFilePath(), changeSet.getId(), changeSet.getAuthor());
+	}
+
+	static String key(RanChangeSet ran) {
+		return key(ran.getChangeLog(), ran.getId(), ran.getAuthor());
 	}
 
 	private static String key(String path, String id, String author) {
@@ -252,6 +259,9 @@ final class PostgreSqlReading {
 	 */
 	record Omission(String file, String subject, boolean added, boolean stops) {
 
+		private static final String FOR_ALL = ". For the whole change log, set spring.liquibase.parameters."
+				+ DbmsParameters.SETTING + "=postgresql";
+
 		static Omission of(ChangeSet changeSet, boolean added, boolean stops) {
 			return new Omission(changeSet.getFilePath(),
 					"change set " + changeSet.getId() + " by " + changeSet.getAuthor(), added, stops);
@@ -260,10 +270,10 @@ final class PostgreSqlReading {
 		String advice() {
 			if (this.added) {
 				return "has a dbms that excludes postgresql, but not dqlite. Write \"!postgresql,!dqlite\""
-						+ " to do as on PostgreSQL, or \"dqlite\" to apply it";
+						+ " to do as on PostgreSQL, or \"dqlite\" to apply it" + FOR_ALL;
 			}
 			return "has a dbms that names postgresql, but not dqlite. Write \"postgresql,dqlite\""
-					+ " to do as on PostgreSQL, or \"postgresql,!dqlite\" to leave it out";
+					+ " to do as on PostgreSQL, or \"postgresql,!dqlite\" to leave it out" + FOR_ALL;
 		}
 
 		String message() {
