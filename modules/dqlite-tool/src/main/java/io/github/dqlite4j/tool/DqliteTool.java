@@ -22,6 +22,7 @@ import io.github.dqlite4j.tool.cluster.internal.DisconnectCommand;
 import io.github.dqlite4j.tool.cluster.internal.ReaderCommand;
 import io.github.dqlite4j.tool.cluster.internal.ReadyCommand;
 import io.github.dqlite4j.tool.cluster.internal.SecretCommand;
+import io.github.dqlite4j.tool.internal.export.ExportCommand;
 import io.github.dqlite4j.tool.migration.CheckCommand;
 import io.github.dqlite4j.tool.node.RecoverCommand;
 import io.github.dqlite4j.tool.node.ServerCommand;
@@ -68,8 +69,8 @@ public final class DqliteTool implements Runnable {
 		List.of(new ServerCommand(), new SqlCommand(), new ClusterCommand(), new LeaderCommand(), new ReadyCommand(),
 				new ConnectionsCommand(), new DisconnectCommand(), new TransferCommand(), new AssignCommand(),
 				new AddCommand(), new RemoveCommand(), new DescribeCommand(), new WeightCommand(), new BackupCommand(),
-				new RestoreCommand(), new ArchiveCommand(), new CheckCommand(), new StatusCommand(),
-				new RecoverCommand(), new SecretCommand(), new ReaderCommand())
+				new RestoreCommand(), new ExportCommand(), new ArchiveCommand(), new CheckCommand(),
+				new StatusCommand(), new RecoverCommand(), new SecretCommand(), new ReaderCommand())
 			.forEach(commandLine::addSubcommand);
 		commandLine.setExecutionExceptionHandler(new FailureReporter());
 		commandLine.setExecutionStrategy(new StandardStreams());

@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 
 import io.github.dqlite4j.client.Cluster;
 import io.github.dqlite4j.client.ConnectionOptions;
+import io.github.dqlite4j.client.DataVersion;
 import io.github.dqlite4j.client.backup.BackupListener;
 import io.github.dqlite4j.client.backup.BackupResult;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
@@ -64,7 +65,7 @@ public final class BackupCommand implements Callable<Integer> {
 		finally {
 			progress.clear();
 		}
-		if (!BranchesRestore.isWhole(options)) {
+		if (!isWhole(options)) {
 			this.output.err()
 				.println("Warning: The options branch and at have no effect on a backup. " + result.file()
 						+ " is the main branch as it is now, and the others are in the file next to it.");
@@ -83,6 +84,14 @@ public final class BackupCommand implements Callable<Integer> {
 		row.put("checked", !this.unchecked);
 		this.output.row(row);
 		return ExitStatus.OK;
+	}
+
+	/**
+	 * Return whether options name a database, and not a part of it.
+	 */
+	public static boolean isWhole(ConnectionOptions options) {
+		DataVersion version = options.dataVersion();
+		return version == null || version.at() == null && (version.branch() == null || version.branch().equals("main"));
 	}
 
 	private BackupListener listener(Progress progress) {
@@ -110,7 +119,7 @@ public final class BackupCommand implements Callable<Integer> {
 				throw new IOException("The backup of database '" + database + "' is damaged and was deleted: "
 						+ check.damage() + ". Use --no-check to keep it.");
 			}
-			if (file.hasTable(RestoreTarget.JOURNAL)) {
+			if (file.isUnfinishedRestore()) {
 				throw new IOException(
 						"A restore of database '" + database + "' was not finished, so the backup was deleted."
 								+ " Run the restore again, or use --no-check to keep the backup.");

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 
 import io.github.dqlite4j.client.ConnectionOptions;
-import io.github.dqlite4j.client.DataVersion;
 import io.github.dqlite4j.client.backup.DatabaseBackup;
 import io.github.dqlite4j.client.backup.internal.BranchArchive;
 import io.github.dqlite4j.client.backup.internal.VersionDatabases;
@@ -35,18 +34,6 @@ final class BranchesRestore {
 	BranchesRestore(ConnectionOptions options) {
 		this.options = options;
 		this.names = new VersionDatabases(options.database());
-	}
-
-	/**
-	 * Return whether options name a database, and not a part of it.
-	 */
-	static boolean isWhole(ConnectionOptions options) {
-		DataVersion version = options.dataVersion();
-		return version == null || version.at() == null && (version.branch() == null || version.branch().equals("main"));
-	}
-
-	static boolean hasVersions(SourceFile source) throws SQLException {
-		return source.number("SELECT EXISTS (" + VersionDatabases.HAS_VERSIONS + ")") != 0;
 	}
 
 	static boolean isRegistry(SourceFile source) throws SQLException {

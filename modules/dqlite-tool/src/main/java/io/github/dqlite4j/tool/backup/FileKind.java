@@ -30,8 +30,8 @@ final class FileKind {
 	 * Refuse all but a file that begins as a database, or is empty.
 	 * @throws CommandFailure with what it seems to be, and the remedy
 	 */
-	static void requireDatabase(Path file) throws IOException {
-		String refusal = "Nothing was restored: " + file;
+	static void requireDatabase(Path file, String outcome) throws IOException {
+		String refusal = outcome + file;
 		if (Files.isDirectory(file)) {
 			throw new CommandFailure(refusal + " is a directory. Name the file of a backup, such as app.db."
 					+ " For the data directory of a node, use 'dqlite server' or 'dqlite recover'.");
@@ -48,6 +48,12 @@ final class FileKind {
 				throw new CommandFailure(
 						refusal + " is not a database, so it can't be a backup. It seems to be " + describe(head));
 			}
+		}
+	}
+
+	static boolean isDatabase(Path file) throws IOException {
+		try (InputStream in = Files.newInputStream(file)) {
+			return SQLITE.equals(new String(in.readNBytes(SQLITE.length()), StandardCharsets.ISO_8859_1));
 		}
 	}
 

@@ -126,7 +126,7 @@ public final class RestoreCommand implements Callable<Integer> {
 		if (this.archive.file() != null) {
 			return writeFile(this.archive.file().toAbsolutePath());
 		}
-		if (!BranchesRestore.isWhole(this.cluster.connectionOptions())) {
+		if (!BackupCommand.isWhole(this.cluster.connectionOptions())) {
 			throw new CommandFailure(ExitStatus.USAGE,
 					(onlyMissingRows() ? "--missing-rows restores to the main branch"
 							: "a restore replaces the whole database with all its branches")
@@ -248,7 +248,7 @@ public final class RestoreCommand implements Callable<Integer> {
 			List<String> sequences = new ArrayList<>(restarts(source, source));
 			int counters = sequences.size();
 			BranchesRestore branches = new BranchesRestore(options);
-			if (BranchesRestore.hasVersions(source)) {
+			if (source.hasVersions()) {
 				findBranches(source, branches, unpacked.path(), engines, verified);
 				sequences.clear();
 			}
@@ -350,7 +350,7 @@ public final class RestoreCommand implements Callable<Integer> {
 	}
 
 	private void check(SourceFile source, TargetEngines engines) throws SQLException {
-		if (source.hasTable(RestoreTarget.JOURNAL)) {
+		if (source.isUnfinishedRestore()) {
 			throw new CommandFailure("The file " + source.path() + " is a backup of an unfinished restore."
 					+ " Restore the original file instead.");
 		}

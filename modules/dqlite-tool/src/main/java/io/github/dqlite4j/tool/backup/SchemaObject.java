@@ -8,12 +8,12 @@ package io.github.dqlite4j.tool.backup;
  * @param table the table that it belongs to
  * @param sql its CREATE statement
  */
-record SchemaObject(Kind kind, String name, String table, String sql) {
+public record SchemaObject(Kind kind, String name, String table, String sql) {
 
 	/**
 	 * The kinds of objects in a schema.
 	 */
-	enum Kind {
+	public enum Kind {
 
 		TABLE,
 

@@ -38,17 +38,22 @@ final class SequencesRestore {
 	 * incomplete
 	 */
 	static List<String> statements(SourceFile source, Path counters) throws IOException, SQLException {
+		String remedy = "To restore it anyway, use --without-counters. The sequences then return no values until you run"
+				+ " ALTER SEQUENCE ... RESTART WITH ... for each of them.";
+		return states(source, counters, remedy).stream().map(SequenceState::restartStatement).toList();
+	}
+
+	static List<SequenceState> states(SourceFile source, Path counters, String remedy)
+			throws IOException, SQLException {
 		long count = source.hasTable("dqlite_sequence") ? source.number("SELECT count(*) FROM dqlite_sequence") : 0;
 		if (count == 0) {
 			return List.of();
 		}
 		if (!Files.exists(counters)) {
 			throw new IOException("The file " + source.path() + " has " + count
-					+ " sequences, but the file with their counters, " + counters + ", is missing."
-					+ " To restore it anyway, use --without-counters. The sequences then return no values until you run"
-					+ " ALTER SEQUENCE ... RESTART WITH ... for each of them.");
+					+ " sequences, but the file with their counters, " + counters + ", is missing. " + remedy);
 		}
-		List<String> statements = new ArrayList<>();
+		List<SequenceState> states = new ArrayList<>();
 		try (SourceFile file = SourceFile.open(counters);
 				Statement statement = source.connection().createStatement();
 				ResultSet rows = statement.executeQuery(SequenceDefinition.SELECT)) {
@@ -63,10 +68,10 @@ final class SequencesRestore {
 						rows.getBoolean(8));
 				OptionalLong last = (file.number("SELECT count(*) FROM " + table) == 0) ? OptionalLong.empty()
 						: OptionalLong.of(file.number("SELECT max(value) FROM " + table));
-				statements.add(new SequenceState(sequence, last).restartStatement());
+				states.add(new SequenceState(sequence, last));
 			}
 		}
-		return statements;
+		return states;
 	}
 
 }

@@ -16,6 +16,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
+import io.github.dqlite4j.client.SequenceState;
+import io.github.dqlite4j.client.backup.internal.VersionDatabases;
 import io.github.dqlite4j.client.internal.EventTable;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.node.internal.libraries.NativeDependency;
@@ -28,7 +30,7 @@ import org.sqlite.SQLiteJDBCLoader;
  * A SQLite file, read by SQLite in one transaction, so that concurrent writes to the file
  * are not visible.
  */
-final class SourceFile implements Closeable {
+public final class SourceFile implements Closeable {
 
 	private static final List<String> ROW_ID_NAMES = List.of("rowid", "_rowid_", "oid");
 
@@ -56,7 +58,15 @@ final class SourceFile implements Closeable {
 	 * @throws SQLException if SQLite can't open it
 	 */
 	static SourceFile open(Path path) throws IOException, SQLException {
-		FileKind.requireDatabase(path);
+		return open(path, "Nothing was restored: ");
+	}
+
+	/**
+	 * Open a file.
+	 * @param outcome how the message begins if it is no database
+	 */
+	public static SourceFile open(Path path, String outcome) throws IOException, SQLException {
+		FileKind.requireDatabase(path, outcome);
 		NativeDependency.SQLITE_JDBC.load(path.toAbsolutePath().getParent(), SQLiteJDBCLoader::initialize);
 		SQLiteConfig config = new SQLiteConfig();
 		config.setReadOnly(true);
@@ -88,11 +98,24 @@ final class SourceFile implements Closeable {
 		return this.convertsDates;
 	}
 
-	Path path() {
+	/**
+	 * Return whether a file begins as a SQLite database.
+	 */
+	public static boolean isDatabase(Path file) throws IOException {
+		return FileKind.isDatabase(file);
+	}
+
+	/**
+	 * Return the file.
+	 */
+	public Path path() {
 		return this.path;
 	}
 
-	Connection connection() {
+	/**
+	 * Return the connection of SQLite's driver.
+	 */
+	public Connection connection() {
 		return this.connection;
 	}
 
@@ -136,7 +159,7 @@ final class SourceFile implements Closeable {
 	 * Return all objects of the schema that have a CREATE statement, in the order of
 	 * their creation. Old events are left out, because nobody must get them again.
 	 */
-	List<SchemaObject> objects() throws SQLException {
+	public List<SchemaObject> objects() throws SQLException {
 		Map<String, String> tableTypes = tableTypes();
 		List<SchemaObject> objects = new ArrayList<>();
 		try (Statement statement = this.connection.createStatement();
@@ -208,7 +231,32 @@ final class SourceFile implements Closeable {
 		}
 	}
 
-	boolean hasTable(String name) throws SQLException {
+	/**
+	 * Return whether the database has versions.
+	 */
+	public boolean hasVersions() throws SQLException {
+		return number("SELECT EXISTS (" + VersionDatabases.HAS_VERSIONS + ")") != 0;
+	}
+
+	/**
+	 * Return whether the database was in the middle of a restore.
+	 */
+	public boolean isUnfinishedRestore() throws SQLException {
+		return hasTable(RestoreTarget.JOURNAL);
+	}
+
+	/**
+	 * Return the sequences with their counters.
+	 * @param remedy what to say if the file with the counters is missing
+	 */
+	public List<SequenceState> sequences(Path counters, String remedy) throws IOException, SQLException {
+		return SequencesRestore.states(this, counters, remedy);
+	}
+
+	/**
+	 * Return whether there is a table of a name in lower case.
+	 */
+	public boolean hasTable(String name) throws SQLException {
 		return texts("SELECT name FROM sqlite_schema WHERE type = 'table'").stream()
 			.anyMatch((table) -> table.toLowerCase(Locale.ROOT).equals(name));
 	}
@@ -216,11 +264,14 @@ final class SourceFile implements Closeable {
 	/**
 	 * Return whether text is stored as UTF-8, so that its bytes can be copied unchanged.
 	 */
-	boolean isUtf8() throws SQLException {
+	public boolean isUtf8() throws SQLException {
 		return texts("PRAGMA encoding").equals(List.of("UTF-8"));
 	}
 
-	long number(String sql) throws SQLException {
+	/**
+	 * Return the first value of a query, or 0.
+	 */
+	public long number(String sql) throws SQLException {
 		try (Statement statement = this.connection.createStatement(); ResultSet rows = statement.executeQuery(sql)) {
 			return rows.next() ? rows.getLong(1) : 0;
 		}
@@ -242,11 +293,25 @@ final class SourceFile implements Closeable {
 		}
 	}
 
-	List<String> texts(String sql) throws SQLException {
-		List<String> texts = new ArrayList<>();
+	/**
+	 * Return the first column of a query.
+	 */
+	public List<String> texts(String sql) throws SQLException {
+		return rows(sql).stream().map((row) -> row.get(0)).toList();
+	}
+
+	/**
+	 * Return the rows of a query as texts.
+	 */
+	public List<List<String>> rows(String sql) throws SQLException {
+		List<List<String>> texts = new ArrayList<>();
 		try (Statement statement = this.connection.createStatement(); ResultSet rows = statement.executeQuery(sql)) {
 			while (rows.next()) {
-				texts.add(rows.getString(1));
+				List<String> row = new ArrayList<>();
+				for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
+					row.add(rows.getString(i));
+				}
+				texts.add(row);
 			}
 		}
 		return texts;

@@ -1,0 +1,199 @@
+package io.github.dqlite4j.tool.internal.export;
+
+import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.sql.ResultSet;
+import java.sql.SQLDataException;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
+import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.type.ColumnReader;
+import io.github.dqlite4j.tool.backup.SourceFile;
+import io.github.dqlite4j.tool.cli.Output;
+import io.github.dqlite4j.tool.cli.Progress;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the rows of a table in the text format of COPY, one value at a time.
+ */
+final class TableExport {
+
+	private static final String ESCAPED = "\\\t\n\r";
+
+	private static final String ESCAPES = "\\tnr";
+
+	private static final int CHUNK = 4096;
+
+	private final SourceFile source;
+
+	private final Table model;
+
+	private final boolean utf8;
+
+	private final List<Table.Column> columns;
+
+	private final List<PostgreSqlValues> values;
+
+	private final Map<String, Refused> refused = new LinkedHashMap<>();
+
+	TableExport(SourceFile source, Table model, @Nullable ZoneId zone) throws SQLException {
+		this.source = source;
+		this.model = model;
+		this.utf8 = source.isUtf8();
+		this.columns = model.columns().stream().filter((column) -> !column.generated()).toList();
+		this.values = this.columns.stream().map((column) -> new PostgreSqlValues(column.type(), zone)).toList();
+	}
+
+	Table model() {
+		return this.model;
+	}
+
+	String name() {
+		return this.model.name();
+	}
+
+	List<String> columnNames() {
+		return this.columns.stream().map(Table.Column::name).toList();
+	}
+
+	/**
+	 * Return the highest ID that the table has ever had, or 0 if that is not recorded.
+	 */
+	long counter() throws SQLException {
+		return (this.model.counted() != null)
+				? this.source.number("SELECT seq FROM sqlite_sequence WHERE name = " + Quoting.literal(name())) : 0;
+	}
+
+	/**
+	 * Return the columns whose default is just {@code nextval('s')}, by that name.
+	 */
+	Map<String, Table.Column> columnsBySequence() {
+		Map<String, Table.Column> users = new HashMap<>();
+		for (Table.Column column : this.columns) {
+			List<SqlToken> words = SqlTokens.all(Objects.requireNonNullElse(column.defaultValue(), ""))
+				.stream()
+				.filter((token) -> !token.is('(') && !token.is(')'))
+				.toList();
+			if (words.size() == 2 && words.get(0).is("NEXTVAL")) {
+				users.put(Identifier.parse(words.get(1).name()).text(), column);
+			}
+		}
+		return users;
+	}
+
+	/**
+	 * Write all rows. The result is only valid if there are no {@link #refusals()}.
+	 * @return their number
+	 */
+	long write(Writer out, Progress progress) throws IOException, SQLException {
+		// an index that SQLite now computes differently could lack rows
+		String from = " FROM " + Quoting.name(name()) + " NOT INDEXED";
+		String activity = "export " + Output.printable(name());
+		long total = this.source.number("SELECT count(*)" + from);
+		long count = 0;
+		try (Statement statement = this.source.connection().createStatement();
+				ResultSet row = statement.executeQuery(columnNames().stream()
+					.map(Quoting::identifier)
+					.collect(Collectors.joining(", ", "SELECT ", from)))) {
+			while (row.next()) {
+				count++;
+				for (int i = 0; i < this.columns.size(); i++) {
+					try {
+						writeField(out, read(row, i));
+					}
+					catch (SQLDataException ex) {
+						this.refused.merge(this.columns.get(i).fullName(),
+								new Refused(1, key(row, count) + ": " + ex.getMessage()),
+								(first, next) -> new Refused(first.rows() + 1, first.example()));
+					}
+					out.write((i < this.columns.size() - 1) ? '\t' : '\n');
+				}
+				progress.show(activity, count, total, "rows");
+			}
+		}
+		return count;
+	}
+
+	private @Nullable Object read(ResultSet row, int column) throws SQLException {
+		Object value = row.getObject(column + 1);
+		// invalid UTF-8 is decoded to U+FFFD
+		if (this.utf8 && value instanceof String text && text.indexOf('\uFFFD') >= 0
+				&& !Arrays.equals(text.getBytes(StandardCharsets.UTF_8), row.getBytes(column + 1))) {
+			throw new SQLDataException("the text is not UTF-8. Correct it, or store it as bytes");
+		}
+		return (value != null) ? this.values.get(column).convert(value) : null;
+	}
+
+	private static void writeField(Writer out, @Nullable Object value) throws IOException {
+		if (value instanceof byte[] bytes) {
+			out.write("\\\\x");
+			for (int start = 0; start < bytes.length; start += CHUNK) {
+				out.write(HexFormat.of().formatHex(bytes, start, Math.min(start + CHUNK, bytes.length)));
+			}
+		}
+		else if (value instanceof String text) {
+			int written = 0;
+			for (int i = 0; i < text.length(); i++) {
+				int escape = ESCAPED.indexOf(text.charAt(i));
+				if (escape >= 0) {
+					out.write(text, written, i - written);
+					out.append('\\').append(ESCAPES.charAt(escape));
+					written = i + 1;
+				}
+			}
+			out.write(text, written, text.length() - written);
+		}
+		else {
+			out.write("\\N");
+		}
+	}
+
+	private String key(ResultSet row, long number) throws SQLException {
+		StringJoiner key = new StringJoiner(", ").setEmptyValue("row " + number);
+		for (String column : this.model.key(null)) {
+			Object value = row.getObject(column);
+			key.add(column + " = " + ColumnReader.shorten(
+					(value instanceof byte[] bytes) ? "\\x" + HexFormat.of().formatHex(bytes) : String.valueOf(value)));
+		}
+		return key.toString();
+	}
+
+	/**
+	 * Return a line for each column with values that could not be written.
+	 */
+	List<String> refusals() {
+		return this.refused.entrySet()
+			.stream()
+			.map((each) -> each.getKey() + " (rows: " + each.getValue().rows() + "), first at "
+					+ each.getValue().example())
+			.toList();
+	}
+
+	List<String> omissions() {
+		return IntStream.range(0, this.columns.size())
+			.filter((i) -> this.values.get(i).hasMetNanoseconds())
+			.mapToObj((i) -> "nanoseconds of " + this.columns.get(i).fullName() + ": PostgreSQL rounds to microseconds")
+			.toList();
+	}
+
+	private record Refused(long rows, String example) {
+	}
+
+}

@@ -1,0 +1,285 @@
+-- Data for PostgreSQL, written by dqlite export.
+-- Run the application's migrations first. Then, as the owner of the tables:
+--   psql -X -d DATABASE -f FILE
+-- Add -v replace=on to delete the rows that the tables already have.
+\set ON_ERROR_STOP on
+\set ON_ERROR_ROLLBACK off
+\set QUIET on
+\if :{?replace}
+\else
+\set replace off
+\endif
+-- The last line closes this block, so psql fails if the file is cut off.
+\if true
+SET client_encoding = 'UTF8';
+BEGIN;
+SET LOCAL standard_conforming_strings = on;
+SET LOCAL array_nulls = on;
+SET LOCAL xmloption = content;
+SET LOCAL timezone = 'UTC';
+SET LOCAL statement_timeout = 0;
+SET LOCAL client_min_messages = notice;
+
+-- Until dqlite_finish deletes this row, no commit succeeds, not even that of psql --single-transaction.
+CREATE TEMP TABLE dqlite_unfinished (id int PRIMARY KEY,
+	missing int CONSTRAINT the_file_is_cut_off REFERENCES dqlite_unfinished INITIALLY DEFERRED);
+INSERT INTO dqlite_unfinished VALUES (1, 2);
+
+CREATE TEMP TABLE dqlite_tables (name text PRIMARY KEY, target regclass UNIQUE);
+CREATE TEMP TABLE dqlite_columns (name text, place bigint, target name, type regtype, modifier int);
+CREATE TEMP TABLE dqlite_handled (target regclass);
+CREATE TEMP TABLE dqlite_undo (place serial, command text);
+
+-- The sequence behind each identity, serial column or default.
+CREATE TEMP TABLE dqlite_generators AS
+SELECT attrelid::regclass AS target, attname, atttypid, seqrelid::regclass AS generator, seqincrement
+FROM (SELECT refobjid, refobjsubid, objid FROM pg_depend WHERE classid = 'pg_class'::regclass AND deptype = 'i'
+	UNION SELECT adrelid, adnum, refobjid FROM pg_attrdef d JOIN pg_depend ON classid = d.tableoid AND objid = d.oid
+	WHERE refclassid = 'pg_class'::regclass) AS used (attrelid, attnum, seqrelid)
+JOIN pg_sequence USING (seqrelid) JOIN pg_attribute USING (attrelid, attnum);
+
+-- dqlite ignores the case of names, and its public may be another schema here.
+CREATE FUNCTION pg_temp.dqlite_find(space name, wanted name, kinds "char"[]) RETURNS regclass LANGUAGE sql AS $$
+	SELECT c.oid::regclass FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+	WHERE lower(relname) = lower(wanted) AND relkind = ANY (kinds) AND relpersistence <> 't'
+		AND (lower(nspname COLLATE "default") = space OR space = 'public' AND nspname = ANY (current_schemas(false)))
+	ORDER BY array_position(current_schemas(false), nspname), relname <> wanted, relname <> lower(wanted) LIMIT 1
+$$;
+
+CREATE PROCEDURE pg_temp.dqlite_table(space text, source text, columns name[]) LANGUAGE plpgsql AS $$
+DECLARE
+	relation regclass := pg_temp.dqlite_find(space, source, '{r,p}');
+	attribute record;
+BEGIN
+	IF relation IS NULL THEN
+		RAISE 'The table %.% does not exist', space, source USING HINT = 'Run the migrations first, put its schema on the '
+			'search path, or export again with --exclude.';
+	END IF;
+	IF EXISTS (SELECT FROM pg_inherits JOIN pg_class c ON c.oid = inhparent WHERE c.oid = relation AND relkind = 'r') THEN
+		RAISE 'Other tables inherit from %, so rows could be doubled', relation
+			USING HINT = 'Use ALTER TABLE ... NO INHERIT first, or export again with --exclude.';
+	END IF;
+	INSERT INTO dqlite_tables VALUES (source, relation);
+	FOR i IN 1..cardinality(columns) LOOP
+		SELECT attname, atttypid, atttypmod, attgenerated INTO attribute FROM pg_attribute
+		WHERE attrelid = relation AND attnum > 0 AND lower(attname) = lower(columns[i]) ORDER BY attname <> columns[i];
+		IF NOT FOUND THEN
+			RAISE 'The table % has no column %', relation, columns[i] USING HINT = 'Run the same migrations as on dqlite.';
+		END IF;
+		INSERT INTO dqlite_columns SELECT source, i, attribute.attname, attribute.atttypid, attribute.atttypmod
+		WHERE attribute.attgenerated = '';
+	END LOOP;
+	FOR attribute IN SELECT attname FROM pg_attribute WHERE attrelid = relation AND attnum > 0 AND NOT attisdropped
+			AND attgenerated = '' AND attname NOT IN (SELECT target FROM dqlite_columns WHERE name = source) LOOP
+		RAISE WARNING 'The export has no column %.%, so it gets its default', relation, attribute.attname;
+	END LOOP;
+END $$;
+
+-- A migration that has run on one side only would change the rows twice, or never.
+CREATE PROCEDURE pg_temp.dqlite_history(space text, source text, tool text, query text, exported text[]) LANGUAGE plpgsql AS $$
+DECLARE
+	relation regclass := pg_temp.dqlite_find(space, source, '{r}');
+	applied text[];
+	newest numeric[];
+	expected numeric[];
+BEGIN
+	IF relation IS NULL THEN
+		RAISE WARNING 'There is no table %.%, so % would run its migrations again', space, source, tool;
+		RETURN;
+	END IF;
+	INSERT INTO dqlite_handled VALUES (relation);
+	EXECUTE format('SELECT ARRAY(' || query || ')::text[]', relation) INTO applied;
+	IF tool = 'Flyway' THEN
+		newest := (SELECT max(string_to_array(version, '.')::numeric[]) FROM unnest(applied) version);
+		expected := (SELECT max(string_to_array(version, '.')::numeric[]) FROM unnest(exported) version);
+		IF newest IS DISTINCT FROM expected THEN
+			RAISE 'The export is of version %, but % is at version %', array_to_string(expected, '.'), relation,
+				array_to_string(newest, '.') USING HINT = 'Migrate both to the same version. If they have different scripts, '
+				'export again with --exclude for this table.';
+		END IF;
+	ELSIF NOT (applied @> exported AND exported @> applied) THEN
+		RAISE WARNING 'The change sets differ. Only on dqlite: %. Only here, and not applied to the loaded rows: %',
+			ARRAY(SELECT unnest(exported) EXCEPT SELECT unnest(applied)), ARRAY(SELECT unnest(applied) EXCEPT SELECT unnest(exported));
+	END IF;
+END $$;
+
+-- Empties the tables, and suspends what would change or refuse rows. Only a superuser can disable a foreign key, so each is
+-- dropped and added again, which also checks it.
+CREATE PROCEDURE pg_temp.dqlite_prepare(replacing boolean) LANGUAGE plpgsql AS $$
+DECLARE
+	relations regclass[] := ARRAY(SELECT target FROM dqlite_tables UNION SELECT relid FROM dqlite_tables, pg_partition_tree(target));
+	relation regclass;
+	step record;
+	present bigint;
+	filled text[];
+BEGIN
+	FOR step IN SELECT target, relid FROM dqlite_tables, pg_partition_ancestors(target)
+			WHERE relid <> target AND relid IN (SELECT target FROM dqlite_tables) LOOP
+		RAISE 'The export has both % and its partition %, so rows could be doubled', step.relid, step.target
+			USING HINT = 'Export again with --exclude for the partitions.';
+	END LOOP;
+	INSERT INTO dqlite_handled SELECT unnest(relations);
+	FOR step IN
+		SELECT 1 AS phase, oid, format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname) AS suspend,
+			format('ALTER TABLE %1$s ADD CONSTRAINT %2$I %3$s; COMMENT ON CONSTRAINT %2$I ON %1$s IS %4$L', conrelid::regclass,
+				conname, pg_get_constraintdef(oid), obj_description(oid, 'pg_constraint')) AS resume
+		FROM pg_constraint WHERE conparentid = 0 AND conislocal AND (contype = 'f' OR contype = 'c' AND NOT convalidated)
+			AND (conrelid = ANY (relations) OR confrelid = ANY (relations))
+		UNION ALL
+		SELECT 2, oid, format('ALTER TABLE ONLY %s DISABLE %s %I', owner::regclass, kind, name),
+			format('ALTER TABLE ONLY %s ENABLE %s %s %I', owner::regclass, CASE enabled WHEN 'A' THEN 'ALWAYS' END, kind, name)
+		FROM (SELECT oid, tgrelid, 'TRIGGER', tgname, tgenabled FROM pg_trigger WHERE NOT tgisinternal OR tgconstraint = 0
+			UNION ALL SELECT oid, ev_class, 'RULE', rulename, ev_enabled FROM pg_rewrite) AS code (oid, owner, kind, name, enabled)
+		WHERE owner = ANY (relations) AND enabled IN ('O', 'A')
+		UNION ALL
+		SELECT 3, oid, format('ALTER TABLE %s NO FORCE ROW LEVEL SECURITY', oid::regclass),
+			format('ALTER TABLE %s FORCE ROW LEVEL SECURITY', oid::regclass)
+		FROM pg_class WHERE oid = ANY (relations) AND relforcerowsecurity
+		ORDER BY 1, 2
+	LOOP
+		EXECUTE step.suspend;
+		INSERT INTO dqlite_undo (command) VALUES (step.resume);
+	END LOOP;
+	FOR relation IN SELECT target FROM dqlite_tables ORDER BY name LOOP
+		EXECUTE format('LOCK TABLE %s', relation);
+		EXECUTE format('SELECT count(*) FROM %s', relation) INTO present;
+		IF present > 0 THEN
+			filled := filled || format('%s (%s)', relation, present);
+			EXECUTE format('TRUNCATE %s', relation);
+		END IF;
+	END LOOP;
+	IF filled IS NOT NULL AND NOT replacing THEN
+		RAISE 'These tables already have rows: %', array_to_string(filled, ', ')
+			USING HINT = 'If the migrations have inserted them, run psql with -v replace=on, which deletes them.';
+	END IF;
+END $$;
+
+-- [[1,2],[3,null]] becomes {{"1","2"},{"3",NULL}}.
+CREATE FUNCTION pg_temp.dqlite_array(elements json, type regtype) RETURNS text LANGUAGE plpgsql AS $$
+BEGIN
+	IF type = 'bytea[]'::regtype AND json_array_length(elements) > 0 THEN
+		RAISE 'The JSON % does not say how its bytes are encoded', left(elements::text, 60)
+			USING HINT = 'Give the column the type json, and convert it after the load.';
+	END IF;
+	RETURN (SELECT concat('{', string_agg(CASE json_typeof(element) WHEN 'null' THEN 'NULL'
+			WHEN 'array' THEN pg_temp.dqlite_array(element, type)
+			ELSE '"' || replace(replace(element #>> '{}', '\', '\\'), '"', '\"') || '"' END, ',' ORDER BY place), '}')
+		FROM json_array_elements(elements) WITH ORDINALITY AS e (element, place));
+END $$;
+
+-- Returns the expression that gives a field the type of its column. A field that begins with \x is bytes, any other is text.
+-- The cast names no length and no domain: it would cut a long text, which the assignment refuses.
+CREATE FUNCTION pg_temp.dqlite_cast(field text, type regtype, modifier int) RETURNS text LANGUAGE plpgsql AS $$
+DECLARE
+	base pg_type := (SELECT t FROM pg_type t WHERE oid = type);
+	as_text text := format($f$CASE WHEN %1$s ^@ '\x' THEN convert_from(%1$s::bytea, 'UTF8') ELSE %1$s END$f$, field);
+	as_bytes text := format($f$CASE WHEN %1$s ^@ '\x' THEN %1$s::bytea ELSE convert_to(%1$s, 'UTF8') END$f$, field);
+BEGIN
+	IF base.typtype = 'd' THEN
+		RETURN pg_temp.dqlite_cast(field, base.typbasetype, base.typtypmod);
+	END IF;
+	RETURN format('CAST(' || CASE CASE base.typcategory WHEN 'A' THEN '[]' ELSE type::text END
+		WHEN '[]' THEN $f$CASE WHEN %1$s LIKE '[%%]' THEN pg_temp.dqlite_array(%1$s::json, %4$L) ELSE %1$s END$f$
+		WHEN 'bytea' THEN '%3$s'
+		WHEN 'oid' THEN 'lo_from_bytea(0, %3$s)'
+		WHEN 'uuid' THEN $f$CASE WHEN %1$s ^@ '\x' AND length(%1$s) = 34 THEN substr(%1$s, 3) ELSE %2$s END$f$
+		WHEN 'inet' THEN $f$CASE WHEN %1$s ~ '^\\x.{8}$' THEN ('0.0.0.0'::inet + substr(%1$s, 2)::bit(32)::bigint)::text
+			WHEN %1$s ~ '^\\x.{32}$' THEN regexp_replace(substr(%1$s, 3), '(.{4})(?=.)', '\1:', 'g') ELSE %2$s END$f$
+		-- Hibernate stores a Duration in nanoseconds
+		WHEN 'interval' THEN $f$CASE WHEN %1$s ~ '^-?\d+$' THEN %1$s::numeric * 1e-9 || ' seconds' ELSE %1$s END$f$
+		WHEN 'money' THEN $f$CASE WHEN %1$s ~ '^[-\d.E]+$' THEN %1$s::numeric::money ELSE %1$s::money END$f$
+		-- SQLite stores 0011 as 11
+		WHEN 'bit' THEN $f$repeat('0', %5$s - length(%1$s)) || %1$s$f$
+		ELSE '%2$s' END || ' AS %4$s)', field, as_text, as_bytes, format_type(type, -1), modifier);
+END $$;
+
+-- Moves the rows of one table from dqlite_rows to their place.
+CREATE PROCEDURE pg_temp.dqlite_load(source text, expected bigint) LANGUAGE plpgsql AS $$
+DECLARE
+	relation regclass := (SELECT target FROM dqlite_tables WHERE name = source);
+	loaded bigint;
+	deferred text;
+BEGIN
+	EXECUTE (SELECT format('INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s FROM dqlite_rows', relation,
+			string_agg(quote_ident(target), ', ' ORDER BY place),
+			string_agg(pg_temp.dqlite_cast('c' || place, type, modifier), ', ' ORDER BY place))
+		FROM dqlite_columns WHERE name = source);
+	GET DIAGNOSTICS loaded = ROW_COUNT;
+	IF loaded <> expected THEN
+		RAISE 'The file has % rows of % instead of %', loaded, relation, expected USING HINT = 'Export it again.';
+	END IF;
+	-- ALTER TABLE fails while a check is pending
+	FOR deferred IN SELECT format('%s.%I', connamespace::regnamespace, conname) FROM pg_constraint
+			WHERE conrelid = relation AND condeferred LOOP
+		EXECUTE format('SET CONSTRAINTS %s IMMEDIATE', deferred);
+	END LOOP;
+	TRUNCATE dqlite_rows;
+	EXECUTE format('ANALYZE %s', relation);
+	RAISE NOTICE '%: % rows', relation, loaded;
+EXCEPTION WHEN data_exception THEN
+	RAISE 'A value does not fit the table %: %', relation, SQLERRM USING ERRCODE = SQLSTATE,
+		HINT = 'Change the type of its column, or correct it and export again. dqlite check lists rows that do not fit their types.';
+END $$;
+
+-- A rollback undoes setval only after a RESTART in the same transaction.
+CREATE PROCEDURE pg_temp.dqlite_setval(relation regclass, value bigint, taken boolean) LANGUAGE plpgsql AS $$
+BEGIN
+	EXECUTE format('ALTER SEQUENCE %s RESTART', relation);
+	PERFORM setval(relation, value, taken);
+END $$;
+
+-- The sequence of a serial column may have another name here, so a column that uses it is asked first.
+CREATE PROCEDURE pg_temp.dqlite_sequence(space text, source text, of_table text, of_column name, step bigint, value bigint,
+	taken boolean) LANGUAGE plpgsql AS $$
+DECLARE
+	relation regclass := coalesce((SELECT generator FROM dqlite_generators JOIN dqlite_tables USING (target)
+		WHERE name = of_table AND lower(attname) = lower(of_column)), pg_temp.dqlite_find(space, source, '{S}'));
+BEGIN
+	IF relation IS NULL THEN
+		RAISE 'The sequence %.% does not exist', space, source USING HINT = 'Create it, or export again with --exclude.';
+	END IF;
+	IF step <> (SELECT seqincrement FROM pg_sequence WHERE seqrelid = relation) THEN
+		RAISE 'The sequence % has another increment here, so blocks of IDs could overlap', relation
+			USING HINT = format('Run ALTER SEQUENCE %s INCREMENT BY %s.', relation, step);
+	END IF;
+	CALL pg_temp.dqlite_setval(relation, value, taken);
+	INSERT INTO dqlite_handled VALUES (relation);
+END $$;
+
+-- Moves the sequence of a key past the IDs that dqlite has counted, also those of deleted rows. Tables may share it.
+CREATE PROCEDURE pg_temp.dqlite_identity(source text, key name, counter bigint) LANGUAGE plpgsql AS $$
+DECLARE
+	used record;
+	value bigint;
+BEGIN
+	FOR used IN SELECT * FROM dqlite_generators JOIN dqlite_tables USING (target) WHERE name = source AND lower(attname) = lower(key) LOOP
+		EXECUTE format(CASE WHEN used.seqincrement > 0
+			THEN 'SELECT id FROM (SELECT greatest(max(%I), nullif($1, 0)) AS id FROM %s) ids, %s WHERE id >= last_value'
+			ELSE 'SELECT id FROM (SELECT min(%I) AS id FROM %s) ids, %s WHERE id <= last_value' END,
+			used.attname, used.target, used.generator) INTO value USING counter;
+		IF value IS NOT NULL THEN
+			CALL pg_temp.dqlite_setval(used.generator, value, true);
+		END IF;
+		INSERT INTO dqlite_handled VALUES (used.generator);
+	END LOOP;
+END $$;
+
+CREATE PROCEDURE pg_temp.dqlite_finish() LANGUAGE plpgsql AS $$
+DECLARE
+	step record;
+BEGIN
+	FOR step IN SELECT name, attname FROM dqlite_generators JOIN dqlite_tables USING (target)
+			WHERE generator NOT IN (TABLE dqlite_handled) AND atttypid = ANY ('{int2,int4,int8,numeric}'::regtype[]) LOOP
+		CALL pg_temp.dqlite_identity(step.name, step.attname, 0);
+	END LOOP;
+	FOR step IN SELECT command FROM dqlite_undo ORDER BY place LOOP
+		EXECUTE step.command;
+	END LOOP;
+	FOR step IN SELECT type, identity FROM pg_class c, pg_identify_object(c.tableoid, c.oid, 0)
+			WHERE relkind IN ('r', 'p', 'm', 'S') AND oid NOT IN (TABLE dqlite_handled) AND relname <> 'databasechangeloglock'
+			AND relnamespace IN (SELECT relnamespace FROM pg_class JOIN dqlite_tables ON oid = target) ORDER BY 1, 2 LOOP
+		RAISE WARNING 'The export has no % %, so it stays as it is', step.type, step.identity;
+	END LOOP;
+	DELETE FROM dqlite_unfinished;
+END $$;
+
