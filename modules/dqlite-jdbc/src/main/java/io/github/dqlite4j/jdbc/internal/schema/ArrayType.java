@@ -1,5 +1,8 @@
 package io.github.dqlite4j.jdbc.internal.schema;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Objects;
@@ -165,12 +168,25 @@ public record ArrayType(ElementType element, String size) {
 				throw SqlExceptions.data("The number " + ColumnReader.shorten(value.toString())
 						+ " is out of range for an array of " + this.element.typeName() + ": use numeric[]", "22003");
 			}
-			return Decimals.of(near).stripTrailingZeros().toPlainString();
+			return withAllDigits(near).stripTrailingZeros().toPlainString();
 		}
 		if (this.element == ElementType.BOOL) {
 			return String.valueOf(value.equals(1L));
 		}
 		return (value instanceof String text) ? ArrayText.quoted(text) : value.toString();
+	}
+
+	/**
+	 * Return 15 digits, or 16 or 17 if the double needs them. Those of
+	 * {@link Double#toString} depend on the JDK, but equal arrays must be equal texts.
+	 */
+	private static BigDecimal withAllDigits(double number) {
+		for (int digits = Decimals.DOUBLE_DIGITS;; digits++) {
+			BigDecimal rounded = new BigDecimal(number, new MathContext(digits, RoundingMode.HALF_EVEN));
+			if (Double.parseDouble(rounded.toString()) == number) {
+				return rounded;
+			}
+		}
 	}
 
 	@Override
