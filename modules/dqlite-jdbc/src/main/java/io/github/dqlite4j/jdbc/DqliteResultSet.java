@@ -315,6 +315,12 @@ public final class DqliteResultSet extends ReadOnlyResultSet implements DqliteWr
 		}
 		CatalogColumn declared = origins().get(column - 1);
 		Class<?> type = (declared != null) ? declared.type().javaType() : String.class;
+		// a wide decimal beside a * of unknown columns
+		BigDecimal digits = (declared != null && type == BigDecimal.class)
+				? TypedValues.decimal(SqlType.decimal(declared.digits()), row, column - 1) : null;
+		if (digits != null) {
+			return digits;
+		}
 		return (type == Date.class || type == Timestamp.class)
 				? TemporalReader.getDeclared(row, column - 1, type == Date.class) : shown(row, column);
 	}

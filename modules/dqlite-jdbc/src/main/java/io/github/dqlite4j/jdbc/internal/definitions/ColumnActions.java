@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.TimeTrigger;
+import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -225,6 +226,9 @@ final class ColumnActions {
 				&& Conversion.isText(change.type().text())) {
 			value = value.matches("(?i)true|1") ? "'true'" : value.matches("(?i)false|0") ? "'false'" : value;
 		}
+		if (value != null && SqlType.declared(column.type()).isWide()) {
+			value = value.replaceFirst("^'(-?[\\d.]+)'$", "$1");
+		}
 		Column translated = alteration.translateColumn(column,
 				change.type().text() + ((value != null) ? " DEFAULT " + value : ""));
 		if (translated.has(Kind.DEFAULT)) {
@@ -264,6 +268,13 @@ final class ColumnActions {
 		boolean staysRowid = column == alteration.draft().rowidAlias()
 				&& SqlType.declared(translated.type()).kind() == SqlType.Kind.INTEGER;
 		boolean converts = using != null || !staysRowid && !column.type().equalsIgnoreCase(translated.type());
+		if (converts && SqlType.declared(column.type()).isWide()) {
+			// both come back if the new type needs them
+			alteration.draft()
+				.constraints()
+				.removeIf((clause) -> WideDecimals.isTrimCheck(clause.node(), column.name()));
+			alteration.indexes().removeIf(SortIndexes::isSortIndex);
+		}
 		Retranslation dependents = Retranslation.before(alteration, column, translated.type());
 		if (converts && !column.isGenerated()) {
 			alteration.convert(column, (using != null) ? using : Conversion.value(column, translated.type()));

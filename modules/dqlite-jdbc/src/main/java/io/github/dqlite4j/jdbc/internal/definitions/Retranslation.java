@@ -141,14 +141,14 @@ final class Retranslation {
 				}
 			}
 		}
-		if (this.changesWidth) {
-			// as it is stored, it would compare texts with numbers
-			return StoredCalculations.withoutDecimalTexts(stored);
-		}
-		if (!stores || (isDate ? CUTS_TIME : ROUNDS).matcher(stored).find()) {
+
+		boolean wide = (this.changesWidth || this.old.isWide()) && (!stored.startsWith("CREATE TRIGGER")
+				|| ColumnChange.mentions(stored, this.column.name()) || ColumnChange.mentions(stored, "INSERT"));
+		if (!stores && !wide || (isDate ? CUTS_TIME : ROUNDS).matcher(stored).find()) {
 			warn(name, "that may keep the rules of the old type: drop it, and define it again");
 		}
-		return null;
+		// as it is stored, it would compare texts with numbers
+		return wide ? StoredCalculations.withoutDecimalTexts(stored) : null;
 	}
 
 	private static boolean yields(Rule rule, String guess, String stored) throws SQLException {

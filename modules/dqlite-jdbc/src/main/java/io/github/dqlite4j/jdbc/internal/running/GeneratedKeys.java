@@ -173,7 +173,8 @@ public final class GeneratedKeys {
 		boolean typed = runner.options().typedKeys();
 		this.ofUpdate = this.requested && statement.kind() == StatementKind.UPDATE;
 		if (insertion == null) {
-			if (typed && statement.kind() == StatementKind.RETURNING) {
+			if (statement.kind() == StatementKind.RETURNING
+					&& (typed || translated.translation().returnsWideDecimals())) {
 				this.types = translated.translation();
 			}
 			return statement;
@@ -195,6 +196,9 @@ public final class GeneratedKeys {
 		String rowid = columns.isEmpty() ? ROWID_LABEL
 				: (this.singleRow && table != null) ? asRowid(columns, table) : null;
 		label((rowid != null) ? List.of(rowid) : columns);
+		// as it is stored, a wide decimal would be a String
+		typed |= rowid == null && table != null
+				&& columns.stream().map(table::column).anyMatch((column) -> column != null && column.type().isWide());
 		this.types = (typed && rowid == null && table != null) ? typesOf(columns, insertion, table) : null;
 		return (rowid != null) ? statement : returning(statement, columns);
 	}

@@ -194,7 +194,7 @@ final class Coercions {
 	static Value cast(Context context, Value given, SqlType type, Cast plain) throws SQLException {
 		Value value = withoutTimeWord(context, given, type);
 		return switch (type.kind()) {
-			case DECIMAL -> castToDecimal(context, value, type, plain);
+			case DECIMAL -> StoredDecimals.castOf(context, value, castToDecimal(context, value, type, plain));
 			case INTEGER -> Value.of(plain.of(whole(context, value, type)), castType(type), Form.STORED);
 			case TEXT -> {
 				if (value.is(Kind.BINARY) && value.column() != null) {
@@ -245,10 +245,11 @@ final class Coercions {
 						: (type.kind() == Kind.DOUBLE && (number || value.is(Kind.DOUBLE))) ? value.sql()
 								: stored(context, value.like(value.sql()), type, CAST);
 				boolean rounds = type.kind() == Kind.INTEGER && value.is(Kind.DOUBLE) && !context.hasFunctions();
-				return Value.of(
-						"CAST(" + (rounds ? "round(" + sql + ")" : sql)
-								+ ((type.kind() == Kind.DOUBLE) ? " AS REAL)" : " AS INTEGER)"),
-						castType(type), Form.STORED);
+				return StoredDecimals.castOf(context, value,
+						Value.of(
+								"CAST(" + (rounds ? "round(" + sql + ")" : sql)
+										+ ((type.kind() == Kind.DOUBLE) ? " AS REAL)" : " AS INTEGER)"),
+								castType(type), Form.STORED));
 			}
 			String name = (type.kind() == Kind.TEXT) ? "TEXT" : declared;
 			return cast(context, value, declared.matches("(?i)char(acter)?") ? SqlType.declared("char(1)") : type,

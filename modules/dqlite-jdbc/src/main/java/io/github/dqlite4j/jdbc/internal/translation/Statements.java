@@ -176,6 +176,7 @@ final class Statements {
 		Scope outer = sources.with(change.with(), names.outer(), this.outermost);
 		OwnChanges changes = new OwnChanges(this.context, this.text, change.target());
 		Table table = this.context.table(change.target().schema(), change.target().name());
+		StoredDecimals.doubtChangedView(this.context, change.target(), table);
 		String name = change.target().aliasOrName();
 		Scope scope = outer.enter(names.target());
 		sources.from(change.from(), scope);

@@ -2,11 +2,14 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.math.BigDecimal;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
+import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
 import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -14,6 +17,8 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
@@ -92,7 +97,21 @@ final class StoredDecimals {
 		return keys;
 	}
 
+	/**
+	 * Let a cast still count as a literal if it keeps the value of one. PostgreSQL prints
+	 * {@code a > -1} as {@code a > ('-1'::integer)::numeric}.
+	 */
+	static Value castOf(Context context, Value operand, Value cast) {
+		BigDecimal literal = (context.isDefinition() && (cast.is(Kind.DECIMAL) || cast.is(Kind.INTEGER)))
+				? literal(operand) : null;
+		int scale = DecimalSql.scale(cast);
+		return (literal != null && (scale < 0 || scale >= literal.scale())) ? cast.around(operand) : cast;
+	}
+
 	private static @Nullable BigDecimal literal(Value value) {
+		if (value.isNumber() && value.inner() != null) {
+			return literal(value.inner());
+		}
 		Object literal = (value.known() != null) ? value.known().literal() : null;
 		return (literal != null) ? Decimals.parse(TypedText.plain(literal).toString()) : null;
 	}
@@ -152,6 +171,30 @@ final class StoredDecimals {
 		String stored = conditions.isEmpty() ? null : StoredSql.asInIndex(written, scope);
 		return (stored != null && conditions.contains(Table.signature(stored))) ? "(" + test + " AND " + stored + ")"
 				: test;
+	}
+
+	/**
+	 * For a trigger with INSTEAD OF, the engine runs the view as it is stored, and the
+	 * trigger knows no types. Both would take wide decimals for texts.
+	 */
+	static void doubtChangedView(Context context, Query.Source target, @Nullable Table table) throws SQLException {
+		Statement.Derived view = (table != null) ? table.view() : null;
+		if (view == null) {
+			return;
+		}
+		Context stored = new Context(Translator.forStoredSql(context::table, Target.Use.TRIGGER, false));
+		boolean selects = false;
+		try {
+			stored.analysis().add(view.query(), Namespace.empty());
+			selects = Rows.of(stored, view.query(), new Scope()).firstValues().stream().anyMatch(Value::isWide);
+		}
+		catch (SQLSyntaxErrorException | SQLFeatureNotSupportedException ex) {
+			// the view is not translated, so the engine judges it
+		}
+		if (selects || stored.wideDecimals() > 0) {
+			context.doubt("Changing the view " + target.name() + " would compare its long decimals as texts",
+					target.place(), "change its table, or give those columns at most 15 digits");
+		}
 	}
 
 }

@@ -251,6 +251,13 @@ public final class Translation {
 	}
 
 	/**
+	 * Return whether a result column is a wide decimal.
+	 */
+	public boolean returnsWideDecimals() {
+		return this.results.stream().anyMatch((result) -> result.type() != null && result.type().isWide());
+	}
+
+	/**
 	 * How a result column is read.
 	 */
 	record Result(@Nullable SqlType type, boolean time, boolean interval, @Nullable String label) {
