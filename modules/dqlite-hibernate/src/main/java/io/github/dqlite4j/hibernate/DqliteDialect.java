@@ -15,6 +15,7 @@ import io.github.dqlite4j.hibernate.internal.InetJdbcType;
 import io.github.dqlite4j.hibernate.internal.WideningTableMigrator;
 import io.github.dqlite4j.hibernate.json.JsonAggregateSupport;
 import io.github.dqlite4j.hibernate.json.JsonFunctions;
+import io.github.dqlite4j.jdbc.internal.values.GeneratedSql;
 import org.hibernate.HibernateException;
 import org.hibernate.boot.model.FunctionContributions;
 import org.hibernate.boot.model.TypeContributions;
@@ -69,6 +70,10 @@ public class DqliteDialect extends TextTemporalDialect {
 	private final boolean verbatim;
 
 	private final NullOrdering nullOrdering;
+
+	static {
+		GeneratedSql.recognizeWith(GeneratedStatements::isOneRunning);
+	}
 
 	/**
 	 * Create a dialect for the oldest supported version of SQLite.

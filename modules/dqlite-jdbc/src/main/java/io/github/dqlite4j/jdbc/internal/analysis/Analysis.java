@@ -31,6 +31,8 @@ public final class Analysis {
 
 	private final QueryAnalyzer queries;
 
+	private final TypeCheck types = new TypeCheck(this);
+
 	/**
 	 * Create an analysis that has seen no node yet.
 	 */
@@ -101,6 +103,13 @@ public final class Analysis {
 
 	private <T> T get(Object node, Class<T> type) {
 		return type.cast(Objects.requireNonNull(this.clauses.get(node), "The node was not analyzed"));
+	}
+
+	/**
+	 * Return what was found of ill-typed operands.
+	 */
+	public TypeCheck types() {
+		return this.types;
 	}
 
 	Environment environment() {

@@ -58,6 +58,7 @@ final class ExpressionAnalyzer {
 	void condition(@Nullable Expression condition, Namespace names) throws SQLException {
 		if (condition != null) {
 			analyze(condition, names);
+			this.analysis.types().condition(condition);
 		}
 	}
 
@@ -95,6 +96,7 @@ final class ExpressionAnalyzer {
 	private Facts keep(Expression expression, Facts facts) {
 		this.analysis.put(expression, facts);
 		this.visited.add(expression);
+		this.analysis.types().node(expression);
 		this.queries.note(facts);
 		return facts;
 	}

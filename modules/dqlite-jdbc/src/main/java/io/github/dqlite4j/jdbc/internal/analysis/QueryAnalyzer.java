@@ -64,22 +64,24 @@ final class QueryAnalyzer {
 		Analysis.OfWrite write = write(insert, insert.target(), row, outer);
 		if (insert.query() != null) {
 			query(insert.query(), outer);
+			this.analysis.types().insert(insert, insert.query(), row.table());
 		}
 		write.target().tables().add(new FromItem("excluded", row, null, true));
 		for (Statement.Upsert upsert : insert.upserts()) {
-			assign(upsert.assignments(), write.target());
+			assign(upsert.assignments(), row, write.target());
 			this.expressions.condition(upsert.where(), write.target());
 		}
 		results(insert.returning(), write.returning());
 	}
 
 	private void change(Statement.Change change, Namespace outer) throws SQLException {
-		Analysis.OfWrite write = write(change, change.target(), row(change.target()), outer);
+		RowType row = row(change.target());
+		Analysis.OfWrite write = write(change, change.target(), row, outer);
 		// the tables of FROM are joined with each other first
 		Namespace others = write.target().inner();
 		this.sources.from(change.from(), others, outer);
 		write.target().tables().join(others.tables(), Query.Join.NONE, false);
-		assign(change.assignments(), write.target());
+		assign(change.assignments(), row, write.target());
 		this.expressions.condition(change.where(), write.target());
 		this.expressions.analyze(change.order(), write.target());
 		results(change.returning(), write.returning());
@@ -98,9 +100,10 @@ final class QueryAnalyzer {
 		return write;
 	}
 
-	private void assign(List<Statement.Assignment> assignments, Namespace names) throws SQLException {
+	private void assign(List<Statement.Assignment> assignments, RowType target, Namespace names) throws SQLException {
 		for (Statement.Assignment assignment : assignments) {
 			this.expressions.analyze(assignment.value(), names);
+			this.analysis.types().assignment(assignment, target.table());
 		}
 	}
 
@@ -241,9 +244,12 @@ final class QueryAnalyzer {
 		List<RowType.Field> fields = new ArrayList<>();
 		for (RowType.Field field : first.fields()) {
 			int index = fields.size();
-			Facts facts = (parts.size() == 1) ? field.facts()
-					: NodeTypes.common(parts.stream().map((part) -> part.at(index)).toList())
-						.collated(field.facts().collation());
+			Facts facts = field.facts();
+			if (parts.size() > 1) {
+				List<Facts> column = parts.stream().map((part) -> part.at(index)).toList();
+				this.analysis.types().common("A column of UNION or VALUES", column);
+				facts = NodeTypes.common(column).collated(facts.collation());
+			}
 			fields.add(new RowType.Field(field.name(), facts.fromOutside()));
 		}
 		return new RowType(fields, first.complete(), null);

@@ -42,6 +42,8 @@ final class Expressions {
 
 	private final IndexedExpressions indexed;
 
+	private final TypeGuards guards;
+
 	private Map<Expression, Searches> searches = Map.of();
 
 	Expressions(Context context, Scope scope) {
@@ -49,6 +51,7 @@ final class Expressions {
 		this.scope = scope;
 		this.operands = new RepeatedOperands(context, scope);
 		this.indexed = new IndexedExpressions(context, scope);
+		this.guards = new TypeGuards(context);
 	}
 
 	/**
@@ -117,7 +120,7 @@ final class Expressions {
 				&& (value.sql().contains(DecimalSql.COLLATION) || value.sql().contains(PaddedTexts.COLLATION));
 		Value own = inherits ? value.at("(" + value.sql() + " COLLATE BINARY)") : value;
 		this.operands.add(own);
-		return this.indexed.withKey(expression, own);
+		return this.guards.apply(expression, this.indexed.withKey(expression, own));
 	}
 
 	Context context() {

@@ -19,6 +19,9 @@ public enum Difference {
 	UNGROUPED("This column is neither in GROUP BY nor in an aggregate, so it has the value of any row of its group. "
 			+ "PostgreSQL refuses that. Add it to GROUP BY, or use an aggregate such as min"),
 
+	OPERAND_TYPES("PostgreSQL refuses these types. Here the rules of SQLite apply, by which a boolean is 1 or 0, "
+			+ "and a text is not compared like a number. Cast an operand, or write true and false"),
+
 	APPROXIMATE(
 			"Roots, powers and logarithms of decimals are doubles with 15 digits. Round the result, or use BigDecimal"),
 

@@ -1,0 +1,184 @@
+package io.github.dqlite4j.types;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.github.dqlite4j.testing.Nodes;
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Operands whose types PostgreSQL refuses.
+ */
+class OperandTypeTests {
+
+	@RegisterExtension
+	static final Nodes nodes = new Nodes();
+
+	private static String url;
+
+	private final Logger logger = (Logger) LoggerFactory.getLogger("io.github.dqlite4j.differences");
+
+	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+
+	@BeforeAll
+	static void createTables() throws SQLException {
+		url = "jdbc:dqlite://" + nodes.single().address() + "/";
+		for (String database : List.of("times", "indexed", "epochs", "empty")) {
+			Sql.execute(url + database,
+					"create table t (id int primary key, made timestamp, name text, code text, qty int, flag boolean, doc jsonb)");
+			if (!database.equals("times")) {
+				Sql.execute(url + database, "create index t_made on t (made)");
+			}
+			if (!database.equals("empty")) {
+				Sql.execute(url + database,
+						"insert into t values (1, "
+								+ (database.equals("epochs") ? "1772359200, '2'" : "'2026-03-01 10:00', 'abc'")
+								+ ", '7', 7, true, '{}')");
+			}
+		}
+	}
+
+	@BeforeEach
+	void listen() {
+		this.log.start();
+		this.logger.addAppender(this.log);
+		this.logger.setLevel(Level.DEBUG);
+	}
+
+	@AfterEach
+	void stopListening() {
+		this.logger.detachAppender(this.log);
+		this.logger.setLevel(null);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '§', textBlock = """
+			delete from t where made > 1900000000                           | 42883 | 0
+			delete from t where made < ?[long 1900000000]                   | 42883 | 1
+			select count(*) from t where 1772359200 = made                  | 42883 | 1
+			select count(*) from t where not made > 1900000000              | 42883 | 1
+			select count(*) from t where made between 0 and 1900000000      | 42883 | 1
+			select count(*) from t where made in (1, 1772359200)            | 42883 | 1
+			select count(*) from t where +made in (select qty from t)       | 42883 | 0
+			select count(*) from t where (made, id) > (1900000000, 0)       | 42883 | 0
+			select count(*) from t where made > unixepoch('2030-01-01') - 1 | 42883 | 0
+			select count(*) from (select made m from t) s where m < 19e8    | 42883 | 1
+			select id from t group by id having max(made) > 5               | 42883 | 1
+			select case made when 5 then 'a' else 'b' end from t            | 42883 | b
+			select avg(made) = 1772359200 from t                            | 42883 | true
+			select -made from t                                             | 42883 | -1772359200
+			select sum(name) from t                                         | 42883 | 2
+			select name * code from t                                       | 42883 | 14
+			select left('xyz', name) from t                                 | 42883 | xy
+			select count(*) from t where name                               | 42804 | 1
+			""")
+	void aValueThatIsUsedAsANumberMustBeOne(String sql, String state, String forNumbers) throws SQLException {
+		for (String database : List.of("times", "indexed")) {
+			assertThatExceptionOfType(SQLException.class).as(database)
+				.isThrownBy(() -> run(database, sql))
+				.withMessageContaining(" got a ")
+				.extracting(SQLException::getSQLState)
+				.isEqualTo(state);
+		}
+		assertThat(run("epochs", sql)).isEqualTo(forNumbers);
+		run("empty", sql);
+		assertThat(warnings()).isNotEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "id < now()", "qty > ?[timestamp 2026-03-01T10:00:00Z]" })
+	void aColumnOfNumbersBesideATimeIsRefusedIfItHasRows(String condition) throws SQLException {
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run("times", "delete from t where " + condition))
+			.withMessageContaining("to_timestamp");
+		assertThat(run("empty", "delete from t where " + condition)).isEqualTo("0");
+	}
+
+	@Test
+	void epochsKeepTheirIndex() throws SQLException {
+		assertThat(run("epochs", "explain query plan select name from t where made < 5 order by made"))
+			.contains("t_made (made<?)")
+			.doesNotContain("SCAN t", "TEMP");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '§',
+			textBlock = """
+					select id from t where flag = 1                       | 1   | The comparison = with t.flag (boolean) and integer
+					select id from t where code = ?[long 7]               | 1   | t.code (text) and integer
+					select id from t where code in (select qty from t)    | 1   | The comparison IN
+					select id from t where qty <> 'many'                  | 1   | t.qty (integer) and text
+					select id from t where made like '2026%'              | 1   | The operator LIKE
+					select id from t where made > 0                       | 1   | t.made (timestamp)
+					select id from t where qty and flag                   | 1   | A condition with t.qty
+					select count(*) filter (where qty) from t             | 1   | A condition
+					select case when flag then qty else name end from t   | 7   | CASE with
+					select coalesce(name, 0) from t                       | abc | The function coalesce
+					select sum(code), sum(flag) from t                    | 7,1 | The function sum
+					select name + 0 from t                                | 0   | The operator +
+					select length(qty) from t                             | 1   | The function length
+					select cast(flag as bigint) from t                    | 1   | A cast to bigint
+					select qty from t except select name from t           | 7   | A column of UNION
+					update t set qty = code                               | 1   | Setting t.qty with t.code
+					insert into t (id, flag) values (2, 1)                | 1   | Setting t.flag
+					insert into t (id, qty) select 2, code from t         | 1   | Setting t.qty
+					delete from t where typeof(made) = 'real' and made > 5 | 0  | t.made (timestamp)
+					""")
+	void whatMayBeRightRunsWithAWarning(String sql, String answer, String warning) throws SQLException {
+		assertThat(run("indexed", sql)).isEqualTo(answer);
+		assertThat(warnings()).anyMatch((line) -> line.contains(warning));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "select id from t where flag = ?[boolean true] and ?[boolean true] and flag is true",
+			"select id from t where made < to_timestamp(1900000000) and extract(epoch from made) < 1900000000",
+			"select id from t where qty in ('7', 1.5, null) and made > '2026-01-01' and name || qty like ?[text a%]",
+			"insert into t (id, made, flag, doc) select 2, '2026-01-01', 't', '{}'",
+			"update t set name = qty, qty = 1.5, made = current_date, flag = coalesce(?[boolean true], flag)" })
+	void whatPostgreSqlAcceptsHasNoWarning(String sql) throws SQLException {
+		assertThat(run("times", sql)).isEqualTo("1");
+		assertThat(warnings()).isEmpty();
+	}
+
+	@Test
+	void nothingIsCheckedWithoutStrict() throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url + "times")) {
+			assertThat(AnswerTests.run(connection, "select id from t where made > 5 and flag = 1")).isEqualTo("1");
+		}
+		assertThat(warnings()).isEmpty();
+	}
+
+	private List<String> warnings() {
+		return this.log.list.stream()
+			.map(ILoggingEvent::getFormattedMessage)
+			.filter((line) -> line.contains("refuses these types"))
+			.toList();
+	}
+
+	private static String run(String database, String sql) throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url + database + "?strict=true")) {
+			connection.setAutoCommit(false);
+			String answer = AnswerTests.run(connection, sql);
+			connection.rollback();
+			return answer;
+		}
+	}
+
+}
