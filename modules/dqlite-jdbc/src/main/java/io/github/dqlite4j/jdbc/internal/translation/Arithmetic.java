@@ -200,6 +200,9 @@ final class Arithmetic {
 		return (value.isNumber() || value.is(Form.UNTYPED)) ? value.like(plain) : Value.of(plain, Kind.UNKNOWN);
 	}
 
+	/**
+	 * Writes the operation as the statement has it, with other SQL for its operands.
+	 */
 	@FunctionalInterface
 	interface Operation {
 

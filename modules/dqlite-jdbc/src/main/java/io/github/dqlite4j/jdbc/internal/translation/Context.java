@@ -530,6 +530,9 @@ final class Context {
 		return query.comparesRows() || this.testedForRows.stream().noneMatch((tested) -> tested == query);
 	}
 
+	/**
+	 * A translation that is put off until the context has changed its mode.
+	 */
 	@FunctionalInterface
 	interface Rule {
 

@@ -59,6 +59,9 @@ record IndexKey(String sql, Fit fit, boolean sorts, Table.@Nullable Column colum
 		return this.fit.name().toLowerCase(Locale.ROOT);
 	}
 
+	/**
+	 * How far the entry of an index may be from the value.
+	 */
 	enum Fit {
 
 		/** It is the value, unless the calculation of that fails. */

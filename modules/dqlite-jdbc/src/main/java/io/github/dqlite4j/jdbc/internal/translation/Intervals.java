@@ -297,6 +297,9 @@ final class Intervals {
 		return value.is(Form.DIFFERENCES) ? Value.of(value.sql(), Kind.UNKNOWN) : value;
 	}
 
+	/**
+	 * Writes the call as the statement has it, with another function and argument.
+	 */
 	@FunctionalInterface
 	interface Aggregate {
 
@@ -304,6 +307,9 @@ final class Intervals {
 
 	}
 
+	/**
+	 * Writes the CASE as the statement has it, with other SQL for its results.
+	 */
 	@FunctionalInterface
 	interface Choice {
 
