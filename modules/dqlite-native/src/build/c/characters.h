@@ -99,4 +99,33 @@ static inline bool is_blank_to_end(struct reader *r)
 	return r->at == r->end;
 }
 
+/* A byte that is not part of a valid character is this plus its value. */
+enum { STRAY_BYTE = 0x110000 };
+
+/* The reader is not at its end. */
+static inline int32_t take_point(struct reader *r)
+{
+	static const int32_t least[] = { 0, 0x80, 0x800, 0x10000 };
+	const int32_t first = (unsigned char)*r->at++;
+	if (first < 0x80) {
+		return first;
+	}
+	const size_t more = first >= 0xf0 ? 3 : first >= 0xe0 ? 2 : 1;
+	if (first < 0xc0 || first >= 0xf8 || bytes_left(r) < more) {
+		return STRAY_BYTE + first;
+	}
+	int32_t point = first & (0x3f >> more);
+	for (size_t i = 0; i < more; i++) {
+		if (!is_continuation(r->at[i])) {
+			return STRAY_BYTE + first;
+		}
+		point = point << 6 | (r->at[i] & 0x3f);
+	}
+	if (point < least[more] || point >= STRAY_BYTE) {
+		return STRAY_BYTE + first;
+	}
+	r->at += more;
+	return point;
+}
+
 #endif

@@ -1,9 +1,12 @@
 #include "sql_functions.h"
 
+#include "collation.h"
 #include "conversions.h"
 #include "decimal_functions.h"
 #include "decimal_sums.h"
+#include "digests.h"
 #include "function_calls.h"
+#include "regex_matcher.h"
 #include "text_functions.h"
 #include "time_functions.h"
 
@@ -34,6 +37,11 @@ static const struct function functions[] = {
 	{ "dqlite_first_spelling", 2, 2, sql_first_spelling },
 	{ "dqlite_last_spelling", 2, 2, sql_last_spelling },
 	{ "dqlite_glob", 2, 2, sql_glob },
+	{ "dqlite_regexp_match", 2, 2, sql_regexp_match },
+	{ "dqlite_regexp_split", 2, 2, sql_regexp_split },
+	{ "dqlite_regexp_replace", 4, 4, sql_regexp_replace },
+	{ "dqlite_md5", 1, 1, sql_md5 },
+	{ "dqlite_sha256", 1, 1, sql_sha256 },
 	{ "dqlite_convert", 4, 3, sql_convert },
 	{ "dqlite_now", 0, 0, sql_now },
 	{ "dqlite_shift", 3, 3, sql_shift },
@@ -78,5 +86,7 @@ int sql_functions_register(sqlite3 *conn)
 	}
 	rv = rv == SQLITE_OK ? register_sum(conn, "dqlite_sum", sum_last, sum_current) : rv;
 	rv = rv == SQLITE_OK ? register_sum(conn, "dqlite_avg", average_last, average_current) : rv;
+	rv = rv == SQLITE_OK ? sqlite3_create_collation(conn, "dqlite_unicode", SQLITE_UTF8, NULL, unicode_collation) : rv;
+	rv = rv == SQLITE_OK ? sqlite3_create_collation(conn, "dqlite_unicode_nocase", SQLITE_UTF8, NULL, unicode_nocase_collation) : rv;
 	return rv == SQLITE_OK ? sqlite3_create_collation(conn, "dqlite_decimal", SQLITE_UTF8, NULL, decimal_collation) : rv;
 }

@@ -5,9 +5,6 @@
 
 enum { MOST_LISTED_SPELLINGS = 512 };
 
-/* A byte that is not part of a valid character is this plus its value. */
-enum { STRAY_BYTE = 0x110000 };
-
 enum spellings_part { ALL_SPELLINGS, FIRST_SPELLING, LAST_SPELLING };
 
 static const struct refusal long_escape = { "22025", "is not an escape character: give one character or none" };
@@ -15,31 +12,6 @@ static const struct refusal long_escape = { "22025", "is not an escape character
 static const struct refusal open_escape = {
 	"22025", "is a LIKE pattern that ends with its escape character: double that character or remove it"
 };
-
-static int32_t take_point(struct reader *r)
-{
-	static const int32_t least[] = { 0, 0x80, 0x800, 0x10000 };
-	const int32_t first = (unsigned char)*r->at++;
-	if (first < 0x80) {
-		return first;
-	}
-	const size_t more = first >= 0xf0 ? 3 : first >= 0xe0 ? 2 : 1;
-	if (first < 0xc0 || first >= 0xf8 || bytes_left(r) < more) {
-		return STRAY_BYTE + first;
-	}
-	int32_t point = first & (0x3f >> more);
-	for (size_t i = 0; i < more; i++) {
-		if (!is_continuation(r->at[i])) {
-			return STRAY_BYTE + first;
-		}
-		point = point << 6 | (r->at[i] & 0x3f);
-	}
-	if (point < least[more] || point >= STRAY_BYTE) {
-		return STRAY_BYTE + first;
-	}
-	r->at += more;
-	return point;
-}
 
 /* Returns the end of what it has written: at most four bytes. */
 static char *put_point(char *to, int32_t point)

@@ -6,12 +6,16 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
+import java.util.Comparator;
 
+import io.github.dqlite4j.jdbc.internal.functions.RegexMatcher;
 import io.github.dqlite4j.jdbc.internal.values.Cases;
 import io.github.dqlite4j.jdbc.internal.values.Conversions;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.internal.values.Digests;
 import io.github.dqlite4j.jdbc.internal.values.LikePatterns;
 import io.github.dqlite4j.jdbc.internal.values.Spellings;
+import io.github.dqlite4j.jdbc.internal.values.UnicodeCollation;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import io.github.dqlite4j.jdbc.type.TemporalText;
@@ -64,11 +68,15 @@ final class SqlFunctions {
 				this.connection, "dqlite_fit", new SqlFunction(4, (x) -> Decimals
 					.fit(Decimals.of(x.value(0), x.name(4)), x.integer(1), x.integer(2), x.text(3), x.name(4))),
 				5, FLAGS);
-		Collation.create(this.connection, "dqlite_decimal", new Collation() {
+		addCollation("decimal", SqlFunctions::compare);
+	}
+
+	private void addCollation(String name, Comparator<String> order) throws SQLException {
+		Collation.create(this.connection, "dqlite_" + name, new Collation() {
 
 			@Override
 			protected int xCompare(String first, String second) {
-				return compare(first, second);
+				return order.compare(first, second);
 			}
 
 		});
@@ -94,6 +102,13 @@ final class SqlFunctions {
 		add("first_spelling", 2, (x) -> new Spellings(x.text(0), x.text(1)).bound(false));
 		add("last_spelling", 2, (x) -> new Spellings(x.text(0), x.text(1)).bound(true));
 		add("glob", 2, (x) -> LikePatterns.glob(x.text(0), x.text(1)));
+		add("regexp_match", 2, (x) -> new RegexMatcher(x.text(0), x.value(1)).match());
+		add("regexp_split", 2, (x) -> new RegexMatcher(x.text(0), x.value(1)).split());
+		add("regexp_replace", 4, (x) -> new RegexMatcher(x.text(0), x.value(1)).replace(x.text(2), x.integer(3) != 0));
+		add("md5", 1, (x) -> Digests.md5((x.value(0) instanceof byte[] bytes) ? bytes : x.text(0)));
+		add("sha256", 1, (x) -> Digests.sha256((x.value(0) instanceof byte[] bytes) ? bytes : x.text(0)));
+		addCollation("unicode", UnicodeCollation::compare);
+		addCollation("unicode_nocase", UnicodeCollation::compareIgnoringCase);
 	}
 
 	private void addOperation(String name, Operation operation) throws SQLException {

@@ -45,6 +45,11 @@ final class FunctionAnswers {
 	private static final List<String> TEXTS = List.of("''", "'Café ß'", "'ИВАНОВ İ'", "'ök'", "'𐐀%é_*'", "' Of '",
 			"CAST(x'61ff80c3' AS TEXT)", "'{A0EEBC99-9C0B4EF8-BB6D6BB9-BD380A11}'", "'{\"é\": [1.10, {}]}'");
 
+	/**
+	 * A compiled regular expression: one group of characters from {@code a} upwards.
+	 */
+	private static final String PROGRAM = "x'00000008000000040000000100000006000000010000000000000000000000040000000500000005000000020000000000000001000000610010ffff'";
+
 	private static final String OF_TEXTS = """
 			hex(dqlite_lower(#))
 			hex(dqlite_upper(#))
@@ -52,12 +57,18 @@ final class FunctionAnswers {
 			hex(dqlite_first_spelling(#, 'lower'))
 			hex(dqlite_last_spelling(#, 'upper'))
 			hex(dqlite_glob(#, 'é'))
+			dqlite_md5(#)
+			hex(dqlite_sha256(#))
+			hex(dqlite_regexp_match(#, @))
+			hex(dqlite_regexp_split(#, @))
+			hex(dqlite_regexp_replace(#, @, 'é\\1', 1))
+			# < 'Ök' COLLATE dqlite_unicode, # < 'OK' COLLATE dqlite_unicode_nocase
 			hex(dqlite_convert(#, 'text', 6, 'c'))
 			dqlite_convert(#, 'boolean', -1, 'c')
 			dqlite_convert(#, 'uuid', -1, 'c')
 			dqlite_convert(#, 'json', -1, 'c')
 			CASE WHEN length(#) > 0 THEN dqlite_fail('22000', #) END
-			""";
+			""".replace("@", PROGRAM);
 
 	private static final List<String> TIMES = List.of("'2024-3-1T8:00-02'", "'0001-01-01'", "'2024-02-30'",
 			"'1969-12-31 23:59:59.999999500'", "'2024-03-01 10:00:00.000000000'", "'9999-12-31 23:59:59.5+02'",

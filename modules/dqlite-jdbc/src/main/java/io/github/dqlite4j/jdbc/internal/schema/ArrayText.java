@@ -68,7 +68,7 @@ public final class ArrayText {
 	 * Return a string of JSON with the escapes that SQLite writes, so that equal arrays
 	 * are equal texts.
 	 */
-	static String quoted(String element) {
+	public static String quoted(String element) {
 		StringBuilder quoted = new StringBuilder("\"");
 		for (char c : element.toCharArray()) {
 			int escape = ESCAPED.indexOf(c);
