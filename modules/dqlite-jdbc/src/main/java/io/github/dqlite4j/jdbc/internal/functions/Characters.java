@@ -1,6 +1,8 @@
 package io.github.dqlite4j.jdbc.internal.functions;
 
 import java.util.BitSet;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /**
  * A class of characters in a regular expression.
@@ -26,6 +28,25 @@ record Characters(BitSet listed, boolean negated) {
 		for (int i = 0; i < codes.length; i += 2) {
 			listed.set(codes[i], codes[i + 1] + 1);
 		}
+		return new Characters(listed, false);
+	}
+
+	/**
+	 * Return what a class such as {@code alpha} has beyond ASCII, as in a UTF-8 locale.
+	 */
+	static Characters beyondAscii(String name) {
+		IntPredicate letter = (code) -> Character.isAlphabetic(code) || Character.isDigit(code);
+		IntPredicate member = switch (name) {
+			case "alpha", "alnum", "word" -> letter;
+			case "upper" -> Character::isUpperCase;
+			case "lower" -> Character::isLowerCase;
+			case "space" -> Character::isWhitespace;
+			case "punct" -> (code) -> Character.isDefined(code) && !letter.test(code) && !Character.isWhitespace(code)
+					&& !Character.isISOControl(code);
+			default -> (code) -> false;
+		};
+		BitSet listed = new BitSet();
+		IntStream.rangeClosed(0x80, Character.MAX_CODE_POINT).filter(member).forEach(listed::set);
 		return new Characters(listed, false);
 	}
 

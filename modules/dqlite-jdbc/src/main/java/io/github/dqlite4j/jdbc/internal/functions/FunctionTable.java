@@ -92,6 +92,9 @@ final class FunctionTable {
 		add("PG_SIMILAR", "text text -> bool");
 		add("REGEXP_REPLACE", "text text text text? -> text");
 		add("MD5", "text -> text | bytea -> text");
+		add("SHA256", "bytea -> bytea");
+		add("CONVERT_TO", "text text -> bytea");
+		add("REGEXP_MATCH REGEXP_SPLIT_TO_ARRAY", "text text text? -> array");
 		add("ENCODE", "bytea text -> text");
 		add("DECODE", "text text -> bytea");
 	}

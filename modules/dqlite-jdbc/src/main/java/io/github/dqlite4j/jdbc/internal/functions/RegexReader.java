@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -43,43 +44,60 @@ final class RegexReader {
 			"upper", "AZ", "lower", "az", "xdigit", "09AFaf", "space", "\t\r  ", "blank", "\t\t  ", "word", "09AZ__az",
 			"punct", "!/:@[`{~");
 
+	private static final Map<String, Characters> unicodeClasses = new ConcurrentHashMap<>();
+
 	private final String pattern;
 
 	private final boolean folds;
 
+	/**
+	 * Whether the pattern is for a {@link RegexProgram}, whose classes go beyond ASCII.
+	 */
+	private final boolean compiled;
+
 	private int position;
 
-	private RegexReader(String pattern, boolean folds) {
+	RegexReader(String pattern, boolean ignoresCase, boolean compiled) throws SQLException {
 		this.pattern = pattern;
-		this.folds = folds;
+		this.compiled = compiled;
+		this.folds = skip("(?i)") || ignoresCase;
+		require(pattern.length() <= LONGEST && pattern.indexOf(0) < 0);
 	}
 
 	static List<List<Piece>> read(String pattern, boolean ignoresCase) throws SQLException {
-		RegexReader reader = new RegexReader(pattern, ignoresCase || pattern.startsWith("(?i)"));
-		reader.skip("(?i)");
-		reader.require(pattern.length() <= LONGEST && pattern.indexOf(0) < 0);
+		RegexReader reader = new RegexReader(pattern, ignoresCase, false);
 		List<List<Piece>> alternatives = reader.alternatives();
-		reader.require(reader.position == pattern.length());
+		reader.require(reader.isAtEnd());
 		return alternatives;
 	}
 
 	static SQLException unsupported(String pattern) {
 		return Unsupported.of("The regular expression " + Quoting
-			.literal(ColumnReader.shorten(pattern)), "The engine has none, and the driver only translates "
+			.literal(ColumnReader.shorten(pattern)), "In this place, the driver only translates "
 					+ "classes, their repetitions and alternatives. Divide it into simpler ones, or use LIKE or GLOB");
 	}
 
-	private void require(boolean condition) throws SQLException {
+	private SQLException refusal() {
+		return !this.compiled ? unsupported(this.pattern) : Unsupported.of(
+				"The regular expression " + Quoting.literal(ColumnReader.shorten(this.pattern)),
+				"Check its syntax and size. Use no back references, lookarounds or word boundaries, and write (?:…)* for (…)*");
+	}
+
+	void require(boolean condition) throws SQLException {
 		if (!condition) {
-			throw unsupported(this.pattern);
+			throw refusal();
 		}
 	}
 
-	private boolean isAt(String text) {
+	boolean isAtEnd() {
+		return this.position == this.pattern.length();
+	}
+
+	boolean isAt(String text) {
 		return this.pattern.startsWith(text, this.position);
 	}
 
-	private boolean skip(String text) {
+	boolean skip(String text) {
 		boolean found = isAt(text);
 		this.position += found ? text.length() : 0;
 		return found;
@@ -127,16 +145,12 @@ final class RegexReader {
 	 * Add an atom as often as what follows it says.
 	 */
 	private List<List<Piece>> repeated(List<List<Piece>> before, List<List<Piece>> atom) throws SQLException {
-		Matcher times = REPETITION.matcher(this.pattern).region(this.position, this.pattern.length());
-		if (!times.lookingAt()) {
+		Repetition times = repetition();
+		if (times == null) {
 			return joined(before, atom);
 		}
-		char sign = this.pattern.charAt(this.position);
-		this.position = times.end();
-		int least = (sign == '{') ? Integer.parseInt(times.group(1)) : (sign == '+') ? 1 : 0;
-		int most = (sign == '?') ? 1 : (times.group(3) != null) ? Integer.parseInt(times.group(3))
-				: (sign == '{' && times.group(2) == null) ? least : UNLIMITED;
-		require(least <= most);
+		int least = times.least();
+		int most = times.most();
 		if (atom.stream().allMatch((row) -> row.size() == 1 && row.get(0).isOne())) {
 			Characters any = atom.stream().map((row) -> row.get(0).characters()).reduce(Characters::or).orElseThrow();
 			return joined(before, row(new Piece(any, least, most, null)));
@@ -183,9 +197,34 @@ final class RegexReader {
 			require(skip(")"));
 			return group;
 		}
+		return row(new Piece(characters(), 1, 1, null));
+	}
+
+	/**
+	 * Read what stands for one character.
+	 */
+	Characters characters() throws SQLException {
 		require(!isAt("?") && !isAt("*") && !isAt("+") && !isAt("{"));
 		Characters characters = skip(".") ? Characters.ANY : skip("[") ? brackets() : character();
-		return row(new Piece(this.folds ? characters.inBothCases() : characters, 1, 1, null));
+		return this.folds ? characters.inBothCases() : characters;
+	}
+
+	/**
+	 * Read a quantifier, if one follows.
+	 */
+	@Nullable Repetition repetition() throws SQLException {
+		Matcher times = REPETITION.matcher(this.pattern).region(this.position, this.pattern.length());
+		if (!times.lookingAt()) {
+			return null;
+		}
+		char sign = this.pattern.charAt(this.position);
+		this.position = times.end();
+		boolean exact = sign == '{' && times.group(2) == null;
+		int least = (sign == '{') ? Integer.parseInt(times.group(1)) : (sign == '+') ? 1 : 0;
+		int most = (sign == '?') ? 1
+				: (times.group(3) != null) ? Integer.parseInt(times.group(3)) : exact ? least : UNLIMITED;
+		require(least <= most);
+		return new Repetition(least, most, exact, times.group().indexOf('?', 1) > 0);
 	}
 
 	private Characters brackets() throws SQLException {
@@ -199,12 +238,23 @@ final class RegexReader {
 	}
 
 	private Characters named() throws SQLException {
-		for (Map.Entry<String, String> named : CLASSES.entrySet()) {
-			if (skip(named.getKey() + ":]")) {
-				return Characters.ranges(named.getValue());
+		for (String name : CLASSES.keySet()) {
+			if (skip(name + ":]")) {
+				return named(name);
 			}
 		}
-		throw unsupported(this.pattern);
+		throw refusal();
+	}
+
+	private Characters named(String name) {
+		Characters ascii = Characters.ranges(Objects.requireNonNull(CLASSES.get(name)));
+		if (!this.compiled) {
+			return ascii;
+		}
+		if (this.folds && (name.equals("upper") || name.equals("lower"))) {
+			return named("alpha");
+		}
+		return unicodeClasses.computeIfAbsent(name, (key) -> ascii.or(Characters.beyondAscii(name)));
 	}
 
 	private Characters range() throws SQLException {
@@ -229,9 +279,14 @@ final class RegexReader {
 		}
 		int index = "dswDSW".indexOf(code);
 		require(index >= 0);
-		Characters named = Characters
-			.ranges(Objects.requireNonNull(CLASSES.get(List.of("digit", "space", "word").get(index % 3))));
+		Characters named = named(List.of("digit", "space", "word").get(index % 3));
 		return (index < 3) ? named : named.others();
+	}
+
+	/**
+	 * A quantifier. An exact one, such as <code>{2}</code>, is neither greedy nor lazy.
+	 */
+	record Repetition(int least, int most, boolean exact, boolean lazy) {
 	}
 
 	/**

@@ -68,7 +68,8 @@ public final class RegexSql {
 	public static String replaceAll(String text, String pattern, String replacement) throws SQLException {
 		List<List<Piece>> rows = RegexReader.read(pattern, false);
 		List<Piece> row = rows.get(0);
-		if (rows.size() == 1 && !row.isEmpty() && !replacement.contains("\\") && !pattern.contains("+?")) {
+		boolean lazy = pattern.contains("+?") || pattern.contains(",}?");
+		if (rows.size() == 1 && !row.isEmpty() && !replacement.contains("\\") && !lazy) {
 			if (row.stream().allMatch((piece) -> piece.isOne() && piece.characters().isSingle())) {
 				String plain = row.stream().map((piece) -> piece.characters().text()).collect(Collectors.joining());
 				return "replace(" + text + ", " + Quoting.literal(plain) + ", " + Quoting.literal(replacement) + ")";
@@ -82,8 +83,8 @@ public final class RegexSql {
 			boolean left = each.indexOf(RegexReader.START) == 0;
 			Piece run = (each.size() == 2 && (left || each.indexOf(RegexReader.END) == 1)) ? each.get(left ? 1 : 0)
 					: RegexReader.START;
-			if (!isRun(run) || run.characters().negated() || !replacement.isEmpty() || rows.size() > 2
-					|| pattern.contains("+?") || each != row && left == row.contains(RegexReader.START)) {
+			if (!isRun(run) || run.characters().negated() || !replacement.isEmpty() || rows.size() > 2 || lazy
+					|| each != row && left == row.contains(RegexReader.START)) {
 				throw RegexReader.unsupported(pattern);
 			}
 			sql = (left ? "ltrim(" : "rtrim(") + sql + ", " + Quoting.literal(run.characters().text()) + ")";

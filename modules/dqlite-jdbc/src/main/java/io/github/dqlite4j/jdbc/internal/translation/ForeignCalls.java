@@ -162,6 +162,11 @@ final class ForeignCalls {
 		add("TO_HEX", 1, 1, (call) -> text("iif((%1$s) IS NULL, NULL, printf('%%x', (%1$s) & %2$s))"
 			.formatted(call.sql(0), call.arguments.get(0).isInt() ? "0xffffffff" : "-1")));
 		add("MD5", 1, 1, ForeignCalls::md5);
+		add("SHA256", 1, 1, (call) -> call
+			.digest(Coercions.exactCast(call.context, call.arguments.get(0), "bytea").sql(), Kind.BYTEA));
+		add("CONVERT_TO", 2, 2, ForeignCalls::utf8);
+		add("REGEXP_MATCH", 2, 3, (call) -> call.regex().match());
+		add("REGEXP_SPLIT_TO_ARRAY", 2, 3, (call) -> call.regex().split());
 		add("REGEXP_LIKE", 2, 3,
 				(call) -> Value.of(RegexSql.matches(call.text(0), call.pattern(), call.hasFlag(2, "i")), Kind.BOOLEAN));
 		add("PG_SIMILAR", 2, 2, (call) -> Value
@@ -270,10 +275,14 @@ final class ForeignCalls {
 	}
 
 	private String pattern() throws SQLException {
+		warnOfAsciiClasses();
+		return literal(1);
+	}
+
+	private void warnOfAsciiClasses() throws SQLException {
 		if (literal(1).matches("(?s).*(\\\\[wWsS]|\\[:(?!x?digit)).*")) {
 			Difference.ASCII_CLASS.appliesTo(name());
 		}
-		return literal(1);
 	}
 
 	private boolean hasFlag(int index, String flag) throws SQLException {
@@ -499,12 +508,33 @@ final class ForeignCalls {
 				bytes ? Kind.BYTEA : Kind.TEXT);
 	}
 
+	private RegexCalls regex() {
+		return new RegexCalls(this.context, name(), this.arguments);
+	}
+
+	/**
+	 * Plain SQL comes first, because it also runs in definitions and on other engines.
+	 */
 	private Value replace() throws SQLException {
-		if (!hasFlag(3, "g") && !literal(1).matches("\\^[^|]*+|[^|]*\\$")) {
+		try {
+			return plainReplace();
+		}
+		catch (SQLException ex) {
+			if (!this.context.hasFunctions() || this.context.isDefinition()) {
+				throw ex;
+			}
+			return regex().replace();
+		}
+	}
+
+	private Value plainReplace() throws SQLException {
+		if (!hasFlag(3, "g") && !literal(1).matches("\\^[^|]*+|[^|]*(?<!\\\\)\\$")) {
 			throw Unsupported.of("regexp_replace of the first match",
 					"Add the flag 'g', or use position with substring");
 		}
-		return text(RegexSql.replaceAll(text(0), pattern(), literal(2)));
+		String sql = RegexSql.replaceAll(text(0), literal(1), literal(2));
+		warnOfAsciiClasses();
+		return text(sql);
 	}
 
 	private Value md5() throws SQLException {
@@ -516,7 +546,21 @@ final class ForeignCalls {
 			// the digest of a random value is just as random
 			return this.context.random(text("lower(hex(randomblob(16)))"));
 		}
-		throw Unsupported.of("md5 of a stored or calculated value", "Calculate it in the application");
+		return digest(value.is(Kind.BYTEA) ? sql(0) : text(0), Kind.TEXT);
+	}
+
+	private Value digest(String data, Kind result) throws SQLException {
+		if (!this.context.hasFunctions()) {
+			throw Unsupported.of(name() + " in a definition or on this engine", "Calculate it in the application");
+		}
+		return Value.of("dqlite_" + name() + "(" + data + ")", result);
+	}
+
+	private Value utf8() throws SQLException {
+		if (!literal(1).matches("(?i)UTF-?8")) {
+			throw Unsupported.of("convert_to with the encoding " + literal(1), "Use 'UTF8'");
+		}
+		return Value.of("CAST(" + text(0) + " AS BLOB)", Kind.BYTEA);
 	}
 
 	@FunctionalInterface

@@ -1,0 +1,145 @@
+package io.github.dqlite4j.oracle;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+
+import io.github.dqlite4j.testing.Sql;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static io.github.dqlite4j.oracle.ThreeDatabases.column;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Tests that the regular expressions and digests of both nodes give PostgreSQL's answers.
+ */
+class RegexAndDigestTests {
+
+	@RegisterExtension
+	static final ThreeDatabases databases = new ThreeDatabases("?strict=true");
+
+	private final Random random = new Random(Long.getLong("seed", 1));
+
+	@ParameterizedTest
+	@CsvSource(delimiterString = " => ", quoteCharacter = '`',
+			textBlock = """
+					regexp_split_to_array(s, ',') => {a,b}
+					regexp_split_to_array(s, '') => {a,",",b}
+					regexp_split_to_array(s || chr(10) || chr(1) || '"', ',') = array['a', 'b' || chr(10) || chr(1) || '"'] => true
+					(regexp_match(s, '^(\\w)'))[1] => a
+					regexp_match('Émile Zola', '^(\\w+)( de)? (z)', 'i') => {Émile,NULL,Z}
+					regexp_match('abcd', '(a|ab)(c|bcd)(d*)') => {ab,c,d}
+					regexp_match(s, 'x') => null
+					regexp_match(s, null) => null
+					regexp_replace(s, '^(.*),(.*)$', '\\2') => b
+					regexp_replace(s, '[ab]', '<\\&>') => <a>,b
+					regexp_replace(s, 'A|B', s, 'gi') => a,b,a,b
+					regexp_replace(repeat('a', 5000), '(a+)+b|a*', 'x') => x
+					md5(replace(s, ',', '') || 'c') => 900150983cd24fb0d6963f7d28e17f72
+					regexp_replace('$1$', '\\$', '') => 1$
+					regexp_replace('aa', 'a{1,}?', 'b', 'g') => bb
+					md5(nullif(s, s)) => null
+					left(encode(sha256((replace(s, ',', '') || 'c')::bytea), 'hex'), 16) => ba7816bf8f01cfea
+					sha256(convert_to(s, 'UTF8')) = sha256('\\x612c62') => true
+					md5('\\x616263'::bytea) => 900150983cd24fb0d6963f7d28e17f72
+					""")
+	void examples(String expression, String expected) throws SQLException {
+		String item = expected.equals("true") ? "(" + expression + ")::text" : expression;
+		for (Connection connection : databases.all()) {
+			assertThat(column(connection, "select " + item + " from (values ('a,b')) t(s)")).containsExactly(expected);
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
+			select regexp_match('a', '(a)\\1') => back references
+			select regexp_match('a', 'a(?=b)') => lookarounds
+			select regexp_match('a', '(a)*') => write (?:…)*
+			select regexp_match('a', '(a') => syntax
+			select regexp_match('a', '[z-a]') => syntax
+			select regexp_split_to_array('a', '((((){255}){255}){255}){255}') => size
+			select regexp_match('a', 'a', 'g') => flags 'g'
+			select regexp_match('a', lower('A')) => a literal or a parameter
+			select dqlite_regexp_match('a', x'00') => not a compiled
+			select regexp_replace(repeat('a', 30000), 'a.*b|a', '', 'g') => 100 million steps
+			create table refused (s text check (md5(s) <> '')) => in a definition
+			create view refused as select regexp_match('a', 'a') => in a definition
+			""")
+	void refusalsNameTheCause(String sql, String message) {
+		for (Connection connection : databases.ours()) {
+			assertThatThrownBy(() -> Sql.execute(connection, sql)).isInstanceOf(SQLException.class)
+				.hasMessageContaining(message);
+		}
+	}
+
+	@Test
+	void digestsOfAllLengthsAroundTheBlocksAgree() throws SQLException {
+		for (int length = 0; length < 140; length++) {
+			byte[] bytes = new byte[length];
+			this.random.nextBytes(bytes);
+			assertThat(differences(
+					"select md5(b) || md5(s) || encode(sha256(b), 'hex') || encode(sha256(convert_to(s, 'UTF8')), 'hex') "
+							+ "from (select ?::bytea b, ?::text s) t",
+					bytes, text(length)))
+				.isEmpty();
+		}
+	}
+
+	@Test
+	void randomPatternsAgree() throws SQLException {
+		for (Connection connection : databases.all()) {
+			Sql.execute(connection, "create table subject (id int, s text)");
+		}
+		for (int i = 0; i < 24; i++) {
+			assertThat(differences("insert into subject values (?, ?) returning s", i, text(i / 2))).isEmpty();
+		}
+		List<String> differences = new ArrayList<>();
+		for (int i = Integer.getInteger("rounds", 500); i > 0 && differences.size() < 10; i--) {
+			String call = oneOf("regexp_match(s, ?)", "regexp_match(s, ?, 'i')", "regexp_split_to_array(s, ?)",
+					"regexp_replace(s, ?, '<\\1|\\2|\\&>', 'g')", "regexp_replace(s, ?, '\\\\-\\x\\')");
+			differences.addAll(differences("select " + call + " from subject order by id", pattern(2, true)));
+		}
+		assertThat(differences).isEmpty();
+	}
+
+	private static List<String> differences(String query, Object... parameters) throws SQLException {
+		List<List<String>> answers = new ArrayList<>();
+		for (Connection connection : databases.all()) {
+			answers.add(column(connection, query, parameters));
+		}
+		return (answers.stream().distinct().count() == 1) ? List.of() : List.of(query + List.of(parameters) + answers);
+	}
+
+	private String pattern(int depth, boolean captures) {
+		StringBuilder pattern = new StringBuilder(oneOf("", "", "", "", "", "^"));
+		for (int i = this.random.nextInt(3); i >= 0; i--) {
+			String times = oneOf("", "", "", "", "*", "+", "?", "*?", "+?", "??", "{2}", "{1,2}", "{1,1}?", "{2,}?",
+					"{0}");
+			boolean inner = captures && !times.startsWith("*");
+			pattern.append((depth > 0 && this.random.nextBoolean())
+					? (inner ? oneOf("(", "(", "(?:") : "(?:") + pattern(depth - 1, inner) + ")"
+					: oneOf("a", "a", "b", "b", ".", "[ab]", "[^a]", "é", "\\w", "\\W", "\\d", "\\s", "[[:upper:],]"));
+			pattern.append(times).append(oneOf("", "", "", "", "", "", "|"));
+		}
+		return pattern + oneOf("", "", "", "", "", "$");
+	}
+
+	private String text(int length) {
+		StringBuilder text = new StringBuilder();
+		for (int i = 0; i < length; i++) {
+			text.append(oneOf("a", "a", "b", "b", oneOf("A", "é", "É", "1", " ", ",", "\n", "\"", "\\", "😀")));
+		}
+		return text.toString();
+	}
+
+	private String oneOf(String... choices) {
+		return choices[this.random.nextInt(choices.length)];
+	}
+
+}
