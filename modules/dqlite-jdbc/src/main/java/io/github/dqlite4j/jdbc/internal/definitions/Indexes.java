@@ -110,7 +110,12 @@ final class Indexes {
 		if (!this.name.startsWith(SortKeys.PREFIX)) {
 			createAsWritten(session);
 		}
-		SortIndexes.align(new Catalog(session), new Name("", this.table));
+		Catalog catalog = new Catalog(session);
+		StoredTable indexed = catalog.find(new Name("", this.table));
+		if (indexed != null && indexed.object().isPlainTable()) {
+			PlatformDependence.warnOf(this.index, indexed.definition());
+		}
+		SortIndexes.align(catalog, indexed);
 	}
 
 	private void createAsWritten(SchemaSession session) throws SQLException {

@@ -22,6 +22,7 @@ import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.values.Digests;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the indexes on {@link SortKeys} in step with the other indexes and the keys of a
@@ -50,7 +51,10 @@ final class SortIndexes {
 	 * on it.
 	 */
 	static void align(Catalog catalog, Name name) throws SQLException {
-		StoredTable table = catalog.find(name);
+		align(catalog, catalog.find(name));
+	}
+
+	static void align(Catalog catalog, @Nullable StoredTable table) throws SQLException {
 		if (table == null || table.hidden() || !table.object().isPlainTable()) {
 			return;
 		}

@@ -3,15 +3,12 @@ package io.github.dqlite4j.jdbc.internal.running;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
 import io.github.dqlite4j.jdbc.internal.translation.Translator;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
-import io.github.dqlite4j.jdbc.sql.StatementKind;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,9 +26,6 @@ final class SqlLog {
 
 	private static final List<String> OF_ACCESS = List.of("GRANT", "REVOKE", "CREATE USER", "CREATE ROLE", "ALTER USER",
 			"ALTER ROLE");
-
-	private static final Pattern ROUNDED_INDEX = Pattern.compile(
-			"(?is)\\bCREATE\\s+(?:UNIQUE\\s+)?INDEX\\b[^(]*\\(.*?\\b(a?(?:sin|cos|tan)h?|atan2|exp|ln|log(?:2|10)?|pow(?:er)?)\\s*\\(");
 
 	private static final Set<String> logged = ConcurrentHashMap.newKeySet();
 
@@ -67,22 +61,6 @@ final class SqlLog {
 			}
 		}
 		return null;
-	}
-
-	/**
-	 * Return a warning for an index on a function of the C library. For example,
-	 * {@code log10(0.137)} ends in another digit with musl than with glibc.
-	 */
-	static @Nullable String platformDependence(SqlStatement sent) {
-		if (sent.kind() != StatementKind.DEFINITION) {
-			return null;
-		}
-		String sql = SqlTokens.withoutValues(sent.sql());
-		Matcher index = ROUNDED_INDEX.matcher(sql);
-		return index.find()
-				? "The last digit of " + index.group(1) + "() depends on the C library and the processor. If the nodes"
-						+ " differ in these, this index can miss rows. Index a STORED generated column instead: " + sql
-				: null;
 	}
 
 	static void step(String sql) {

@@ -313,7 +313,7 @@ final class Translations {
 		}
 		SqlStatement sent = translation.statement();
 		SqlLog.translated(original.sql(), sent.sql());
-		SqlLog.once(SqlLog.platformDependence(sent));
+
 		return new Translated(translation, original, StoredIdentity.startsLater(sent), schemaVersion,
 				(doubt != null) ? SqlLog.warning(doubt, original) : null);
 	}
