@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -15,6 +16,8 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
+import io.github.dqlite4j.jdbc.internal.functions.Signatures;
+import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
 import io.github.dqlite4j.jdbc.internal.hook.MigrationObserver;
 import io.github.dqlite4j.jdbc.internal.schema.DataAccess;
 import io.github.dqlite4j.jdbc.internal.schema.DataAccess.Kind;
@@ -43,9 +46,6 @@ final class MigrationStatements {
 	 * In a larger batch, conditions with parameters count as true for all rows.
 	 */
 	private static final int MAX_EXECUTIONS = 200;
-
-	private static final List<String> UNREPEATABLE = List.of("RANDOM", "RANDOMBLOB", "NEXTVAL", "CURRVAL", "LASTVAL",
-			"SETVAL", "LAST_INSERT_ROWID", "CHANGES");
 
 	private final Runner runner;
 
@@ -107,8 +107,7 @@ final class MigrationStatements {
 			throws SQLException {
 		SqlStatement query = SqlParser.parse("SELECT CASE WHEN " + condition + " THEN 1 ELSE 0 END FROM " + from)
 			.get(0);
-		if (query.parameterCount() > arguments.length
-				|| SqlTokens.all(condition).stream().anyMatch((token) -> UNREPEATABLE.stream().anyMatch(token::is))) {
+		if (query.parameterCount() > arguments.length || isVolatile(SqlTokens.all(condition))) {
 			return null;
 		}
 		try {
@@ -126,6 +125,12 @@ final class MigrationStatements {
 			}
 			throw ex;
 		}
+	}
+
+	private static boolean isVolatile(List<SqlToken> tokens) {
+		return IntStream.range(1, tokens.size())
+			.anyMatch((i) -> tokens.get(i).is("NEXTVAL") || tokens.get(i).is('(')
+					&& Signatures.has(tokens.get(i - 1).text().toUpperCase(Locale.ROOT), SqlFunction.Trait.VOLATILE));
 	}
 
 	private static String inlined(String sql, @Nullable Object[] values) throws SQLException {

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.schema.DataAccess;
 import io.github.dqlite4j.jdbc.internal.schema.StoredType;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -34,9 +34,6 @@ import org.jspecify.annotations.Nullable;
 final class ReadSet {
 
 	private static final Set<String> OUTER = Set.of("LEFT", "RIGHT", "FULL");
-
-	private static final Pattern AGGREGATE = Pattern
-		.compile("COUNT|SUM|TOTAL|AVG|MIN|MAX|EVERY|MEDIAN|MODE|(BOOL_|BIT_|STDDEV|VAR|PERCENTILE).*|.*(AGG|GROUP_).*");
 
 	private final Translator.Catalog catalog;
 
@@ -311,7 +308,7 @@ final class ReadSet {
 				query(in.query(), false, uses);
 			}
 			else if (part instanceof Expression.Call call) {
-				this.combined |= call.window() != null || AGGREGATE.matcher(call.name()).matches();
+				this.combined |= call.window() != null || Signatures.isAggregate(call.name(), call.arguments().size());
 				expressions(call.order(), uses);
 				expression(call.filter(), uses);
 				window(call.window(), uses);
