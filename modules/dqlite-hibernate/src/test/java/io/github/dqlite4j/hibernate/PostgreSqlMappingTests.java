@@ -166,6 +166,19 @@ class PostgreSqlMappingTests {
 	}
 
 	@Test
+	void warnsOfOperandTypesOnlyInSqlOfTheApplication(TestDatabase database) {
+		SessionFactory factory = ItemTable.GENERATED.create(database, true);
+		assertThat(Logged.by("io.github.dqlite4j.differences", () -> factory.inTransaction((session) -> {
+			session.createMutationQuery("update Item set active = false where year(created) = 2026").executeUpdate();
+			session.createSelectionQuery("select created + 1 month from Item where active = true", Object.class).list();
+			session.createNativeQuery("select id from Item where name = 1", Object.class).list();
+		}))).filteredOn((line) -> line.contains("refuses these types"))
+			.singleElement()
+			.asString()
+			.contains(".name (text)");
+	}
+
+	@Test
 	void warnsOfTheClassesOfANativeQuery(TestDatabase database) {
 		SessionFactory factory = start(database, "create", Host.class);
 		database.execute(
