@@ -3,7 +3,7 @@ spring:
     name: sample-app
   datasource:
     dqlite:
-      strict: true # refuse what PostgreSQL refuses
+      strict: true # follow PostgreSQL's rules
       versions:
         enabled: true
         branch-parameter: branch # the sample has no login, so every user can access all branches

@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls the TLS options, or {@code null} for plain text
  * @param applicationName the name by which operators know the application, or
  * {@code null}
- * @param strict whether to refuse what PostgreSQL refuses
+ * @param strict whether to follow PostgreSQL's rules
  * @param verbatim whether all statements run by the rules of SQLite
  * @param slowQueryThreshold how long a statement may take before it is logged, or zero to
  * log none

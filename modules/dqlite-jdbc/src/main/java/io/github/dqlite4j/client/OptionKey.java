@@ -74,7 +74,7 @@ public enum OptionKey {
 			ConnectionOptions::applicationName),
 
 	STRICT("strict",
-			"Whether to refuse what PostgreSQL refuses, such as a text that is too long for its column: true or false",
+			"Whether to follow PostgreSQL's rules, and refuse values such as a text that is too long for its column: true or false",
 			SettingText::flag, false, ConnectionOptions::strict),
 
 	ABORT_ON_ERROR("abortOnError",

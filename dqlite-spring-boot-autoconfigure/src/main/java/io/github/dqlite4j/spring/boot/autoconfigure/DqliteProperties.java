@@ -94,8 +94,10 @@ public class DqliteProperties {
 	private @Nullable Boolean declaredTypeGuard;
 
 	/**
-	 * Whether to refuse what PostgreSQL refuses, such as a text that is too long for its
-	 * column, an invalid date or a division by zero.
+	 * Whether to follow PostgreSQL's rules. It refuses invalid values, such as a text
+	 * that is too long for its column, and types that can't give a right answer, such as
+	 * a timestamp beside a number. Other wrong types, and a column outside GROUP BY, run
+	 * with one warning.
 	 */
 	private @Nullable Boolean strict;
 
