@@ -5,6 +5,7 @@ import java.sql.DatabaseMetaData;
 import java.sql.Date;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLXML;
 import java.sql.Time;
 import java.sql.Timestamp;
 import java.sql.Types;
@@ -45,6 +46,9 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 
 	private static final Set<String> SPECIAL_TYPES = Set.of("uuid", "citext", "varchar_ignorecase", "json", "jsonb");
 
+	/** The declaration for the type money. */
+	private static final String MONEY = "DOUBLE";
+
 	private static final int MOST_DIGITS = 1_000;
 
 	/**
@@ -61,7 +65,8 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 				row.getString("COLUMN_DEF"),
 				SPECIAL_TYPES.contains(typeName) ? typeName.toUpperCase(Locale.ROOT)
 						: (row.getInt("DATA_TYPE") == Types.ARRAY)
-								? arrayType(typeName, size, row.getInt("DECIMAL_DIGITS")) : enumType);
+								? arrayType(typeName, size, row.getInt("DECIMAL_DIGITS"))
+								: typeName.equals("money") ? MONEY : enumType);
 	}
 
 	/**
@@ -95,6 +100,10 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 			case "oid" -> Types.BLOB;
 			default -> (type == Types.BIT && size > 1) ? Types.VARCHAR : type;
 		};
+	}
+
+	boolean isMoney() {
+		return MONEY.equals(this.specialType);
 	}
 
 	boolean isInteger() {
@@ -217,6 +226,10 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 	private static @Nullable Object element(@Nullable Object value, String type) {
 		if (value instanceof Object[] values) {
 			return Arrays.stream(values).map((each) -> element(each, type)).toArray();
+		}
+		// JSON would show the fields of a PGobject
+		if (value != null && value.getClass().getName().startsWith("org.postgresql.") && !(value instanceof SQLXML)) {
+			return value.toString();
 		}
 		if (value instanceof Timestamp timestamp) {
 			return type.equals("timestamptz") ? timestamp.toInstant() : timestamp.toLocalDateTime();

@@ -363,9 +363,11 @@ final class ForeignSchema {
 	String selectSql(ForeignTable table) throws SQLException {
 		String quote = this.metaData.getIdentifierQuoteString();
 		UnaryOperator<String> quoted = (name) -> quote + name.replace(quote, quote + quote) + quote;
+		// its driver can't read $1,000.00 as a number
+		String asNumber = isPostgreSql() ? "::numeric" : "";
 		return table.storedColumns()
 			.stream()
-			.map((column) -> quoted.apply(column.name()))
+			.map((column) -> quoted.apply(column.name()) + (column.isMoney() ? asNumber : ""))
 			.collect(Collectors.joining(", ", "SELECT ",
 					" FROM " + (isPostgreSql() ? quoted.apply(this.schema) + "." : "") + quoted.apply(table.name())));
 	}

@@ -82,7 +82,7 @@ class PostgreSqlExportTests {
 			macaddr: left(md5(s), 12)
 			bit(8): (r * 99)::int
 			varbit: (r * 99)::int::bit(9)
-			money: r::numeric * 900
+			money: r::numeric * 9e9
 			int4range: int4range(-200, (r * 99)::int)
 			point: point(r, 1)
 			tsvector: to_tsvector(s)
@@ -134,7 +134,7 @@ class PostgreSqlExportTests {
 			String value = "(" + type[1] + ")::" + type[0];
 			columns.add(value + " c" + columns.size());
 			if (type[0].matches(
-					"text|(var)?char.*|boolean|(small|big)?int|real|float8|numeric.*|uuid|date|time|timestamp.*|mood|jsonb?")) {
+					"text|(var)?char.*|boolean|(small|big)?int|real|float8|numeric.*|uuid|date|time|timestamp.*|mood|inet|interval|jsonb?")) {
 				columns.add("array[" + value + ", null]::" + type[0] + "[] c" + columns.size());
 			}
 		}
@@ -204,7 +204,7 @@ class PostgreSqlExportTests {
 		String use = """
 				delete from person where id = 1; insert into team ("Boss") values (2), (2), (2); delete from team where id = 3;
 				update team set parent = 3 - id;
-				update person set team = 1, mood = 'high', flags = '0011', price = 1.25, wide = 1234567890.5, tags = '{a,"b c"}', doc = '{"a": 1}';
+				update person set team = 1, mood = 'high', flags = '0011', price = 4 / 3.0, wide = 12345678901234567890.5, tags = '{a,"b c"}', doc = '{"a": 1}';
 				insert into %s values ('\\.', '2026-01-02 03:04+05');
 				select nextval('"Sales".pooled'); select nextval('"Sales".pooled'); select nextval('down')"""
 			.formatted(odd);
