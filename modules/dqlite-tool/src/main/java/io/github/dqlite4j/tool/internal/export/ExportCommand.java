@@ -118,7 +118,7 @@ public final class ExportCommand implements Callable<Integer> {
 
 	private void requireFree(Path target) throws IOException {
 		if (!Files.exists(target)) {
-			if (!Files.isDirectory(target.getParent())) {
+			if (!Files.isDirectory(target.resolveSibling(""))) {
 				throw new CommandFailure(REFUSAL + "the directory of " + target + " does not exist. Create it first.");
 			}
 		}
