@@ -1,4 +1,6 @@
 databaseChangeLog:
+  - preConditions:
+      - dbms: {type: postgresql}
   - changeSet:
       id: 1
       author: test

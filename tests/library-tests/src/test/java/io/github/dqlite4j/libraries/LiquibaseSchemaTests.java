@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 @LibraryTest({ "libraries=liquibase", "spring.liquibase.default-schema=sales",
 		"spring.liquibase.change-log=db/changelog/schemas.yaml", "spring.datasource.dqlite.strict=true",
-		"spring.datasource.dqlite.versions.enabled=true" })
+		"spring.datasource.dqlite.versions.enabled=true", "spring.liquibase.parameters.dqlite.dbms=postgresql" })
 class LiquibaseSchemaTests {
 
 	@Test
