@@ -18,8 +18,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.values.Decimals;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.tool.cli.Progress;
 import org.jspecify.annotations.Nullable;
 
@@ -109,7 +111,13 @@ final class DatabaseConversion {
 			ForeignColumn narrow = create(source, fitting);
 			while (narrow != null) {
 				execute("DROP TABLE " + ForeignTable.quote(table.name()));
-				fitting = withoutRefusedExpressions(fitting.with(narrow.asText()));
+				boolean computed = narrow.origin() == ForeignColumn.Origin.COMPUTED;
+				if (computed) {
+					this.omissions.add("GENERATED of " + table.name() + "." + narrow.name()
+							+ ": it would calculate with more than 15 digits");
+				}
+				fitting = withoutRefusedExpressions(
+						fitting.with(computed ? narrow.withoutExpression() : narrow.asText()));
 				narrow = create(source, fitting);
 			}
 			listLostTypes(table, fitting);
@@ -229,8 +237,10 @@ final class DatabaseConversion {
 						throw new SQLException("A value of " + table.name() + "." + column.name() + " can't be copied: "
 								+ ex.getMessage() + ". Change it in the other database", ex.getSQLState(), ex);
 					}
-					if (column.isDecimal() && value != null && !fits(new BigDecimal(value.toString()))) {
-						return column;
+					ForeignColumn narrow = (column.isDecimal() && value != null)
+							? tooNarrow(table, column, value.toString()) : null;
+					if (narrow != null) {
+						return narrow;
 					}
 					insert.setObject(i + 1, value);
 				}
@@ -257,6 +267,26 @@ final class DatabaseConversion {
 				this.omissions.add(type + ": a number would lose digits, so it is a text");
 			}
 		}
+	}
+
+	/**
+	 * Return the column that can't take a decimal: its own, or one that is generated from
+	 * it.
+	 */
+	private static @Nullable ForeignColumn tooNarrow(ForeignTable table, ForeignColumn column, String value) {
+		BigDecimal number = Decimals.parse(value);
+		if (number == null) {
+			return column;
+		}
+		return fits(number) ? null
+				: table.columns()
+					.stream()
+					.filter((other) -> other.origin() == ForeignColumn.Origin.COMPUTED && other.expression() != null
+							&& SqlTokens.all(other.expression())
+								.stream()
+								.anyMatch((word) -> word.name().equalsIgnoreCase(column.name())))
+					.findFirst()
+					.orElse(null);
 	}
 
 	private static boolean fits(BigDecimal number) {

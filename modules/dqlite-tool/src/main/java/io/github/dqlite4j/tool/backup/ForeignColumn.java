@@ -23,6 +23,7 @@ import java.util.Set;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
+import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.type.ParameterConverter;
 import io.github.dqlite4j.tool.cli.Output;
 import org.jspecify.annotations.Nullable;
@@ -161,8 +162,8 @@ record ForeignColumn(String name, int type, int size, int scale, boolean require
 			case Types.INTEGER -> "INTEGER";
 			case Types.BIGINT -> "BIGINT";
 			case Types.REAL, Types.FLOAT, Types.DOUBLE -> "DOUBLE";
-			case Types.DECIMAL, Types.NUMERIC -> (this.size > 0 && this.size <= MOST_DIGITS)
-					? "DECIMAL(" + this.size + ", " + this.scale + ")" : "NUMERIC";
+			case Types.DECIMAL, Types.NUMERIC -> WideDecimals.widened((this.size > 0 && this.size <= MOST_DIGITS)
+					? "DECIMAL(" + this.size + ", " + this.scale + ")" : "NUMERIC");
 			case Types.DATE -> "DATE";
 			case Types.TIME, Types.TIME_WITH_TIMEZONE -> "TIME";
 			case Types.TIMESTAMP -> "TIMESTAMP";

@@ -176,7 +176,7 @@ public final class CheckCommand implements Callable<Integer> {
 			this.output.rows(findings.stream().map(Finding::json).toList());
 		}
 		findings.forEach((finding) -> finding.lines().forEach((line) -> this.output.say(Output.printable(line))));
-		if (!findings.isEmpty()) {
+		if (findings.stream().anyMatch((finding) -> finding.count() > 0)) {
 			throw new CommandFailure("Problems found: " + findings.stream().mapToLong(Finding::count).sum() + ". "
 					+ check.extent() + ". Nothing was changed.");
 		}

@@ -49,6 +49,16 @@ final class Finding {
 		return new Finding(Kind.SPELLING, column.table(), column.name(), null, repair);
 	}
 
+	/**
+	 * Return the note on a decimal column that holds fewer digits than it declares. It
+	 * counts no problem, because all its rows are right.
+	 */
+	static Finding narrow(Table.Column column) {
+		return new Finding(Kind.NARROW, column.table(), column.name(), null,
+				"ALTER TABLE " + Quoting.name(column.table()) + " ALTER COLUMN " + Quoting.name(column.name())
+						+ " TYPE " + column.declaredType());
+	}
+
 	static Finding view(String name) {
 		return new Finding(Kind.VIEW, name, null, null, null);
 	}
@@ -103,6 +113,7 @@ final class Finding {
 		lines.add(name + ": " + switch (this.kind) {
 			case REFUSED -> "strict would refuse " + counted("row") + " (SQLState " + this.state + ")";
 			case SPELLING -> "queries may miss " + counted("row");
+			case NARROW -> "keeps only 15 digits, and refuses longer values such as an average";
 			case VIEW -> "the view has " + counted("string") + " in double quotes";
 		});
 		this.examples.forEach((example) -> lines.add("    " + example.line()));
@@ -110,7 +121,7 @@ final class Finding {
 			lines.add("    and " + (this.count - this.examples.size()) + " more");
 		}
 		if (this.repair != null) {
-			lines.add("    Repair: " + this.repair);
+			lines.add(((this.kind == Kind.NARROW) ? "    Widen it with strict=true: " : "    Repair: ") + this.repair);
 		}
 		return lines;
 	}
@@ -121,7 +132,7 @@ final class Finding {
 
 	private enum Kind {
 
-		REFUSED, SPELLING, VIEW
+		REFUSED, SPELLING, VIEW, NARROW
 
 	}
 

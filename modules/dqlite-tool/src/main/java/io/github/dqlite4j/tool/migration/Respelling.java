@@ -32,7 +32,8 @@ sealed interface Respelling {
 		return switch (column.type().kind()) {
 			case DATE, TIME, TIMESTAMP, INSTANT, BOOLEAN, UUID ->
 				new OfText(column.type().kind(), exact && uses.checks(column.name()).isEmpty());
-			case DECIMAL -> (scale < 0) ? null : column.type().keepsText() ? new OfDigits(scale) : new OfDouble(scale);
+			case DECIMAL -> (scale < 0 || column.type().isTrimmed()) ? null
+					: column.type().keepsText() ? new OfDigits(scale) : new OfDouble(scale);
 			case BYTEA -> new OfBytes();
 			default -> null;
 		};

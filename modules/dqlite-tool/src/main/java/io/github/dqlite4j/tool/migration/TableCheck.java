@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -173,8 +174,9 @@ final class TableCheck {
 		}
 
 		Stream<Finding> findings() {
+			Finding narrow = WideDecimals.isNarrow(this.column.declaredType()) ? Finding.narrow(this.column) : null;
 			return Stream.concat(this.refused.values().stream(),
-					(this.misspelt != null) ? Stream.of(this.misspelt) : Stream.empty());
+					Stream.concat(Stream.ofNullable(this.misspelt), Stream.ofNullable(narrow)));
 		}
 
 	}

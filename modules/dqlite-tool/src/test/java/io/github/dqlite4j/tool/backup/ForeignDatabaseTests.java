@@ -68,7 +68,7 @@ class ForeignDatabaseTests {
 						+ " date '1815-12-10', timestamp '2026-11-21 14:30:00')",
 				"insert into invoice values (7, 1)");
 		Tool run = restore("moved", "--driver", driver()).ok();
-		assertThat(run.err().lines()).singleElement().asString().contains("TYPE of CUSTOMER.EXACT");
+		assertThat(run.err()).isEmpty();
 		try (Connection connection = node.connect("moved")) {
 			assertThat(Content.query(connection,
 					"select concat_ws('|', id, name, credit, active, trim(created), ref, array_to_string(tags, ','), hex(photo), exact, born, trim(made))"
@@ -91,6 +91,17 @@ class ForeignDatabaseTests {
 			assertRejected(connection, "insert into customer (name) values ('Ada')", "UNIQUE");
 			assertRejected(connection, "insert into customer (name, credit) values ('Eve', -1)", "CHECK");
 			assertRejected(connection, "insert into invoice values (99, 1)", "FOREIGN KEY");
+		}
+	}
+
+	@Test
+	void keepsLongDecimalsAsNumbers() throws Exception {
+		create("create table t (a numeric(38,2) primary key, twice numeric(38,2) generated always as (a * 2))",
+				"insert into t (a) values (9), (12345678901234567890.12)");
+		assertThat(restore("decimals", "--driver", driver()).ok().err()).contains("GENERATED of T.TWICE");
+		try (Connection connection = node.connect("decimals")) {
+			assertThat(Content.query(connection, "select twice + 1 from t order by a")).containsExactly("19.00",
+					"24691357802469135781.24");
 		}
 	}
 

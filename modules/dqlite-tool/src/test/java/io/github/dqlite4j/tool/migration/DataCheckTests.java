@@ -258,4 +258,15 @@ class DataCheckTests {
 		assertThat(repairs()).isEmpty();
 	}
 
+	@Test
+	void namesNarrowDecimalsWithTheStatementThatWidensThem() throws SQLException {
+		write("create table review (stars decimal, total numeric(38,2), cents numeric(18)); insert into review values (4.5, 1, 1)");
+		assertThat(Tool.run("check", this.url).ok().out()).contains("review.stars: keeps only 15 digits");
+		assertThat(summary()).containsExactly("stars narrow 0", "total narrow 0");
+		Sql.execute(this.url + "?strict=true", repairs().toArray(String[]::new));
+		Sql.execute(this.url, "update review set stars = stars / 7");
+		assertThat(stored("select stars || ' ' || total from review")).containsExactly("0.64285714285714285714 1.00");
+		assertThat(summary()).isEmpty();
+	}
+
 }
