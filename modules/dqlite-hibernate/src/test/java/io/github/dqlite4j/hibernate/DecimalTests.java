@@ -2,9 +2,11 @@ package io.github.dqlite4j.hibernate;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 
+import io.github.dqlite4j.testing.Sql;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
@@ -160,6 +162,22 @@ class DecimalTests {
 			session.persist(new Account(4, "-3.00"));
 		});
 		return factory;
+	}
+
+	@Test
+	void aScriptForPostgreSqlIsValidAndKeepsAllDigits(TestDatabase database) throws SQLException {
+		Sql.execute(database.url(true),
+				"create table account (id bigint primary key, price numeric(38,2), amount numeric(38,2), copy numeric, serial numeric(38))");
+		SessionFactory factory = database.build("validate", Map.of("hibernate.connection.url", database.url(true)),
+				Account.class);
+		String value = "12345678901234567890.10";
+		factory.inTransaction((session) -> {
+			session.persist(new Account(1, value));
+			session.persist(new Account(2, "9"));
+		});
+		factory.inSession((session) -> assertThat(
+				session.createQuery("select amount from account order by price", BigDecimal.class).list())
+			.containsExactly(new BigDecimal("9.00"), new BigDecimal(value)));
 	}
 
 	@Entity(name = "account")

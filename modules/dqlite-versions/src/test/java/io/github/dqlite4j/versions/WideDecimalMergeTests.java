@@ -1,0 +1,51 @@
+package io.github.dqlite4j.versions;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static io.github.dqlite4j.versions.TestNode.query;
+import static io.github.dqlite4j.versions.TestNode.run;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Tests that branches and merges widen only the decimals that a migration widens.
+ */
+class WideDecimalMergeTests {
+
+	@RegisterExtension
+	static final TestNode node = new TestNode();
+
+	@Test
+	void mergeWidensTheRowsOfTheOtherSideAndLeavesOtherColumns() throws SQLException {
+		Connection main = node.connect("?strict=true&versions=true");
+		run(main, "/* verbatim */ CREATE TABLE t (id BIGINT PRIMARY KEY, a NUMERIC(38,2), b NUMERIC)",
+				"INSERT INTO t VALUES (1, 1.5, 1.5)", "CALL dolt_commit('-Am', 'narrow')",
+				"CALL dolt_checkout('-b', 'wide')",
+				"ALTER TABLE t ALTER a TYPE NUMERIC(38,2), ADD c NUMERIC DEFAULT 1.50",
+				"INSERT INTO t VALUES (2, 12345678901234567890.1, 2, 2)", "CALL dolt_commit('-Am', 'widen')",
+				"CALL dolt_checkout('main')", "INSERT INTO t VALUES (3, 9, 3)", "CALL dolt_commit('-Am', 'row')",
+				"CALL dolt_merge('wide')");
+		assertThat(query(main, "/* verbatim */ SELECT concat_ws(' ', quote(a), quote(b), quote(c)) FROM t ORDER BY id"))
+			.containsExactly("'1.50' 1.5 '1.50'", "'12345678901234567890.10' 2 '2'", "'9.00' 3 '1.50'");
+		assertThat(query(main, "SELECT id FROM t AS OF 'HEAD' ORDER BY a")).containsExactly("1", "3", "2");
+	}
+
+	@Test
+	void mergedKeysGoByValue() throws SQLException {
+		Connection main = node.connect("?strict=true&versions=true");
+		run(main, "CREATE TABLE p (k NUMERIC PRIMARY KEY, u NUMERIC UNIQUE)",
+				"CREATE TABLE c (id BIGINT PRIMARY KEY, k NUMERIC REFERENCES p)", "CALL dolt_commit('-Am', 'tables')",
+				"CALL dolt_checkout('-b', 'other')", "INSERT INTO p VALUES (1.0, 5.0)",
+				"INSERT INTO c VALUES (1, 1.00)", "CALL dolt_commit('-Am', 'one')", "CALL dolt_checkout('main')",
+				"INSERT INTO p VALUES (2, 5.00)", "CALL dolt_commit('-Am', 'two')");
+		assertThatThrownBy(() -> run(main, "CALL dolt_merge('other')")).isInstanceOf(SQLException.class)
+			.hasMessageContaining("u = '5.00'");
+		run(main, "UPDATE p SET u = 6", "CALL dolt_commit('-Am', 'apart')", "CALL dolt_merge('other')");
+		assertThat(query(main, "SELECT u FROM p JOIN c USING (k)")).containsExactly("5.0");
+	}
+
+}

@@ -1,0 +1,184 @@
+package io.github.dqlite4j.types;
+
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.sql.Types;
+import java.util.Collection;
+import java.util.List;
+import java.util.Random;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+import io.github.dqlite4j.testing.InProcessNode;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Compares wide decimals with {@link BigDecimal}, and checks their plans and metadata.
+ * Single cases are in {@code answers/wide-decimals.txt}.
+ */
+class WideDecimalTests {
+
+	@RegisterExtension
+	static final InProcessNode node = new InProcessNode();
+
+	private final Random random = new Random(Long.getLong("decimals.seed", 1));
+
+	private final String url = "jdbc:dqlite://" + node.address() + "/wide" + UUID.randomUUID();
+
+	private Connection connection;
+
+	@BeforeEach
+	void connect() throws SQLException {
+		this.connection = DriverManager.getConnection(this.url + "?strict=true");
+		this.connection.setAutoCommit(false);
+	}
+
+	@AfterEach
+	void close() throws SQLException {
+		this.connection.close();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = ';', value = { "numeric; -1", "decimal(38,2); 2", "numeric(30); 0", "numeric(50,20); 20" })
+	void keysRangesAndOrdersAgreeWithBigDecimal(String type, int scale) throws SQLException {
+		run("create table t (a " + type + " primary key)");
+		TreeSet<BigDecimal> rows = new TreeSet<>();
+		for (int i = 0; i < 80; i++) {
+			BigDecimal value = next();
+			boolean added = rows.add((scale < 0) ? value : value.setScale(scale, RoundingMode.HALF_UP));
+			assertThat(run("insert into t values (" + sql(value) + ") on conflict (a) do nothing")).as("%s", value)
+				.isEqualTo(added ? "1" : "0");
+			BigDecimal bound = next();
+			assertThat(run("select a from t where a >= " + sql(bound) + " order by a"))
+				.isEqualTo(text(rows.tailSet(bound)));
+			assertThat(run("select a from t where a = " + sql(bound)))
+				.isEqualTo(text(rows.subSet(bound, true, bound, true)));
+		}
+		assertThat(run("select min(a) from t union all select max(a) from t union all select sum(a) from t")).isEqualTo(
+				text(List.of(rows.first(), rows.last(), rows.stream().reduce(BigDecimal.ZERO, BigDecimal::add))));
+		run("create table c (a numeric references t on delete cascade)");
+		run("insert into c select a * 1.00 from t");
+		assertThat(run("select count(*) from t join c on c.a = t.a")).isEqualTo("" + rows.size());
+		run("delete from t where a < 1");
+		assertThat(run("select count(*) from c")).isEqualTo("" + rows.tailSet(BigDecimal.ONE).size());
+	}
+
+	@Test
+	void storedExpressionsAgreeWithBigDecimal() throws SQLException {
+		run("create table t (a numeric, b numeric, c numeric(20,4), less boolean as (a < b), same boolean as (a = b), low boolean as (a <= -1.0), product numeric(38,18) as (c * 0.007))");
+		for (int i = 0; i < 150; i++) {
+			BigDecimal a = next();
+			BigDecimal b = next();
+			BigDecimal c = BigDecimal.valueOf(this.random.nextInt() >> this.random.nextInt(32), 4);
+			assertThat(run(
+					"insert into t values (?[decimal %s], ?[decimal %s], ?[decimal %s]) returning less, same, low, product"
+						.formatted(a, b, c)))
+				.as("%s, %s", a, b)
+				.isEqualTo("%s,%s,%s,%s", a.compareTo(b) < 0, a.compareTo(b) == 0,
+						a.compareTo(BigDecimal.ONE.negate()) <= 0,
+						c.multiply(new BigDecimal("0.007")).setScale(18).toPlainString());
+		}
+	}
+
+	@Test
+	void queriesUseTheIndexes() throws SQLException {
+		run("create table t (a numeric unique, b numeric(38,2), n int)");
+		run("create table u (c numeric)");
+		run("create index on t (n) where b > 10");
+		for (String query : List.of("* from t where a = 1.0", "* from t where a in (1, 2)",
+				"* from t where a between 1 and 2", "max(a) from t", "min(a) from t",
+				"* from u left join t on t.a = u.c", "* from t where n = 1 and b > 10")) {
+			assertThat(run("explain select " + query)).as(query).containsPattern("SEARCH t USING (COVERING )?INDEX");
+		}
+		assertThat(run("explain select * from t order by a desc limit 3")).contains("INDEX").doesNotContain("B-TREE");
+	}
+
+	@Test
+	void metadataAndGeneratedKeysAreThoseOfANumeric() throws SQLException {
+		run("create sequence s");
+		run("create table t (id numeric(19) primary key default nextval('s'), a numeric(38,2) default 1.25)");
+		try (ResultSet column = this.connection.getMetaData().getColumns(null, null, "t", "a")) {
+			assertThat(column.next()).isTrue();
+			assertThat(
+					List.of(column.getInt("DATA_TYPE"), column.getInt("COLUMN_SIZE"), column.getInt("DECIMAL_DIGITS")))
+				.containsExactly(Types.NUMERIC, 38, 2);
+			assertThat(column.getString("TYPE_NAME")).isEqualTo("numeric");
+			assertThat(column.getString("COLUMN_DEF")).isEqualTo("1.25");
+		}
+		try (PreparedStatement insert = this.connection.prepareStatement("insert into t (a) values (7)",
+				new String[] { "id" })) {
+			insert.executeUpdate();
+			ResultSet keys = insert.getGeneratedKeys();
+			assertThat(keys.next()).isTrue();
+			assertThat(keys.getObject(1)).isEqualTo(BigDecimal.ONE);
+		}
+		try (Statement statement = this.connection.createStatement();
+				ResultSet row = statement.executeQuery("select a, a - 7 from t")) {
+			assertThat(row.next()).isTrue();
+			assertThat(row.getInt(1)).isEqualTo(7);
+			assertThat(row.getObject(1, Double.class)).isEqualTo(7.0);
+		}
+	}
+
+	@Test
+	void aLenientConnectionDeclaresNarrowColumnsAndUnderstandsWideOnes() throws SQLException {
+		run("create table t (a numeric)");
+		this.connection.commit();
+		try (Connection lenient = DriverManager.getConnection(this.url)) {
+			AnswerTests.run(lenient, "create table u (a numeric)");
+			AnswerTests.run(lenient,
+					"create trigger r after insert on t when new.a < 10 begin insert into u values (new.a / 2); end");
+			AnswerTests.run(lenient, "insert into t values (9), (10.00000000000000000001)");
+		}
+		assertThat(run("select a from u")).isEqualTo("4.5");
+		try (PreparedStatement insert = this.connection.prepareStatement("insert into u values (?)")) {
+			insert.setBigDecimal(1, new BigDecimal("1.3333333333333333"));
+			insert.addBatch();
+			insert.addBatch();
+			assertThatExceptionOfType(SQLException.class).isThrownBy(insert::executeBatch)
+				.withMessageContaining("ALTER TABLE \"u\" ALTER COLUMN \"a\" TYPE NUMERIC");
+		}
+	}
+
+	/**
+	 * Return a number that often equals an earlier one, or differs only beyond a double.
+	 */
+	private BigDecimal next() {
+		BigDecimal whole = BigDecimal.valueOf(this.random.nextInt(5) - 2).movePointRight(this.random.nextInt(3) * 12);
+		BigDecimal value = switch (this.random.nextInt(3)) {
+			case 0 -> whole;
+			case 1 -> whole.add(BigDecimal.valueOf(this.random.nextInt(3) - 1, 20));
+			default -> whole.add(new BigDecimal(new BigInteger(80, this.random), this.random.nextInt(30)));
+		};
+		return value.setScale(value.scale() + this.random.nextInt(3));
+	}
+
+	private String sql(BigDecimal value) {
+		return this.random.nextBoolean() ? value.toPlainString() : "?[decimal " + value + "]";
+	}
+
+	private static String text(Collection<BigDecimal> rows) {
+		return rows.stream().map(BigDecimal::toPlainString).collect(Collectors.joining("; "));
+	}
+
+	private String run(String sql) throws SQLException {
+		return AnswerTests.run(this.connection, sql);
+	}
+
+}
