@@ -114,7 +114,7 @@ class ArchitectureTests {
 					"jdbc.internal.functions protocol client.tls client.net client client.internal jdbc.type "
 							+ "jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution jdbc.internal.session "
 							+ "jdbc.internal.hook jdbc.internal.schema jdbc.internal.translation jdbc.internal.nesting "
-							+ "jdbc.internal.running"));
+							+ "jdbc.internal.running jdbc.internal.syntax"));
 
 	@ArchTest
 	void packagesOnlyUseAllowedPackages(JavaClasses classes) {

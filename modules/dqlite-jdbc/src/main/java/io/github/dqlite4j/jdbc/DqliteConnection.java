@@ -54,6 +54,7 @@ import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.session.SessionCheck;
+import io.github.dqlite4j.jdbc.internal.syntax.SchemaNames;
 import io.github.dqlite4j.jdbc.internal.translation.Translation;
 import io.github.dqlite4j.jdbc.metadata.CatalogConnection;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -467,7 +468,7 @@ public final class DqliteConnection implements CatalogConnection, HookableConnec
 	}
 
 	List<SqlStatement> parse(String sql) {
-		return SqlParser.parse(this.verbatim ? SqlParser.verbatim(sql) : sql);
+		return SchemaNames.parse(this.verbatim ? SqlParser.verbatim(sql) : sql);
 	}
 
 	private SqlStatement parseOne(String sql) throws SQLException {

@@ -31,6 +31,11 @@ public final class SqlParser {
 
 	private static final Set<String> WRITES = Set.of("INSERT", "UPDATE", "DELETE");
 
+	private static final Set<String> BEFORE_VALUES = Set.of("SELECT", "SET", "WHERE", "GROUP", "ORDER");
+
+	private static final Set<String> BEFORE_COLUMN = Set.of("SELECT", "DISTINCT", "ON", "WHERE", "AND", "OR", "NOT",
+			"BY", "WHEN", "THEN", "ELSE");
+
 	private static final SqlToken NO_TOKEN = new SqlToken(" ", SqlToken.Type.SYMBOL, 0, 1);
 
 	private static final List<String> START_TRANSACTION = List.of("START", "TRANSACTION");
@@ -101,7 +106,7 @@ public final class SqlParser {
 	}
 
 	/**
-	 * Parse a text.
+	 * Parse a text. Its names keep their schemas.
 	 * @param sql the text
 	 * @return the statements in order; empty if there are none
 	 */
@@ -110,16 +115,13 @@ public final class SqlParser {
 		if (known != null) {
 			return known;
 		}
-		String unqualified = SchemaNames.without(sql);
-		SqlParser parser = new SqlParser(unqualified);
+		SqlParser parser = new SqlParser(sql);
 		String plain = parser.run();
 		if (plain != null) {
 			parser = new SqlParser(plain);
 			parser.run();
 		}
-		if (!unqualified.equals(sql)) {
-			parser.keepSchemas(split(sql));
-		}
+
 		List<SqlStatement> statements = List.copyOf(parser.statements);
 		if (sql.length() <= MAX_CACHED_LENGTH) {
 			if (parsed.size() >= MAX_CACHED) {
@@ -128,14 +130,6 @@ public final class SqlParser {
 			parsed.put(sql, statements);
 		}
 		return statements;
-	}
-
-	private void keepSchemas(List<String> written) {
-		for (int i = 0; i < Math.min(written.size(), this.statements.size()); i++) {
-			if (!written.get(i).equals(this.texts.get(i))) {
-				this.statements.set(i, this.statements.get(i).withQualified(written.get(i)));
-			}
-		}
 	}
 
 	/**
@@ -200,6 +194,10 @@ public final class SqlParser {
 
 		private SqlToken previous = NO_TOKEN;
 
+		private SqlToken beforePrevious = NO_TOKEN;
+
+		private boolean mayListTables = true;
+
 		private @Nullable String mainVerb;
 
 		private boolean returning;
@@ -232,6 +230,7 @@ public final class SqlParser {
 				default -> {
 				}
 			}
+			this.beforePrevious = this.previous;
 			this.previous = token;
 		}
 
@@ -273,6 +272,8 @@ public final class SqlParser {
 			}
 			this.mentionsSequence |= word.startsWith("NEXT") || word.startsWith("CURR");
 			this.hasClauses |= CLAUSES.contains(word);
+			this.mayListTables = word.equals("FROM")
+					|| this.mayListTables && (this.depth != 0 || !BEFORE_VALUES.contains(word));
 			this.hasReservedName |= ReservedNames.COMMON.contains(word);
 			if (this.depth != 0) {
 				addTrait(SqlStatement.Trait.WRITES_INSIDE_WITH,
@@ -309,6 +310,7 @@ public final class SqlParser {
 					if (this.previous.type() != SqlToken.Type.SYMBOL) {
 						addTrait(SqlStatement.Trait.ASKS_CONNECTION,
 								CONNECTION_FUNCTIONS.contains(this.previous.name().toUpperCase(Locale.ROOT)));
+						addTrait(SqlStatement.Trait.MAY_HAVE_SCHEMA, this.beforePrevious.is('.'));
 						addTrait(SqlStatement.Trait.OPTIMIZES, this.previous.is("OPTIMIZE"));
 						boolean locks = isAdvisoryLock(this.previous.name());
 						addTrait(SqlStatement.Trait.ADVISORY_LOCK, locks);
@@ -321,12 +323,27 @@ public final class SqlParser {
 					this.depth++;
 				}
 				case ')' -> this.depth--;
+				case '.' -> addTrait(SqlStatement.Trait.MAY_HAVE_SCHEMA, !isAtColumn());
 				case '=' -> this.pragmaHasValue = true;
 				case '*' ->
 					addTrait(SqlStatement.Trait.STAR, (this.depth == 0 || isInParentheses()) && selectsColumns());
 				default -> {
 				}
 			}
+		}
+
+		/**
+		 * Return whether the name before a dot stands where only a value can, as in
+		 * {@code WHERE t.id}. This spares most statements the parse that finds schemas.
+		 */
+		private boolean isAtColumn() {
+			if (this.words.indexOf(this.mainVerb) != 0 && this.words.indexOf("WITH") != 0
+					|| this.previous.is("pg_catalog")) {
+				return false;
+			}
+			String before = this.beforePrevious.text();
+			return ",(".contains(before) ? !this.mayListTables
+					: "=<>+-*/|".contains(before) || BEFORE_COLUMN.contains(before.toUpperCase(Locale.ROOT));
 		}
 
 		private void addTrait(SqlStatement.Trait trait, boolean present) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param traits other properties
  * @param lockTimeout how long a query waits for the write lock, or {@code null} for the
  * busy timeout
- * @param qualified the text as it is written, if schemas were removed from its names
+ * @param qualified the text with its schemas, if they were removed from its names
  */
 public record SqlStatement(String sql, StatementKind kind, List<String> words, @Nullable Pragma pragma,
 		int parameterCount, Set<Trait> traits, @Nullable Duration lockTimeout, @Nullable String qualified) {
@@ -46,22 +46,12 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 	}
 
 	/**
-	 * Return all names of the statement in their order, also its keywords.
+	 * Return this statement with a text that lacks its schemas.
 	 */
-	public List<Mention> mentions() {
-		return SchemaNames.in(this);
-	}
-
-	/**
-	 * Return the names that its WITH clauses may give to queries.
-	 */
-	public List<String> commonTables() {
-		return SchemaNames.commonTables(this);
-	}
-
-	SqlStatement withQualified(String written) {
-		return new SqlStatement(this.sql, this.kind, this.words, this.pragma, this.parameterCount, this.traits,
-				this.lockTimeout, written);
+	public SqlStatement unqualified(String text) {
+		SqlStatement plain = SqlParser.parse(text).get(0);
+		return new SqlStatement(text, plain.kind, plain.words, this.pragma, this.parameterCount, this.traits,
+				this.lockTimeout, this.sql);
 	}
 
 	/**
@@ -72,16 +62,6 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 	 */
 	public static SqlStatement ofCatalog(String sql, int parameterCount) {
 		return new SqlStatement(sql, StatementKind.CATALOG_QUERY, List.of(), null, parameterCount, Set.of());
-	}
-
-	/**
-	 * A name in a statement, in lower case.
-	 *
-	 * @param schema its schema; empty if it has none
-	 * @param name the name of the object, without a column
-	 * @param table whether it stands where a table may
-	 */
-	public record Mention(String schema, String name, boolean table) {
 	}
 
 	/**
@@ -103,6 +83,11 @@ public record SqlStatement(String sql, StatementKind kind, List<String> words, @
 		 * Has a {@code *} for result columns, whose names depend on the schema.
 		 */
 		STAR,
+
+		/**
+		 * Has a name with a dot that is not obviously a column.
+		 */
+		MAY_HAVE_SCHEMA,
 
 		/**
 		 * Uses a function with information about earlier writes of the connection, such

@@ -110,8 +110,9 @@ final class StandardSql {
 		for (boolean more = this.tokens.skip("SET"); more; more = this.tokens.skip(',')) {
 			int start = this.tokens.start();
 			this.tokens.takeName();
-			if (this.tokens.skip('.')) {
-				replace(start, this.tokens.previousEnd(), "");
+			while (this.tokens.skip('.')) {
+				replace(Math.max(start, this.copied), this.tokens.previousEnd(), "");
+				this.tokens.takeName();
 			}
 			nextUntil(BEHIND_TARGET);
 		}

@@ -17,6 +17,7 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.script.StatementSplitter;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
+import io.github.dqlite4j.jdbc.internal.syntax.SchemaNames;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
@@ -145,7 +146,7 @@ final class SqlProperties {
 	static void checkRewriting(String text) {
 		String replaced = rewrite(text, () -> JdbcEscapes.replace(text, new DatabaseName("db")));
 		List<String> written = SqlParser.split(replaced);
-		List<SqlStatement> statements = SqlParser.parse(replaced);
+		List<SqlStatement> statements = SchemaNames.parse(replaced);
 		for (int i = 0; i < statements.size(); i++) {
 			SqlStatement statement = statements.get(i);
 			String sql = rewrite(written.get(i), statement::sql);

@@ -14,8 +14,8 @@ import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Routine;
+import io.github.dqlite4j.jdbc.internal.syntax.SchemaNames;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
-import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +90,7 @@ final class Block {
 	}
 
 	private void execute(Routine.Sql sql) throws SQLException {
-		for (SqlStatement statement : SqlParser.parse(sql.text())) {
+		for (SqlStatement statement : SchemaNames.parse(sql.text())) {
 			if (statement.kind().returnsRows() || !statement.fitsInTransaction() || statement.parameterCount() > 0
 					|| statement.words().indexOf("CALL") == 0) {
 				throw refused(sql.rest());
@@ -111,7 +111,7 @@ final class Block {
 	 */
 	private boolean meetsOtherSchema(SqlStatement statement) throws SQLException {
 		for (Subject subject : Subject.of(StatementParser.read(statement.sql()).tree())) {
-			if (subject.creates() && statement.mentions()
+			if (subject.creates() && SchemaNames.in(statement)
 				.stream()
 				.noneMatch(
 						(name) -> name.name().equalsIgnoreCase(subject.object().name()) && !name.schema().isEmpty())) {
@@ -160,7 +160,7 @@ final class Block {
 	private static boolean hasEffect(Routine.Choice choice) throws SQLException {
 		for (Routine.Step step : Routine.walk(List.of(choice))) {
 			if (step instanceof Routine.Sql sql) {
-				for (SqlStatement statement : SqlParser.parse(sql.text())) {
+				for (SqlStatement statement : SchemaNames.parse(sql.text())) {
 					if (!(StatementParser.read(statement.sql()).tree() instanceof Definition.Other other)
 							|| SchemaRules.plan(other, statement) != SchemaChange.NOTHING) {
 						return true;

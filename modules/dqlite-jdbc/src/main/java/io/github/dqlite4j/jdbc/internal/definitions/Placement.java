@@ -13,11 +13,12 @@ import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas.Member;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.NameUse;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
+import io.github.dqlite4j.jdbc.internal.syntax.SchemaNames;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
-import io.github.dqlite4j.jdbc.sql.SqlStatement.Mention;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,7 @@ public final class Placement {
 	/**
 	 * The names that are not checked yet.
 	 */
-	private final List<Mention> mentions;
+	private final List<NameUse> mentions;
 
 	private String schema;
 
@@ -50,7 +51,7 @@ public final class Placement {
 		this.path = path;
 		this.statement = statement;
 		this.warnings = warnings;
-		this.mentions = new ArrayList<>(statement.mentions());
+		this.mentions = new ArrayList<>(SchemaNames.in(statement));
 		this.schema = path.current();
 	}
 
@@ -98,13 +99,12 @@ public final class Placement {
 	}
 
 	/**
-	 * Return the schema that is written before a name. The first words of a statement are
-	 * keywords.
+	 * Return the schema that is written before a name.
 	 */
 	private String take(String name) {
-		for (int i = 1; i < this.mentions.size(); i++) {
-			Mention mention = this.mentions.get(i);
-			if (mention.name().equalsIgnoreCase(name) && (i > 1 || !mention.schema().isEmpty())) {
+		for (int i = 0; i < this.mentions.size(); i++) {
+			NameUse mention = this.mentions.get(i);
+			if (mention.name().equalsIgnoreCase(name)) {
 				return this.mentions.remove(i).schema();
 			}
 		}
@@ -196,14 +196,14 @@ public final class Placement {
 	 * @param isTable whether a name without a schema is one
 	 */
 	public void checkTables(Predicate<String> isTable) throws SQLException {
-		List<String> queries = this.statement.commonTables();
+		List<String> queries = SchemaNames.commonTables(this.mentions);
 
-		for (Mention mention : this.mentions) {
+		for (NameUse mention : this.mentions) {
 			boolean qualified = !mention.schema().isEmpty();
 			if (qualified) {
 				this.path.require(mention.schema());
 			}
-			if (mention.table() && (qualified || !queries.contains(mention.name()) && isTable.test(mention.name()))) {
+			if (mention.isTable() && (qualified || !queries.contains(mention.name()) && isTable.test(mention.name()))) {
 				check(mention.schema(), Member.table(mention.name()));
 			}
 			else if (qualified) {

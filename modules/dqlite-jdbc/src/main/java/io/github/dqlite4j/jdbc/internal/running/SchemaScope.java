@@ -19,7 +19,9 @@ import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.schema.Schemas;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
+import io.github.dqlite4j.jdbc.internal.syntax.NameUse;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
+import io.github.dqlite4j.jdbc.internal.syntax.SchemaNames;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -210,9 +212,9 @@ public final class SchemaScope {
 	}
 
 	private boolean isInPublic(SqlStatement statement) {
-		return !namesSchemas(statement) || this.path.isEmpty() && statement.mentions()
+		return !namesSchemas(statement) || this.path.isEmpty() && SchemaNames.in(statement)
 			.stream()
-			.map(SqlStatement.Mention::schema)
+			.map(NameUse::schema)
 			.allMatch((name) -> name.isEmpty() || name.equals(Schemas.PUBLIC) || SearchPath.isOfEngine(name));
 	}
 
@@ -286,7 +288,7 @@ public final class SchemaScope {
 		else {
 			for (String drop : commands.drop((Definition.DropSchemas) command)) {
 				// not as a step, because versions must see it
-				this.runner.dispatch(SqlParser.parse(drop).get(0), call);
+				this.runner.dispatch(SchemaNames.parse(drop).get(0), call);
 			}
 		}
 	}

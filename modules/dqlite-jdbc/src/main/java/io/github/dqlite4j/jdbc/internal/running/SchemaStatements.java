@@ -16,10 +16,10 @@ import io.github.dqlite4j.jdbc.internal.definitions.SchemaSession;
 import io.github.dqlite4j.jdbc.internal.schema.SearchPath;
 import io.github.dqlite4j.jdbc.internal.syntax.Doubt;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
+import io.github.dqlite4j.jdbc.internal.syntax.SchemaNames;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
-import io.github.dqlite4j.jdbc.sql.SqlParser;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.sql.StatementGuard;
 import io.github.dqlite4j.jdbc.sql.StatementKind;
@@ -163,7 +163,7 @@ final class SchemaStatements implements SchemaSession {
 
 	@Override
 	public void execute(String sql) throws SQLException {
-		for (SqlStatement statement : SqlParser.parse(sql)) {
+		for (SqlStatement statement : SchemaNames.parse(sql)) {
 			this.runner.dispatch(statement, Call.ofStep(Call.Origin.STEP, this.deadline), this);
 		}
 	}
@@ -178,8 +178,8 @@ final class SchemaStatements implements SchemaSession {
 	@Override
 	public List<List<String>> query(String sql) throws SQLException {
 		// a query of nothing but a sequence would not be translated
-		SqlStatement parsed = SqlParser.parse(sql).get(0);
-		SqlStatement query = (parsed.kind() == StatementKind.SEQUENCE_QUERY) ? SqlParser.parse(sql + ", 1").get(0)
+		SqlStatement parsed = SchemaNames.parse(sql).get(0);
+		SqlStatement query = (parsed.kind() == StatementKind.SEQUENCE_QUERY) ? SchemaNames.parse(sql + ", 1").get(0)
 				: parsed;
 		StatementGuard.check(query);
 		Call step = Call.ofStep(Call.Origin.STEP, this.deadline);
@@ -205,7 +205,7 @@ final class SchemaStatements implements SchemaSession {
 	}
 
 	private void send(String sql, Call.Origin origin) throws SQLException {
-		for (SqlStatement statement : SqlParser.parse(sql)) {
+		for (SqlStatement statement : SchemaNames.parse(sql)) {
 			this.runner.translateAndSend(statement, Call.ofStep(origin, this.deadline));
 		}
 	}
@@ -230,7 +230,7 @@ final class SchemaStatements implements SchemaSession {
 	}
 
 	private static SqlStatement stored(String sql) {
-		SqlStatement parsed = SqlParser.parse(sql).get(0);
+		SqlStatement parsed = SchemaNames.parse(sql).get(0);
 		// an index can be stored with a comment at its end, which would hide a semicolon
 		String text = (sql.lastIndexOf("--") > sql.lastIndexOf('\n')) ? sql + "\n" : sql;
 		return new SqlStatement(text, parsed.kind(), parsed.words(), parsed.pragma(), 0,
@@ -252,7 +252,7 @@ final class SchemaStatements implements SchemaSession {
 
 	@Override
 	public String translate(String definition) throws SQLException {
-		return this.runner.translations().ofCurrentSchema(SqlParser.parse(definition).get(0)).statement().sql();
+		return this.runner.translations().ofCurrentSchema(SchemaNames.parse(definition).get(0)).statement().sql();
 	}
 
 	@Override

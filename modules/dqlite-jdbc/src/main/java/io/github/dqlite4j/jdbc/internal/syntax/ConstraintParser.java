@@ -7,6 +7,7 @@ import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Constraint.Option;
+import io.github.dqlite4j.jdbc.internal.syntax.NameUse.Role;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import org.jspecify.annotations.Nullable;
 
@@ -149,7 +150,7 @@ final class ConstraintParser {
 		}
 		if (this.cursor.skip("COLLATE")) {
 			this.cursor.skip('=');
-			String name = this.cursor.identifier().text();
+			String name = this.cursor.identifier(Role.OTHER).text();
 			return parts.end(Kind.COLLATE, null, new Constraint.Collation(this.cursor.since(parts.main), name));
 		}
 		Constraint.Identity identity = identity(false);
@@ -237,7 +238,7 @@ final class ConstraintParser {
 		if (!this.cursor.skip("REFERENCES")) {
 			this.cursor.stop();
 		}
-		Identifier parent = this.cursor.identifier();
+		Identifier parent = this.cursor.identifier(Role.TABLE);
 		List<Identifier> parentColumns = columns();
 		boolean changesChildren = false;
 		boolean matchesFully = false;

@@ -6,16 +6,18 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.syntax.NameUse.Role;
 import io.github.dqlite4j.jdbc.sql.ParameterNumbers;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The position of the parsers in the tokens of a text.
@@ -62,6 +64,8 @@ final class Cursor {
 	private final NavigableSet<Integer> startsOfSpellings = new TreeSet<>();
 
 	private final List<String> tables = new ArrayList<>();
+
+	private final NavigableMap<Integer, NameUse> uses = new TreeMap<>();
 
 	private int stop = -1;
 
@@ -426,6 +430,27 @@ final class Cursor {
 	 */
 	void table(String name) {
 		this.tables.add(name);
+		note(Role.TABLE);
+	}
+
+	/**
+	 * Note what the name that was just read stands for, with all parts before its dots.
+	 */
+	void note(Role role) {
+		int first = this.position - 1;
+		while (first > 1 && this.tokens.get(first - 1).is('.')) {
+			first -= 2;
+		}
+		this.uses.put(first, new NameUse(this.tokens.subList(first, this.position), role));
+	}
+
+	/**
+	 * Return the noted names, or {@code null} if a name with a dot was skipped.
+	 */
+	@Nullable List<NameUse> uses() {
+		int noted = this.uses.values().stream().mapToInt((use) -> use.tokens().size() / 2).sum();
+		return (noted == this.tokens.stream().filter((token) -> token.is('.')).count())
+				? List.copyOf(this.uses.values()) : null;
 	}
 
 	boolean hasForeign(Place place) {
@@ -473,7 +498,15 @@ final class Cursor {
 		if (!isAtAnyName()) {
 			throw unexpected(statement);
 		}
-		return identifier();
+		return identifier(Role.OTHER);
+	}
+
+	Identifier identifier(Role role) {
+		Identifier name = identifier();
+		if (!name.parts().isEmpty()) {
+			note(role);
+		}
+		return name;
 	}
 
 	/**

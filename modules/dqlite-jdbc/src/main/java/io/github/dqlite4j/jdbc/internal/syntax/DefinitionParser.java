@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.syntax.NameUse.Role;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import org.jspecify.annotations.Nullable;
 
@@ -288,7 +289,7 @@ final class DefinitionParser {
 		if (!object.equals("INDEX")) {
 			return other("ALTER " + object);
 		}
-		Identifier index = this.cursor.identifier();
+		Identifier index = this.cursor.identifier(Role.OTHER);
 		if (this.cursor.isAny(Set.of("SET", "RESET"))) {
 			return other("ALTER INDEX with options");
 		}
@@ -325,7 +326,7 @@ final class DefinitionParser {
 				&& Stream.of("ADD", "DROP", "ALTER", "RENAME").noneMatch((word) -> this.cursor.is(1, word))) {
 			this.cursor.skip("ONLY");
 		}
-		Identifier name = this.cursor.identifier();
+		Identifier name = this.cursor.identifier(Role.TABLE);
 		this.cursor.skip('*');
 		return name;
 	}
@@ -380,7 +381,7 @@ final class DefinitionParser {
 		List<Identifier> tables = new ArrayList<>();
 		List<String> newNames = new ArrayList<>();
 		do {
-			tables.add(this.cursor.identifier());
+			tables.add(this.cursor.identifier(Role.TABLE));
 			this.cursor.expect("TO");
 			newNames.add(this.cursor.identifier("RENAME TABLE").text());
 		}

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Set;
 
 import io.github.dqlite4j.jdbc.internal.syntax.Expression.Literal;
+import io.github.dqlite4j.jdbc.internal.syntax.NameUse.Role;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import org.jspecify.annotations.Nullable;
 
@@ -212,7 +213,8 @@ final class ExpressionParser {
 			return this.foreign.quantified(left, operator);
 		}
 		if (operator.equals("COLLATE")) {
-			this.cursor.name();
+			Cursor.require(this.cursor.isAtName());
+			this.cursor.identifier(Role.OTHER);
 			return new Expression.Unary(from(left), operator, left);
 		}
 		Expression right = above(precedence);
@@ -305,6 +307,7 @@ final class ExpressionParser {
 			this.cursor.name();
 		}
 		while (this.cursor.skip('.'));
+		this.cursor.note(Role.TABLE);
 		if (this.cursor.skip('(') && !this.cursor.skip(')')) {
 			expressions();
 			this.cursor.expect(')');
@@ -362,6 +365,11 @@ final class ExpressionParser {
 		while (this.cursor.skip('.')) {
 			qualifier = name;
 			name = (this.allowsRows && this.cursor.skip('*')) ? "*" : this.cursor.name();
+		}
+		if (qualifier != null) {
+			// pg_catalog.current_user is a function too
+			boolean called = this.cursor.is(0, '(') || qualifier.equalsIgnoreCase("pg_catalog");
+			this.cursor.note(called ? Role.OTHER : Role.COLUMN);
 		}
 		if (this.cursor.readsForeign() && this.cursor.skip('(')) {
 			Expression call = call(this.cursor.previous().start(), name.toUpperCase(Locale.ROOT));
@@ -426,7 +434,8 @@ final class ExpressionParser {
 		this.cursor.expect("AS");
 		int typeStart = this.cursor.is(0, ')') ? this.cursor.since(start).end() : this.cursor.start();
 		while (!this.cursor.is(0, ')')) {
-			this.cursor.name();
+			Cursor.require(this.cursor.isAtName());
+			this.cursor.identifier(Role.OTHER);
 			if (this.cursor.is(0, '(')) {
 				group();
 			}

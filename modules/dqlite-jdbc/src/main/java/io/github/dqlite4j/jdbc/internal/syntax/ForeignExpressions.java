@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.syntax.NameUse.Role;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import org.jspecify.annotations.Nullable;
@@ -242,6 +243,7 @@ final class ForeignExpressions {
 				this.cursor.take();
 			}
 			SqlToken sequence = this.cursor.take();
+			this.cursor.note(Role.OTHER);
 			return this.cursor.foreign(new ForeignExpression.SequenceValue(this.cursor.since(start),
 					word.equals("NEXT") ? "nextval" : "currval", sequence));
 		}

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.syntax.NameUse.Role;
+
 /**
  * Parses the clauses of INSERT, UPDATE and DELETE that only other databases have.
  */
@@ -93,6 +95,7 @@ final class ForeignWrites {
 			}
 			this.cursor.skip('.');
 			String column = this.cursor.name();
+			this.cursor.note(Role.COLUMN);
 			this.cursor.expect('=');
 			assignments.add(new Statement.Assignment(List.of(column), this.expressions.expression()));
 		}

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.syntax.NameUse.Role;
+
 /**
  * Parses one CREATE INDEX, in the spellings of PostgreSQL, H2, MySQL and SQLite.
  */
@@ -40,11 +42,11 @@ final class IndexParser {
 		this.cursor.expect("INDEX");
 		note(this.cursor.readsForeign() && this.cursor.skip("CONCURRENTLY"));
 		boolean conditional = this.cursor.skip("IF", "NOT", "EXISTS");
-		Identifier name = note(this.cursor.is(0, "ON")) ? null : this.cursor.identifier();
+		Identifier name = note(this.cursor.is(0, "ON")) ? null : this.cursor.identifier(Role.OTHER);
 		method();
 		this.cursor.expect("ON");
 		note(!this.cursor.is(1, '(') && this.cursor.skip("ONLY"));
-		Identifier table = this.cursor.identifier();
+		Identifier table = this.cursor.identifier(Role.TABLE);
 		note(name != null && !name.isQualified() && name.isReserved() || table.isReserved() || table.isQualified());
 		method();
 		Cursor.require(this.cursor.is(0, '('));

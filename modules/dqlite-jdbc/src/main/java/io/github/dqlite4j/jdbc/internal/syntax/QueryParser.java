@@ -8,9 +8,9 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.syntax.NameUse.Role;
 import io.github.dqlite4j.jdbc.internal.syntax.Query.Source;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses queries, and the clauses that writes share with them.
@@ -113,6 +113,7 @@ final class QueryParser {
 			boolean recursive = this.cursor.skip("RECURSIVE");
 			do {
 				String name = this.cursor.name();
+				this.cursor.note(Role.COMMON_TABLE);
 				List<String> columns = this.cursor.names();
 				this.cursor.expect("AS");
 				this.cursor.skip("NOT");
@@ -204,11 +205,15 @@ final class QueryParser {
 		do {
 			int start = this.cursor.start();
 			String table = null;
-			if (this.cursor.is(1, '.') && this.cursor.is(2, '*')) {
+			while (this.cursor.is(1, '.')
+					&& (this.cursor.is(2, '*') || this.cursor.is(3, '.') && this.cursor.is(4, '*'))) {
 				table = this.cursor.name();
 				this.cursor.expect('.');
 			}
 			Expression expression = this.cursor.skip('*') ? null : this.expressions.expression();
+			if (table != null) {
+				this.cursor.note(Role.COLUMN);
+			}
 			String name = (expression != null) ? this.cursor.alias() : table;
 			if (labels && expression != null && name == null) {
 				this.foreign.label(expression);
@@ -301,7 +306,7 @@ final class QueryParser {
 			return this.foreign.unnest(this.expressions.foreign());
 		}
 		String name = this.cursor.name();
-		if (this.cursor.skip('.')) {
+		while (this.cursor.skip('.')) {
 			schema = name;
 			name = this.cursor.name();
 		}

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.syntax.NameUse.Role;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand.Clause;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand.Option;
 import io.github.dqlite4j.jdbc.internal.syntax.SequenceCommand.Verb;
@@ -53,13 +54,13 @@ final class SequenceParser {
 		if (!this.cursor.isAtAnyName()) {
 			throw malformed("The name of the sequence is missing");
 		}
-		return this.cursor.identifier().text();
+		return this.cursor.identifier(Role.OTHER).text();
 	}
 
 	private SequenceCommand.Owner owner() throws SQLException {
 		int start = this.cursor.start();
 		this.cursor.skip("OWNED", "BY");
-		Identifier column = this.cursor.identifier();
+		Identifier column = this.cursor.identifier(Role.COLUMN);
 		if (!column.isQualified() && !column.text().equalsIgnoreCase("NONE")) {
 			throw malformed("OWNED BY needs table.column or NONE, not '" + column.text() + "'");
 		}
@@ -79,7 +80,7 @@ final class SequenceParser {
 		while (!this.cursor.isAtEnd()) {
 			// a dump names the sequence as the driver would
 			if (this.cursor.skip("SEQUENCE", "NAME")) {
-				this.cursor.identifier();
+				this.cursor.identifier(Role.OTHER);
 			}
 			else if (!this.cursor.skip(',')) {
 				clauses.add(clauseOfIdentity(clauses.isEmpty()));

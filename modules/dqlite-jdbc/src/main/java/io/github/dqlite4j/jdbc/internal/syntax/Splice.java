@@ -107,7 +107,7 @@ public final class Splice {
 		text.append(before ? " " : "").append(replacement).append(after ? " " : "");
 	}
 
-	private static boolean mayJoin(char c) {
+	static boolean mayJoin(char c) {
 		return Character.isLetterOrDigit(c) || c > Byte.MAX_VALUE || "_'\"`".indexOf(c) >= 0;
 	}
 

@@ -75,6 +75,22 @@ public final class StatementParser {
 		return parser.cursor.parsed(parser.wholeExpression());
 	}
 
+	/**
+	 * Return the names of the objects in a statement, or {@code null} if it is not read
+	 * in full.
+	 */
+	static @Nullable List<NameUse> names(String sql) {
+		StatementParser parser = new StatementParser(sql, true);
+		try {
+			parser.statement();
+			return parser.cursor.isAtEnd() ? parser.cursor.uses() : null;
+		}
+		catch (NotUnderstoodException | SQLException ex) {
+			// it is refused when it runs
+			return null;
+		}
+	}
+
 	private Expression wholeExpression() throws SQLException {
 		try {
 			Expression expression = this.expressions.expression();

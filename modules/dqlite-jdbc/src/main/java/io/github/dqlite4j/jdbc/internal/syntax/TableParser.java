@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.syntax.NameUse.Role;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition.Item;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition.Option;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +89,7 @@ final class TableParser {
 			}
 		}
 		boolean conditional = this.cursor.skip("IF", "NOT", "EXISTS");
-		return new Definition.Head(this.cursor.identifier(), false, conditional, temporary, ignored);
+		return new Definition.Head(this.cursor.identifier(Role.TABLE), false, conditional, temporary, ignored);
 	}
 
 	/**

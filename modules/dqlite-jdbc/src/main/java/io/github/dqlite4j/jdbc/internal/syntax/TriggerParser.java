@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
+import io.github.dqlite4j.jdbc.internal.syntax.NameUse.Role;
+
 /**
  * Parses CREATE TRIGGER, in the forms of SQLite and of PostgreSQL.
  */
@@ -31,7 +33,7 @@ final class TriggerParser {
 	Definition.Trigger trigger(Definition.Head head) throws SQLException {
 		Definition.Events events = events();
 		this.cursor.expect("ON");
-		Identifier table = this.cursor.identifier();
+		Identifier table = this.cursor.identifier(Role.TABLE);
 		Cursor.Mark action = this.cursor.mark();
 		this.cursor.skipTo(Set.of("EXECUTE", "BEGIN"));
 		boolean calls = this.cursor.isAt("EXECUTE", "FUNCTION") || this.cursor.isAt("EXECUTE", "PROCEDURE");

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
+import io.github.dqlite4j.jdbc.internal.syntax.NameUse.Role;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
 
 /**
@@ -62,6 +63,9 @@ final class TypeParser {
 				array |= brackets;
 				irregular |= !arguments.isEmpty();
 				words.add(this.cursor.take());
+				if (words.size() == 1) {
+					this.cursor.note(Role.OTHER);
+				}
 				if (brackets && this.cursor.previous().text().endsWith("[")) {
 					skipBound();
 				}
@@ -109,6 +113,7 @@ final class TypeParser {
 		Cursor.require(!this.cursor.isText(0));
 		List<SqlToken> words = new ArrayList<>(List.of(this.cursor.token()));
 		this.cursor.name();
+		this.cursor.note(Role.OTHER);
 		if (!takeWords(words, "VARYING")) {
 			takeWords(words, "PRECISION");
 		}

@@ -16,9 +16,11 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
+import io.github.dqlite4j.jdbc.internal.syntax.NameUse;
 import io.github.dqlite4j.jdbc.internal.syntax.Parsed;
 import io.github.dqlite4j.jdbc.internal.syntax.Placeholders;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.SchemaNames;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.WithPart;
@@ -94,7 +96,7 @@ public record DataAccesses(Translator.Catalog catalog, Conditions conditions) {
 			set.add(query);
 		}
 		else {
-			for (SqlStatement.Mention mention : statement.mentions()) {
+			for (NameUse mention : SchemaNames.in(statement)) {
 				set.addWhole(mention.name());
 			}
 		}

@@ -1,4 +1,4 @@
-package io.github.dqlite4j.jdbc.sql;
+package io.github.dqlite4j.jdbc.internal.syntax;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -6,24 +6,22 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Set;
 
-import io.github.dqlite4j.jdbc.sql.SqlStatement.Mention;
+import io.github.dqlite4j.jdbc.internal.syntax.NameUse.Role;
+import io.github.dqlite4j.jdbc.sql.SqlToken;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 
 /**
- * Finds the schemas in the names of a text, and removes them: the engine knows an object
- * by its name alone. A table or alias may have the name of a schema, and goes on
- * qualifying its columns.
+ * Guesses from the words around each name what it names. This is only for statements that
+ * the parser does not read in full, such as GRANT, or a WITH that writes.
  */
-final class SchemaNames {
+final class GuessedNames {
 
 	/**
 	 * The schemas that every PostgreSQL has.
 	 */
 	private static final Set<String> STANDARD = Set.of("public", "pg_catalog");
-
-	private static final Set<String> KEPT = Set.of("main", "temp", "information_schema");
 
 	private static final Set<String> BEFORE_TABLE = Set.of("JOIN", "INTO", "TABLE", "REFERENCES", "EXISTS", "VIEW",
 			"INDEX", "SEQUENCE", "TRIGGER", "TRUNCATE", "ONLY", "IGNORE", "CONCURRENTLY");
@@ -49,7 +47,7 @@ final class SchemaNames {
 	 */
 	private final Set<String> tables = new HashSet<>(Set.of("new", "old"));
 
-	private SchemaNames(List<SqlToken> tokens) {
+	private GuessedNames(List<SqlToken> tokens) {
 		this.tokens = tokens;
 		this.defines = Set.of("CREATE", "ALTER", "DROP", "TRUNCATE", "RENAME").contains(word(0))
 				&& tokens.stream().noneMatch((token) -> token.is("SELECT") || token.is("BEGIN") || token.is("VIRTUAL"));
@@ -72,62 +70,31 @@ final class SchemaNames {
 	}
 
 	/**
-	 * Return a text without its schemas, unless it is {@link SqlParser#VERBATIM
-	 * verbatim}.
+	 * Return all names of a statement in their order, also most of its keywords.
 	 */
-	static String without(String sql) {
-		if (!mayHaveSchemas(sql) || SqlParser.isVerbatim(sql)) {
-			return sql;
-		}
-		StringBuilder text = new StringBuilder(sql.length());
-		int copied = 0;
-		for (SchemaNames statement : statements(sql)) {
-			for (Chain chain : statement.chains) {
-				int object = statement.object(chain);
-				if (object > chain.first() && !KEPT.contains(statement.name(object - 2))) {
-					text.append(sql, copied, statement.tokens.get(chain.first()).start())
-						.append(statement.replacement(chain));
-					copied = statement.tokens.get(object).start();
-				}
-			}
-		}
-		return (copied == 0) ? sql : text.append(sql, copied, sql.length()).toString();
-	}
-
-	static List<Mention> in(SqlStatement statement) {
-		List<Mention> mentions = new ArrayList<>();
-		for (SchemaNames part : statements(Objects.requireNonNullElse(statement.qualified(), statement.sql()))) {
-			for (Chain chain : part.chains) {
-				int object = part.object(chain);
-				mentions.add(new Mention((object > chain.first()) ? part.name(object - 2) : "", part.name(object),
-						chain.table() || chain.first() < object && object < chain.last()));
-			}
-		}
-		return mentions;
-	}
-
-	private static boolean mayHaveSchemas(String sql) {
-		for (int dot = sql.indexOf('.'); dot >= 0 && dot + 1 < sql.length(); dot = sql.indexOf('.', dot + 1)) {
-			if (!Character.isDigit(sql.charAt(dot + 1))) {
-				return true;
-			}
-		}
-		return false;
-	}
-
-	private static List<SchemaNames> statements(String sql) {
+	static List<NameUse> in(String sql) {
 		List<SqlToken> all = SqlTokens.all(sql);
-		List<SchemaNames> statements = new ArrayList<>();
+		List<NameUse> names = new ArrayList<>();
 		int first = 0;
 		for (int i = 0; i <= all.size(); i++) {
 			if (i == all.size() || all.get(i).is(';')) {
-				if (first < i && !all.get(first).is("PRAGMA") && !all.get(first).is("SET")) {
-					statements.add(new SchemaNames(all.subList(first, i)));
-				}
+				GuessedNames part = new GuessedNames(all.subList(first, i));
+				// the first two words are keywords
+				part.chains.stream()
+					.filter((chain) -> chain.last() > 1 || chain.table() || part.isCommonTable(chain.first()))
+					.map(part::use)
+					.forEach(names::add);
 				first = i + 1;
 			}
 		}
-		return statements;
+		return names;
+	}
+
+	private NameUse use(Chain chain) {
+		Role role = (object(chain) < chain.last()) ? Role.COLUMN
+				: isCommonTable(chain.first()) && chain.first() == chain.last() ? Role.COMMON_TABLE
+						: chain.table() ? Role.TABLE : Role.OTHER;
+		return new NameUse(this.tokens.subList(chain.first(), chain.last() + 1), role);
 	}
 
 	/**
@@ -158,25 +125,9 @@ final class SchemaNames {
 						|| is(index - 2, ',') || Set.of("ADD", "COLUMN", "EXISTS").contains(word(index - 2)));
 	}
 
-	private String replacement(Chain chain) {
-		int first = chain.first();
-		boolean touches = first > 0 && this.tokens.get(first - 1).end() == this.tokens.get(first).start()
-				&& this.tokens.get(first - 1).type() != SqlToken.Type.SYMBOL;
-		// a table of WITH may have the same name
-		boolean hidden = chain.table() && this.chains.stream()
-			.anyMatch((other) -> isCommonTable(other.first()) && name(other.first()).equals(name(chain.last())));
-		return (touches ? " " : "") + (hidden ? "main." : "");
-	}
-
 	private boolean isCommonTable(int index) {
 		return !this.defines && (is(index + 1, '(') || word(index + 1).equals("AS")) && (word(index - 1).equals("WITH")
 				|| word(index - 1).equals("RECURSIVE") || is(index - 1, ',') && is(index - 2, ')'));
-	}
-
-	static List<String> commonTables(SqlStatement statement) {
-		return statements(statement.sql()).stream()
-			.flatMap((part) -> part.chains.stream().map(Chain::first).filter(part::isCommonTable).map(part::name))
-			.toList();
 	}
 
 	private void follow(int index) {
