@@ -42,8 +42,8 @@ final class Collations {
 				&& warned.add(collation.name())) {
 			logger.warn(
 					"The collation {} of the column {} has no effect: texts are sorted by code point, so Z comes "
-							+ "before a. Sort by lower({}), or by a column with the bytes of a java.text.CollationKey",
-					collation.name(), column, column);
+							+ "before a. With unicodeOrder=true, all are in one alphabetical order",
+					collation.name(), column);
 		}
 	}
 
@@ -80,6 +80,15 @@ final class Collations {
 			return collation.place().text();
 		}
 		return name.endsWith("_CI") ? IGNORING_CASE : "";
+	}
+
+	/**
+	 * Like {@link #stored}, for a column of texts. {@code COLLATE "C"} becomes
+	 * {@code COLLATE BINARY}. That is SQLite's default, but it exempts the column from
+	 * {@code unicodeOrder}.
+	 */
+	static String ofColumn(Constraint.Collation collation) {
+		return Set.of("C", "POSIX", "ucs_basic").contains(collation.name()) ? "COLLATE BINARY" : stored(collation);
 	}
 
 }

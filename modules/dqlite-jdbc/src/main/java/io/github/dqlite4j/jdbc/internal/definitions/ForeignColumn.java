@@ -246,7 +246,8 @@ final class ForeignColumn {
 		}
 		else if (clause.detail() instanceof Constraint.Collation collation) {
 			Collations.warnOfOrder(this.name, collation);
-			replace(clause.main(), Collations.stored(collation));
+			replace(clause.main(), ArrayType.isWritten(this.type.place().text()) ? Collations.stored(collation)
+					: Collations.ofColumn(collation));
 		}
 		else if (clause.detail() instanceof Constraint.Identity identity) {
 			translateIdentity(identity);

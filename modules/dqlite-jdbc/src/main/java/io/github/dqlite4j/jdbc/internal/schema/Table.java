@@ -341,7 +341,7 @@ public final class Table {
 	 */
 	public boolean isSortedBy(String term, Column column) {
 		String wanted = signature(term);
-		boolean collated = collation(column) != null;
+		boolean collated = collation(column) != null && !"BINARY".equalsIgnoreCase(collation(column));
 		Stream<String> ofKeys = this.definition.keys()
 			.stream()
 			.filter((key) -> !key.columns().isEmpty() && !signature(key.place().text()).contains(" COLLATE "))

@@ -159,7 +159,8 @@ final class PaddedTexts {
 
 	private static boolean isPlainText(Context context, Value value) throws SQLException {
 		return value.is(Kind.TEXT) && value.known() == null && !KeySets.mayBeCollated(value) && value.indexed() == null
-				&& (value.column() == null || context.collation(value.column()).isEmpty());
+				&& (value.column() == null
+						|| Set.of("", " COLLATE BINARY").contains(context.collation(value.column())));
 	}
 
 	/**
