@@ -58,6 +58,7 @@ import org.jspecify.annotations.Nullable;
  * @param replay whether an open transaction continues on the next leader if its
  * statements give the same results there
  * @param replayLocked whether that includes transactions that took an explicit lock
+ * @param unicodeOrder whether texts are sorted by letters, then accents, then case
  */
 public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, Duration connectTimeout,
 		Duration leaderTimeout, Duration readTimeout, Duration busyTimeout, TransactionMode transactionMode,
@@ -65,7 +66,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		boolean rewriteBatchedInserts, boolean groupCommit, @Nullable AllowedNodes allowList,
 		@Nullable DataVersion dataVersion, @Nullable TlsOptions tls, @Nullable String applicationName, boolean strict,
 		boolean verbatim, Duration slowQueryThreshold, boolean abortOnError, boolean legacyKeyLabel, boolean typedKeys,
-		boolean replay, boolean replayLocked) {
+		boolean replay, boolean replayLocked, boolean unicodeOrder) {
 
 	private static final Duration MAX_DURATION = Duration.ofDays(1);
 
@@ -96,6 +97,10 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 			throw new IllegalArgumentException(
 					"strict and verbatim are both true, but verbatim statements are not checked: remove one of them");
 		}
+		if (unicodeOrder && verbatim) {
+			throw new IllegalArgumentException(
+					"unicodeOrder and verbatim are both true, but verbatim statements sort by code point: remove one of them");
+		}
 		if (statementCacheSize < 0) {
 			throw new IllegalArgumentException("statementCacheSize is " + statementCacheSize + ": use 0 or more");
 		}
@@ -121,7 +126,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 		this(nodes, database, connectTimeout, leaderTimeout, readTimeout, busyTimeout, transactionMode,
 				statementCacheSize, maxMessageSize, maxBufferedResult, declaredTypeGuard, rewriteBatchedInserts,
 				groupCommit, allowList, dataVersion, tls, applicationName, strict, verbatim, slowQueryThreshold, false,
-				false, false, true, false);
+				false, false, true, false, false);
 	}
 
 	/**
@@ -539,7 +544,7 @@ public record ConnectionOptions(List<NodeAddress> nodes, DatabaseName database, 
 					(this.tls != null) ? this.tls.build() : null, get(OptionKey.APPLICATION_NAME),
 					get(OptionKey.STRICT), get(OptionKey.VERBATIM), get(OptionKey.SLOW_QUERY_THRESHOLD),
 					get(OptionKey.ABORT_ON_ERROR), get(OptionKey.LEGACY_KEY_LABEL), get(OptionKey.TYPED_KEYS),
-					get(OptionKey.REPLAY), get(OptionKey.REPLAY_LOCKED));
+					get(OptionKey.REPLAY), get(OptionKey.REPLAY_LOCKED), get(OptionKey.UNICODE_ORDER));
 		}
 
 	}

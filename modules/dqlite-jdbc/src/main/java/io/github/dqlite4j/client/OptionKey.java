@@ -89,6 +89,10 @@ public enum OptionKey {
 			"Whether generated keys have the Java classes of their columns, such as UUID: true or false",
 			SettingText::flag, false, ConnectionOptions::typedKeys),
 
+	UNICODE_ORDER("unicodeOrder",
+			"Whether texts are sorted by letters, then accents, then case, instead of by code point: true or false",
+			SettingText::flag, false, ConnectionOptions::unicodeOrder),
+
 	REPLAY("replay",
 			"Whether an open transaction continues on the next leader if its statements give the same "
 					+ "results there: true or false",

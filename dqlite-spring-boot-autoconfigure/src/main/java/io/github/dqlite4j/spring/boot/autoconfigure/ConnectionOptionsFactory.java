@@ -245,6 +245,9 @@ final class ConnectionOptionsFactory {
 		map.from(this.properties::getTypedKeys)
 			.as(String::valueOf)
 			.to((value) -> settings.setProperty("typedKeys", value));
+		map.from(this.properties::getUnicodeOrder)
+			.as(String::valueOf)
+			.to((value) -> settings.setProperty("unicodeOrder", value));
 		map.from(this.properties::getReplay).as(String::valueOf).to((value) -> settings.setProperty("replay", value));
 		map.from(this.properties::getReplayLocked)
 			.as(String::valueOf)

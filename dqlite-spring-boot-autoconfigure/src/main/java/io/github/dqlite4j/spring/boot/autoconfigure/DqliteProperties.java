@@ -118,6 +118,12 @@ public class DqliteProperties {
 	private @Nullable Boolean typedKeys;
 
 	/**
+	 * Whether texts are sorted by letters, then accents, then case, instead of by code
+	 * point. Indexes do not have that order.
+	 */
+	private @Nullable Boolean unicodeOrder;
+
+	/**
 	 * Whether an open transaction continues on the next leader if its statements give the
 	 * same results there.
 	 */
@@ -337,6 +343,14 @@ public class DqliteProperties {
 
 	public void setTypedKeys(@Nullable Boolean typedKeys) {
 		this.typedKeys = typedKeys;
+	}
+
+	public @Nullable Boolean getUnicodeOrder() {
+		return this.unicodeOrder;
+	}
+
+	public void setUnicodeOrder(@Nullable Boolean unicodeOrder) {
+		this.unicodeOrder = unicodeOrder;
 	}
 
 	public @Nullable Boolean getReplay() {

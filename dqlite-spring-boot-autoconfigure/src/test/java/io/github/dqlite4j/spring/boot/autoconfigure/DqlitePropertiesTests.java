@@ -144,6 +144,7 @@ class DqlitePropertiesTests {
 			.containsEntry("abort-on-error", options.abortOnError())
 			.containsEntry("legacy-key-label", options.legacyKeyLabel())
 			.containsEntry("typed-keys", options.typedKeys())
+			.containsEntry("unicode-order", options.unicodeOrder())
 			.containsEntry("replay", options.replay())
 			.containsEntry("replay-locked", options.replayLocked())
 			.containsEntry("verbatim", options.verbatim())

@@ -126,11 +126,15 @@ final class ExpressionAnalyzer {
 		if (expression instanceof Expression.Subquery subquery) {
 			Analysis.OfQuery rows = this.queries.query(subquery.query(), names);
 			SqlType single = (rows.row().fields().size() == 1) ? rows.row().at(0).type() : SqlType.UNKNOWN;
-			return Facts.of(subquery.exists() ? SqlType.of(Kind.BOOLEAN) : single).with(rows.traits());
+			return Facts.of(subquery.exists() ? SqlType.of(Kind.BOOLEAN) : single)
+				.with(rows.traits())
+				.byCodePointIf(rows.row().at(0).byCodePoint());
 		}
 		Facts facts = NodeTypes.of(expression, operands);
 		if (expression instanceof Expression.Unary unary && unary.operator().equals("COLLATE")) {
-			facts = facts.collated(unary.collation()).with(Trait.COLLATE);
+			facts = facts.collated(unary.collation())
+				.with(Trait.COLLATE)
+				.byCodePointIf(Facts.isByCodePoint(unary.collation()));
 		}
 		else if (expression instanceof Expression.Cast
 				|| expression instanceof Expression.Unary unary && unary.operator().equals("+")) {
@@ -139,6 +143,11 @@ final class ExpressionAnalyzer {
 		}
 		for (Facts operand : operands) {
 			facts = facts.over(operand);
+		}
+		List<Facts> sources = (expression instanceof Expression.Case choice)
+				? choice.results().stream().map(this.analysis::of).toList() : operands;
+		for (Facts source : sources) {
+			facts = facts.byCodePointIf(source.byCodePoint());
 		}
 		if (expression instanceof Expression.Call call) {
 			return clauses(call, facts, names);

@@ -15,8 +15,11 @@ import org.jspecify.annotations.Nullable;
  * @param column the stored column, if it is just that
  * @param collation the name from its COLLATE or that of its column, or {@code null}
  * @param traits what it contains
+ * @param byCodePoint whether it has the collation {@code "C"} by the rules of PostgreSQL,
+ * where {@code lower(a)} keeps the collation of the column {@code a}
  */
-public record Facts(Operand operand, Table.@Nullable Column column, @Nullable String collation, Set<Trait> traits) {
+public record Facts(Operand operand, Table.@Nullable Column column, @Nullable String collation, Set<Trait> traits,
+		boolean byCodePoint) {
 
 	static final Facts UNKNOWN = of(SqlType.UNKNOWN);
 
@@ -28,11 +31,12 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 	}
 
 	static Facts of(Operand operand) {
-		return new Facts(operand, null, null, Set.of());
+		return new Facts(operand, null, null, Set.of(), false);
 	}
 
 	static Facts of(Table table, Table.Column column) {
-		return new Facts(Operand.of(column.type()), column, table.collation(column), Set.of());
+		return new Facts(Operand.of(column.type()), column, table.collation(column), Set.of(),
+				isByCodePoint(table.collation(column)));
 	}
 
 	/**
@@ -59,11 +63,23 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 		}
 		Set<Trait> all = EnumSet.copyOf(more);
 		all.addAll(this.traits);
-		return new Facts(this.operand, this.column, this.collation, all);
+		return new Facts(this.operand, this.column, this.collation, all, this.byCodePoint);
 	}
 
 	Facts collated(@Nullable String name) {
-		return new Facts(this.operand, this.column, name, this.traits);
+		return new Facts(this.operand, this.column, name, this.traits, this.byCodePoint);
+	}
+
+	/**
+	 * Return whether a collation sorts by code point.
+	 */
+	public static boolean isByCodePoint(@Nullable String collation) {
+		return "C".equals(collation) || "POSIX".equals(collation) || "BINARY".equalsIgnoreCase(collation);
+	}
+
+	Facts byCodePointIf(boolean condition) {
+		boolean text = type().kind() == SqlType.Kind.TEXT || type().kind() == SqlType.Kind.UNKNOWN;
+		return (condition && text) ? new Facts(this.operand, this.column, this.collation, this.traits, true) : this;
 	}
 
 	/**
@@ -79,7 +95,7 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 	 * already.
 	 */
 	Facts fromOutside() {
-		return new Facts(Operand.of(type()), this.column, this.collation, Set.of());
+		return new Facts(Operand.of(type()), this.column, this.collation, Set.of(), this.byCodePoint);
 	}
 
 	/**

@@ -250,7 +250,8 @@ final class QueryAnalyzer {
 				this.analysis.types().common("A column of UNION or VALUES", column);
 				facts = NodeTypes.common(column).collated(facts.collation());
 			}
-			fields.add(new RowType.Field(field.name(), facts.fromOutside()));
+			boolean byCodePoint = parts.stream().anyMatch((part) -> part.at(index).byCodePoint());
+			fields.add(new RowType.Field(field.name(), facts.byCodePointIf(byCodePoint).fromOutside()));
 		}
 		return new RowType(fields, first.complete(), null);
 	}

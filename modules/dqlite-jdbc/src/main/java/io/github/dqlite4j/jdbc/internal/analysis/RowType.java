@@ -50,7 +50,10 @@ public record RowType(List<Field> fields, boolean complete, @Nullable Table tabl
 		return -1;
 	}
 
-	Facts at(int index) {
+	/**
+	 * Return what is known of the column at a position from 0.
+	 */
+	public Facts at(int index) {
 		return (this.complete && index < this.fields.size()) ? this.fields.get(index).facts : Facts.UNKNOWN;
 	}
 

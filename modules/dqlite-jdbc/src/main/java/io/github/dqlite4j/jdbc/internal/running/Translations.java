@@ -245,7 +245,8 @@ final class Translations {
 		this.tables.check(deadline);
 		boolean strict = this.sessions.cluster().options().strict();
 		Translator translator = new Translator(new Reading(this.tables, deadline),
-				Target.ofStatements(this.sessions.hasFunctions(), strict ? Strictness.STRICT : Strictness.EXACT));
+				Target.ofStatements(this.sessions.hasFunctions(), strict ? Strictness.STRICT : Strictness.EXACT)
+					.withUnicodeOrder(this.sessions.cluster().options().unicodeOrder()));
 		Translation translation = translator.translate(statement, new Object[0], null);
 		Doubt doubt = translation.doubt();
 		if (doubt != null && strict) {
@@ -279,8 +280,8 @@ final class Translations {
 
 	private Translator translator(Translator.Catalog catalog) {
 		ConnectionOptions options = this.sessions.cluster().options();
-		return new Translator(catalog, Target.ofStatements(this.functions, Strictness.of(options.strict())),
-				options.declaredTypeGuard());
+		return new Translator(catalog, Target.ofStatements(this.functions, Strictness.of(options.strict()))
+			.withUnicodeOrder(options.unicodeOrder()), options.declaredTypeGuard());
 	}
 
 	private Translated translate(SqlStatement statement, @Nullable Object[] arguments, List<Translated> earlier,

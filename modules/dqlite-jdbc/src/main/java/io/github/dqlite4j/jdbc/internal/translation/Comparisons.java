@@ -198,7 +198,11 @@ final class Comparisons {
 	 * @param last whether no further term decides between equal values, which doubles may
 	 * tell apart
 	 */
-	static String order(Context context, Value value, boolean last) throws SQLException {
+	static String order(Context context, Expression term, Value value, boolean last) throws SQLException {
+		String collation = context.textOrder().ofTerm(term, value);
+		if (!collation.isEmpty()) {
+			return context.textOrder().apply(collation, group(context, value));
+		}
 		if (value.is(Kind.ARRAY)) {
 			return ArrayValues.sortKey(value);
 		}

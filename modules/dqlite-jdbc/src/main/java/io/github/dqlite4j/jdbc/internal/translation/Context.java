@@ -68,6 +68,8 @@ final class Context {
 
 	private final SequenceCalls sequences;
 
+	private final TextOrder textOrder = new TextOrder(this);
+
 	private final Environment environment;
 
 	private final Analysis analysis;
@@ -147,6 +149,10 @@ final class Context {
 
 	FalseFriends falseFriends() {
 		return new FalseFriends(this);
+	}
+
+	TextOrder textOrder() {
+		return this.textOrder;
 	}
 
 	SequenceCalls sequences() {

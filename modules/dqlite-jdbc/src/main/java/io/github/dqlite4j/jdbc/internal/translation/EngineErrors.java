@@ -56,6 +56,7 @@ public final class EngineErrors {
 					no such function: pg_advisory => a lock ends with its transaction: run SELECT pg_advisory_xact_lock(key) in one, or use @LeaderOnly
 					no such function: set_config => select it alone, with literals or parameters, or write SET
 					no such function: (int[248]|float[48]|text|bool|numeric|timestamptz|interval|to_number)\\b => write a cast: value::type
+					no such function: dqlite_(regexp_|md5|sha256) => the leader runs an earlier release, which lacks this function: upgrade all nodes
 					no such (function|table: regexp_) => use one of docs/functions.md, or calculate in the application
 					wrong number of arguments => the function has other forms than in PostgreSQL: see docs/functions.md
 					no such table: (pg_|information_schema\\.) => ask DatabaseMetaData, sqlite_schema or pragma_table_info('name') about the schema
@@ -72,7 +73,8 @@ public final class EngineErrors {
 					argument of ntile|second argument to nth_value => give a number above zero, which is not NULL
 					bad JSON path => a key can't be empty or begin with $: write a path such as '$."key"'
 					json_object\\(\\) labels => cast the keys to text
-					no such collation sequence => texts are sorted by code point: remove COLLATE, or use COLLATE NOCASE
+					no such collation sequence: dqlite_unicode => unicodeOrder needs the bundled engine of this release on the leader: upgrade all nodes, or remove that option
+					no such collation sequence => texts are sorted by code point, or alphabetically with unicodeOrder=true: remove COLLATE
 					(table|index|view) \\S+ already exists|duplicate column name => names are equal in any case, also in double quotes: choose another one, or drop the old one first
 					generated columns cannot be part of the PRIMARY KEY => declare the key as UNIQUE, and its columns as NOT NULL
 					cannot modify \\S+ because it is a view => change its table, or create a trigger with INSTEAD OF

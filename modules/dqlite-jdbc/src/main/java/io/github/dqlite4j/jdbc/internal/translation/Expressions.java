@@ -87,12 +87,13 @@ final class Expressions {
 			first = binary.left();
 		}
 		int levels = levels(first);
+		int collations = this.context.textOrder().mark();
 		int mark = this.operands.mark();
 		this.context.descend(levels);
 		Value value = checked(first, mark,
 				(first instanceof Expression.Binary comparison)
 						? Value.of(new Predicates(this.context, this.scope, this).compare(comparison), Kind.BOOLEAN)
-						: other(first));
+						: this.context.textOrder().confined(collations, first, other(first)));
 		this.context.ascend(levels);
 		for (Expression.Binary binary : chain) {
 			value = checked(binary, mark, binary(binary, value));
@@ -171,7 +172,7 @@ final class Expressions {
 			Value value = of(term);
 			this.context.falseFriends().ordered(term, value);
 			text.put(term, Comparisons.noPosition(term, value,
-					Comparisons.order(this.context, value, term == order.get(order.size() - 1))));
+					Comparisons.order(this.context, term, value, term == order.get(order.size() - 1))));
 			NullOrder.put(this.context, text, term, value);
 		}
 	}
@@ -183,10 +184,10 @@ final class Expressions {
 		for (Expression term : window.order()) {
 			Value value = of(term);
 			this.context.falseFriends().ordered(term, value);
-			text.put(term,
-					window.hasRangeOffset() ? DecimalSql.number(this.context, value)
-							: (EnumOrder.forSorting(value) != null) ? Comparisons.order(this.context, value, false)
-									: Comparisons.group(this.context, value));
+			text.put(term, window.hasRangeOffset() ? DecimalSql.number(this.context, value)
+					: (EnumOrder.forSorting(value) != null || !this.context.textOrder().ofTerm(term, value).isEmpty())
+							? Comparisons.order(this.context, term, value, false)
+							: Comparisons.group(this.context, value));
 			NullOrder.put(this.context, text, term, value);
 		}
 	}
@@ -421,6 +422,7 @@ final class Expressions {
 			return this.context.foreign(ofArrays);
 		}
 		this.context.falseFriends().inCall(call, arguments);
+		arguments = this.context.textOrder().arguments(call, arguments);
 		ForeignCalls calls = new ForeignCalls(this.context, call, arguments, text);
 		Value foreign = calls.translate();
 		if (foreign != null && search != null && call.name().equals("STARTS_WITH")) {

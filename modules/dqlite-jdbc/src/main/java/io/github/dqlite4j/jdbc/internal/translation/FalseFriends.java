@@ -200,7 +200,8 @@ final class FalseFriends {
 	void ordered(Expression term, Value value) {
 		Table.Column column = value.column();
 		if (this.context.isStrictStatement() && value.is(Kind.TEXT) && value.known() == null
-				&& EnumOrder.forSorting(value) == null && !(term.bare() instanceof Expression.Unary)) {
+				&& EnumOrder.forSorting(value) == null && !(term.bare() instanceof Expression.Unary)
+				&& !this.context.target().unicodeOrder() && !this.context.analysis().of(term).byCodePoint()) {
 			Difference.TEXT_ORDER.appliesTo((column != null) ? column.fullName() : "A calculated text");
 		}
 		if (column != null) {

@@ -397,8 +397,8 @@ final class ForeignCalls {
 		}
 		boolean sorts = this.call.order().isEmpty() && this.context.hasFunctions()
 				&& !this.arguments.get(0).is(Kind.JSON);
-		return "DISTINCT " + item + (sorts ? " ORDER BY "
-				+ Comparisons.order(this.context, this.arguments.get(0).indexedAs(null), true) + " NULLS LAST" : "");
+		return "DISTINCT " + item + (sorts ? " ORDER BY " + Comparisons.order(this.context,
+				this.call.arguments().get(0), this.arguments.get(0).indexedAs(null), true) + " NULLS LAST" : "");
 	}
 
 	private Value jsonList() throws SQLException {

@@ -100,9 +100,15 @@ final class Predicates {
 			throws SQLException {
 		int width = items(operands.get(0)).size();
 		List<Value> firsts = List.of();
+		TextOrder order = this.context.textOrder();
 		if (operands.stream().anyMatch((operand) -> items(operand).size() != width)) {
 			for (Expression operand : operands) {
-				this.expressions.put(text, operand);
+				if (orders && items(operand).size() > 1) {
+					putBesideQuery(text, items(operand));
+				}
+				else {
+					this.expressions.put(text, operand);
+				}
 			}
 			return firsts;
 		}
@@ -116,6 +122,7 @@ final class Predicates {
 				text.put(column, infinite);
 				continue;
 			}
+			int mark = order.mark();
 			List<Value> values = this.expressions.orArrays(column);
 			if (ArrayValues.occurIn(values)) {
 				boolean asStored = !orders && column.stream().anyMatch(ArrayValues::isAsStored)
@@ -124,8 +131,9 @@ final class Predicates {
 						: new ArrayCalls(this.context).forms(values, orders));
 				continue;
 			}
+			String collation = orders ? order.collation(column, values) : order.ofEquality(mark, column);
 			if (width > 1 && PaddedTexts.stayAsStored(this.context, values)) {
-				text.put(column, values.stream().map(Value::sql).toList());
+				text.put(column, values.stream().map((value) -> order.apply(collation, value.sql())).toList());
 				continue;
 			}
 			UntypedOperands.typeAsTimes(this.context, values);
@@ -135,10 +143,27 @@ final class Predicates {
 				values.set(0, this.expressions.fraction(column.get(0), values.get(0)));
 			}
 			List<String> forms = Comparisons.forms(this.context, values, orders);
+			if (!collation.isEmpty()) {
+				// a condition for an index would be in the order of code points
+				text.put(column, forms.stream().map((form) -> order.apply(collation, form)).toList());
+				continue;
+			}
 			text.put(column, orders ? forms : EqualSpellings.forms(this.context, values, forms, listed && width == 1));
 			firsts = (i == 0) ? values : firsts;
 		}
 		return firsts;
+	}
+
+	/**
+	 * Translate the fields of {@code (name, id) > (SELECT …)}.
+	 */
+	private void putBesideQuery(Splice text, List<Expression> fields) throws SQLException {
+		TextOrder order = this.context.textOrder();
+		for (Expression field : fields) {
+			Value value = this.expressions.of(field);
+			text.put(field, order.apply(order.collation(List.of(field), List.of(value)),
+					DecimalSql.number(this.context, value)));
+		}
 	}
 
 	private String inList(Expression.In in) throws SQLException {
@@ -160,9 +185,12 @@ final class Predicates {
 		List<Value> given = this.expressions.of(items);
 		// both sides must choose the same form, so neither has more than its type
 		List<Value> values = given.stream().map(Predicates::typeOnly).toList();
+		TextOrder order = this.context.textOrder();
+		int mark = order.mark();
 		Rows rows = Rows.of(this.context, query, this.scope);
 		for (int i = 0; i < items.size(); i++) {
-			text.put(items.get(i), pair(values.get(i), rows.relation().at(i)).get(0));
+			text.put(items.get(i), order.apply(order.ofEquality(mark, List.of(items.get(i))),
+					pair(values.get(i), rows.relation().at(i)).get(0)));
 		}
 		String sql = rows
 			.write((index, value) -> (index < 0 || index >= values.size()) ? DecimalSql.number(this.context, value)

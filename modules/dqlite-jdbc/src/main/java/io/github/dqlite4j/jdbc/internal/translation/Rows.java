@@ -165,8 +165,10 @@ final class Rows {
 			Value value = (item != null) ? item : expressions.of(term);
 			this.context.falseFriends().ordered(select.meant(term), value);
 			boolean last = term == this.query.order().get(this.query.order().size() - 1);
-			this.text.put(term, roughly(term, value)
-					+ key(term, value, item != null, Comparisons.order(this.context, value, last)));
+			String collation = this.context.textOrder().ofTerm(term, value);
+			this.text.put(term, (item != null && !collation.isEmpty())
+					? this.context.textOrder().apply(collation, term.place().text()) : roughly(term, value)
+							+ key(term, value, item != null, Comparisons.order(this.context, term, value, last)));
 			if (term == this.query.order().get(0) && select.distinct() && results.isComplete()
 					&& results.values().stream().allMatch((each) -> each.column() != null)) {
 				FirstTimes.put(this.context, this.text, this.query, scope, value);
@@ -232,7 +234,7 @@ final class Rows {
 		List<String> terms = new ArrayList<>();
 		for (Expression term : this.query.order()) {
 			Value value = expressions.of(select.meant(term));
-			terms.add(Comparisons.order(this.context, value, false) + Query.direction(term)
+			terms.add(Comparisons.order(this.context, select.meant(term), value, false) + Query.direction(term)
 					+ NullOrder.words(this.context, term, value));
 		}
 		return terms.isEmpty() ? "" : "ORDER BY " + String.join(", ", terms);
@@ -364,23 +366,39 @@ final class Rows {
 	 * A term of a compound query must match a result column, whose text may have changed.
 	 */
 	private void orderByPosition() {
-		List<Query.Item> items = (this.query.parts().get(0) instanceof Query.Select first) ? first.items() : List.of();
-		if (items.stream().anyMatch((item) -> item.expression() == null)) {
-			return;
-		}
+		TextOrder order = this.context.textOrder();
 		for (Expression term : this.query.order()) {
-			boolean isName = term instanceof Expression.Name name && name.qualifier() == null
-					&& this.relation.find(name.name()) != null;
-			for (int i = 0; !isName && Query.position(term) < 0 && i < items.size(); i++) {
-				if (Objects.requireNonNull(items.get(i).expression())
-					.place()
-					.text()
-					.equalsIgnoreCase(term.place().text())) {
-					this.text.put(term, Integer.toString(i + 1));
-					break;
+			int named = Query.position(term);
+			for (int i = 0; named < 0 && i < this.relation.columns().size(); i++) {
+				if (term instanceof Expression.Name name && name.qualifier() == null
+						&& name.name().equalsIgnoreCase(this.relation.columns().get(i).name())) {
+					named = i;
 				}
 			}
+			int index = (named >= 0) ? named : repeatedItem(term);
+			String key = order.apply(order.ofCompound(this.query, this.relation, term, index),
+					(index == named) ? term.place().text() : Integer.toString(index + 1));
+			if (!key.equals(term.place().text())) {
+				this.text.put(term, key);
+			}
 		}
+	}
+
+	/**
+	 * Return the position of the result column that is written like a term, or -1.
+	 */
+	private int repeatedItem(Expression term) {
+		List<Query.Item> items = (this.query.parts().get(0) instanceof Query.Select first) ? first.items() : List.of();
+		boolean listed = items.stream().allMatch((item) -> item.expression() != null);
+		for (int i = 0; listed && i < items.size(); i++) {
+			if (Objects.requireNonNull(items.get(i).expression())
+				.place()
+				.text()
+				.equalsIgnoreCase(term.place().text())) {
+				return i;
+			}
+		}
+		return -1;
 	}
 
 	/**

@@ -10,8 +10,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param use where the SQL runs
  * @param strictness how closely the connection follows PostgreSQL
+ * @param unicodeOrder whether the {@link TextOrder} applies; never for a part of the
+ * schema
  */
-public record Target(Use use, Strictness strictness) {
+public record Target(Use use, Strictness strictness, boolean unicodeOrder) {
+
+	/**
+	 * Create a target that sorts texts by code point.
+	 */
+	public Target(Use use, Strictness strictness) {
+		this(use, strictness, false);
+	}
 
 	/**
 	 * Return the target of a connection's statements.
@@ -19,6 +28,13 @@ public record Target(Use use, Strictness strictness) {
 	 */
 	public static Target ofStatements(boolean bundledEngine, Strictness strictness) {
 		return new Target(bundledEngine ? Use.STATEMENT : Use.OTHER_ENGINE, strictness);
+	}
+
+	/**
+	 * Return this target with a value of the option {@code unicodeOrder}.
+	 */
+	public Target withUnicodeOrder(boolean option) {
+		return new Target(this.use, this.strictness, option);
 	}
 
 	boolean hasFunctions() {

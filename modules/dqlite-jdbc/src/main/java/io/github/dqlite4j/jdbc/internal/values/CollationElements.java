@@ -47,7 +47,7 @@ public final class CollationElements {
 
 	private static final String GREEK = "αβγδεϝϛζηθικλμνξοπϟϙρστυφχψωϡ";
 
-	private static final String CYRILLIC = "аәӕбвгғҕӷдђҙеєжҗзѕӡийіјкқӄҡҟҝԛлљмнңӈҥњоөпԥҧрсҫтҭћуүұфхҳһцҵчҷӌҹҽҿџшщъыьѣэюяѫѳѵҩԝӏ";
+	private static final String CYRILLIC = "аәӕбвгғҕӷдђҙеєжҗзѕӡиійјкқӄҡҟҝԛлљмнңӈҥњоөпԥҧрсҫтҭћуүұфхҳһцҵчҷӌҹҽҿџшщъыьѣэюяѫѳѵҩԝӏ";
 
 	/**
 	 * The position of a character is its rank. Rank 0 is not used, and each further NUL

@@ -14,7 +14,7 @@ public enum Difference {
 
 	TEXT_ORDER(
 			"Texts are sorted by code point, as with PostgreSQL's locale C: Z comes before a, and letters with accents come last. "
-					+ "For the order of a language, sort by a column with the bytes of a java.text.CollationKey"),
+					+ "For an alphabetical order outside of triggers, set unicodeOrder=true (spring.datasource.dqlite.unicode-order)"),
 
 	UNGROUPED("This column is neither in GROUP BY nor in an aggregate, so it has the value of any row of its group. "
 			+ "PostgreSQL refuses that. Add it to GROUP BY, or use an aggregate such as min"),
