@@ -22,6 +22,7 @@ class OptionsTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			r2dbc:dqlite://a/app                                   | //a:9001/app
 			r2dbc:dqlite://a:1,b,c:3/app?strict=true               | //a:1,b:9001,c:3/app?strict=true
+			r2dbc:dqlite://a:1/app?unicodeOrder=true               | //a:1/app?unicodeOrder=true
 			r2dbc:dqlite://[::1]:7/app                             | //[::1]:7/app
 			r2dbc:dqlite://%5B::1%5D:7,%5B::2%5D/app               | //[::1]:7,[::2]:9001/app
 			r2dbc:dqlite://user:secret@db_1:7/app                  | //db_1:7/app

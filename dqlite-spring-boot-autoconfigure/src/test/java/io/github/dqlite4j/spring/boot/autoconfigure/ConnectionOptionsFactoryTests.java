@@ -184,6 +184,7 @@ class ConnectionOptionsFactoryTests {
 		this.properties.setStatementCacheSize(7);
 		this.properties.setDeclaredTypeGuard(false);
 		this.properties.setStrict(true);
+		this.properties.setUnicodeOrder(true);
 		this.properties.setAllowedNodes(List.of("10.0.0.2", "db1"));
 		this.properties.setRewriteBatchedInserts(false);
 		this.properties.setGroupCommit(false);
@@ -202,6 +203,7 @@ class ConnectionOptionsFactoryTests {
 			.set(OptionKey.STATEMENT_CACHE_SIZE, "7")
 			.set(OptionKey.DECLARED_TYPE_GUARD, "false")
 			.set(OptionKey.STRICT, "true")
+			.set(OptionKey.UNICODE_ORDER, "true")
 			.set(OptionKey.ALLOWED_NODES, "10.0.0.2,db1")
 			.set(OptionKey.REWRITE_BATCHED_INSERTS, "false")
 			.set(OptionKey.GROUP_COMMIT, "false")

@@ -2,6 +2,7 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.math.BigDecimal;
 import java.sql.SQLException;
+import java.sql.SQLSyntaxErrorException;
 import java.util.Arrays;
 import java.util.List;
 
@@ -90,6 +91,18 @@ class TranslatorTests {
 				.withMessageContaining(SqlParser.VERBATIM)
 				.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("54001"));
 		}
+	}
+
+	@Test
+	void engineWithoutTheCollationFailsInsteadOfGivingAnotherOrder() throws SQLException {
+		SqlStatement statement = SqlParser.parse("select 'a' < 'B'").get(0);
+		Target target = Target.ofStatements(false, Target.Strictness.LENIENT).withUnicodeOrder(true);
+		assertThat(new Translator((schema, name) -> null, target).translate(statement, new Object[0], null)
+			.statement()
+			.sql()).contains("COLLATE dqlite_unicode");
+		SQLException failure = new SQLSyntaxErrorException("no such collation sequence: dqlite_unicode (257)", "42000",
+				257);
+		assertThat(EngineErrors.explain(failure, statement).getMessage()).contains("unicodeOrder", "upgrade all nodes");
 	}
 
 	private static Translation translate(String sql, Object... values) throws SQLException {
