@@ -1,5 +1,7 @@
 package io.github.dqlite4j.oracle;
 
+import java.util.List;
+
 /**
  * The cases that use no index, although the statement as written or PostgreSQL does. They
  * are listed in docs/differences.md too.
@@ -59,8 +61,9 @@ enum IndexGap {
 	/**
 	 * Return the reason for a case, or {@code null} if it must use its index.
 	 * @param asWritten whether the statement as written does
+	 * @param texts the names of the decimals that are stored as texts
 	 */
-	static IndexGap of(IndexCase each, boolean asWritten) {
+	static IndexGap of(IndexCase each, boolean asWritten, List<String> texts) {
 		String key = each.key().sql();
 		String query = each.query().sql().replace(key, "KEY");
 		boolean search = each.condition() != null && !has(query, "in \\(select|is (not )?null");
@@ -69,15 +72,16 @@ enum IndexGap {
 			return PLANNER;
 		}
 		if (!each.isColumn()) {
-			return ofExpression(each.key(), search);
+			return ofExpression(each.key(), search, texts);
 		}
-		if (each.released() && key.equals("a.total") && (!search || has(query, "[<>]|between|where .*[ao]\\.(?!id)"))) {
+		if (each.released() && texts.stream().anyMatch(key::endsWith)
+				&& (!search || has(query, "[<>]|between|where .*[ao]\\.(?!id)"))) {
 			return RELEASED_DECIMAL;
 		}
 		return (each.key().type() == Type.JSON) ? WHOLE_DOCUMENT : null;
 	}
 
-	private static IndexGap ofExpression(Node key, boolean search) {
+	private static IndexGap ofExpression(Node key, boolean search, List<String> texts) {
 		String sql = key.sql();
 		boolean decimal = key.all().anyMatch((part) -> part.type() == Type.DECIMAL);
 		if (key.type() == Type.BOOLEAN || has(sql, "^(case|nullif)")) {
@@ -90,7 +94,7 @@ enum IndexGap {
 		if (has(sql, "mod\\(") || decimal && has(sql, " [/%] |round\\(.*, -")) {
 			return DIVISION;
 		}
-		if (sql.contains("total") && has(sql, ". [-+] |coalesce")) {
+		if (texts.stream().anyMatch(sql::contains) && has(sql, ". [-+] |coalesce")) {
 			return LONG_OPERAND;
 		}
 		if (has(sql, "due [-+]| as time")) {

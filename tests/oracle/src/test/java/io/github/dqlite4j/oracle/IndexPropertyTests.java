@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 
+import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -114,7 +115,7 @@ class IndexPropertyTests {
 		}
 		else {
 			boolean asWritten = usesIndex(each, ours, VERBATIM + each.index(), VERBATIM);
-			IndexGap gap = IndexGap.of(each, asWritten);
+			IndexGap gap = IndexGap.of(each, asWritten, decimalTexts(scenario));
 			if (!asWritten && (oracle == null || !usesIndex(each, oracle, each.index(), ""))) {
 				count("used by nobody");
 			}
@@ -126,6 +127,17 @@ class IndexPropertyTests {
 						+ scenario.name());
 			}
 		}
+	}
+
+	private static List<String> decimalTexts(Scenario scenario) {
+		return scenario.tables()
+			.get(0)
+			.columns()
+			.stream()
+			.filter((column) -> column.name().equals("total")
+					|| scenario.strict() && WideDecimals.isNarrow(column.declaration()))
+			.map(Column::name)
+			.toList();
 	}
 
 	private static boolean sortsSpellings(IndexCase each) {
