@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * The stored values that PostgreSQL takes for equal to a parameter or literal. A
  * {@code REAL} is stored as a double, so the {@code float} 1.7 equals all that round to
  * it. In a {@code CHAR(n)}, a text equals itself with any blanks.
+ * <p>
+ * For a {@code CHAR(3)}, {@code code < 'AB'} becomes
+ * {@code code < iif(code BETWEEN … AND …, code, 'AB')}.
  *
  * @param first the SQL of the least one
  * @param last that of the greatest one

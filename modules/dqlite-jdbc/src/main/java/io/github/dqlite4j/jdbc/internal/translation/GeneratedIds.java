@@ -27,6 +27,8 @@ import org.slf4j.LoggerFactory;
  * {@code INTEGER PRIMARY KEY AUTOINCREMENT} if the column is the only one of the primary
  * key. The engine can't generate ids for other columns: they get a sequence before the
  * statement comes here, or it is rejected.
+ * <p>
+ * {@code id serial PRIMARY KEY} becomes {@code id INTEGER PRIMARY KEY AUTOINCREMENT}.
  */
 public final class GeneratedIds {
 

@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
  * its table {@linkplain SpellingUses tells spellings apart}. A key gets the spelling that
  * its parent or its twin already has. A CHECK or a trigger may need the spelling of the
  * statement.
+ * <p>
+ * For a unique boolean, the value {@code 'true'} becomes
+ * {@code coalesce(…, (SELECT dqlite_key0 FROM … WHERE dqlite_key0 IN ('true', 't', …)), 1)},
+ * so it collides with a stored {@code 't'}.
  */
 final class KeptSpellings {
 

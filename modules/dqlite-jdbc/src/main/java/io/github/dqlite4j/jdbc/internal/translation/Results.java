@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The result columns of a SELECT, a row of VALUES or RETURNING.
+ * <p>
+ * A rewritten column keeps its label: {@code SELECT lower(name)} becomes
+ * {@code SELECT dqlite_lower(name) AS `lower(name)`}.
  */
 final class Results {
 

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * {@code CREATE TABLE … AS} has made. Numbers give the same answer as integers, decimals
  * or doubles, but for the last digits and for {@code 10 / 4}. So a strict connection
  * warns of the first, and lets the node refuse the second and all other values.
+ * <p>
+ * In {@code x / 4}, the operand becomes
+ * {@code iif(typeof(x) IN ('integer', 'real', 'null'), x, dqlite_fail(…))}.
  */
 final class UntypedOperands {
 
