@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -38,6 +39,15 @@ class PostgreSqlChangeLogTests {
 		this.database.apply("- createTable: {tableName: t, columns: [column: {name: c, type: '" + type + "'}]}");
 		this.database.execute("insert into t values ('" + stored + "')");
 		assertThat(this.database.query("select count(*) from t where c = '" + equal + "'")).containsExactly("1");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "decimal(21,2)", "numeric", "numeric(38,2)", "number(38,2)", "currency",
+			"java.sql.Types.NUMERIC" })
+	void aDecimalKeepsAllDigits(String type) throws Exception {
+		this.database.apply("- createTable: {tableName: t, columns: [column: {name: c, type: '" + type + "'}]}");
+		this.database.execute("insert into t values (1234567890123456789.10), (9)");
+		assertThat(this.database.query("select max(c) from t")).containsExactly("1234567890123456789.10");
 	}
 
 	@Test

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.versions;
 
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,21 @@ class WideDecimalMergeTests {
 			.hasMessageContaining("u = '5.00'");
 		run(main, "UPDATE p SET u = 6", "CALL dolt_commit('-Am', 'apart')", "CALL dolt_merge('other')");
 		assertThat(query(main, "SELECT u FROM p JOIN c USING (k)")).containsExactly("5.0");
+	}
+
+	@Test
+	void aStrictMergeRepeatsANarrowConversionAsItWas() throws SQLException {
+		Connection lenient = node.connect("?versions=true");
+		run(lenient, "CREATE TABLE t (id BIGINT PRIMARY KEY, a TEXT)", "CALL dolt_commit('-Am', 'text')",
+				"CALL dolt_checkout('-b', 'narrow')", "ALTER TABLE t ALTER a TYPE NUMERIC(38,2)",
+				"CALL dolt_commit('-Am', 'convert')", "CALL dolt_checkout('main')",
+				"INSERT INTO t VALUES (1, '12345678901234567890.12')", "CALL dolt_commit('-Am', 'long')");
+		try (Connection strict = DriverManager
+			.getConnection(lenient.getMetaData().getURL().split("\\?")[0] + "?strict=true&versions=true")) {
+			assertThatThrownBy(() -> run(strict, "CALL dolt_merge('narrow')")).hasMessageContaining("15 digits");
+			run(strict, "UPDATE t SET a = '1.499'", "CALL dolt_commit('-Am', 'short')", "CALL dolt_merge('narrow')");
+			assertThat(query(strict, "/* verbatim */ SELECT quote(a) FROM t")).containsExactly("1.5");
+		}
 	}
 
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Random;
 
 import io.github.dqlite4j.client.internal.EventTable;
+import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.testing.Sql;
 import io.github.dqlite4j.tool.cli.ExitStatus;
 import io.github.dqlite4j.tool.testing.Content;
@@ -131,6 +132,15 @@ class RestoreTests {
 				"INSERT INTO v VALUES ('', 'text', NULL), (x'', x'00ff', 'true')",
 				"INSERT INTO v VALUES (CAST(x'610062' AS TEXT), CAST(x'ff41' AS TEXT), CAST(x'eda080' AS TEXT))",
 				"INSERT INTO v VALUES ('🐘', 0.1 + 0.2, -0.0), (zeroblob(3000000), '1.0', 2.0)");
+		assertRoundTrip(test, file);
+	}
+
+	@Test
+	void restoresNarrowAndWideDecimalsAsTheyAre(TestInfo test) throws SQLException {
+		Path file = this.directory.resolve("decimals.db");
+		Content.create(file, "CREATE TABLE d (narrow NUMERIC, wide Decimal_Text UNIQUE)",
+				"CREATE UNIQUE INDEX dqlite_sort_1 ON d (" + SortKeys.ofDecimal("wide") + ")",
+				"INSERT INTO d VALUES (1.5, '12345678901234567890.10')");
 		assertRoundTrip(test, file);
 	}
 

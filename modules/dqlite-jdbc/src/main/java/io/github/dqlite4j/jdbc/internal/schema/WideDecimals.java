@@ -28,7 +28,11 @@ public final class WideDecimals {
 	/** The name of the CHECK of a {@linkplain SqlType.Width#TRIMMED trimmed} column. */
 	private static final String TRIM_CHECK = "no trailing zeros in a decimal key";
 
-	private static final Set<String> NAMES = Set.of("NUMERIC", "DECIMAL", "DEC");
+	/** Liquibase writes {@code NUMBER} for a {@code numeric}. */
+	private static final Set<String> NAMES = Set.of("NUMERIC", "DECIMAL", "DEC", "NUMBER");
+
+	/** A spelling that no script for PostgreSQL has. */
+	private static final String NOT_WIDENED = "`NUMBER`";
 
 	private static final int LONG_DIGITS = 18;
 
@@ -40,7 +44,7 @@ public final class WideDecimals {
 	 */
 	public static boolean isNarrow(String declared) {
 		SqlType type = SqlType.declared(declared);
-		if (type.kind() != SqlType.Kind.DECIMAL) {
+		if (type.kind() != SqlType.Kind.DECIMAL || declared.startsWith(NOT_WIDENED)) {
 			return false;
 		}
 		TypeName name = TypeName.parse(declared);
@@ -57,10 +61,9 @@ public final class WideDecimals {
 
 	/**
 	 * Return a type for DDL that repeats a stored column, and must not widen it.
-	 * {@code NUMBER} is a synonym that PostgreSQL lacks.
 	 */
 	public static String notWidened(String declared) {
-		return renamed(declared, "NUMBER");
+		return renamed(declared, NOT_WIDENED);
 	}
 
 	private static String renamed(String declared, String name) {
