@@ -112,6 +112,13 @@ public final class Analysis {
 		return this.types;
 	}
 
+	/**
+	 * Return whether a table stands for its row anywhere, as in {@code count(t.*)}.
+	 */
+	public boolean hasWholeRow() {
+		return this.bindings.containsValue(Binding.Unresolved.WHOLE_ROW);
+	}
+
 	Environment environment() {
 		return this.environment;
 	}

@@ -23,6 +23,10 @@ public record FromItem(String name, RowType row, Query.@Nullable Source source, 
 		return this.source != null && SetReturningCalls.isRespelled(this.source);
 	}
 
+	boolean isLateralQuery() {
+		return this.source != null && SetReturningCalls.calls(this.source, SetReturningCalls.LATERAL);
+	}
+
 	FromItem asNullable() {
 		return new FromItem(this.name, this.row, this.source, true);
 	}

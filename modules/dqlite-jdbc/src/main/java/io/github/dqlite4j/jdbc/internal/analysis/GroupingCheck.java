@@ -69,6 +69,10 @@ final class GroupingCheck {
 					&& this.names.tables().contains(column)) {
 				check(column);
 			}
+			else if (node instanceof Expression.Name name
+					&& this.analysis.binding(node) == Binding.Unresolved.WHOLE_ROW) {
+				this.names.star(name.isStar() ? name.qualifier() : name.name()).columns().forEach(this::check);
+			}
 		}
 	}
 

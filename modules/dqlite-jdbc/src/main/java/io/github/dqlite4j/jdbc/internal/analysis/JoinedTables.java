@@ -87,7 +87,7 @@ public final class JoinedTables {
 		List<String> shared = natural ? this.columns.stream().map(Column::name).filter(right::hasColumn).toList()
 				: join.using();
 		if (this.withJsonEach && (!shared.isEmpty() || natural)) {
-			throw Unsupported.of("USING or NATURAL behind unnest or a function of JSON", "Join with ON");
+			throw Unsupported.of("USING or NATURAL behind LATERAL, unnest or a function of JSON", "Join with ON");
 		}
 		Join result = describe(right, join, shared);
 		if (join.words().isEmpty()) {
@@ -171,8 +171,17 @@ public final class JoinedTables {
 		return this.items.stream().anyMatch(column.table()::isSame);
 	}
 
-	boolean hasTable(String name) {
-		return this.items.stream().anyMatch((item) -> item.name().equalsIgnoreCase(name));
+	@Nullable FromItem table(String name) {
+		return this.items.stream().filter((item) -> item.name().equalsIgnoreCase(name)).findFirst().orElse(null);
+	}
+
+	/**
+	 * Return whether there is a LATERAL query with an alias, or for {@code null} with
+	 * any.
+	 */
+	boolean hasLateralQuery(@Nullable String alias) {
+		return this.withJsonEach && this.items.stream()
+			.anyMatch((item) -> item.isLateralQuery() && (alias == null || alias.equalsIgnoreCase(item.name())));
 	}
 
 	/**
@@ -229,7 +238,8 @@ public final class JoinedTables {
 	 * The alias of a function with one column also names that column.
 	 */
 	private @Nullable Column onlyColumn(String alias) {
-		return (isSetReturning(alias) && star(alias).columns.size() == 1) ? star(alias).columns.get(0) : null;
+		return (isSetReturning(alias) && !hasLateralQuery(alias) && star(alias).columns.size() == 1)
+				? star(alias).columns.get(0) : null;
 	}
 
 	private boolean isSetReturning(String alias) {

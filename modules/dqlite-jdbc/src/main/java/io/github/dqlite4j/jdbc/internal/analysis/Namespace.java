@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -140,20 +142,40 @@ public final class Namespace {
 		return this.tables.star(isReturned(table) ? null : table);
 	}
 
+	/**
+	 * Find a table by its name or alias.
+	 */
+	public @Nullable FromItem table(String name) {
+		FromItem table = this.tables.table(name);
+		return (table != null || this.outer == null) ? table : this.outer.table(name);
+	}
+
 	Binding resolve(Expression.Name name) throws SQLException {
+		if (name.isStar()) {
+			return Binding.Unresolved.WHOLE_ROW;
+		}
+		boolean lateral = false;
 		Binding found = isReturned(name.qualifier()) ? this.tables.column(name.name()) : null;
 		Binding missing = Binding.Unresolved.MISSING;
 		boolean shadowed = false;
 		for (Namespace level = this; level != null && found == null; level = level.outer) {
 			shadowed |= level.tables.hides(name);
+			lateral |= level.tables.hasLateralQuery(name.qualifier());
 			found = shadowed ? level.tables.findQualified(name) : level.tables.find(name);
 			if (found == null && name.qualifier() == null) {
 				found = level.alias(name.name());
-				missing = level.tables.hasTable(name.name()) ? Binding.Unresolved.WHOLE_ROW : missing;
+				missing = (level.tables.table(name.name()) != null) ? Binding.Unresolved.WHOLE_ROW : missing;
 			}
 			if (level.neighbours != null && level.neighbours.find(name) instanceof Binding.Column) {
 				missing = Binding.Unresolved.LATERAL;
 			}
+		}
+		boolean absent = (name.qualifier() != null) ? found == Binding.Unresolved.UNCERTAIN
+				: found == null && missing == Binding.Unresolved.MISSING;
+		if (lateral && absent && SetReturningCalls.hide(name.name())) {
+			// the engine would find a column of json_each
+			throw SqlExceptions.syntax("no such column: " + name.place().text() + ". Select it in the LATERAL query",
+					SqlState.UNDEFINED_COLUMN);
 		}
 		return (found != null) ? found : missing;
 	}

@@ -25,6 +25,16 @@ public final class SetReturningCalls {
 	 */
 	public static final String RESPELLED = "pg_members";
 
+	/**
+	 * The name in {@link #RESPELLED} for a LATERAL query, which is the value.
+	 */
+	public static final String LATERAL = "lateral";
+
+	/**
+	 * Like {@link #LATERAL}, for the query of a {@code generate_series}.
+	 */
+	public static final String SERIES = "series";
+
 	private static final Set<String> JSON_EACH_COLUMNS = Set.of("key", "value", "type", "atom", "id", "parent",
 			"fullkey", "path", "json", "root");
 
@@ -36,6 +46,19 @@ public final class SetReturningCalls {
 	 */
 	public static boolean isRespelled(Query.Source source) {
 		return source.arguments() != null && source.name().equals(RESPELLED) && source.arguments().size() >= 3;
+	}
+
+	/**
+	 * Return the query of a source that was LATERAL, or {@code null}.
+	 */
+	public static @Nullable Query lateralQuery(Query.Source source) {
+		List<Expression> arguments = source.arguments();
+		return (arguments != null && (calls(source, LATERAL) || calls(source, SERIES))
+				&& arguments.get(1) instanceof Expression.Subquery rows) ? rows.query() : null;
+	}
+
+	static boolean calls(Query.Source source, String function) {
+		return source.arguments() != null && isRespelled(source) && word(source.arguments().get(0)).equals(function);
 	}
 
 	/**
@@ -81,10 +104,30 @@ public final class SetReturningCalls {
 		if (word(arguments.get(2)).equals("1")) {
 			fields.add(new RowType.Field("ordinality", Facts.of(SqlType.BIGINT)));
 		}
+		return named(fields, true, arguments);
+	}
+
+	/**
+	 * Return the columns of a LATERAL query. A call without an alias has the name of its
+	 * function, as in {@code x.count}.
+	 */
+	static RowType lateralRow(Query query, RowType row, List<Expression> arguments) {
+		List<RowType.Field> fields = new ArrayList<>(row.fields());
+		for (Query.Item item : (query.parts().get(0) instanceof Query.Select select) ? select.items()
+				: List.<Query.Item>of()) {
+			int index = row.indexOf(item.place().text());
+			if (index >= 0 && item.expression() instanceof Expression.Call call) {
+				fields.set(index, new RowType.Field(call.name().toLowerCase(Locale.ROOT), fields.get(index).facts()));
+			}
+		}
+		return named(fields, row.complete(), arguments);
+	}
+
+	private static RowType named(List<RowType.Field> fields, boolean complete, List<Expression> arguments) {
 		for (int i = 0; i < fields.size() && i + 3 < arguments.size(); i++) {
 			fields.set(i, new RowType.Field(word(arguments.get(i + 3)), fields.get(i).facts()));
 		}
-		return new RowType(fields, true, null);
+		return new RowType(fields, complete, null);
 	}
 
 	static Facts member(String function, Facts value) {

@@ -97,6 +97,10 @@ final class SourceAnalyzer {
 		}
 		if (SetReturningCalls.isRespelled(source)) {
 			names.tables().expectJsonEach();
+			Query lateral = SetReturningCalls.lateralQuery(source);
+			if (lateral != null) {
+				return SetReturningCalls.lateralRow(lateral, this.queries.query(lateral, names).row(), arguments);
+			}
 			return SetReturningCalls.row(source.aliasOrName(), arguments,
 					this.queries.expressions().analyze(arguments.get(1), names));
 		}

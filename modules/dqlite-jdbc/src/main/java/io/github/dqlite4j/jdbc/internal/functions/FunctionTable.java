@@ -179,7 +179,7 @@ final class FunctionTable {
 
 	private static void addJson() {
 		add("JSON_BUILD_OBJECT JSONB_BUILD_OBJECT JSON_BUILD_ARRAY JSONB_BUILD_ARRAY", "any* -> json");
-		add("TO_JSON TO_JSONB", "any -> json");
+		add("TO_JSON TO_JSONB ROW_TO_JSON", "any -> json");
 		add("JSON_TYPEOF JSONB_TYPEOF", "json -> text", (
 				args) -> ("CASE json_type(%1$s) WHEN 'text' THEN 'string' WHEN 'integer' THEN 'number' WHEN 'real' THEN 'number' "
 						+ "WHEN 'true' THEN 'boolean' WHEN 'false' THEN 'boolean' ELSE json_type(%1$s) END")
@@ -226,6 +226,7 @@ final class FunctionTable {
 		add("SETVAL", "text bigint bool? -> bigint", Trait.VOLATILE);
 		add("LASTVAL LAST_INSERT_ID", "-> bigint", Trait.VOLATILE);
 		add("PG_GET_SERIAL_SEQUENCE", "text text -> text", Trait.STABLE);
+		add("PG_ADVISORY_XACT_LOCK PG_ADVISORY_XACT_LOCK_SHARED", "any any? -> text", Trait.STABLE);
 		add("SET_CONFIG", "text text bool -> text", Trait.STABLE);
 		add(names(SystemValue.USER), "-> text", (args) -> SystemValue.USER_NAME, Trait.EXTENSION);
 	}

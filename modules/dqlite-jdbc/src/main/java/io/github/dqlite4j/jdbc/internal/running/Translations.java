@@ -187,8 +187,9 @@ final class Translations {
 			catch (SQLException ex) {
 				if (!recover(ex, translated, attempts)) {
 					Doubt doubt = (translated != null) ? translated.translation.doubt() : null;
-					if (doubt != null && String.valueOf(ex.getMessage())
-						.startsWith("no such column: " + doubt.place().text() + " ")) {
+					String message = String.valueOf(ex.getMessage());
+					if (doubt != null && (message.startsWith("no such column: " + doubt.place().text() + " ")
+							|| message.startsWith("near \"*\"") && doubt.place().text().endsWith("*"))) {
 						throw doubt.refusal();
 					}
 					throw EngineErrors.explain(ex, statement);

@@ -273,6 +273,13 @@ public final class Table {
 	}
 
 	/**
+	 * Return the statement that defines the table or view.
+	 */
+	public String sql() {
+		return this.definition.place().sql();
+	}
+
+	/**
 	 * Return the columns; none for a view or a virtual table.
 	 * @return the columns in their order
 	 */

@@ -109,6 +109,13 @@ public sealed interface Expression permits Expression.Literal, Expression.Parame
 	record Name(Place place, @Nullable String qualifier, String name) implements Expression {
 
 		/**
+		 * Return whether this is a whole row, as in {@code count(t.*)}.
+		 */
+		public boolean isStar() {
+			return this.name.equals("*") && this.place.text().endsWith("*");
+		}
+
+		/**
 		 * Return whether this is a word without quotes.
 		 * @param word the word, in any case
 		 * @return whether it is

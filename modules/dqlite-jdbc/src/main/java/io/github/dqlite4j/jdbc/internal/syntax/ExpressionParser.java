@@ -364,7 +364,8 @@ final class ExpressionParser {
 		String qualifier = null;
 		while (this.cursor.skip('.')) {
 			qualifier = name;
-			name = (this.allowsRows && this.cursor.skip('*')) ? "*" : this.cursor.name();
+			boolean endsArgument = this.cursor.is(1, ')') || this.cursor.is(1, "ORDER");
+			name = ((this.allowsRows || endsArgument) && this.cursor.skip('*')) ? "*" : this.cursor.name();
 		}
 		if (qualifier != null) {
 			// pg_catalog.current_user is a function too

@@ -69,6 +69,14 @@ public sealed interface ForeignClause extends Spelling {
 	}
 
 	/**
+	 * A query or series in FROM that can use the tables before it. The rows are the query
+	 * in its parentheses, or the series with its alias.
+	 */
+	record Lateral(Place place, Place rows, boolean series, String alias,
+			List<String> columns) implements ForeignClause {
+	}
+
+	/**
 	 * A SELECT with DISTINCT ON and its ORDER BY. The rest is the text from its FROM to
 	 * the ORDER BY.
 	 */

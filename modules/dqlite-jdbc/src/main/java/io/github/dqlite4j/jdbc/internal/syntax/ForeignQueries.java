@@ -152,6 +152,57 @@ final class ForeignQueries {
 	}
 
 	/**
+	 * Read a LATERAL query or series, if one follows.
+	 * @param before the tables before it
+	 * @param join the words of its join
+	 */
+	Query.@Nullable Source lateral(QueryParser parser, Query.From before, Set<String> join) throws SQLException {
+		int word = this.cursor.is(0, "LATERAL") ? 1 : 0;
+		boolean series = this.cursor.is(word, "GENERATE_SERIES") && this.cursor.is(word + 1, '(');
+		boolean lateral = (word == 1) ? series || this.cursor.is(1, '(') : series && argumentsName(before);
+		if (!lateral || !this.cursor.readsForeign()) {
+			return null;
+		}
+		int start = this.cursor.start();
+		this.cursor.skip("LATERAL");
+		int startOfRows = this.cursor.start();
+		String alias = null;
+		if (series) {
+			alias = Objects.requireNonNullElse(parser.table(true).alias(), "generate_series");
+		}
+		else {
+			this.cursor.expect('(');
+			parser.query();
+			this.cursor.expect(')');
+		}
+		Place rows = this.cursor.since(startOfRows);
+		alias = (alias != null) ? alias : Objects.requireNonNullElse(this.cursor.alias(), "dqlite_lateral" + start);
+		List<String> columns = this.cursor.names();
+		if (join.contains("RIGHT") || join.contains("FULL")) {
+			throw Unsupported.of("LATERAL behind RIGHT JOIN or FULL JOIN",
+					"Write LEFT JOIN, or remove LATERAL if the query uses no earlier table");
+		}
+		Place place = this.cursor.since(start);
+		this.cursor.foreign(new ForeignClause.Lateral(place, rows, series, alias, columns));
+		return new Query.Source(place, null, alias, null, null, null, null, Query.Join.NONE);
+	}
+
+	/**
+	 * Return whether the next call names one of some tables, as in
+	 * {@code generate_series(1, t.a)}. A function then needs no LATERAL.
+	 */
+	private boolean argumentsName(Query.From from) {
+		for (int ahead = 2; ahead < this.cursor.length(1) && !this.cursor.is(ahead, "SELECT"); ahead++) {
+			String name = Objects.requireNonNull(this.cursor.peek(ahead)).name();
+			if (this.cursor.is(ahead + 1, '.') && from.tables()
+				.anyMatch((table) -> name.equalsIgnoreCase(Objects.requireNonNullElse(table.alias(), table.name())))) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	/**
 	 * Listed items become VALUES, which can have any type. With a path,
 	 * {@code jsonb_each} is SQLite's.
 	 */

@@ -86,6 +86,10 @@ final class Context {
 
 	private boolean arrays;
 
+	private boolean lateral;
+
+	private @Nullable String original;
+
 	private int wideDecimals;
 
 	private int randomValues;
@@ -205,6 +209,28 @@ final class Context {
 
 	int wideDecimals() {
 		return this.wideDecimals;
+	}
+
+	/**
+	 * Note a LATERAL query, whose columns have no type that the engine could tell.
+	 */
+	void noteLateral() {
+		this.lateral = true;
+	}
+
+	boolean hasLateral() {
+		return this.lateral;
+	}
+
+	/**
+	 * Note the statement as the application wrote it, before any name was quoted.
+	 */
+	void original(String sql) {
+		this.original = sql;
+	}
+
+	@Nullable String original() {
+		return this.original;
 	}
 
 	void noteArray() {

@@ -266,7 +266,7 @@ final class Expressions {
 		if (value == null && binding == Binding.Unresolved.LATERAL) {
 			this.context.doubt(
 					"A query or series in FROM that uses " + name.name() + " of an earlier table is not supported",
-					name.place(), "make it independent of that table, and put the condition into ON or WHERE");
+					name.place(), "write LATERAL before it");
 		}
 		if (value == null && binding == Binding.Unresolved.WHOLE_ROW) {
 			this.context.doubt("A row as a value is not supported", name.place(), Doubt.ROW_REMEDY);
@@ -415,7 +415,8 @@ final class Expressions {
 		if (call.window() != null) {
 			put(text, call.window());
 		}
-		List<Value> arguments = orArrays(call.arguments());
+		List<Value> arguments = WholeRow.isTakenBy(call) ? WholeRow.arguments(this, this.scope, call)
+				: orArrays(call.arguments());
 		Searches search = searches(call);
 		Value ofArrays = new ArrayCalls(this.context).translate(call, arguments, text, search);
 		if (ofArrays != null) {

@@ -75,7 +75,7 @@ final class ForeignCalls {
 		add("JSON_BUILD_OBJECT JSONB_BUILD_OBJECT", 0, MANY, (call) -> call.json("json_object"));
 		add("JSON_BUILD_ARRAY JSONB_BUILD_ARRAY", 0, MANY, (call) -> call.json("json_array"));
 		add("JSONB_ARRAY_LENGTH", 1, 1, (call) -> Documents.length(call.context, call.sql(0)));
-		add("TO_JSON TO_JSONB", 1, 1, (call) -> Value.of(
+		add("TO_JSON TO_JSONB ROW_TO_JSON", 1, 1, (call) -> Value.of(
 				"iif((" + call.sql(0) + ") IS NULL, NULL, json_quote(" + call.jsonValue(call.arguments.get(0)) + "))",
 				Kind.JSON));
 		add("JSON_AGG JSONB_AGG", 1, 1, ForeignCalls::jsonList);
@@ -448,23 +448,30 @@ final class ForeignCalls {
 	}
 
 	private String jsonValue(Value value) throws SQLException {
+		return jsonValue(this.context, value, name());
+	}
+
+	/**
+	 * Return a value as an argument of SQLite's functions that build JSON.
+	 * @param user what a refusal calls the expression around it
+	 */
+	static String jsonValue(Context context, Value value, String user) throws SQLException {
 		if (value.is(Kind.ARRAY)) {
 			ArrayType type = ArrayValues.type(value);
-			return "json("
-					+ (ArrayOperations.isPlain(type) ? value.sql()
-							: ArrayOperations.overElements(value, "NULL", "SELECT json_group_array("
-									+ jsonValue(ArrayValues.element(type, "atom")) + ") FROM json_each(dqlite_left)"))
+			return "json(" + (ArrayOperations.isPlain(type) ? value.sql()
+					: ArrayOperations.overElements(value, "NULL",
+							"SELECT json_group_array(" + jsonValue(context, ArrayValues.element(type, "atom"), user)
+									+ ") FROM json_each(dqlite_left)"))
 					+ ")";
 		}
 		if (value.kind().isTemporal() && !value.is(Kind.DATE)) {
-			if (!this.context.hasFunctions()) {
-				throw Unsupported.of(name() + " with a time in a definition or on this engine",
-						"Format it with to_char");
+			if (!context.hasFunctions()) {
+				throw Unsupported.of(user + " with a time in a definition or on this engine", "Format it with to_char");
 			}
-			Value time = TimeCalls.precise(this.context, value);
-			return "replace(" + TimeSql.text(this.context, Value.of(time.sql(), time.kind()), ":00") + ", ' ', 'T')";
+			Value time = TimeCalls.precise(context, value);
+			return "replace(" + TimeSql.text(context, Value.of(time.sql(), time.kind()), ":00") + ", ' ', 'T')";
 		}
-		String sql = value.is(Kind.DOUBLE) ? value.sql() : Texts.text(this.context, value);
+		String sql = value.is(Kind.DOUBLE) ? value.sql() : Texts.text(context, value);
 		return (value.is(Kind.BOOLEAN) || value.is(Kind.DECIMAL) || value.is(Kind.JSON)) ? "json(" + sql + ")" : sql;
 	}
 

@@ -48,16 +48,31 @@ final class Members {
 	}
 
 	static String respelled(ForeignClause.Members members, String argument) {
-		return SetReturningCalls.RESPELLED + "('" + members.function() + "', " + argument
-				+ (members.numbered() ? ", 1" : ", 0")
-				+ members.columns().stream().map((name) -> ", " + Quoting.literal(name)).collect(Collectors.joining())
-				+ ") AS " + Quoting.identifier(members.alias());
+		return respelled(members.function(), argument, members.numbered(), members.alias(), members.columns());
+	}
+
+	static String respelled(ForeignClause.Lateral lateral, String query) {
+		return respelled(lateral.series() ? SetReturningCalls.SERIES : SetReturningCalls.LATERAL, query, false,
+				lateral.alias(), lateral.columns());
+	}
+
+	private static String respelled(String function, String argument, boolean numbered, String alias,
+			List<String> columns) {
+		return SetReturningCalls.RESPELLED + "('" + function + "', " + argument + (numbered ? ", 1" : ", 0")
+				+ columns.stream().map((name) -> ", " + Quoting.literal(name)).collect(Collectors.joining()) + ") AS "
+				+ Quoting.identifier(alias);
 	}
 
 	/**
 	 * Translate a source of FROM.
 	 */
 	static Relation inFrom(Context context, Splice text, Query.Source source, Scope scope) throws SQLException {
+		Query lateral = SetReturningCalls.lateralQuery(source);
+		if (lateral != null) {
+			LateralQuery query = new LateralQuery(context, lateral, scope);
+			text.put(source.place(), query.table());
+			return query.relation(source);
+		}
 		List<Expression> arguments = Objects.requireNonNull(source.arguments());
 		Members members = new Members(context, SetReturningCalls.word(arguments.get(0)), arguments.get(1), scope);
 		text.put(source.place(), members.table());

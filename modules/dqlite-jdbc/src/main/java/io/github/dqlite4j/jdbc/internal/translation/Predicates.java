@@ -53,11 +53,16 @@ final class Predicates {
 		String operator = binary.operator();
 		if (operator.startsWith("IS") && (binary.right() instanceof Expression.Literal literal
 				&& literal.kind() == Expression.Literal.Kind.NULL)) {
-			if (items(binary.left()).size() > 1 && !binary.place()
+			boolean ofFields = !binary.place()
 				.part(binary.left().place().end(), binary.place().end())
 				.text()
 				.toUpperCase(Locale.ROOT)
-				.contains("DISTINCT")) {
+				.contains("DISTINCT");
+			WholeRow row = ofFields ? WholeRow.of(this.context, this.scope, binary.left()) : null;
+			if (row != null) {
+				return row.nullTest(operator);
+			}
+			if (ofFields && items(binary.left()).size() > 1) {
 				return this.expressions.orArrays(items(binary.left()))
 					.stream()
 					.map((field) -> "(" + field.sql() + ") " + operator + " NULL")

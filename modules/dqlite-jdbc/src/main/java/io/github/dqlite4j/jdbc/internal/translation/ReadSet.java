@@ -336,6 +336,12 @@ final class ReadSet {
 			if (!having.isEmpty()) {
 				return;
 			}
+			String row = name.isStar() ? name.qualifier() : (name.qualifier() == null) ? name.name() : null;
+			for (Source source : scope) {
+				if (source.alias.equalsIgnoreCase(row) && source.table != null) {
+					source.table.columns().forEach((column) -> uses.add(source, column.name()));
+				}
+			}
 		}
 	}
 

@@ -71,6 +71,10 @@ final class RespelledQueries {
 		if (spelling instanceof ForeignClause.Members members) {
 			return Members.respelled(members, this.text.of(members.argument()));
 		}
+		if (spelling instanceof ForeignClause.Lateral lateral) {
+			String rows = this.text.of(lateral.rows());
+			return Members.respelled(lateral, lateral.series() ? "(SELECT * FROM " + rows + ")" : rows);
+		}
 		if (spelling instanceof ForeignClause.DistinctOn select) {
 			return new DistinctOn(this.text, select).sql();
 		}

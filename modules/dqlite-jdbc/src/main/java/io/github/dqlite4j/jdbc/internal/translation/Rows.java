@@ -162,7 +162,7 @@ final class Rows {
 		boolean indexed = false;
 		for (Expression term : (this.query.parts().size() == 1) ? this.query.order() : List.<Expression>of()) {
 			Value item = item(term, scope);
-			Value value = (item != null) ? item : expressions.of(term);
+			Value value = (item != null) ? item : expressions.orArray(term);
 			this.context.falseFriends().ordered(select.meant(term), value);
 			boolean last = term == this.query.order().get(this.query.order().size() - 1);
 			String collation = this.context.textOrder().ofTerm(term, value);

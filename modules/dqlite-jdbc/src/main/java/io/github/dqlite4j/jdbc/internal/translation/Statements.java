@@ -132,7 +132,8 @@ final class Statements {
 			boolean calculated = (exact || this.context.isForeign() && value.known() == null)
 					&& (value.kind().isTemporal() || value.is(Kind.BOOLEAN));
 			boolean typed = isDecimal(value) || time || calculated || exact && (value.is(Kind.UUID) || value.isInt())
-					|| (value.is(Kind.BOOLEAN) || value.isBigint()) && StoredRows.has(value);
+					|| (value.is(Kind.BOOLEAN) || value.isBigint()) && StoredRows.has(value)
+					|| value.isInt() && this.context.hasLateral();
 			SqlType type = value.is(Kind.ARRAY) ? ArrayValues.type(value).sqlType() : typed ? value.type() : null;
 			types.add(new Translation.Result(type, value.kind().isTemporal(), value.interval() != null,
 					strict ? relation.columns().get(types.size()).label() : null));

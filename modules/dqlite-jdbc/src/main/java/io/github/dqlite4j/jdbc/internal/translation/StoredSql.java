@@ -240,8 +240,12 @@ final class StoredSql {
 		return tree instanceof Definition.Trigger
 				|| tree instanceof Statement.Index index && (index.unique() || index.where() != null
 						|| index.terms().stream().anyMatch((term) -> IndexedExpressions.target(term) != null))
-				|| (tree instanceof Statement.Derived || tree instanceof Statement.Index)
-						&& (!parsed.spellings().isEmpty() || ForeignCalls.occurIn(parsed.sql()));
+				|| (tree instanceof Statement.Derived || tree instanceof Statement.Index) && isForeign(parsed)
+				|| tree instanceof Statement.Derived && WholeRow.mayOccurIn(parsed);
+	}
+
+	private static boolean isForeign(Parsed<Statement> parsed) {
+		return !parsed.spellings().isEmpty() || ForeignCalls.occurIn(parsed.sql());
 	}
 
 	/**
@@ -261,6 +265,9 @@ final class StoredSql {
 			// the statements that use a view have its doubts
 			Context context = context(Use.VIEW);
 			context.analysis().add(view, Namespace.empty());
+			if (!isForeign(parsed) && !context.analysis().hasWholeRow()) {
+				return sql;
+			}
 			String portable = Rows.of(context, view.query(), new Scope())
 				.write((index, value) -> DecimalSql.loose(context, value));
 			text.put(view.query().place(), WrittenView.of(view.query().place().text(), checked(context, portable)));

@@ -121,6 +121,7 @@ public record Translator(Catalog catalog, Target target, boolean guardsTypes) {
 		}
 		Context context = new Context(this, Translation.kinds(statement.parameterCount(), arguments, earlier),
 				arguments);
+		context.original(statement.sql());
 		Splice text = new Splice(new Place(parsed.sql(), 0, parsed.sql().length()));
 		List<Translation.Result> types = new Statements(context, text, new Scope()).translate(parsed.tree());
 		List<Slot> slots = new ArrayList<>();
