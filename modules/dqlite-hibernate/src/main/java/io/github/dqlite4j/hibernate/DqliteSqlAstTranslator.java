@@ -27,8 +27,10 @@ import org.hibernate.sql.ast.tree.expression.ModifiedSubQueryExpression;
 import org.hibernate.sql.ast.tree.expression.Over;
 import org.hibernate.sql.ast.tree.expression.SelfRenderingSqlFragmentExpression;
 import org.hibernate.sql.ast.tree.expression.SqlTupleContainer;
+import org.hibernate.sql.ast.tree.from.DerivedTableReference;
 import org.hibernate.sql.ast.tree.from.NamedTableReference;
 import org.hibernate.sql.ast.tree.from.QueryPartTableReference;
+import org.hibernate.sql.ast.tree.from.TableGroup;
 import org.hibernate.sql.ast.tree.from.TableReference;
 import org.hibernate.sql.ast.tree.from.ValuesTableReference;
 import org.hibernate.sql.ast.tree.insert.ConflictClause;
@@ -287,6 +289,23 @@ final class DqliteSqlAstTranslator<T extends JdbcOperation> extends TextValueSql
 			appendSql(part);
 			separator = ESCAPE_PLACEHOLDER;
 		}
+	}
+
+	/**
+	 * The driver has LATERAL for queries, whereas functions must not have the word.
+	 * Hibernate's emulation joins by the selected values, and so repeats equal rows.
+	 */
+	@Override
+	protected void renderDerivedTableReference(DerivedTableReference tableReference) {
+		if (tableReference.isLateral() && tableReference instanceof QueryPartTableReference) {
+			appendSql("lateral ");
+		}
+		tableReference.accept(this);
+	}
+
+	@Override
+	protected @Nullable Predicate determineLateralEmulationPredicate(TableGroup tableGroup) {
+		return null;
 	}
 
 	@Override
