@@ -94,8 +94,8 @@ public class DqliteLockService extends StandardLockService {
 		List<DatabaseChangeLogLock> locks = new ArrayList<>();
 		if (isDatabaseChangeLogLockTableCreated(true)) {
 			try (Statement statement = dqlite().connection().createStatement();
-					ResultSet result = statement
-						.executeQuery("SELECT ID, LOCKGRANTED, LOCKEDBY FROM " + lockTable() + " WHERE LOCKED = 1")) {
+					ResultSet result = statement.executeQuery(
+							"SELECT ID, LOCKGRANTED, LOCKEDBY FROM " + lockTable() + " WHERE LOCKED = TRUE")) {
 				while (result.next()) {
 					locks.add(new DatabaseChangeLogLock(result.getInt(1), Date.from(result.getObject(2, Instant.class)),
 							result.getString(3)));

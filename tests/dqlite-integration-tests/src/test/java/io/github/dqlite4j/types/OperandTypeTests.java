@@ -158,6 +158,14 @@ class OperandTypeTests {
 	}
 
 	@Test
+	void internalSqlIsNotChecked() throws SQLException {
+		Sql.execute(url + "times", "create view vc_live as select * from t where qty");
+		assertThat(run("times", "select count(*) from sqlite_schema where instr(sql, 'vc_live')")).isEqualTo("1");
+		assertThat(run("times", "select id from vc_live where flag = 1")).isEqualTo("1");
+		assertThat(warnings()).singleElement().asString().contains("t.flag");
+	}
+
+	@Test
 	void nothingIsCheckedWithoutStrict() throws SQLException {
 		try (Connection connection = DriverManager.getConnection(url + "times")) {
 			assertThat(AnswerTests.run(connection, "select id from t where made > 5 and flag = 1")).isEqualTo("1");

@@ -33,6 +33,8 @@ public final class Analysis {
 
 	private final TypeCheck types = new TypeCheck(this);
 
+	private boolean checked = true;
+
 	/**
 	 * Create an analysis that has seen no node yet.
 	 */
@@ -117,6 +119,17 @@ public final class Analysis {
 	 */
 	public boolean hasWholeRow() {
 		return this.bindings.containsValue(Binding.Unresolved.WHOLE_ROW);
+	}
+
+	/**
+	 * Return whether to report what PostgreSQL would refuse in the current part.
+	 */
+	boolean isChecked() {
+		return this.checked && this.environment.checksStatement();
+	}
+
+	void setChecked(boolean checked) {
+		this.checked = checked;
 	}
 
 	Environment environment() {

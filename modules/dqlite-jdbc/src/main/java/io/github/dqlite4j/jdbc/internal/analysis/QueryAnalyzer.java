@@ -184,7 +184,7 @@ final class QueryAnalyzer {
 			term(term, row, names, true);
 		}
 		List<Expression> visited = this.expressions.visited();
-		if (this.analysis.environment().checksStatement()) {
+		if (this.analysis.isChecked()) {
 			new GroupingCheck(this.analysis, select, names).check(order, visited.subList(first, visited.size()));
 		}
 		return row;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -16,6 +17,8 @@ import io.github.dqlite4j.jdbc.internal.syntax.Statement;
  * Puts the tables of WITH and FROM into a namespace.
  */
 final class SourceAnalyzer {
+
+	private static final Pattern INTERNAL = Pattern.compile("(?i)(sqlite|vc|dolt)_");
 
 	private final Analysis analysis;
 
@@ -118,6 +121,11 @@ final class SourceAnalyzer {
 			return supplied;
 		}
 		Table table = this.analysis.environment().find(source.schema(), source.name());
+		boolean checked = this.analysis.isChecked();
+		if (INTERNAL.matcher(source.name()).lookingAt()) {
+			// the query or view is written for SQLite, most likely by ourselves
+			this.analysis.setChecked(false);
+		}
 		Statement.Derived view = (table != null) ? table.view() : null;
 		// the engine reports a view that reads itself
 		if (view == null || !this.openViews.add(source.name())) {
@@ -125,6 +133,7 @@ final class SourceAnalyzer {
 		}
 		RowType row = this.queries.query(view.query(), Namespace.empty()).row();
 		this.openViews.remove(source.name());
+		this.analysis.setChecked(checked);
 		return row.named(view.columns());
 	}
 

@@ -66,7 +66,7 @@ public final class TypeCheck {
 	}
 
 	private boolean isOn() {
-		return this.analysis.environment().checksStatement();
+		return this.analysis.isChecked();
 	}
 
 	/**
