@@ -58,6 +58,7 @@ record CatalogColumnType(String name, String internal, @Nullable Integer length,
 					new CatalogColumnType("character varying", "varchar", size, null, null);
 				case "char", "character", "bpchar" ->
 					new CatalogColumnType("character", "bpchar", Math.max(1, type.size()), null, null);
+				case "clob" -> named("text", "text");
 				case "timetz", "time with time zone" -> named("time with time zone", "timetz");
 				default -> named(word, word);
 			};

@@ -54,6 +54,7 @@ public final class EngineErrors {
 					no such function: (stddev|var_|variance|covar_|corr\\b|regr_) => calculate it from count, sum(x) and sum(x * x)
 					no such function: pg_try_advisory => all keys share the write lock, so none can be tested: wait with pg_advisory_xact_lock and then check whether the work is done, or use @LeaderOnly
 					no such function: pg_advisory => a lock ends with its transaction: run SELECT pg_advisory_xact_lock(key) in one, or use @LeaderOnly
+					no such function: pg_notify => events take the place of notifications: see docs/events.md
 					no such function: set_config => select it alone, with literals or parameters, or write SET
 					no such function: (int[248]|float[48]|text|bool|numeric|timestamptz|interval|to_number)\\b => write a cast: value::type
 					no such function: dqlite_(regexp_|md5|sha256) => the leader runs an earlier release, which lacks this function: upgrade all nodes
