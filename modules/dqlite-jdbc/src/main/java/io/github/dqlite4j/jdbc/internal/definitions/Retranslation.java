@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.internal.catalog.SchemaObject;
@@ -35,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Retranslation {
 
-	private static final Pattern ROUNDS = Pattern.compile("round\\((round)?\\(");
+	private static final List<String> ROUNDS = List.of("round((", "round(round(");
 
-	private static final Pattern CUTS_TIME = Pattern.compile("\\bdate\\(|, 1, 10\\)");
+	private static final List<String> CUTS_TIME = List.of("date(", ", 1, 10)");
 
 	private final Alteration alteration;
 
@@ -133,7 +132,7 @@ final class Retranslation {
 	private @Nullable String written(String name, String stored, boolean stores, Rule rule) throws SQLException {
 		String plain = StoredCalculations.plainDecimals(StoredCalculations.plainTimes(stored));
 		boolean isDate = this.old.kind() == SqlType.Kind.DATE;
-		if (!isDate || !CUTS_TIME.matcher(plain).find()) {
+		if (!isDate || !StoredCalculations.hasAny(plain, CUTS_TIME)) {
 			for (String guess : stores ? List.of(StoredCalculations.withoutRounding(plain, this.old.scale()), plain)
 					: List.of(plain)) {
 				if (yields(rule, guess, stored)) {
@@ -144,7 +143,7 @@ final class Retranslation {
 
 		boolean wide = (this.changesWidth || this.old.isWide()) && (!stored.startsWith("CREATE TRIGGER")
 				|| ColumnChange.mentions(stored, this.column.name()) || ColumnChange.mentions(stored, "INSERT"));
-		if (!stores && !wide || (isDate ? CUTS_TIME : ROUNDS).matcher(stored).find()) {
+		if (!stores && !wide || StoredCalculations.hasAny(stored, isDate ? CUTS_TIME : ROUNDS)) {
 			warn(name, "that may keep the rules of the old type: drop it, and define it again");
 		}
 		// as it is stored, it would compare texts with numbers

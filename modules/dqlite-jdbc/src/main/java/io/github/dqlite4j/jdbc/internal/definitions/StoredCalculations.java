@@ -72,6 +72,13 @@ final class StoredCalculations {
 		return replace(sql, List.of(new Shape("round(#, " + scale + ")", "(%s)")));
 	}
 
+	/**
+	 * Return whether SQL has one of several runs of tokens.
+	 */
+	static boolean hasAny(String sql, List<String> runs) {
+		return !replace(sql, runs.stream().map((run) -> new Shape(run, "")).toList()).equals(sql);
+	}
+
 	private static String replace(String sql, List<Shape> shapes) {
 		List<SqlToken> tokens = SqlTokens.all(sql);
 		StringBuilder text = new StringBuilder();

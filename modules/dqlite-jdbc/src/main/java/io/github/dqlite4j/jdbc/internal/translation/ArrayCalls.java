@@ -70,7 +70,7 @@ final class ArrayCalls {
 					Kind.INTEGER);
 		}
 		boolean ofDimension = (name.equals("ARRAY_LENGTH") || name.equals("ARRAY_UPPER")) && arguments.size() == 2
-				&& arguments.get(1).sql().equals("1");
+				&& new Value.Known(0, 1L).equals(arguments.get(1).known());
 		if (ofDimension || name.equals("CARDINALITY") && arguments.size() == 1) {
 			String length = "json_array_length(" + ((first.type().array() != null) ? first.sql()
 					: ArrayValues.converted(this.context, first, new ArrayType(ElementType.TEXT, ""), "the array"))
@@ -144,13 +144,14 @@ final class ArrayCalls {
 		Value item = ArrayValues.element(type, "dqlite_item.value");
 		List<String> forms = Comparisons.forms(this.context, List.of(sought(value, item), item), false);
 		// json_each would take a column such as "path" for its own
-		String query = "SELECT " + forms.get(1) + " FROM (SELECT coalesce(" + RepeatedOperands.inSubquery(json)
+		String query = "SELECT " + forms.get(1) + " FROM (SELECT coalesce("
+				+ RepeatedOperands.inSubquery(array.at(json))
 				+ ", '[null]') AS dqlite_array), json_each(dqlite_array) AS dqlite_item";
 		String test = "((" + forms.get(0) + ") IN (" + query + "))";
 		if (searches == null) {
 			return test;
 		}
-		String condition = new KeySets(this.context, value).ofQuery(item, query);
+		String condition = new KeySets(this.context, value).ofQuery(item, query, array.origin());
 		boolean narrows = condition == null && adapts && value.isIndexedColumn() && value.kind().isTemporal();
 		return searches.and(value, narrows ? range(value, array, type) : condition, test);
 	}

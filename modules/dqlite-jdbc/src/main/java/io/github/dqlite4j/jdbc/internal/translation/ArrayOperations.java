@@ -102,8 +102,10 @@ final class ArrayOperations {
 					(given) -> type.stored(TypedText.array(List.of(TypedText.plain(given).toString())), NAME));
 			return Value.of("ifnull(" + sql + ", '[null]')", type.sqlType(), Form.STORED);
 		}
-		return Value.of("json_array(" + ArrayValues.item(this.context, element) + ")",
-				ArrayValues.collecting(element).sqlType(), Form.STORED);
+		return Value
+			.of("json_array(" + ArrayValues.item(this.context, element) + ")",
+					ArrayValues.collecting(element).sqlType(), Form.STORED)
+			.from(element.origin());
 	}
 
 	private Value concatenated(Value left, Value right) throws SQLException {
@@ -149,12 +151,12 @@ final class ArrayOperations {
 	}
 
 	private String operand(Value array, ArrayType type) throws SQLException {
-		return RepeatedOperands.inSubquery(ArrayValues.converted(this.context, array, type, NAME));
+		return RepeatedOperands.inSubquery(array.at(ArrayValues.converted(this.context, array, type, NAME)));
 	}
 
 	private Value without(Value array, Value element) throws SQLException {
 		Value texts = array.inner();
-		if (texts != null && texts.inner() != null && element.sql().equalsIgnoreCase("NULL")) {
+		if (texts != null && texts.inner() != null && new Value.Known(0, null).equals(element.known())) {
 			return array
 				.like("iif(" + array.sql() + " ISNULL, NULL, '[' || ifnull(" + texts.inner().sql() + ", '') || ']')")
 				.around(texts);
@@ -171,8 +173,8 @@ final class ArrayOperations {
 		Value element = ArrayValues.element(type, "member.atom");
 		List<String> forms = Comparisons.forms(this.context,
 				List.of(element, new ArrayCalls(this.context).sought(value, element)), false);
-		return overElements(array, forms.get(1), select + " FROM json_each(dqlite_left) AS member WHERE " + forms.get(0)
-				+ " " + operator + " dqlite_right");
+		return overElements(array, RepeatedOperands.inSubquery(value.at(forms.get(1))), select
+				+ " FROM json_each(dqlite_left) AS member WHERE " + forms.get(0) + " " + operator + " dqlite_right");
 	}
 
 	/**
@@ -180,15 +182,15 @@ final class ArrayOperations {
 	 * array is.
 	 */
 	static String overElements(Value array, String other, String query) throws SQLException {
-		return "(SELECT (" + query + ") FROM (SELECT " + RepeatedOperands.inSubquery(array.sql()) + " AS dqlite_left, "
-				+ RepeatedOperands.inSubquery(other) + " AS dqlite_right) WHERE dqlite_left NOTNULL)";
+		return "(SELECT (" + query + ") FROM (SELECT " + RepeatedOperands.inSubquery(array) + " AS dqlite_left, "
+				+ other + " AS dqlite_right) WHERE dqlite_left NOTNULL)";
 	}
 
 	private Value text(Value array, Value separator, @Nullable Value forNull) throws SQLException {
 		String element = ArrayValues.text(this.context, ArrayValues.element(ArrayValues.type(array), "member.atom"));
 		Value aggregate = array.inner();
 		String marked = (aggregate != null && forNull == null) ? aggregate.sql()
-				: overElements(array, (forNull != null) ? forNull.sql() : "NULL",
+				: overElements(array, (forNull != null) ? RepeatedOperands.inSubquery(forNull) : "NULL",
 						"SELECT group_concat(" + TextSql.marked("ifnull(" + element + ", dqlite_right)")
 								+ ") FROM json_each(dqlite_left) AS member");
 		return Value.of("iif((" + array.sql() + ") ISNULL OR (" + separator.sql() + ") ISNULL, NULL, ifnull("

@@ -6,10 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-
-import org.jspecify.annotations.Nullable;
+import java.util.UUID;
 
 import io.github.dqlite4j.jdbc.internal.schema.ArrayText;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
@@ -23,6 +20,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes, converts and stores arrays. The engine sees them as JSON, so a rule must ask for
@@ -32,8 +30,6 @@ import io.github.dqlite4j.jdbc.type.SqlExceptions;
  * {@code '["a","b"]'}.
  */
 final class ArrayValues {
-
-	private static final Pattern CONSTANT = Pattern.compile("\\(*+'([^']*+)'\\)*+");
 
 	private ArrayValues() {
 	}
@@ -113,15 +109,16 @@ final class ArrayValues {
 		List<@Nullable String> constants = new ArrayList<>();
 		for (Value item : items) {
 			Value.Known known = item.known();
-			Matcher cast = CONSTANT.matcher(item.sql());
-			if (item.is(Kind.BOOLEAN) && item.column() == null && item.sql().matches("(?i)true|false")) {
-				constants.add(String.valueOf(item.sql().equalsIgnoreCase("true")));
+			String cast = (item.is(Kind.UUID) || item.kind().isTemporal()) ? PrintedSql.constant(item.sql()) : null;
+			if (item.is(Kind.BOOLEAN) && item.column() == null
+					&& (item.origin().isWord("TRUE") || item.origin().isWord("FALSE"))) {
+				constants.add(String.valueOf(item.origin().isWord("TRUE")));
 			}
 			else if (known != null && known.parameter() == 0) {
 				constants.add((known.literal() != null) ? TypedText.plain(known.literal()).toString() : null);
 			}
-			else if ((item.is(Kind.UUID) || item.kind().isTemporal()) && cast.matches()) {
-				constants.add(cast.group(1));
+			else if (cast != null) {
+				constants.add(cast);
 			}
 			else {
 				return null;

@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.schema.Slot;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
@@ -30,8 +29,6 @@ import org.jspecify.annotations.Nullable;
  * {@code SET price = 1.005} becomes {@code SET price = 1.01}.
  */
 final class Assignments {
-
-	private static final Pattern BYTES = Pattern.compile("(?i)x'|unhex\\b");
 
 	private final Context context;
 
@@ -90,7 +87,8 @@ final class Assignments {
 			noteMissingValue(column);
 		}
 		if (value.column() == null && column.declaredType().equalsIgnoreCase("BINARY(16)")
-				&& BYTES.matcher(value.sql()).lookingAt()) {
+				&& (value.origin().node() instanceof Expression.Literal && value.is(Kind.BINARY)
+						|| value.origin().node() instanceof Expression.Call call && call.name().equals("UNHEX"))) {
 			Difference.UUID_AS_BYTES.appliesTo(column.fullName());
 		}
 		// a key may hold the literal as it is written

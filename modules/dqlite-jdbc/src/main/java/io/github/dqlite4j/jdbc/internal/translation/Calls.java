@@ -121,7 +121,7 @@ final class Calls {
 			boolean fromEnd = start == null || !(start.literal() instanceof Long number) || number < 1;
 			// SQLite counts a negative start from the end, and only it has negative
 			// lengths
-			boolean backwards = sql.size() == 3 && sql.get(2).startsWith("-");
+			boolean backwards = sql.size() == 3 && this.arguments.get(2).origin().beginsWithMinus();
 			String part = (fromEnd && !backwards && this.context.isStrict())
 					? TextSql.substring(sql.get(0), sql.get(1), (sql.size() == 3) ? sql.get(2) : null) : write(sql);
 			return Value.of(part, first().is(Kind.BYTEA) ? Kind.BYTEA : Kind.TEXT);
@@ -186,7 +186,7 @@ final class Calls {
 				.softIf(value.soft());
 		}
 		String arguments = this.call.distinct()
-				? "DISTINCT " + DecimalSql.digits(this.context, value).sql() + DecimalSql.COLLATION
+				? "DISTINCT " + DecimalSql.collated(this.context, DecimalSql.digits(this.context, value).sql())
 				: DecimalSql.operand(this.context, value) + ", " + value.type().leastScale();
 		Place whole = this.call.place();
 		Place start = new Place(whole.sql(), whole.start(), this.call.arguments().get(0).place().end());
@@ -199,8 +199,8 @@ final class Calls {
 	 * schema in each name.
 	 */
 	private @Nullable Value searchPath() throws SQLException {
-		boolean path = this.arguments.size() == 3 && first().sql().equalsIgnoreCase("'search_path'");
-		if (path && !this.arguments.get(1).sql().matches("'(public)?'")) {
+		boolean path = this.arguments.size() == 3 && "search_path".equalsIgnoreCase(first().text());
+		if (path && !String.valueOf(this.arguments.get(1).text()).matches("(public)?")) {
 			throw Unsupported.of("set_config of the search_path", "Write SET search_path");
 		}
 		return path ? Value.of(this.arguments.get(1).sql(), Kind.TEXT) : null;

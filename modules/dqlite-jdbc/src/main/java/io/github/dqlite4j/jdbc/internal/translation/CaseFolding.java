@@ -40,7 +40,7 @@ final class CaseFolding {
 	static Value of(Context context, boolean lower, Value argument, String builtIn) throws SQLException {
 		String text = Texts.text(context, argument);
 		String sql = context.hasFunctions() ? "dqlite_" + (lower ? "lower(" : "upper(") + text + ")"
-				: context.failsClosed() ? stored(context, lower, text) : builtIn;
+				: context.failsClosed() ? stored(context, lower, argument.at(text)) : builtIn;
 		if (context.target().runsOnWrites() && !context.failsClosed()) {
 			Difference.STORED_CASE.appliesTo(lower ? "lower" : "upper");
 		}
@@ -110,9 +110,10 @@ final class CaseFolding {
 	 * beyond ASCII. A table can have no subquery, so it fails for a letter that it would
 	 * miss.
 	 */
-	static String stored(Context context, boolean lower, String text) {
+	static String stored(Context context, boolean lower, Value value) {
+		String text = value.sql();
 		String function = lower ? "lower" : "upper";
-		if (!context.isStrictTrigger() || RepeatedOperands.isBoundToRows(text)) {
+		if (!context.isStrictTrigger() || value.origin().isBoundToRows()) {
 			return function + "(iif(" + missesLetter(lower, text) + ", "
 					+ context.failure(SqlExceptions.NOT_SUPPORTED, MISSED) + ", " + text + "))";
 		}
@@ -131,7 +132,7 @@ final class CaseFolding {
 	 * Warn if stored SQL can fail for the letters of a row.
 	 */
 	static void warnOfGuards(String sql) {
-		if (sql.contains(MISSED)) {
+		if (PrintedSql.has(sql, Context.plainFailure(SqlExceptions.NOT_SUPPORTED, MISSED))) {
 			Difference.STORED_CASE.appliesTo("lower, upper or ILIKE");
 		}
 	}
@@ -143,7 +144,7 @@ final class CaseFolding {
 	/**
 	 * Change the case of a text as far as it matters beside the letters of some literals.
 	 */
-	static String beside(Context context, boolean lower, String text, String literals) {
+	static String beside(Context context, boolean lower, Value text, String literals) {
 		List<String> letters = Cases.changedBeyondAscii(!lower)
 			.codePoints()
 			.mapToObj(Character::toString)
@@ -152,7 +153,7 @@ final class CaseFolding {
 		if (letters.size() > MOST_REPLACED) {
 			return stored(context, lower, text);
 		}
-		String sql = text;
+		String sql = text.sql();
 		for (String letter : letters) {
 			sql = "replace(" + sql + ", '" + letter + "', '" + fold(lower, letter) + "')";
 		}
@@ -170,7 +171,7 @@ final class CaseFolding {
 		}
 		List<Value> others = operands.stream().filter((other) -> other != value).toList();
 		if (others.stream().allMatch((other) -> other.text() != null)) {
-			return beside(context, value.is(Form.LOWER), text.sql(),
+			return beside(context, value.is(Form.LOWER), text,
 					others.stream().map(Value::text).collect(Collectors.joining()));
 		}
 		return others.stream().allMatch((other) -> other.sql().equals(text.sql()))

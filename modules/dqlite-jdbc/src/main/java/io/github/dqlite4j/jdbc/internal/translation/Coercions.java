@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -15,6 +16,7 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredValues;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
@@ -160,7 +162,8 @@ final class Coercions {
 			throws SQLException {
 		int digits = StoredValues.digits(type, context.isStrict());
 		boolean shifts = value.kind().isTemporal() && value.is(Kind.INSTANT) != (type.kind() == Kind.INSTANT)
-				|| value.sql().contains("'now'") && !value.is(Kind.INSTANT);
+				|| context.isStrictTrigger() && !value.is(Kind.INSTANT) && value.origin()
+					.hasPart((part) -> part instanceof Expression.Literal word && word.value().equals("now"));
 		if (context.isStrictTrigger() && !casts && shifts && !value.is(Form.SPELLED)) {
 			context.needsZone();
 		}

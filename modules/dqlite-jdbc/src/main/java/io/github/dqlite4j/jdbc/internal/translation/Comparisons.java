@@ -64,7 +64,7 @@ final class Comparisons {
 			return decimals(context, operands, orders);
 		}
 		if (!orders && operands.size() == 2 && PaddedTexts.areJoined(context, operands.get(0), operands.get(1))) {
-			return PaddedTexts.joined(operands.get(0), operands.get(1));
+			return PaddedTexts.joined(context, operands.get(0), operands.get(1));
 		}
 		boolean withText = operands.stream().anyMatch((value) -> value.is(Kind.TEXT) && !value.is(Form.JSON_PART));
 
@@ -122,7 +122,7 @@ final class Comparisons {
 			else if (asDigits) {
 				boolean ready = value.is(Form.DIGITS) && value.known() == null;
 				String digits = ready ? value.sql() : DecimalSql.digits(context, value).sql();
-				forms.add(forms.isEmpty() ? digits + DecimalSql.COLLATION : digits);
+				forms.add(forms.isEmpty() ? DecimalSql.collated(context, digits) : digits);
 			}
 			else {
 				boolean text = value.is(Kind.TEXT) && (value.known() != null || value.column() != null && !withKnown);
@@ -183,7 +183,8 @@ final class Comparisons {
 		}
 		ArrayValues.requireOneSpelling(value);
 		if (value.is(Form.DIGITS)) {
-			return context.hasFunctions() ? value.sql() + DecimalSql.COLLATION : DecimalSql.number(context, value);
+			return context.hasFunctions() ? DecimalSql.collated(context, value.sql())
+					: DecimalSql.number(context, value);
 		}
 
 		boolean spellings = value.kind().isTemporal() && !value.is(Kind.DATE) && value.known() == null

@@ -74,6 +74,8 @@ final class Context {
 
 	private final Analysis analysis;
 
+	private final Origins origins;
+
 	private @Nullable Doubt firstDoubt;
 
 	private @Nullable String clockSlot;
@@ -115,6 +117,7 @@ final class Context {
 		this.kinds = kinds;
 		this.environment = new StatementEnvironment(this, translator.catalog(), kinds);
 		this.analysis = new Analysis(this.environment);
+		this.origins = new Origins(this.analysis);
 		this.sequences = new SequenceCalls(this, kinds.length);
 		this.usedKinds = new Kind[kinds.length];
 		for (int number = 1; number <= kinds.length; number++) {
@@ -124,6 +127,10 @@ final class Context {
 
 	Analysis analysis() {
 		return this.analysis;
+	}
+
+	Origins origins() {
+		return this.origins;
 	}
 
 	Target target() {

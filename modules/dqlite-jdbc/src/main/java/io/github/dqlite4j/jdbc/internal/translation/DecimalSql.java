@@ -7,6 +7,7 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.Origin.Addition;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
 
@@ -31,6 +32,13 @@ final class DecimalSql {
 			"divide", "%", "modulo");
 
 	private DecimalSql() {
+	}
+
+	/**
+	 * Let the engine compare the text of a decimal by its value.
+	 */
+	static String collated(Context context, String sql) {
+		return context.origins().add(Addition.DECIMAL_COLLATION, sql + COLLATION);
 	}
 
 	/**

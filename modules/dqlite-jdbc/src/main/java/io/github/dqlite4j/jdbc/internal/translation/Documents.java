@@ -2,11 +2,10 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-
-import org.jspecify.annotations.Nullable;
 
 import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
@@ -23,6 +22,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.JsonSyntax;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operators of {@code jsonb}.
@@ -114,7 +114,7 @@ final class Documents {
 		SqlType type = SqlType.of(Kind.JSON).copiedIf(CopiedValues.occurIn(operands));
 		List<String> forms = new ArrayList<>();
 		for (Value value : operands) {
-			forms.add(byValue(context, Value.of(value.sql(), type, Form.STORED)).sql());
+			forms.add(byValue(context, Value.of(value.sql(), type, Form.STORED).from(value.origin())).sql());
 		}
 		return forms;
 	}
@@ -124,7 +124,7 @@ final class Documents {
 	 */
 	static Value byValue(Context context, Value value) throws SQLException {
 		return (value.is(Kind.JSON) && context.isStrictStatement()) ? value.like(CopiedValues.ifValid(value,
-				JsonSql.canonical(RepeatedOperands.inSubquery(value.sql()), context.hasFunctions()))) : value;
+				JsonSql.canonical(RepeatedOperands.inSubquery(value), context.hasFunctions()))) : value;
 	}
 
 	/**
@@ -174,11 +174,11 @@ final class Documents {
 	}
 
 	private static String operand(Value value) throws SQLException {
-		return RepeatedOperands.inSubquery(value.sql());
+		return RepeatedOperands.inSubquery(value);
 	}
 
 	private static String keys(Context context, Value array) throws SQLException {
-		return RepeatedOperands.inSubquery(ArrayValues.converted(context, array, TEXTS, "the keys"));
+		return RepeatedOperands.inSubquery(array.at(ArrayValues.converted(context, array, TEXTS, "the keys")));
 	}
 
 	/**
@@ -191,7 +191,7 @@ final class Documents {
 		for (Value step : arguments.subList(1, arguments.size())) {
 			String key = step.text();
 			sql = (key != null && key.matches("\\p{L}[-\\p{L}\\w ]*+")) ? "(" + sql + " -> " + step.sql() + ")"
-					: JsonSql.test(RepeatedOperands.inSubquery(sql), "(" + operand(step) + ") || ''", "(SELECT "
+					: JsonSql.test(operand(arguments.get(0).at(sql)), "(" + operand(step) + ") || ''", "(SELECT "
 							+ JsonSql.member("member")
 							+ " FROM json_each(dqlite_left) AS member WHERE key || '' = dqlite_right OR typeof(key) = 'integer' AND (key - json_array_length(dqlite_left)) || '' = dqlite_right)");
 		}
@@ -200,8 +200,8 @@ final class Documents {
 				.formatted(sql), Kind.TEXT) : Value.of(sql, Kind.JSON);
 	}
 
-	static Value exists(Value document, String key) throws SQLException {
-		return Value.of(JsonSql.exists(operand(document), RepeatedOperands.inSubquery(key)), Kind.BOOLEAN);
+	static Value exists(Value document, Value key) throws SQLException {
+		return Value.of(JsonSql.exists(operand(document), operand(key)), Kind.BOOLEAN);
 	}
 
 	static Value existsAmong(Context context, Value document, Value keys, boolean all) throws SQLException {
@@ -259,7 +259,8 @@ final class Documents {
 	 */
 	private static List<String> withoutBlanks(Context context, List<Value> operands) {
 		if (operands.stream()
-			.filter((value) -> !value.sql().matches("\\(*+'(\\{}|\\[]|null|true|false)'\\)*+"))
+			.filter((value) -> !Arrays.asList("{}", "[]", "null", "true", "false")
+				.contains(PrintedSql.constant(value.sql())))
 			.count() > 1) {
 			context.doubt("A CHECK or a generated column compares the texts of JSON", new Place("", 0, 0),
 					"compare its parts with ->>");
@@ -275,7 +276,7 @@ final class Documents {
 		boolean part = value.is(Kind.UNKNOWN) && written.bare() instanceof Expression.Binary step
 				&& step.operator().equals("->");
 		return (part && (other.is(Kind.JSON) || other.text() != null && Literals.unquoted(other) == other))
-				? Value.of(value.sql(), Kind.JSON) : value;
+				? Value.of(value.sql(), Kind.JSON).from(value.origin()) : value;
 	}
 
 	/**

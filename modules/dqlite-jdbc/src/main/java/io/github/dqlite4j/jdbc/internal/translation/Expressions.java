@@ -22,6 +22,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Limits;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.Origin.Addition;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.IpAddresses;
 import io.github.dqlite4j.jdbc.sql.SqlParser;
@@ -49,7 +50,7 @@ final class Expressions {
 	Expressions(Context context, Scope scope) {
 		this.context = context;
 		this.scope = scope;
-		this.operands = new RepeatedOperands(context, scope);
+		this.operands = new RepeatedOperands(context);
 		this.indexed = new IndexedExpressions(context, scope);
 		this.guards = new TypeGuards(context);
 	}
@@ -89,14 +90,15 @@ final class Expressions {
 		int levels = levels(first);
 		int collations = this.context.textOrder().mark();
 		int mark = this.operands.mark();
+		int start = this.context.origins().mark();
 		this.context.descend(levels);
-		Value value = checked(first, mark,
+		Value value = checked(first, mark, start,
 				(first instanceof Expression.Binary comparison)
 						? Value.of(new Predicates(this.context, this.scope, this).compare(comparison), Kind.BOOLEAN)
 						: this.context.textOrder().confined(collations, first, other(first)));
 		this.context.ascend(levels);
 		for (Expression.Binary binary : chain) {
-			value = checked(binary, mark, binary(binary, value));
+			value = checked(binary, mark, start, binary(binary, value));
 			this.context.ascend(1);
 		}
 		return value;
@@ -108,17 +110,18 @@ final class Expressions {
 		return predicate ? 5 : (expression instanceof Expression.Group) ? 0 : 2;
 	}
 
-	private Value checked(Expression expression, int mark, Value translated) throws SQLException {
+	private Value checked(Expression expression, int mark, int start, Value translated) throws SQLException {
 		this.context.falseFriends().inExpression(expression);
 		if (translated.is(Kind.ARRAY)) {
 			this.context.noteArray();
 		}
-		Value value = this.operands.writeOnce(mark, expression, translated);
+		Origin origin = this.context.origins().of(expression, start);
+		Value value = this.operands.writeOnce(mark, expression, translated.from(origin));
 		Limits.requireProportion(value.sql().length(), expression.place().sql());
 		// the engine passes a collation on from any operand, however deep
 		boolean inherits = (expression instanceof Expression.Call || expression instanceof Expression.Case
 				|| expression instanceof Expression.Cast) && (value.is(Kind.TEXT) || value.is(Kind.UNKNOWN))
-				&& (value.sql().contains(DecimalSql.COLLATION) || value.sql().contains(PaddedTexts.COLLATION));
+				&& (origin.has(Addition.DECIMAL_COLLATION) || origin.has(Addition.PADDED_COLLATION));
 		Value own = inherits ? value.at("(" + value.sql() + " COLLATE BINARY)") : value;
 		this.operands.add(own);
 		return this.guards.apply(expression, this.indexed.withKey(expression, own));
@@ -318,9 +321,21 @@ final class Expressions {
 				Value.of(new Splice(unary.place()).put(unary.operand(), DecimalSql.number(this.context, value)).text(),
 						Kind.BOOLEAN);
 			case "COLLATE" -> value.is(Form.DIGITS) ? value : (value.is(Kind.TEXT) || value.is(Kind.ARRAY))
-					? value.like(sql.replaceFirst("[`\"](C|POSIX)[`\"]$", " BINARY")) : Value.of(sql, Kind.UNKNOWN);
+					? value.like(collated(unary, value)) : Value.of(sql, Kind.UNKNOWN);
 			default -> Value.of(sql, unary.operator().equals("~") ? Kind.INTEGER : Kind.BOOLEAN);
 		};
+	}
+
+	/**
+	 * {@code a COLLATE "C"} becomes {@code a COLLATE BINARY}.
+	 */
+	private static String collated(Expression.Unary unary, Value value) throws SQLException {
+		Place place = unary.place();
+		Splice text = new Splice(place).put(unary.operand(), value.sql());
+		String name = unary.collation();
+		boolean quoted = !place.text().endsWith(name);
+		return (quoted && Set.of("C", "POSIX").contains(name))
+				? text.text(place.part(place.start(), place.end() - name.length() - 2)) + " BINARY" : text.text();
 	}
 
 	private Value binary(Expression.Binary binary, Value left) throws SQLException {
@@ -407,7 +422,8 @@ final class Expressions {
 			}
 			Value value = this.context
 				.foreign(Coercions.exactCast(this.context, fraction(operand, given), type.value()));
-			return value.sql().startsWith("-") ? value.at("(" + value.sql() + ")") : value;
+			return (value.known() != null && given.origin().beginsWithMinus()) ? value.at("(" + value.sql() + ")")
+					: value;
 		}
 		Splice text = new Splice(call.place());
 		putOrder(text, call.order());

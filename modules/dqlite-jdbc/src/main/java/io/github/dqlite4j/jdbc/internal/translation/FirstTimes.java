@@ -26,7 +26,8 @@ final class FirstTimes {
 	 * Add the bound to a query of distinct columns, whose WHERE is translated.
 	 * @param time the first term of its order
 	 */
-	static void put(Context context, Splice text, Query query, Scope scope, Value time) throws SQLException {
+	static void put(Context context, Splice text, Query query, Scope scope, Value time, Origin origin)
+			throws SQLException {
 		Query.Select select = (Query.Select) query.parts().get(0);
 		Expression where = select.where();
 		Expression term = query.order().get(0);
@@ -46,9 +47,12 @@ final class FirstTimes {
 		int end = (where != null) ? where.place().end() : select.behindFrom().end();
 		String rows = text.text(query.place().part(select.items().get(select.items().size() - 1).place().end(), end));
 		if (!limits.stream().allMatch((limit) -> limit.known() != null && limit.is(Kind.INTEGER))
-				|| !KeySets.isRepeatable(rows)) {
+				|| !origin.isRepeatable()) {
 			return;
 		}
+		// once for the bound, and once for NULL
+		context.origins().repeat(origin);
+		context.origins().repeat(origin);
 		List<String> counts = limits.stream().map(Value::sql).toList();
 		String first = " FROM (SELECT DISTINCT " + TimeSql.stored(context, time).sql() + " AS dqlite_time " + rows
 				+ " ORDER BY " + time.sql() + Query.direction(term) + NullOrder.words(context, term, time)

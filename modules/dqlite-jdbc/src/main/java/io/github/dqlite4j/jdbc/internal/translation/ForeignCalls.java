@@ -81,7 +81,8 @@ final class ForeignCalls {
 		add("JSON_AGG JSONB_AGG", 1, 1, ForeignCalls::jsonList);
 		add("JSONB_CONTAINS", 2, 2,
 				(call) -> Documents.contains(call.context, call.call, call.arguments.get(0), call.arguments.get(1)));
-		add("JSONB_EXISTS", 2, 2, (call) -> Documents.exists(call.arguments.get(0), call.text(1)));
+		add("JSONB_EXISTS", 2, 2,
+				(call) -> Documents.exists(call.arguments.get(0), call.arguments.get(1).at(call.text(1))));
 		add("JSONB_EXISTS_ANY JSONB_EXISTS_ALL", 2, 2, (call) -> Documents.existsAmong(call.context,
 				call.arguments.get(0), call.arguments.get(1), call.name().endsWith("all")));
 		add("JSON_EXTRACT_PATH JSONB_EXTRACT_PATH JSON_EXTRACT_PATH_TEXT JSONB_EXTRACT_PATH_TEXT", 1, MANY,
@@ -91,8 +92,8 @@ final class ForeignCalls {
 		add("JSONB_SET", 3, 4, ForeignCalls::jsonSet);
 		add("JSONB_PATH_EXISTS JSONB_PATH_QUERY_FIRST JSONB_PATH_QUERY_ARRAY", 2, 2,
 				(call) -> JsonPaths.call(call.context, call.name(), call.arguments.get(0), call.arguments.get(1)));
-		add("JSONB_STRIP_NULLS", 1, 1,
-				(call) -> Value.of(JsonSql.withoutNulls(RepeatedOperands.inSubquery(call.sql(0))), Kind.JSON));
+		add("JSONB_STRIP_NULLS", 1, 1, (call) -> Value
+			.of(JsonSql.withoutNulls(RepeatedOperands.inSubquery(call.arguments.get(0).at(call.sql(0)))), Kind.JSON));
 		add("UUID_TO_BIN BIN_TO_UUID", 1, 1,
 				(call) -> Coercions.exactCast(call.context, call.arguments.get(0), "uuid"));
 		add("ENCODE", 2, 2,

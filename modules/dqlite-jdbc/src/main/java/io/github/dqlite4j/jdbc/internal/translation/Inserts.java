@@ -21,6 +21,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.Origin.Addition;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
@@ -385,7 +386,7 @@ final class Inserts {
 			values.add(this.assignments.sql(column(i), value));
 		}
 		guard(values);
-		this.context.sequences().number(() -> "row_number() OVER ()");
+		this.context.sequences().number(() -> this.context.origins().add(Addition.ROW_NUMBER, "row_number() OVER ()"));
 		values = adopted(withDefaults(values));
 		count(inner);
 		this.text.put(query.place(), values.equals(columns) ? inner : around(columns, inner, values));

@@ -17,7 +17,6 @@ import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.ColumnReader;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +43,7 @@ final class Intervals {
 	}
 
 	static void requireNoneLeft(String sql) throws SQLException {
-		if (sql.contains(LEFT_OVER) && SqlTokens.all(sql).stream().anyMatch((token) -> token.is(LEFT_OVER))) {
+		if (PrintedSql.has(sql, LEFT_OVER)) {
 			throw SqlExceptions.syntax(NO_VALUE, "42883");
 		}
 	}

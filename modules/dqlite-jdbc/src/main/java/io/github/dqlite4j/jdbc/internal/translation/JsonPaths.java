@@ -58,7 +58,7 @@ final class JsonPaths {
 			throw Unsupported.of(name + " with a calculated path", "Give the path as a literal or parameter");
 		}
 		if (name.endsWith("array") && KEYS.equals(path.text())) {
-			return Value.of(JsonSql.test(RepeatedOperands.inSubquery(document.sql()), "1",
+			return Value.of(JsonSql.test(RepeatedOperands.inSubquery(document), "1",
 					"iif(json_type(dqlite_left) = 'object', (SELECT json_group_array(key) FROM (SELECT key FROM json_each(dqlite_left) ORDER BY length(CAST(key AS BLOB)), key)), "
 							+ context.failure("2203C", "keyvalue() got JSON that is no object. Ask jsonb_typeof first")
 							+ ")"),
@@ -66,8 +66,8 @@ final class JsonPaths {
 		}
 		boolean tests = name.endsWith("exists");
 		String result = tests ? "count(*) > 0" : name.endsWith("first") ? "part" : "json_group_array(json(part))";
-		return Value.of(JsonSql.test(RepeatedOperands.inSubquery(document.sql()),
-				context.derive(path, JsonPaths::steps), MATCHES.formatted(result)), tests ? Kind.BOOLEAN : Kind.JSON);
+		return Value.of(JsonSql.test(RepeatedOperands.inSubquery(document), context.derive(path, JsonPaths::steps),
+				MATCHES.formatted(result)), tests ? Kind.BOOLEAN : Kind.JSON);
 	}
 
 	private static Object steps(Object given) throws SQLException {

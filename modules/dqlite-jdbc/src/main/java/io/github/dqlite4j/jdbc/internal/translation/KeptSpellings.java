@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.OtherSpellings;
 import io.github.dqlite4j.jdbc.internal.schema.SpellingUses;
@@ -167,7 +168,8 @@ final class KeptSpellings {
 	private static String defaultOf(Table.Column column) throws SQLException {
 		String sql = Objects.requireNonNullElse(column.defaultValue(), "NULL");
 		return (StatementParser.expression(sql) instanceof Expression.Name name
-				&& !sql.matches("(?i)true|false|current_(date|time|timestamp)")) ? Quoting.literal(name.name()) : sql;
+				&& Stream.of("TRUE", "FALSE", "CURRENT_DATE", "CURRENT_TIME", "CURRENT_TIMESTAMP")
+					.noneMatch(name::isWord)) ? Quoting.literal(name.name()) : sql;
 	}
 
 	/**

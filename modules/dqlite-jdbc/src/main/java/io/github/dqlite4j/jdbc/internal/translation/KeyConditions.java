@@ -4,20 +4,19 @@ import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.analysis.Binding;
+import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.IndexKey.Fit;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import io.github.dqlite4j.jdbc.sql.SqlToken;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The conditions by which an index finds the rows for the comparisons of one conjunction.
@@ -54,7 +53,7 @@ final class KeyConditions {
 	 * two rows.
 	 */
 	@Nullable String of(Value rows, String operator, Value value) throws SQLException {
-		if (!rows.isIndexedColumn() && rows.indexed() == null || RepeatedOperands.isBoundToRows(value.sql())) {
+		if (!rows.isIndexedColumn() && rows.indexed() == null || value.origin().isBoundToRows()) {
 			return null;
 		}
 		IndexKey key = IndexKey.of(this.context, rows);
@@ -147,16 +146,16 @@ final class KeyConditions {
 	 * Return whether a value comes from the same row, or from one that is joined in
 	 * another way. Sort keys would then be calculated for each row, and find none.
 	 */
-	private boolean isOnlyChecked(Value rows, Value value) throws SQLException {
-		List<SqlToken> words = SqlTokens.all(value.sql());
-		if (KeySets.isConstant(value.sql()) || words.stream().anyMatch((word) -> word.is("SELECT"))) {
-			return false;
-		}
-		Table table = this.context.table(null, Objects.requireNonNull(rows.column()).table());
-		String own = SqlTokens.all(rows.sql()).get(0).name();
-		return this.joined || IntStream.range(0, words.size())
-			.anyMatch((i) -> table != null && table.column(words.get(i).name()) != null
-					&& (i < 2 || !words.get(i - 1).is('.') || words.get(i - 2).name().equalsIgnoreCase(own)));
+	private boolean isOnlyChecked(Value rows, Value value) {
+		Origin origin = value.origin();
+		return !origin.isConstant() && !origin.has(Trait.SUBQUERY)
+				&& (this.joined || origin.hasPart((part) -> rows.origin().hasPart((own) -> areOfOneRow(own, part))));
+	}
+
+	private boolean areOfOneRow(Expression left, Expression right) {
+		return this.context.analysis().binding(left) instanceof Binding.Column one
+				&& this.context.analysis().binding(right) instanceof Binding.Column other
+				&& one.table().name().equals(other.table().name());
 	}
 
 	private @Nullable String near(Value rows, IndexKey key, String operator, Value given) throws SQLException {
@@ -183,7 +182,7 @@ final class KeyConditions {
 	 * i or a later letter.
 	 */
 	private static @Nullable String foldedRange(IndexKey key, String operator, Value value) {
-		return (key.ofJson() || !value.is(Kind.TEXT) || KeySets.mayBeCollated(value)) ? null
+		return (key.ofJson() || !value.is(Kind.TEXT) || value.origin().has(Trait.COLLATE)) ? null
 				: range(key.sql(), operator, start(value.sql(), '~'),
 						start(value.sql(), (key.fit() == Fit.LOWER) ? 'h' : 'H') + Lookup.END);
 	}
@@ -202,7 +201,7 @@ final class KeyConditions {
 	}
 
 	private @Nullable String jsonPart(IndexKey key, String operator, Value value) {
-		if (!value.is(Kind.TEXT) || value.is(Form.JSON_PART) || KeySets.mayBeCollated(value)) {
+		if (!value.is(Kind.TEXT) || value.is(Form.JSON_PART) || value.origin().has(Trait.COLLATE)) {
 			return null;
 		}
 		String text = "(" + value.sql() + ")";

@@ -3,18 +3,15 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
+import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.translation.IndexKey.Fit;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
-import io.github.dqlite4j.jdbc.sql.SqlToken;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The conditions by which an index finds the rows that are equal to any of many values.
@@ -29,8 +26,6 @@ final class KeySets {
 	 * The most decimals whose spellings are looked up. Each takes dozens of looks.
 	 */
 	private static final int MOST_LOOKED_UP = 100;
-
-	private static final int MOST_REPEATED = 3;
 
 	private static final String ITEM = "dqlite_items.item";
 
@@ -75,10 +70,6 @@ final class KeySets {
 		return List.of(text, "CAST(" + text + " AS NUMERIC)", text + " = 'true'");
 	}
 
-	static boolean mayBeCollated(Value value) {
-		return value.sql().toUpperCase(Locale.ROOT).contains("COLLATE");
-	}
-
 	private boolean hasIndex() {
 		return this.context.hasFunctions() && (this.key != null || this.rows.isIndexedColumn());
 	}
@@ -95,14 +86,15 @@ final class KeySets {
 		for (Value item : items) {
 			String form = decimals ? digits(this.context, item) : (times != null || item.is(Kind.NULL) || fits(item))
 					? DecimalSql.number(this.context, item) : null;
-			if (form == null || RepeatedOperands.isBoundToRows(form)) {
+			if (form == null || item.origin().isBoundToRows()) {
 				return null;
 			}
 			forms.addAll((times != null) ? times.spelled(item) : List.of(form));
 		}
 		String query = "VALUES (" + String.join("), (", forms) + ")";
 		if (decimals && this.key == null && items.size() <= MOST_LOOKED_UP) {
-			return storedDecimals(query);
+			// for each row of a join, this would take longer than it saves
+			return items.stream().allMatch((item) -> item.origin().isConstant()) ? storedDecimals(query) : null;
 		}
 		String among = among(query, times);
 		String unconverted = items.stream()
@@ -113,19 +105,15 @@ final class KeySets {
 				: among + " OR " + this.rows.sql() + " IN (" + unconverted + ")";
 	}
 
-	/**
-	 * Return whether a query may run twice. It must give the same rows again, and nested
-	 * queries must not double with each level.
-	 */
-	static boolean isRepeatable(String query) {
-		return !query.toLowerCase(Locale.ROOT).contains("random")
-				&& query.split("WITH dqlite_items|AS dqlite_time", -1).length <= MOST_REPEATED;
+	@Nullable String ofQuery(Value item, String query, Origin origin) throws SQLException {
+		String condition = (hasIndex() && origin.isRepeatable()) ? ofQuery(item, query) : null;
+		if (condition != null) {
+			this.context.origins().repeat(origin);
+		}
+		return condition;
 	}
 
-	@Nullable String ofQuery(Value item, String query) throws SQLException {
-		if (!hasIndex() || !isRepeatable(query)) {
-			return null;
-		}
+	private @Nullable String ofQuery(Value item, String query) throws SQLException {
 		if (PaddedTexts.areJoined(this.context, this.rows, item)) {
 			return PaddedTexts.among(this.context, this.rows, item, query);
 		}
@@ -138,7 +126,7 @@ final class KeySets {
 
 	private boolean fits(Value item) {
 		return this.rows.isNumber() ? item.is(Kind.DECIMAL) || item.is(Kind.INTEGER) || item.is(this.rows.kind())
-				: item.is(this.rows.is(Kind.UUID) ? Kind.UUID : Kind.TEXT) && !mayBeCollated(item);
+				: item.is(this.rows.is(Kind.UUID) ? Kind.UUID : Kind.TEXT) && !item.origin().has(Trait.COLLATE);
 	}
 
 	private @Nullable String among(String query, @Nullable TimeComparisons times) throws SQLException {
@@ -187,21 +175,13 @@ final class KeySets {
 				&& (this.rows.isNumber() || this.rows.is(Kind.UUID))) ? "SELECT item FROM dqlite_items" : null;
 	}
 
-	static boolean isConstant(String sql) {
-		return SqlTokens.all(sql)
-			.stream()
-			.filter((token) -> token.type() == SqlToken.Type.WORD || token.type() == SqlToken.Type.QUOTED_NAME)
-			.allMatch((word) -> word.text().matches("(?i)VALUES|NULL|CAST|AS|NUMERIC|IIF|TYPEOF|\\d\\w*|dqlite_\\w+"));
-	}
-
 	/**
 	 * Without a sort key, follow each entry of the index for as long as it has the digits
 	 * of a decimal.
 	 */
 	private @Nullable String storedDecimals(String query) throws SQLException {
 		Lookup lookup = Lookup.of(this.context, this.rows);
-		// for each row of a join, this would take longer than it saves
-		if (lookup == null || !isConstant(query)) {
+		if (lookup == null) {
 			return null;
 		}
 		String starts = lookup.starts("SELECT " + SortKeys.digits("column1") + " FROM (" + query + ")", IN_DECIMALS,

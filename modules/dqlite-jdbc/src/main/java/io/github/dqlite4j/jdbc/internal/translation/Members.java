@@ -44,7 +44,7 @@ final class Members {
 		Expressions expressions = new Expressions(context, scope);
 		this.argument = context
 			.foreign(this.function.equals("unnest") ? expressions.orArray(argument) : expressions.of(argument));
-		RepeatedOperands.inSubquery(this.argument.sql());
+		RepeatedOperands.inSubquery(this.argument);
 	}
 
 	static String respelled(ForeignClause.Members members, String argument) {

@@ -1,7 +1,5 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
-import java.util.regex.Pattern;
-
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
@@ -14,8 +12,6 @@ import io.github.dqlite4j.jdbc.internal.syntax.Splice;
  * {@code ORDER BY qty} becomes {@code ORDER BY qty NULLS LAST}.
  */
 final class NullOrder {
-
-	private static final Pattern ROWID = Pattern.compile("(?i)rowid|_rowid_");
 
 	private NullOrder() {
 	}
@@ -44,7 +40,8 @@ final class NullOrder {
 
 	static boolean isNeverNull(Value value) {
 		Table.Column column = value.column();
-		return (column != null) ? column.required() : ROWID.matcher(value.sql()).matches();
+		return (column != null) ? column.required()
+				: value.origin().isWord("rowid") || value.origin().isWord("_rowid_") || value.origin().isWord("ctid");
 	}
 
 }

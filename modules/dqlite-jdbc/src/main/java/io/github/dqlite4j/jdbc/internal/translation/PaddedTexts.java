@@ -10,12 +10,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.internal.translation.Origin.Addition;
 import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +28,6 @@ import org.jspecify.annotations.Nullable;
  * keeps the plain SQL.
  */
 final class PaddedTexts {
-
-	static final String COLLATION = " COLLATE RTRIM";
 
 	private static final Pattern PADDED = Pattern.compile("(?i)(BPCHAR|CHAR|CHARACTER)\\s*\\(.*");
 
@@ -158,8 +158,8 @@ final class PaddedTexts {
 	}
 
 	private static boolean isPlainText(Context context, Value value) throws SQLException {
-		return value.is(Kind.TEXT) && value.known() == null && !KeySets.mayBeCollated(value) && value.indexed() == null
-				&& (value.column() == null
+		return value.is(Kind.TEXT) && value.known() == null && !value.origin().has(Trait.COLLATE)
+				&& value.indexed() == null && (value.column() == null
 						|| Set.of("", " COLLATE BINARY").contains(context.collation(value.column())));
 	}
 
@@ -168,13 +168,14 @@ final class PaddedTexts {
 	 * engine build an automatic index. In PostgreSQL the blanks of a {@code TEXT} count,
 	 * but not those of a {@code VARCHAR}.
 	 */
-	static List<String> joined(Value left, Value right) {
+	static List<String> joined(Context context, Value left, Value right) {
 		if (keepsBlanks(left) || keepsBlanks(right)) {
 			return Stream.of(left, right)
 				.map((value) -> keepsBlanks(value) ? value.sql() : "rtrim(" + value.sql() + ")")
 				.toList();
 		}
-		return List.of("(" + left.sql() + ")" + COLLATION, right.sql());
+		return List.of(context.origins().add(Addition.PADDED_COLLATION, "(" + left.sql() + ") COLLATE RTRIM"),
+				right.sql());
 	}
 
 	private static boolean keepsBlanks(Value value) {

@@ -27,10 +27,17 @@ final class Predicates {
 
 	private final Expressions expressions;
 
+	private final int start;
+
 	Predicates(Context context, Scope scope, Expressions expressions) {
 		this.context = context;
 		this.scope = scope;
 		this.expressions = expressions;
+		this.start = context.origins().mark();
+	}
+
+	private Origin origin(Expression predicate) {
+		return this.context.origins().of(predicate, this.start);
 	}
 
 	String translate(Expression predicate) throws SQLException {
@@ -40,7 +47,8 @@ final class Predicates {
 			Searches searches = this.expressions.searches(between);
 			return (between.negated() || values.isEmpty() || searches == null) ? text.text()
 					: StoredDecimals.withIndexCondition(this.context, this.scope, between, values,
-							searches.range(values.get(0), values.get(1), values.get(2), text.text()));
+							searches.range(values.get(0), values.get(1), values.get(2),
+									searches.uncollated(text.text(), origin(between), values)));
 		}
 		if (predicate instanceof Expression.In in) {
 			return (in.query() != null) ? inQuery(in, in.query()) : inList(in);
@@ -87,8 +95,10 @@ final class Predicates {
 		}
 		Searches searches = this.expressions.searches(binary);
 		return (whole != null) ? whole
-				: (searches == null) ? text.text() : StoredDecimals.withIndexCondition(this.context, this.scope, binary,
-						values, searches.comparison(values.get(0), operator, values.get(1), text.text()));
+				: (searches == null) ? text.text()
+						: StoredDecimals.withIndexCondition(this.context, this.scope, binary, values,
+								searches.comparison(values.get(0), operator, values.get(1),
+										searches.uncollated(text.text(), origin(binary), values)));
 	}
 
 	private static List<Expression> items(Expression expression) {
@@ -181,7 +191,8 @@ final class Predicates {
 				&& EqualSpellings.apply(this.context, values.get(0), values.get(1));
 		Searches searches = this.expressions.searches(in);
 		return (in.negated() || values.isEmpty() || complete || searches == null) ? text.text()
-				: searches.list(values.get(0), values.subList(1, values.size()), text.text());
+				: searches.list(values.get(0), values.subList(1, values.size()),
+						searches.uncollated(text.text(), origin(in), values.subList(0, 1)));
 	}
 
 	private String inQuery(Expression.In in, Query query) throws SQLException {
@@ -205,8 +216,11 @@ final class Predicates {
 		if (in.negated() || searches == null || rows.relation().columns().size() != items.size()) {
 			return test;
 		}
+		Origin origin = rows.origin();
+		test = searches.uncollated(test, origin(in), given);
 		for (int i = 0; i < items.size(); i++) {
-			test = searches.query(given.get(i), rows.relation().at(i), column(sql, i, items.size()), test);
+			Value item = rows.relation().at(i).from(rows.firstValues().get(i).origin());
+			test = searches.query(given.get(i), item, column(sql, i, items.size()), origin, test);
 		}
 		return test;
 	}

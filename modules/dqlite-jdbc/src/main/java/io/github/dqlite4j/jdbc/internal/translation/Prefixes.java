@@ -67,7 +67,7 @@ final class Prefixes {
 		IndexKey key = rows.indexed();
 		boolean indexed = (key == null) ? rows.isIndexedColumn() && rows.is(Kind.TEXT) && rows.type().keepsText()
 				: key.isFolded() ? context.hasFunctions() && !key.ofJson() : rows.is(Kind.TEXT) || key.ofJson();
-		if (!indexed || RepeatedOperands.isBoundToRows(pattern.place().text())
+		if (!indexed || Origin.isBoundToRows(pattern)
 				|| pattern.walk()
 					.stream()
 					.anyMatch((part) -> part instanceof Expression.Name || part instanceof Expression.Subquery)) {

@@ -3,14 +3,14 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
-import io.github.dqlite4j.jdbc.sql.SqlToken;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.internal.translation.Origin.Addition;
 
 /**
  * Many rules repeat an operand, so nested calls would double with each level. This gives
@@ -29,23 +29,13 @@ final class RepeatedOperands {
 	 */
 	private static final Set<String> LAZY = Set.of("COALESCE", "IFNULL", "IIF", "IF");
 
-	/**
-	 * In a subquery these would see other rows, or be calculated once for all rows.
-	 */
-	private static final Set<String> BOUND_TO_ROWS = Set.of("COUNT", "SUM", "TOTAL", "AVG", "GROUP_CONCAT",
-			"STRING_AGG", "JSON_GROUP_ARRAY", "JSON_GROUP_OBJECT", "JSONB_GROUP_ARRAY", "JSONB_GROUP_OBJECT", "MEDIAN",
-			"PERCENTILE", "PERCENTILE_CONT", "PERCENTILE_DISC", "DQLITE_SUM", "DQLITE_AVG", "RANDOM", "RANDOMBLOB",
-			"BM25", "HIGHLIGHT", "SNIPPET", "OFFSETS", "MATCHINFO");
-
 	private final Context context;
-
-	private final Scope scope;
 
 	private final List<Value> longOperands = new ArrayList<>();
 
-	RepeatedOperands(Context context, Scope scope) {
+	RepeatedOperands(Context context) {
 		this.context = context;
-		this.scope = scope;
+
 	}
 
 	/**
@@ -67,9 +57,12 @@ final class RepeatedOperands {
 	/**
 	 * A subquery does not pass on that a text is JSON.
 	 */
-	private static boolean mayBeJson(Value value) {
-		return value.is(Kind.UNKNOWN)
-				&& (value.sql().contains("->") || value.sql().toLowerCase(Locale.ROOT).contains("json"));
+	private boolean mayBeJson(Value value) {
+		return value.is(Kind.UNKNOWN) && value.origin()
+			.hasPart((part) -> part instanceof Expression.Subquery
+					|| part instanceof Expression.Binary binary && binary.operator().startsWith("->")
+					|| part instanceof Expression.Call call && call.name().contains("JSON")
+					|| Set.of(Kind.JSON, Kind.ARRAY).contains(this.context.analysis().of(part).type().kind()));
 	}
 
 	/**
@@ -91,22 +84,23 @@ final class RepeatedOperands {
 			.toList();
 		own.clear();
 		if (!needsAllOperands(expression) || this.context.isStored() || this.context.isIndexed(expression)
-				|| value.inner() != null || mayBeJson(value)) {
+				|| value.inner() != null || mayBeJson(value) || !fitsInSubquery(value.origin())) {
 			return value;
 		}
 		String sql = value.sql();
 		List<String> columns = new ArrayList<>();
 		for (String operand : nameable) {
 			// inside another operand, the same text may mean something else
-			if (sql.indexOf(operand, sql.indexOf(operand) + operand.length()) >= 0
-					&& operands.stream().filter((other) -> other.contains(operand)).count() == 1) {
+			if (PrintedSql.repeats(sql, operand)
+					&& operands.stream().filter((other) -> PrintedSql.has(other, operand)).count() == 1) {
 				String name = "dqlite_operand" + (columns.size() + 1);
 				columns.add(operand + " AS " + name);
-				sql = sql.replace(operand, " " + name + " ");
+				sql = PrintedSql.replace(sql, operand, " " + name + " ");
 			}
 		}
 		String query = "(SELECT " + sql + " FROM (SELECT " + String.join(", ", columns) + "))";
-		return (columns.isEmpty() || !fitsInSubquery(query)) ? value
+		// even an aggregate in a subquery may belong to the outer query
+		return (columns.isEmpty() || PrintedSql.hasAggregate(query)) ? value
 				: value.at(value.is(Kind.JSON) ? "json(" + query + ")" : query);
 	}
 
@@ -119,65 +113,25 @@ final class RepeatedOperands {
 						&& (Arithmetic.isOperator(binary.operator()) || binary.operator().equals("||"));
 	}
 
-	private boolean fitsInSubquery(String sql) {
-		List<SqlToken> tokens = SqlTokens.all(sql);
-		for (int i = 0; i + 1 < tokens.size(); i++) {
-			SqlToken token = tokens.get(i);
-			SqlToken next = tokens.get(i + 1);
-			if (token.type() != SqlToken.Type.WORD && token.type() != SqlToken.Type.QUOTED_NAME) {
-				continue;
-			}
-			String name = token.name().toUpperCase(Locale.ROOT);
-			boolean extreme = name.equals("MIN") || name.equals("MAX");
-			boolean fits = next.is('(') ? !BOUND_TO_ROWS.contains(name) && (!extreme || hasComma(tokens, i + 1))
-					: this.scope.alias(name) == null || this.scope.tables().hasColumn(name);
-			boolean collates = token.is("COLLATE") && !next.is("BINARY") && !next.is("dqlite_decimal");
-			if (!fits || collates || token.is("OVER")) {
-				return false;
-			}
-		}
-		return true;
-	}
-
-	private static boolean hasComma(List<SqlToken> tokens, int opening) {
-		int depth = 1;
-		for (int i = opening + 1; i < tokens.size() && depth > 0; i++) {
-			SqlToken token = tokens.get(i);
-			if (depth == 1 && token.is(',')) {
-				return true;
-			}
-			depth += token.is('(') ? 1 : token.is(')') ? -1 : 0;
-		}
-		return false;
+	private static boolean fitsInSubquery(Origin origin) {
+		return Stream.of(Trait.AGGREGATE, Trait.WINDOW, Trait.VOLATILE, Trait.ALIAS, Trait.COLLATE)
+			.noneMatch(origin::has) && !origin.has(Addition.PADDED_COLLATION) && !origin.isBoundToRows();
 	}
 
 	/**
 	 * Return the SQL of an operand for a subquery. An aggregate or a window would see
 	 * other rows there, and is refused.
 	 */
-	static String inSubquery(String sql) throws SQLException {
-		if (isBoundToRows(sql)) {
-			throw Unsupported.of("This use of JSON or of an array with a random value, an aggregate or a window in it",
-					"Select that value in a subquery first");
+	static String inSubquery(Value operand) throws SQLException {
+		if (operand.origin().isBoundToRows()) {
+			throw boundToRows();
 		}
-		return sql;
+		return operand.sql();
 	}
 
-	static boolean isBoundToRows(String sql) {
-		List<SqlToken> tokens = SqlTokens.all(sql);
-		int queries = 0;
-		for (int i = 0; i + 1 < tokens.size(); i++) {
-			SqlToken token = tokens.get(i);
-			SqlToken next = tokens.get(i + 1);
-			if (queries > 0 || token.is('(') && (next.is("SELECT") || next.is("WITH"))) {
-				queries += token.is('(') ? 1 : token.is(')') ? -1 : 0;
-			}
-			else if (token.is("OVER") || next.is('(') && (BOUND_TO_ROWS.contains(token.text().toUpperCase(Locale.ROOT))
-					|| (token.is("MIN") || token.is("MAX")) && !hasComma(tokens, i + 1))) {
-				return true;
-			}
-		}
-		return false;
+	static SQLException boundToRows() {
+		return Unsupported.of("This use of JSON or of an array with a random value, an aggregate or a window in it",
+				"Select that value in a subquery first");
 	}
 
 }

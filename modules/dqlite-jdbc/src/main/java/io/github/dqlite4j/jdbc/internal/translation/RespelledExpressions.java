@@ -11,6 +11,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.ForeignClause;
 import io.github.dqlite4j.jdbc.internal.syntax.ForeignExpression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.syntax.TypeName;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.sql.SqlToken;
@@ -148,12 +149,16 @@ final class RespelledExpressions {
 	 */
 	private String compared(ForeignExpression.ComparedItems test) throws SQLException {
 		String array = this.text.of(test.array());
+		String value = this.text.of(test.value());
+		Expression tree = StatementParser.expression(value);
+		if (tree != null && Origin.isBoundToRows(tree)) {
+			throw RepeatedOperands.boundToRows();
+		}
 		String items = Members.respelled(
 				new ForeignClause.Members(test.place(), "unnest", test.array(), false, "dqlite_each", List.of()),
 				array);
 		return "(CASE WHEN %1$s IS %2$s) THEN %2$s WHEN (%4$s) NOTNULL AND NOT %1$s ISNULL) THEN %3$s END)".formatted(
-				"EXISTS (SELECT 1 FROM " + items + " WHERE (" + RepeatedOperands.inSubquery(this.text.of(test.value()))
-						+ " " + test.operator() + " dqlite_each)",
+				"EXISTS (SELECT 1 FROM " + items + " WHERE (" + value + " " + test.operator() + " dqlite_each)",
 				!test.all(), test.all(), array);
 	}
 

@@ -8,9 +8,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
 import io.github.dqlite4j.jdbc.internal.analysis.Binding;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
@@ -19,8 +21,7 @@ import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
 import io.github.dqlite4j.jdbc.internal.translation.IndexKey.Fit;
-import io.github.dqlite4j.jdbc.sql.SqlToken;
-import io.github.dqlite4j.jdbc.sql.SqlTokens;
+import io.github.dqlite4j.jdbc.internal.translation.Origin.Addition;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,8 @@ final class Rows {
 
 	private final Splice text;
 
+	private final int mark;
+
 	private final List<Results> parts = new ArrayList<>();
 
 	private Relation relation = Relation.UNKNOWN;
@@ -68,6 +71,7 @@ final class Rows {
 		this.context = context;
 		this.query = query;
 		this.text = new Splice(query.place());
+		this.mark = context.origins().mark();
 	}
 
 	static Rows of(Context context, Query query, Scope outer) throws SQLException {
@@ -171,7 +175,7 @@ final class Rows {
 							+ key(term, value, item != null, Comparisons.order(this.context, term, value, last)));
 			if (term == this.query.order().get(0) && select.distinct() && results.isComplete()
 					&& results.values().stream().allMatch((each) -> each.column() != null)) {
-				FirstTimes.put(this.context, this.text, this.query, scope, value);
+				FirstTimes.put(this.context, this.text, this.query, scope, value, origin());
 			}
 			NullOrder.put(this.context, this.text, term, value);
 			this.sortsRest |= indexed;
@@ -200,12 +204,7 @@ final class Rows {
 	}
 
 	private void countCopies(int index, Value value, Scope scope) {
-		Map<String, Integer> uses = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-		for (SqlToken token : (value.column() == null) ? SqlTokens.all(value.sql()) : List.<SqlToken>of()) {
-			if (token.type() == SqlToken.Type.WORD || token.type() == SqlToken.Type.QUOTED_NAME) {
-				uses.merge(token.name(), 1, Integer::sum);
-			}
-		}
+		Map<String, Integer> uses = (value.column() == null) ? PrintedSql.names(value.sql()) : Map.of();
 		uses.forEach((name, count) -> {
 			int each = scope.tables()
 				.named(name)
@@ -224,7 +223,8 @@ final class Rows {
 		if (select.from().sources().isEmpty() && (select.where() == null || !main)) {
 			return outer.hasRows() ? null : SequenceCalls.ONCE;
 		}
-		return main ? () -> "row_number() OVER (" + windowOrder(select, expressions) + ")" : null;
+		return main ? () -> this.context.origins()
+			.add(Addition.ROW_NUMBER, "row_number() OVER (" + windowOrder(select, expressions) + ")") : null;
 	}
 
 	/**
@@ -263,7 +263,7 @@ final class Rows {
 		List<Value> values = results.values();
 		for (int i = 0; i < values.size(); i++) {
 			Value value = Comparisons.distinct(this.context, values.get(i));
-			values.set(i, (value.is(Kind.JSON) && isBesideItsKey(value, select, values)) ? value
+			values.set(i, (value.is(Kind.JSON) && isBesideItsKey(i, select, values)) ? value
 					: Documents.byValue(this.context, value));
 		}
 	}
@@ -272,22 +272,33 @@ final class Rows {
 	 * Return whether the primary key of a column is selected too, as for an entity. Equal
 	 * rows then have the same text in it.
 	 */
-	private boolean isBesideItsKey(Value value, Query.Select select, List<Value> values) throws SQLException {
-		Table.Column column = value.column();
+	private boolean isBesideItsKey(int index, Query.Select select, List<Value> values) throws SQLException {
+		Table.Column column = values.get(index).column();
 		Table table = (column != null
 				&& select.from().tables().anyMatch((source) -> source.name().equalsIgnoreCase(column.table())))
 						? this.context.table(null, column.table()) : null;
+		List<String> sources = sources(select);
 		return table != null && !table.key(null).isEmpty()
 				&& table.key(null)
 					.stream()
-					.allMatch((name) -> values.stream()
+					.allMatch((name) -> IntStream.range(0, values.size())
+						.filter((i) -> sources.get(i).equals(sources.get(index)))
+						.mapToObj(values::get)
 						.anyMatch((other) -> other.column() != null
-								&& other.column().fullName().equalsIgnoreCase(table.name() + "." + name)
-								&& qualifier(other).equals(qualifier(value))));
+								&& other.column().fullName().equalsIgnoreCase(table.name() + "." + name)));
 	}
 
-	private static String qualifier(Value column) {
-		return column.sql().substring(0, column.sql().indexOf('.') + 1);
+	/**
+	 * Return the table or alias of each result column; empty for a calculated one.
+	 */
+	private List<String> sources(Query.Select select) {
+		Analysis analysis = this.context.analysis();
+		return select.items()
+			.stream()
+			.flatMap((item) -> (item.expression() != null) ? Stream.of(analysis.binding(item.expression().bare()))
+					: analysis.of(select).names().star(item.name()).columns().stream())
+			.map((binding) -> (binding instanceof Binding.Column column) ? column.table().name() : "")
+			.toList();
 	}
 
 	/**
@@ -304,8 +315,8 @@ final class Rows {
 			List<Value> unified = Coercions.unify(this.context, column);
 			boolean compared = this.query.comparesRows() || !this.query.order().isEmpty();
 			for (int part = 0; part < unified.size(); part++) {
-				Value value = this.query.comparesRows() ? Documents.byValue(this.context, unified.get(part))
-						: unified.get(part);
+				Value typed = unified.get(part).from(column.get(part).origin());
+				Value value = this.query.comparesRows() ? Documents.byValue(this.context, typed) : typed;
 				this.parts.get(part).values().set(i, compared ? Comparisons.distinct(this.context, value) : value);
 			}
 		}
@@ -429,6 +440,10 @@ final class Rows {
 		}
 		this.relation = new Relation(columns, true);
 		return names;
+	}
+
+	Origin origin() {
+		return this.context.origins().of(this.query, this.mark);
 	}
 
 	Relation relation() {

@@ -14,6 +14,7 @@ import io.github.dqlite4j.jdbc.internal.analysis.Binding;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
+import io.github.dqlite4j.jdbc.internal.translation.Origin.Addition;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import org.jspecify.annotations.Nullable;
 
@@ -94,7 +95,7 @@ final class Searches {
 	private static boolean namesAggregate(Scope scope, Expression part) {
 		Value aliased = (part instanceof Expression.Name name && !scope.tables().hasColumn(name.name()))
 				? scope.alias(name.name()) : null;
-		return aliased != null && RepeatedOperands.isBoundToRows(aliased.sql());
+		return aliased != null && aliased.origin().isBoundToRows();
 	}
 
 	/**
@@ -138,12 +139,12 @@ final class Searches {
 	}
 
 	String comparison(Value left, String operator, Value right, String test) throws SQLException {
-		String own = uncollated(test, List.of(left, right));
-		return MIRRORED.containsKey(operator) ? both(left, operator, right, own) : own;
+
+		return MIRRORED.containsKey(operator) ? both(left, operator, right, test) : test;
 	}
 
 	String range(Value rows, Value low, Value high, String test) throws SQLException {
-		return both(rows, ">=", low, both(rows, "<=", high, uncollated(test, List.of(rows, low, high))));
+		return both(rows, ">=", low, both(rows, "<=", high, test));
 	}
 
 	private String both(Value left, String operator, Value right, String test) throws SQLException {
@@ -156,16 +157,13 @@ final class Searches {
 	 * The engine uses no index for an OR with a collation anywhere in it, except in a
 	 * subquery.
 	 */
-	private String uncollated(String test, List<Value> operands) {
-		boolean hides = this.inOr
-				&& (test.contains(PaddedTexts.COLLATION) || test.contains(DecimalSql.COLLATION)
-						&& operands.stream().anyMatch((value) -> value.is(Form.DIGITS)))
-				&& !RepeatedOperands.isBoundToRows(test);
+	String uncollated(String test, Origin origin, List<Value> operands) {
+		boolean hides = this.inOr && (origin.has(Addition.PADDED_COLLATION) || origin.has(Addition.DECIMAL_COLLATION)
+				&& operands.stream().anyMatch((value) -> value.is(Form.DIGITS))) && !origin.isBoundToRows();
 		return hides ? "(SELECT " + test + ")" : test;
 	}
 
-	String list(Value rows, List<Value> items, String written) throws SQLException {
-		String test = uncollated(written, List.of(rows));
+	String list(Value rows, List<Value> items, String test) throws SQLException {
 		if (items.isEmpty() || items.size() > MOST_ITEMS) {
 			return test;
 		}
@@ -190,8 +188,8 @@ final class Searches {
 	 * Add the condition for IN with a query.
 	 * @param query gives each item in the form in which it is compared
 	 */
-	String query(Value rows, Value item, String query, String test) throws SQLException {
-		return and(rows, new KeySets(this.context, rows).ofQuery(item, query), uncollated(test, List.of(rows)));
+	String query(Value rows, Value item, String query, Origin origin, String test) throws SQLException {
+		return and(rows, new KeySets(this.context, rows).ofQuery(item, query, origin), test);
 	}
 
 	/**
@@ -203,8 +201,8 @@ final class Searches {
 		}
 		// the engine looks at an OR inside another one only beside a plain comparison
 		String term = (rows.indexed() != null) ? rows.indexed().sql() : rows.sql();
-		String all = ((this.inOr && condition.contains(" OR ")) ? term + " IS " + term + " AND (" : "(") + condition
-				+ ")";
+		String all = ((this.inOr && PrintedSql.has(condition, "OR")) ? term + " IS " + term + " AND (" : "(")
+				+ condition + ")";
 		// where the engine takes another index, the cheaper one should come first
 		return "(" + (rows.kind().isTemporal() ? all + " AND " + test : test + " AND " + all) + ")";
 	}

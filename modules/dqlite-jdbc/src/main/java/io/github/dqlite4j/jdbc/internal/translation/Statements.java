@@ -3,7 +3,6 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Analysis;
 import io.github.dqlite4j.jdbc.internal.functions.Interval;
@@ -23,11 +22,6 @@ import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
  * Translates a query or a write.
  */
 final class Statements {
-
-	/**
-	 * A plus before a column asks for its stored value.
-	 */
-	private static final Pattern AS_STORED = Pattern.compile("\\+\\s*+(?:[\\p{L}\\w.]|`[^`]*+`)++");
 
 	private final Context context;
 
@@ -127,7 +121,9 @@ final class Statements {
 		boolean strict = this.context.isStrictStatement();
 		List<Translation.Result> types = new ArrayList<>();
 		for (Value value : relation.complete() ? values : List.<Value>of()) {
-			boolean exact = strict && !AS_STORED.matcher(value.sql()).matches();
+			// a plus before a column asks for its stored value
+			boolean exact = strict && !(value.origin().node() instanceof Expression.Unary sign
+					&& sign.operator().equals("+") && sign.operand() instanceof Expression.Name);
 			boolean time = value.is(Kind.INSTANT) || value.kind().isTemporal() && value.column() != null;
 			boolean calculated = (exact || this.context.isForeign() && value.known() == null)
 					&& (value.kind().isTemporal() || value.is(Kind.BOOLEAN));

@@ -225,7 +225,7 @@ final class StoredSql {
 	private String portableDefault(String meant, Place part, Table.Column column) throws SQLException {
 		try {
 			String sql = foreign(context(Use.DEFAULT), meant, part, new Scope(), column);
-			return SqlTokens.all(sql).stream().anyMatch((token) -> token.is("SELECT")) ? meant : sql;
+			return PrintedSql.has(sql, "SELECT") ? meant : sql;
 		}
 		catch (SQLFeatureNotSupportedException ex) {
 			return meant;

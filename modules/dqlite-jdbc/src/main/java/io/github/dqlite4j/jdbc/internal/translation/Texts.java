@@ -3,7 +3,7 @@ package io.github.dqlite4j.jdbc.internal.translation;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.StringJoiner;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -120,11 +120,11 @@ final class Texts {
 			String character = (escape != null) ? fold + escape.sql() + ")" : Quoting.literal(BACKSLASH);
 			boolean none = escape != null && escape.known() != null && "".equals(escape.known().literal());
 			String literal = pattern.text();
-			UnaryOperator<String> folded = (sql) -> !context.failsClosed() ? fold + sql + ")"
-					: (literal != null) ? CaseFolding.beside(context, true, sql, Cases.lower(literal))
-							: CaseFolding.stored(context, true, sql);
-			return "(" + folded.apply(text(context, value)) + (like.negated() ? " NOT" : "") + " LIKE "
-					+ folded.apply(pattern.sql()) + (none ? "" : " ESCAPE " + character) + ")";
+			Function<Value, String> folded = (text) -> !context.failsClosed() ? fold + text.sql() + ")"
+					: (literal != null) ? CaseFolding.beside(context, true, text, Cases.lower(literal))
+							: CaseFolding.stored(context, true, text);
+			return "(" + folded.apply(value.at(text(context, value))) + (like.negated() ? " NOT" : "") + " LIKE "
+					+ folded.apply(pattern) + (none ? "" : " ESCAPE " + character) + ")";
 		}
 		if (!like.operator().equals("LIKE") || !context.isStrict()) {
 			if (StoredMeaning.hasOtherPattern(like)) {

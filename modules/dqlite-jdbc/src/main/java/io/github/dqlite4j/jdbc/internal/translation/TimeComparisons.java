@@ -427,7 +427,7 @@ final class TimeComparisons {
 	 */
 	private String lastBeside(Value value, String last) {
 		boolean asWritten = (value.known() != null)
-				? value.is(Kind.TEXT) && (value.text() == null || value.sql().contains("T"))
+				? value.is(Kind.TEXT) && (value.text() == null || value.text().contains("T"))
 						&& this.context.isOtherSpelling(value.known(), Kind.TIMESTAMP)
 				: value.column() != null || value.is(Kind.TEXT);
 		return (mayHaveT() && asWritten && !this.context.isDefinition()) ? "iif(" + value.sql()

@@ -16,7 +16,9 @@ import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TimeValue;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
 import io.github.dqlite4j.jdbc.internal.values.Zones;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +75,7 @@ final class TimeLiterals {
 		if (text != null && !isReadable(text) && !column.type().copied()
 				&& !text.strip()
 					.matches("(?i)-?infinity|epoch|today|tomorrow|yesterday|now(\\(\\))?|-?\\d++(\\.\\d++)?")
-				&& !String.valueOf(column.defaultValue()).contains(value.sql())) {
+				&& !isDefault(text, column)) {
 			if (context.isStrict()) {
 				new TimeValue(text).stored(column.type().kind(), -1, column.fullName());
 			}
@@ -81,6 +83,13 @@ final class TimeLiterals {
 					"write NULL, or a date such as 2026-11-21");
 		}
 		return value;
+	}
+
+	private static boolean isDefault(String text, Table.Column column) throws SQLException {
+		Expression stored = StatementParser.expression(Respelling.expression(String.valueOf(column.defaultValue())));
+		return stored != null && stored.walk()
+			.stream()
+			.anyMatch((part) -> part instanceof Expression.Literal literal && literal.value().equals(text));
 	}
 
 	private static boolean isReadable(String text) {

@@ -179,7 +179,7 @@ final class TimeSql {
 	 * Return SQL with the time of the statement in place of that of its transaction.
 	 */
 	static String ofStatement(Context context, String sql) {
-		return context.hasFunctions() ? sql.replace(now(context), "dqlite_now()") : sql;
+		return context.hasFunctions() ? PrintedSql.replace(sql, now(context), "dqlite_now()") : sql;
 	}
 
 }

@@ -21,16 +21,18 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
  * @param indexed what an index on this expression holds
  * @param interval its parts, if it is an interval
  * @param labels its order, if it is of a named enum
+ * @param origin what it was translated from
  */
 record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable Column column, @Nullable Known known,
-		@Nullable Value inner, @Nullable IndexKey indexed, @Nullable Interval interval, @Nullable EnumOrder labels) {
+		@Nullable Value inner, @Nullable IndexKey indexed, @Nullable Interval interval, @Nullable EnumOrder labels,
+		Origin origin) {
 
 	static Value of(String sql, Kind kind) {
 		return of(sql, SqlType.of(kind), Form.STORED);
 	}
 
 	static Value of(String sql, SqlType type, Form form) {
-		return new Value(sql, type, form, false, null, null, null, null, null, null);
+		return new Value(sql, type, form, false, null, null, null, null, null, null, Origin.NONE);
 	}
 
 	static Value ofInt(String sql) {
@@ -46,11 +48,11 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 		boolean untyped = column.type().kind() == Kind.UNKNOWN;
 		return new Value("", column.type(), digits ? Form.DIGITS : untyped ? Form.UNTYPED : Form.STORED, false, column,
 				null, null, null, null,
-				(column.enumName() != null && !column.labels().isEmpty()) ? new EnumOrder(column) : null);
+				(column.enumName() != null && !column.labels().isEmpty()) ? new EnumOrder(column) : null, Origin.NONE);
 	}
 
 	static Value of(String sql, Interval interval) {
-		return new Value(sql, SqlType.UNKNOWN, Form.STORED, false, null, null, null, null, interval, null);
+		return new Value(sql, SqlType.UNKNOWN, Form.STORED, false, null, null, null, null, interval, null, Origin.NONE);
 	}
 
 	Kind kind() {
@@ -93,7 +95,7 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 	 */
 	Value at(String text) {
 		return new Value(text, this.type, this.form, this.soft, this.column, this.known, this.inner, this.indexed,
-				this.interval, this.labels);
+				this.interval, this.labels, this.origin);
 	}
 
 	/**
@@ -105,7 +107,8 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 			case NOW -> Form.SPELLED;
 			default -> (this.known != null && is(Kind.INSTANT)) ? Form.SPELLED : Form.STORED;
 		};
-		return of(text, is(Kind.MOMENT) ? SqlType.of(Kind.TIMESTAMP) : this.type, kept).softIf(this.soft);
+		return of(text, is(Kind.MOMENT) ? SqlType.of(Kind.TIMESTAMP) : this.type, kept).softIf(this.soft)
+			.from(this.origin);
 	}
 
 	/**
@@ -115,16 +118,21 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 		return like(text).sortedBy(this.labels);
 	}
 
+	Value from(Origin source) {
+		return new Value(this.sql, this.type, this.form, this.soft, this.column, this.known, this.inner, this.indexed,
+				this.interval, this.labels, source);
+	}
+
 	Value sortedBy(@Nullable EnumOrder order) {
 		return new Value(this.sql, this.type, this.form, this.soft, this.column, this.known, this.inner, this.indexed,
-				this.interval, order);
+				this.interval, order, this.origin);
 	}
 
 	/**
 	 * Return this value as an outer query sees it.
 	 */
 	Value fromOutside() {
-		return (this.column != null) ? indexedAs(null) : picked("");
+		return ((this.column != null) ? indexedAs(null) : picked("")).from(Origin.NONE);
 	}
 
 	/**
@@ -132,16 +140,17 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 	 */
 	Value optional() {
 		return (this.column == null) ? this : new Value(this.sql, this.type, this.form, this.soft,
-				this.column.optional(), this.known, this.inner, this.indexed, this.interval, this.labels);
+				this.column.optional(), this.known, this.inner, this.indexed, this.interval, this.labels, this.origin);
 	}
 
 	Value withType(Kind kind) {
-		return new Value(this.sql, SqlType.of(kind), Form.STORED, false, this.column, null, null, null, null, null);
+		return new Value(this.sql, SqlType.of(kind), Form.STORED, false, this.column, null, null, null, null, null,
+				this.origin);
 	}
 
 	Value softIf(boolean isSoft) {
 		return new Value(this.sql, this.type, this.form, isSoft, this.column, this.known, this.inner, this.indexed,
-				this.interval, this.labels);
+				this.interval, this.labels, this.origin);
 	}
 
 	/**
@@ -155,21 +164,23 @@ record Value(String sql, SqlType type, Form form, boolean soft, Table.@Nullable 
 	 * Return an interval with the number that takes its place where its times are
 	 * numbers.
 	 */
-	Value orNumber(String number, Form origin) {
-		return new Value(this.sql, this.type, origin, false, null, null, untyped(number), null, this.interval, null);
+	Value orNumber(String number, Form held) {
+		return new Value(this.sql, this.type, held, false, null, null, untyped(number), null, this.interval, null,
+				this.origin);
 	}
 
 	Value knownAs(Known source) {
-		return new Value(this.sql, this.type, this.form, this.soft, null, source, null, null, null, null);
+		return new Value(this.sql, this.type, this.form, this.soft, null, source, null, null, null, null, this.origin);
 	}
 
 	Value around(Value argument) {
-		return new Value(this.sql, this.type, this.form, this.soft, null, null, argument, null, null, null);
+		return new Value(this.sql, this.type, this.form, this.soft, null, null, argument, null, null, null,
+				this.origin);
 	}
 
 	Value indexedAs(@Nullable IndexKey key) {
 		return new Value(this.sql, this.type, this.form, this.soft, this.column, this.known, this.inner, key,
-				this.interval, this.labels);
+				this.interval, this.labels, this.origin);
 	}
 
 	/**
