@@ -42,7 +42,7 @@ final class FunctionTable {
 		add("SIGN FLOOR CEIL CEILING", "float -> float | numeric -> numeric", Trait.UNTYPED_IN_DDL);
 		add("ROUND", "float -> float | numeric int? -> numeric | +float int -> float", Trait.UNTYPED_IN_DDL);
 		add("TRUNC", "float -> float | numeric int? -> numeric", Trait.UNTYPED_IN_DDL);
-		add("MOD", "whole whole -> whole | numeric numeric -> numeric | +float float -> float", Trait.UNTYPED_IN_DDL);
+		add("MOD", "whole whole -> whole | numeric numeric -> numeric | +float float -> float");
 		add("PI", "-> float");
 		add("SQRT", "float -> float");
 		add("DEGREES RADIANS", "float -> float", Trait.UNTYPED_IN_DDL);
@@ -136,9 +136,9 @@ final class FunctionTable {
 		add("HOUR", ofTime, (args) -> field(args, "hour"), Trait.EXTENSION);
 		add("MINUTE", ofTime, (args) -> field(args, "minute"), Trait.EXTENSION);
 		add("SECOND", ofTime, (args) -> "CAST(" + field(args, "second") + " AS INTEGER)", Trait.EXTENSION);
-		add("DATE", "any* -> date", Trait.STABLE, Trait.EXTENSION);
-		add("TIME", "any* -> time", Trait.STABLE, Trait.EXTENSION);
-		add("DATETIME", "any* -> timestamp", Trait.STABLE, Trait.EXTENSION);
+		add("DATE", "any any* -> date | -> any", Trait.STABLE, Trait.EXTENSION);
+		add("TIME", "any any* -> time | -> any", Trait.STABLE, Trait.EXTENSION);
+		add("DATETIME", "any any* -> timestamp | -> any", Trait.STABLE, Trait.EXTENSION);
 		add("STRFTIME", "any* -> text", Trait.STABLE, Trait.EXTENSION);
 		add("JULIANDAY", "any* -> float", Trait.STABLE, Trait.SQLITE);
 		add("UNIXEPOCH", "any* -> bigint", Trait.STABLE, Trait.SQLITE);

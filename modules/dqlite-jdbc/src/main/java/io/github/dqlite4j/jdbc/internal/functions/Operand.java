@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Operand(SqlType type, Origin origin, @Nullable Object literal) {
 
+	private static final Pattern INTEGER = Pattern.compile("\\s*+[-+]?\\d++\\s*+");
+
 	private static final Pattern NUMBER = Pattern
 		.compile("(?i)\\s*+[-+]?((\\d++\\.?\\d*+|\\.\\d++)(e[-+]?\\d++)?|inf(inity)?|nan)\\s*+");
 
@@ -60,8 +62,8 @@ public record Operand(SqlType type, Origin origin, @Nullable Object literal) {
 	 * number. Other spellings than those of numbers are checked when they are converted.
 	 */
 	boolean adaptsTo(Kind kind) {
-		return isUntyped()
-				&& !(kind.isNumber() && this.literal instanceof String text && !NUMBER.matcher(text).matches());
+		return isUntyped() && !(kind.isNumber() && this.literal instanceof String text
+				&& !((kind == Kind.INTEGER) ? INTEGER : NUMBER).matcher(text).matches());
 	}
 
 	/**

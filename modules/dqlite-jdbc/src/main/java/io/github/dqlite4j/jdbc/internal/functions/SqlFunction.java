@@ -130,7 +130,12 @@ public final class SqlFunction {
 						: Match.POSTGRESQL;
 			}
 		}
-		return new Resolution((type != null) ? type : usualResult(), match, volatility(), aggregates(operands.size()));
+		if (type == null) {
+			boolean bytes = !operands.isEmpty() && operands.get(0).kind() == Kind.BYTEA
+					&& signatures().stream().anyMatch((signature) -> signature.result() == TypePattern.BYTEA);
+			type = bytes ? TypePattern.BYTEA.type() : usualResult();
+		}
+		return new Resolution(type, match, volatility(), aggregates(operands.size()));
 	}
 
 	/**

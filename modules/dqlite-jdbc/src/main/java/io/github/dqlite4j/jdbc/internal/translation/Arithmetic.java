@@ -54,15 +54,19 @@ final class Arithmetic {
 			return DecimalSql.calculate(context, left, operator, right);
 		}
 		String second = DecimalSql.number(context, right);
-		String sql = plain.with(DecimalSql.number(context, left), checked(context, left, operator, right, second));
-		if (left.isInt() && right.isInt()) {
-			return Value.ofInt(sql);
-		}
-		if (isWhole(left) && isWhole(right) && (left.isBigint() || right.isBigint())) {
-			return Value.of(sql, SqlType.BIGINT, Form.STORED);
-		}
-		return Value.of(sql,
-				approximate ? Kind.DOUBLE : (isWhole(left) && isWhole(right)) ? Kind.INTEGER : Kind.UNKNOWN);
+		String first = DecimalSql.number(context, left);
+		// floor(qty) is a double that the engine holds as an integer, so floor(qty) / 2
+		// becomes floor(qty) * 1.0 / 2
+		boolean integers = approximate && !isReal(left) && !isReal(right);
+		boolean divides = integers && operator.equals("/");
+		String sql = plain.with(divides ? first + " * 1.0" : first, checked(context, left, operator, right, second));
+		return Value.of(sql, ResultTypes.ofArithmetic(context, left, operator, right), Form.STORED)
+			.softIf(integers && !divides);
+	}
+
+	private static boolean isReal(Value value) {
+		return value.is(Kind.DOUBLE) && !value.soft()
+				|| value.is(Kind.DECIMAL) && value.known() != null && value.type().scale() > 0;
 	}
 
 	/**

@@ -47,14 +47,14 @@ final class ArrayCalls {
 	/**
 	 * Translate a call, or return {@code null} if it has nothing to do with arrays.
 	 */
-	@Nullable Value translate(Expression.Call call, List<Value> arguments, Splice text, @Nullable Searches searches)
+	@Nullable Value translate(Expression.Call call, List<Value> arguments, Splice text, SqlType type, @Nullable Searches searches)
 			throws SQLException {
 		String name = call.name();
 		if (name.equals("PG_ARRAY")) {
 			return ArrayValues.of(this.context, arguments);
 		}
 		if (name.equals("PG_ANY") && arguments.size() == 2) {
-			return Value.of(any(arguments.get(0), arguments.get(1), searches), Kind.BOOLEAN);
+			return Value.of(any(arguments.get(0), arguments.get(1), searches), type, Form.STORED);
 		}
 		Value result = new ArrayOperations(this.context).call(name, arguments);
 		if (result != null || !ArrayValues.occurIn(arguments) || OF_JSON.matcher(name).matches()) {
@@ -66,8 +66,8 @@ final class ArrayCalls {
 			return values.get(0).like(text.put(call.arguments(), values.stream().map(Value::sql).toList()).text());
 		}
 		if (name.equals("COUNT") && arguments.size() == 1) {
-			return Value.of(text.put(call.arguments().get(0), Comparisons.group(this.context, first)).text(),
-					Kind.INTEGER);
+			return Value.of(text.put(call.arguments().get(0), Comparisons.group(this.context, first)).text(), type,
+					Form.STORED);
 		}
 		boolean ofDimension = (name.equals("ARRAY_LENGTH") || name.equals("ARRAY_UPPER")) && arguments.size() == 2
 				&& new Value.Known(0, 1L).equals(arguments.get(1).known());
@@ -75,8 +75,7 @@ final class ArrayCalls {
 			String length = "json_array_length(" + ((first.type().array() != null) ? first.sql()
 					: ArrayValues.converted(this.context, first, new ArrayType(ElementType.TEXT, ""), "the array"))
 					+ ")";
-			return Value.of(ofDimension ? "nullif(" + length + ", 0)" : length, SqlType.declared("integer"),
-					Form.STORED);
+			return Value.of(ofDimension ? "nullif(" + length + ", 0)" : length, type, Form.STORED);
 		}
 
 		throw ArrayValues

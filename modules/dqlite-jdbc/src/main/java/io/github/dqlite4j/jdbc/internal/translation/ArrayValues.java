@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
-import java.util.UUID;
 
 import io.github.dqlite4j.jdbc.internal.schema.ArrayText;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
@@ -238,20 +237,12 @@ final class ArrayValues {
 	 * Return the type of an array of values like one.
 	 */
 	static ArrayType like(Value value) throws SQLException {
-		return new ArrayType(switch (value.kind()) {
-			case BOOLEAN -> ElementType.BOOL;
-			case INTEGER -> ElementType.INT8;
-			case DECIMAL -> ElementType.NUMERIC;
-			case DOUBLE -> ElementType.FLOAT8;
-			case TEXT, NULL -> ElementType.TEXT;
-			case UUID -> ElementType.UUID;
-			case DATE -> ElementType.DATE;
-			case TIME -> ElementType.TIME;
-			case TIMESTAMP, MOMENT -> ElementType.TIMESTAMP;
-			case INSTANT -> ElementType.TIMESTAMPTZ;
-			default -> throw Unsupported.of("An array of bytes, of JSON or for a value of unknown type",
+		ElementType element = ElementType.of(value.kind());
+		if (element == null) {
+			throw Unsupported.of("An array of bytes, of JSON or for a value of unknown type",
 					"Cast the value, or list the values: IN (?, ?, ?)");
-		}, "");
+		}
+		return new ArrayType(element, "");
 	}
 
 	/**

@@ -28,14 +28,9 @@ import io.github.dqlite4j.jdbc.internal.values.Difference;
  */
 final class Calls {
 
+	/** These convert their arguments to texts. */
 	private static final Set<String> OF_TEXTS = Set.of("CONCAT", "CONCAT_WS", "GROUP_CONCAT", "STRING_AGG", "LTRIM",
 			"RTRIM", "TRIM", "REPLACE", "SUBSTR", "SUBSTRING");
-
-	private static final Set<String> INTEGERS = Set.of("LENGTH", "INSTR", "ROW_NUMBER", "RANK", "DENSE_RANK", "NTILE",
-			"SIGN", "UNICODE", "OCTET_LENGTH");
-
-	private static final Set<String> DOUBLES = Set.of("SQRT", "POW", "POWER", "EXP", "LN", "LOG", "LOG2", "LOG10", "PI",
-			"SIN", "COS", "TAN", "TOTAL", "PERCENT_RANK", "CUME_DIST");
 
 	private static final Map<String, String> ROUNDINGS = Map.of("ROUND", "nearest", "FLOOR", "floor", "CEIL", "ceiling",
 			"CEILING", "ceiling", "TRUNC", "zero");
@@ -48,15 +43,19 @@ final class Calls {
 
 	private final Splice text;
 
+	private final SqlType type;
+
 	/**
 	 * Create the translation.
 	 * @param text the call, in which all but the name and the arguments is translated
+	 * @param type the type of its result
 	 */
-	Calls(Context context, Expression.Call call, List<Value> arguments, Splice text) {
+	Calls(Context context, Expression.Call call, List<Value> arguments, Splice text, SqlType type) {
 		this.context = context;
 		this.call = call;
 		this.arguments = arguments;
 		this.text = text;
+		this.type = type;
 	}
 
 	Value translate() throws SQLException {
@@ -69,6 +68,7 @@ final class Calls {
 			case "NULLIF" -> (this.arguments.size() == 2) ? nullIf() : null;
 			case "LAG", "LEAD", "FIRST_VALUE", "LAST_VALUE", "NTH_VALUE" -> neighbour();
 			case "ABS" -> absolute();
+			case "SIGN" -> sign();
 			case "ROW" ->
 				Value.of(other(name).sql(), SqlType.UNKNOWN, Form.ROW).around(Texts.row(this.context, this.arguments));
 			case "SET_CONFIG" -> searchPath();
@@ -81,6 +81,10 @@ final class Calls {
 			default -> null;
 		};
 		return (special != null) ? special : other(name);
+	}
+
+	private Value result(String sql) {
+		return Value.of(sql, this.type, Form.STORED);
 	}
 
 	private Value first() {
@@ -124,16 +128,9 @@ final class Calls {
 			boolean backwards = sql.size() == 3 && this.arguments.get(2).origin().beginsWithMinus();
 			String part = (fromEnd && !backwards && this.context.isStrict())
 					? TextSql.substring(sql.get(0), sql.get(1), (sql.size() == 3) ? sql.get(2) : null) : write(sql);
-			return Value.of(part, first().is(Kind.BYTEA) ? Kind.BYTEA : Kind.TEXT);
+			return result(part);
 		}
-		if (name.equals("COUNT")) {
-			return Value.of(write(sql), SqlType.BIGINT, Form.STORED);
-		}
-		if (INTEGERS.contains(name) && !name.matches("ROW_NUMBER|.*RANK|SIGN")) {
-			return Value.ofInt(write(sql));
-		}
-		return Value.of(write(sql), textual ? Kind.TEXT
-				: INTEGERS.contains(name) ? Kind.INTEGER : DOUBLES.contains(name) ? Kind.DOUBLE : Kind.UNKNOWN);
+		return result(write(sql));
 	}
 
 	/**
@@ -177,7 +174,7 @@ final class Calls {
 			return Value.of(write(List.of(value.sql())), decimal ? SqlType.decimal(0) : SqlType.BIGINT, Form.STORED);
 		}
 		if (value.is(Kind.DOUBLE) || value.is(Kind.INTEGER) && !this.context.hasFunctions()) {
-			return Value.of(write(List.of(value.sql())), Kind.DOUBLE);
+			return Value.of(write(List.of(value.sql())), Kind.DOUBLE).softIf(sums && value.soft());
 		}
 		int scale = sums ? DecimalSql.scale(value) : -1;
 		if (!this.context.hasFunctions()) {
@@ -203,7 +200,7 @@ final class Calls {
 		if (path && !String.valueOf(this.arguments.get(1).text()).matches("(public)?")) {
 			throw Unsupported.of("set_config of the search_path", "Write SET search_path");
 		}
-		return path ? Value.of(this.arguments.get(1).sql(), Kind.TEXT) : null;
+		return path ? result(this.arguments.get(1).sql()) : null;
 	}
 
 	private Value extreme() throws SQLException {
@@ -264,6 +261,17 @@ final class Calls {
 		return value.like(value.is(Form.DIGITS) ? "ltrim(" + value.sql() + ", '-')" : write(List.of(value.sql())));
 	}
 
+	/**
+	 * The engine's sign is an integer, but {@code sign(price) / 2} is 0.5.
+	 */
+	private Value sign() throws SQLException {
+		Value sign = other("SIGN");
+		if (sign.is(Kind.UNKNOWN)) {
+			return sign.withType(Kind.INTEGER);
+		}
+		return (sign.is(Kind.DECIMAL) ? Value.of(sign.sql(), SqlType.decimal(0), Form.STORED) : sign).softIf(true);
+	}
+
 	private @Nullable Value round(String name) throws SQLException {
 		Value value = first();
 		int count = this.arguments.size();
@@ -274,7 +282,9 @@ final class Calls {
 		}
 		if (!value.is(Kind.DECIMAL) && !tens || count > 2
 				|| count == 2 && !name.equals("ROUND") && !name.equals("TRUNC")) {
-			return value.is(Kind.DOUBLE) ? Value.of(other(name).sql(), Kind.DOUBLE) : null;
+			// the engine leaves an integer as it is
+			return value.is(Kind.DOUBLE) ? Value.of(other(name).sql(), Kind.DOUBLE).softIf(value.soft())
+					: other(name).softIf(this.type.kind().isNumber() && !name.equals("ROUND"));
 		}
 		Value digits = (count == 2) ? this.arguments.get(1) : Literals.number("0", "0");
 		int scale = (digits.known() != null && digits.known().literal() instanceof Long number)
@@ -314,13 +324,7 @@ final class Calls {
 		else if (name.equals("DATE") && sql.size() == 1) {
 			sql.set(0, TimeSql.local(this.context, first().at(sql.get(0))));
 		}
-		return switch (name) {
-			case "DATE" -> Value.of(write(sql), Kind.DATE);
-			case "TIME" -> Value.of(write(sql), Kind.TIME);
-			case "DATETIME" -> Value.of(write(sql), SqlType.of(Kind.TIMESTAMP), Form.SPELLED);
-			case "STRFTIME" -> Value.of(write(sql), Kind.TEXT);
-			default -> Value.of(write(sql), Kind.UNKNOWN);
-		};
+		return Value.of(write(sql), this.type, name.equals("DATETIME") ? Form.SPELLED : Form.STORED);
 	}
 
 	private boolean isText(int index, String word) {

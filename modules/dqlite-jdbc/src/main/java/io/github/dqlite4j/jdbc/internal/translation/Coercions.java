@@ -343,14 +343,16 @@ final class Coercions {
 			return unifyNumbers(context, values.stream().map(Literals::unquoted).toList());
 		}
 		List<Value> typed = typed(values);
-		if (context.isStrict() && !context.isDefinition()
+		boolean soft = hasSoftDouble(typed);
+		if ((context.isStrict() || soft) && !context.isDefinition()
 				&& typed.stream()
 					.map(Value::kind)
 					.collect(Collectors.toSet())
 					.equals(Set.of(Kind.INTEGER, Kind.DOUBLE))) {
 			return values.stream()
-				.map((value) -> Value.of(value.is(Kind.INTEGER) ? "((" + value.sql() + ") + 0.0)" : value.sql(),
-						Kind.DOUBLE))
+				.map((value) -> Value
+					.of((value.is(Kind.INTEGER) && !soft) ? "((" + value.sql() + ") + 0.0)" : value.sql(), Kind.DOUBLE)
+					.softIf(soft))
 				.toList();
 		}
 		List<Value> fixed = typed.stream().filter((value) -> value.known() == null && !value.is(Form.NOW)).toList();
@@ -372,7 +374,7 @@ final class Coercions {
 				: (widest.isInt() && typed.stream().allMatch(Value::isInt)) ? SqlType.INTEGER
 						: SqlType.of(widest.kind());
 		Value common = alike ? Value.of("", type.copiedIf(CopiedValues.occurIn(values)), widest.form()) : mixed(typed);
-		common = common.sortedBy(EnumOrder.forChoice(values));
+		common = common.sortedBy(EnumOrder.forChoice(values)).softIf(soft);
 		List<Value> unified = new ArrayList<>();
 		for (Value value : values) {
 			boolean other = value.kind() != widest.kind() || value.is(Form.NOW);
@@ -391,6 +393,10 @@ final class Coercions {
 			.allMatch((value) -> value.is(Kind.INTEGER) || value.is(Kind.DOUBLE) || value.is(Kind.BOOLEAN));
 		return (numbers || values.stream().anyMatch((value) -> value.is(Kind.UNKNOWN) && !value.is(Form.UNTYPED)))
 				? Value.of("", Kind.UNKNOWN) : Value.untyped("");
+	}
+
+	private static boolean hasSoftDouble(List<Value> values) {
+		return values.stream().anyMatch((value) -> value.is(Kind.DOUBLE) && value.soft());
 	}
 
 	private static SqlType castType(SqlType number) {
@@ -421,7 +427,7 @@ final class Coercions {
 			String sql = CopiedValues.ifValid(value,
 					asDigits ? DecimalSql.digits(context, value).sql() : DecimalSql.number(context, value));
 			unified.add(exact ? Value.of(sql, type, asDigits ? Form.DIGITS : Form.STORED).softIf(soft)
-					: approximate ? Value.of(sql, Kind.DOUBLE) : mixed(typed).at(sql));
+					: approximate ? Value.of(sql, Kind.DOUBLE).softIf(hasSoftDouble(typed)) : mixed(typed).at(sql));
 		}
 		return unified;
 	}

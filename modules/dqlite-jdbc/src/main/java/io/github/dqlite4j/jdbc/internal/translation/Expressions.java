@@ -433,14 +433,15 @@ final class Expressions {
 		}
 		List<Value> arguments = WholeRow.isTakenBy(call) ? WholeRow.arguments(this, this.scope, call)
 				: orArrays(call.arguments());
+		SqlType result = ResultTypes.ofCall(this.context, call.name(), arguments);
 		Searches search = searches(call);
-		Value ofArrays = new ArrayCalls(this.context).translate(call, arguments, text, search);
+		Value ofArrays = new ArrayCalls(this.context).translate(call, arguments, text, result, search);
 		if (ofArrays != null) {
 			return this.context.foreign(ofArrays);
 		}
 		this.context.falseFriends().inCall(call, arguments);
 		arguments = this.context.textOrder().arguments(call, arguments);
-		ForeignCalls calls = new ForeignCalls(this.context, call, arguments, text);
+		ForeignCalls calls = new ForeignCalls(this.context, call, arguments, text, result);
 		Value foreign = calls.translate();
 		if (foreign != null && search != null && call.name().equals("STARTS_WITH")) {
 			foreign = foreign.at(search.and(arguments.get(0),
@@ -463,9 +464,10 @@ final class Expressions {
 		if (!arguments.isEmpty() && CALCULATIONS.contains(call.name())) {
 			arguments.set(0, UntypedOperands.checked(this.context, call.arguments().get(0), arguments.get(0),
 					call.name().equals("MOD")));
-			return UntypedOperands.result(new Calls(this.context, call, arguments, text).translate(), arguments);
+			return UntypedOperands.result(new Calls(this.context, call, arguments, text, result).translate(),
+					arguments);
 		}
-		Value value = new Calls(this.context, call, arguments, text).translate();
+		Value value = new Calls(this.context, call, arguments, text, result).translate();
 		return this.context.isStrict() ? fraction(call, value) : value;
 	}
 

@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
@@ -58,57 +59,52 @@ final class ForeignCalls {
 	static {
 		Signatures.functions().forEach((name, function) -> {
 			if (function.hasSql()) {
-				add(name, function.least(), function.most(), (call) -> call.ofTable(function));
+				add(name, (call) -> call.ofTable(function));
 			}
 		});
 		addTimes();
 		addTexts();
-		add("GREATEST", 1, MANY, (call) -> call.extreme("max"));
-		add("LEAST", 1, MANY, (call) -> call.extreme("min"));
-		add("BOOL_AND EVERY", 1, 1, (call) -> call.renamed("min", Kind.BOOLEAN));
-		add("BOOL_OR", 1, 1, (call) -> call.renamed("max", Kind.BOOLEAN));
-		add("BIT_AND", 1, 1, (call) -> call.bits("min"));
-		add("BIT_OR", 1, 1, (call) -> call.bits("max"));
-		add("BIT_XOR", 1, 1, (call) -> call.bits("sum"));
-		add("NUM_NONNULLS", 1, MANY, (call) -> call.count("NOTNULL"));
-		add("NUM_NULLS", 1, MANY, (call) -> call.count("ISNULL"));
-		add("JSON_BUILD_OBJECT JSONB_BUILD_OBJECT", 0, MANY, (call) -> call.json("json_object"));
-		add("JSON_BUILD_ARRAY JSONB_BUILD_ARRAY", 0, MANY, (call) -> call.json("json_array"));
-		add("JSONB_ARRAY_LENGTH", 1, 1, (call) -> Documents.length(call.context, call.sql(0)));
-		add("TO_JSON TO_JSONB ROW_TO_JSON", 1, 1, (call) -> Value.of(
-				"iif((" + call.sql(0) + ") IS NULL, NULL, json_quote(" + call.jsonValue(call.arguments.get(0)) + "))",
-				Kind.JSON));
-		add("JSON_AGG JSONB_AGG", 1, 1, ForeignCalls::jsonList);
-		add("JSONB_CONTAINS", 2, 2,
+		add("GREATEST", (call) -> call.extreme("max"));
+		add("LEAST", (call) -> call.extreme("min"));
+		add("BOOL_AND EVERY", (call) -> call.renamed("min"));
+		add("BOOL_OR", (call) -> call.renamed("max"));
+		add("BIT_AND", (call) -> call.bits("min"));
+		add("BIT_OR", (call) -> call.bits("max"));
+		add("BIT_XOR", (call) -> call.bits("sum"));
+		add("NUM_NONNULLS", (call) -> call.count("NOTNULL"));
+		add("NUM_NULLS", (call) -> call.count("ISNULL"));
+		add("JSON_BUILD_OBJECT JSONB_BUILD_OBJECT", (call) -> call.json("json_object"));
+		add("JSON_BUILD_ARRAY JSONB_BUILD_ARRAY", (call) -> call.json("json_array"));
+		add("JSONB_ARRAY_LENGTH", (call) -> Documents.length(call.context, call.sql(0)));
+		add("TO_JSON TO_JSONB ROW_TO_JSON", (call) -> call.result(
+				"iif((" + call.sql(0) + ") IS NULL, NULL, json_quote(" + call.jsonValue(call.arguments.get(0)) + "))"));
+		add("JSON_AGG JSONB_AGG", ForeignCalls::jsonList);
+		add("JSONB_CONTAINS",
 				(call) -> Documents.contains(call.context, call.call, call.arguments.get(0), call.arguments.get(1)));
-		add("JSONB_EXISTS", 2, 2,
-				(call) -> Documents.exists(call.arguments.get(0), call.arguments.get(1).at(call.text(1))));
-		add("JSONB_EXISTS_ANY JSONB_EXISTS_ALL", 2, 2, (call) -> Documents.existsAmong(call.context,
-				call.arguments.get(0), call.arguments.get(1), call.name().endsWith("all")));
-		add("JSON_EXTRACT_PATH JSONB_EXTRACT_PATH JSON_EXTRACT_PATH_TEXT JSONB_EXTRACT_PATH_TEXT", 1, MANY,
+		add("JSONB_EXISTS", (call) -> Documents.exists(call.arguments.get(0), call.arguments.get(1).at(call.text(1))));
+		add("JSONB_EXISTS_ANY JSONB_EXISTS_ALL", (call) -> Documents.existsAmong(call.context, call.arguments.get(0),
+				call.arguments.get(1), call.name().endsWith("all")));
+		add("JSON_EXTRACT_PATH JSONB_EXTRACT_PATH JSON_EXTRACT_PATH_TEXT JSONB_EXTRACT_PATH_TEXT",
 				(call) -> Documents.atPath(call.arguments, call.name().endsWith("text")));
-		add("JSON_OBJECT_AGG JSONB_OBJECT_AGG", 2, 2, ForeignCalls::jsonObject);
-		add("ARRAY_AGG", 1, 1, ForeignCalls::array);
-		add("JSONB_SET", 3, 4, ForeignCalls::jsonSet);
-		add("JSONB_PATH_EXISTS JSONB_PATH_QUERY_FIRST JSONB_PATH_QUERY_ARRAY", 2, 2,
+		add("JSON_OBJECT_AGG JSONB_OBJECT_AGG", ForeignCalls::jsonObject);
+		add("ARRAY_AGG", ForeignCalls::array);
+		add("JSONB_SET", ForeignCalls::jsonSet);
+		add("JSONB_PATH_EXISTS JSONB_PATH_QUERY_FIRST JSONB_PATH_QUERY_ARRAY",
 				(call) -> JsonPaths.call(call.context, call.name(), call.arguments.get(0), call.arguments.get(1)));
-		add("JSONB_STRIP_NULLS", 1, 1, (call) -> Value
-			.of(JsonSql.withoutNulls(RepeatedOperands.inSubquery(call.arguments.get(0).at(call.sql(0)))), Kind.JSON));
-		add("UUID_TO_BIN BIN_TO_UUID", 1, 1,
-				(call) -> Coercions.exactCast(call.context, call.arguments.get(0), "uuid"));
-		add("ENCODE", 2, 2,
+		add("JSONB_STRIP_NULLS", (call) -> call.result(JsonSql.withoutNulls(RepeatedOperands.inSubquery(call.arguments.get(0).at(call.sql(0))))));
+		add("UUID_TO_BIN BIN_TO_UUID", (call) -> Coercions.exactCast(call.context, call.arguments.get(0), "uuid"));
+		add("ENCODE",
 				(call) -> call.hasFlag(1, "hex")
-						? text("iif((%1$s) IS NULL, NULL, lower(hex(%1$s)))"
+						? call.result("iif((%1$s) IS NULL, NULL, lower(hex(%1$s)))"
 							.formatted(Coercions.exactCast(call.context, call.arguments.get(0), "bytea").sql()))
 						: null);
-		add("DECODE", 2, 2, ForeignCalls::decode);
-		add("NEXTVAL", 1, 1, (call) -> call.context.sequences().next(call.arguments.get(0)));
-		add("CURRVAL", 1, 1, (call) -> call.context.sequences().current(call.arguments.get(0)));
-		add("LASTVAL", 0, 0, (call) -> call.context.sequences().last(Generation.Action.LAST));
-		add("LAST_INSERT_ID", 0, 0, (call) -> call.context.sequences().last(Generation.Action.FIRST_ID));
-		add("SETVAL", 2, 3, (call) -> call.context.sequences().set(call.call, call.arguments));
-		add("PG_GET_SERIAL_SEQUENCE", 2, 2,
-				(call) -> call.context.sequences().ofColumn(call.literal(0), call.literal(1)));
+		add("DECODE", ForeignCalls::decode);
+		add("NEXTVAL", (call) -> call.context.sequences().next(call.arguments.get(0)));
+		add("CURRVAL", (call) -> call.context.sequences().current(call.arguments.get(0)));
+		add("LASTVAL", (call) -> call.context.sequences().last(Generation.Action.LAST));
+		add("LAST_INSERT_ID", (call) -> call.context.sequences().last(Generation.Action.FIRST_ID));
+		add("SETVAL", (call) -> call.context.sequences().set(call.call, call.arguments));
+		add("PG_GET_SERIAL_SEQUENCE", (call) -> call.context.sequences().ofColumn(call.literal(0), call.literal(1)));
 	}
 
 	private final Context context;
@@ -119,65 +115,68 @@ final class ForeignCalls {
 
 	private final Splice text;
 
+	private final SqlType type;
+
 	/**
 	 * Create the translation.
 	 * @param text the call, in which all but the name and the arguments is translated
+	 * @param type the type of its result
 	 */
-	ForeignCalls(Context context, Expression.Call call, List<Value> arguments, Splice text) {
+	ForeignCalls(Context context, Expression.Call call, List<Value> arguments, Splice text, SqlType type) {
 		this.context = context;
 		this.call = call;
 		this.arguments = arguments;
 		this.text = text;
+		this.type = type;
 	}
 
 	private static void addTimes() {
 		for (SystemValue value : SystemValue.values()) {
 			if (value.isClock()) {
-				add(String.join(" ", value.names()), 0, 1, (call) -> call.times().clock(value));
+				add(String.join(" ", value.names()), (call) -> call.times().clock(value));
 			}
 		}
-		add("EXTRACT DATE_PART", 2, 2, (call) -> call.times().extract());
-		add("DATE_TRUNC", 2, 2, (call) -> call.times().truncate());
-		add("AGE", 1, 2, (call) -> call.times().age());
-		add("MAKE_DATE", 3, 3, ForeignCalls::date);
-		add("TIMEZONE", 2, 2, (call) -> call.times().inZone());
-		add("TO_CHAR", 2, 2, (call) -> call.times().format());
-		add("TO_DATE", 2, 2, (call) -> call.times().parse());
-		add("PARSEDATETIME STR_TO_DATE", 2, 2, (call) -> call.times().parse());
-		add("TO_TIMESTAMP", 1, 2, (call) -> call.times().parse());
-		add("DATEADD TIMESTAMPADD", 3, 3, (call) -> call.times().addUnits());
-		add("DATE_ADD DATE_SUB", 2, 2, (call) -> call.times().addInterval());
+		add("EXTRACT DATE_PART", (call) -> call.times().extract());
+		add("DATE_TRUNC", (call) -> call.times().truncate());
+		add("AGE", (call) -> call.times().age());
+		add("MAKE_DATE", ForeignCalls::date);
+		add("TIMEZONE", (call) -> call.times().inZone());
+		add("TO_CHAR", (call) -> call.times().format());
+		add("TO_DATE", (call) -> call.times().parse());
+		add("PARSEDATETIME STR_TO_DATE", (call) -> call.times().parse());
+		add("TO_TIMESTAMP", (call) -> call.times().parse());
+		add("DATEADD TIMESTAMPADD", (call) -> call.times().addUnits());
+		add("DATE_ADD DATE_SUB", (call) -> call.times().addInterval());
 	}
 
 	private static void addTexts() {
-		add("STRPOS", 2, 2,
-				(call) -> Value.of("instr(" + (call.arguments.get(0).is(Kind.BYTEA)
+		add("STRPOS",
+				(call) -> call.result("instr(" + (call.arguments.get(0).is(Kind.BYTEA)
 						? call.sql(0) + ", " + Coercions.exactCast(call.context, call.arguments.get(1), "bytea").sql()
-						: call.text(0) + ", " + call.text(1)) + ")", SqlType.INTEGER, Form.STORED));
-		add("PG_SUBSTRING", 2, 3, ForeignCalls::substring);
-		add("TRANSLATE", 3, 3, (call) -> text(TextSql.translate(call.text(0), call.literal(1), call.literal(2))));
-		add("INITCAP", 1, 1,
-				(call) -> text(
-						call.context.hasFunctions() ? TextSql.initcap(call.text(0), "dqlite_lower", "dqlite_upper")
-								: TextSql.initcap(call.text(0), "lower", "upper")));
-		add("TO_HEX", 1, 1, (call) -> text("iif((%1$s) IS NULL, NULL, printf('%%x', (%1$s) & %2$s))"
+						: call.text(0) + ", " + call.text(1)) + ")"));
+		add("PG_SUBSTRING", ForeignCalls::substring);
+		add("TRANSLATE", (call) -> call.result(TextSql.translate(call.text(0), call.literal(1), call.literal(2))));
+		add("INITCAP",
+				(call) -> call
+					.result(call.context.hasFunctions() ? TextSql.initcap(call.text(0), "dqlite_lower", "dqlite_upper")
+							: TextSql.initcap(call.text(0), "lower", "upper")));
+		add("TO_HEX", (call) -> call.result("iif((%1$s) IS NULL, NULL, printf('%%x', (%1$s) & %2$s))"
 			.formatted(call.sql(0), call.arguments.get(0).isInt() ? "0xffffffff" : "-1")));
-		add("MD5", 1, 1, ForeignCalls::md5);
-		add("SHA256", 1, 1, (call) -> call
-			.digest(Coercions.exactCast(call.context, call.arguments.get(0), "bytea").sql(), Kind.BYTEA));
-		add("CONVERT_TO", 2, 2, ForeignCalls::utf8);
-		add("REGEXP_MATCH", 2, 3, (call) -> call.regex().match());
-		add("REGEXP_SPLIT_TO_ARRAY", 2, 3, (call) -> call.regex().split());
-		add("REGEXP_LIKE", 2, 3,
-				(call) -> Value.of(RegexSql.matches(call.text(0), call.pattern(), call.hasFlag(2, "i")), Kind.BOOLEAN));
-		add("PG_SIMILAR", 2, 2, (call) -> Value
-			.of(RegexSql.matches(call.text(0), RegexSql.ofSimilar(call.pattern()), false), Kind.BOOLEAN));
-		add("REGEXP_REPLACE", 3, 4, ForeignCalls::replace);
+		add("MD5", ForeignCalls::md5);
+		add("SHA256", (call) -> call.digest(Coercions.exactCast(call.context, call.arguments.get(0), "bytea").sql()));
+		add("CONVERT_TO", ForeignCalls::utf8);
+		add("REGEXP_MATCH", (call) -> call.regex().match());
+		add("REGEXP_SPLIT_TO_ARRAY", (call) -> call.regex().split());
+		add("REGEXP_LIKE", (call) -> call.result(RegexSql.matches(call.text(0), call.pattern(), call.hasFlag(2, "i"))));
+		add("PG_SIMILAR",
+				(call) -> call.result(RegexSql.matches(call.text(0), RegexSql.ofSimilar(call.pattern()), false)));
+		add("REGEXP_REPLACE", ForeignCalls::replace);
 	}
 
-	private static void add(String names, int least, int most, Body body) {
+	private static void add(String names, Body body) {
 		for (String name : names.split(" ")) {
-			RULES.put(name, new Rule(least, most, body));
+			SqlFunction function = Objects.requireNonNull(Signatures.function(name), name);
+			RULES.put(name, new Rule(function.least(), Math.min(function.most(), MANY), body));
 		}
 	}
 
@@ -225,6 +224,10 @@ final class ForeignCalls {
 		return (rule != null && count >= rule.least() && count <= rule.most()) ? rule.body().apply(this) : null;
 	}
 
+	private Value result(String sql) {
+		return Value.of(sql, this.type, Form.STORED);
+	}
+
 	private static Value text(String sql) {
 		return Value.of(sql, Kind.TEXT);
 	}
@@ -238,12 +241,12 @@ final class ForeignCalls {
 				default -> sql(i);
 			});
 		}
-		Value value = Value.of(function.sql(values), function.usualResult(), Form.STORED);
+		Value value = result(function.sql(values));
 		return function.is(SqlFunction.Trait.VOLATILE) ? this.context.random(value) : value;
 	}
 
 	private TimeCalls times() {
-		return new TimeCalls(this.context, this.call.name(), this.arguments);
+		return new TimeCalls(this.context, this.call.name(), this.arguments, this.type);
 	}
 
 	private boolean has(int index) {
@@ -306,8 +309,8 @@ final class ForeignCalls {
 			.text();
 	}
 
-	private Value renamed(String function, Kind kind) throws SQLException {
-		return Value.of(renamed(function, List.of(sql(0))), kind);
+	private Value renamed(String function) throws SQLException {
+		return result(renamed(function, List.of(sql(0))));
 	}
 
 	/**
@@ -336,7 +339,8 @@ final class ForeignCalls {
 	}
 
 	private Value distinctTexts() throws SQLException {
-		return text(TextSql.withSeparator(renamed("group_concat", List.of(listed(TextSql.marked(text(0))))), text(1)));
+		return result(
+				TextSql.withSeparator(renamed("group_concat", List.of(listed(TextSql.marked(text(0))))), text(1)));
 	}
 
 	/**
@@ -371,9 +375,9 @@ final class ForeignCalls {
 	}
 
 	private Value count(String test) {
-		return Value.of(this.arguments.stream()
+		return result(this.arguments.stream()
 			.map((value) -> "((" + value.sql() + ") " + test + ")")
-			.collect(Collectors.joining(" + ", "(", ")")), SqlType.INTEGER, Form.STORED);
+			.collect(Collectors.joining(" + ", "(", ")")));
 	}
 
 	private Value json(String function) throws SQLException {
@@ -381,7 +385,7 @@ final class ForeignCalls {
 		for (Value value : this.arguments) {
 			values.add(jsonValue(value));
 		}
-		return Value.of(renamed(function, values), Kind.JSON);
+		return result(renamed(function, values));
 	}
 
 	private static boolean isForeign(String name) {
@@ -405,8 +409,7 @@ final class ForeignCalls {
 	private Value jsonList() throws SQLException {
 		Value item = this.call.distinct() ? Documents.byValue(this.context, this.arguments.get(0))
 				: this.arguments.get(0);
-		return Value.of("nullif(" + renamed("json_group_array", List.of(listed(jsonValue(item)))) + ", '[]')",
-				Kind.JSON);
+		return result("nullif(" + renamed("json_group_array", List.of(listed(jsonValue(item)))) + ", '[]')");
 	}
 
 	/**
@@ -422,14 +425,10 @@ final class ForeignCalls {
 		}
 		String keys = renamed("json_group_object", List.of(key, "0"));
 		String object = renamed("json_group_object", List.of(key, jsonValue(this.arguments.get(1))));
-		return Value.of(
-				"iif(json_patch('{}', " + keys + ") = " + keys + ", nullif(" + object + ", '{}'), "
-						+ this.context
-							.failure("22030",
-									"A key occurs twice in " + name()
-											+ ". Select one row for each key first, as with DISTINCT ON")
-						+ ")",
-				Kind.JSON);
+		return result("iif(json_patch('{}', " + keys + ") = " + keys + ", nullif(" + object + ", '{}'), "
+				+ this.context.failure("22030",
+						"A key occurs twice in " + name() + ". Select one row for each key first, as with DISTINCT ON")
+				+ ")");
 	}
 
 	/**
@@ -492,8 +491,7 @@ final class ForeignCalls {
 		String text = literal(0).replaceAll("\\s", "");
 		boolean hex = !literal(1).equals("base64") && hasFlag(1, "hex");
 		try {
-			return Value.of(Literals.of(hex ? HexFormat.of().parseHex(text) : Base64.getDecoder().decode(text)),
-					Kind.BYTEA);
+			return result(Literals.of(hex ? HexFormat.of().parseHex(text) : Base64.getDecoder().decode(text)));
 		}
 		catch (IllegalArgumentException ex) {
 			throw SqlExceptions
@@ -512,8 +510,7 @@ final class ForeignCalls {
 			throw Unsupported.of("substring with a regular expression", "Use split_part, or position with substring");
 		}
 		boolean bytes = this.arguments.get(0).is(Kind.BYTEA);
-		return Value.of(TextSql.substring(bytes ? sql(0) : text(0), sql(1), has(2) ? sql(2) : null),
-				bytes ? Kind.BYTEA : Kind.TEXT);
+		return result(TextSql.substring(bytes ? sql(0) : text(0), sql(1), has(2) ? sql(2) : null));
 	}
 
 	private RegexCalls regex() {
@@ -542,33 +539,33 @@ final class ForeignCalls {
 		}
 		String sql = RegexSql.replaceAll(text(0), literal(1), literal(2));
 		warnOfAsciiClasses();
-		return text(sql);
+		return result(sql);
 	}
 
 	private Value md5() throws SQLException {
 		Value value = this.arguments.get(0);
 		if (value.known() != null) {
-			return text(this.context.derive(value, (given) -> Digests.md5(TypedText.plain(given))));
+			return result(this.context.derive(value, (given) -> Digests.md5(TypedText.plain(given))));
 		}
 		if (RANDOM_TEXT.matcher(this.call.arguments().get(0).place().text()).lookingAt()) {
 			// the digest of a random value is just as random
 			return this.context.random(text("lower(hex(randomblob(16)))"));
 		}
-		return digest(value.is(Kind.BYTEA) ? sql(0) : text(0), Kind.TEXT);
+		return digest(value.is(Kind.BYTEA) ? sql(0) : text(0));
 	}
 
-	private Value digest(String data, Kind result) throws SQLException {
+	private Value digest(String data) throws SQLException {
 		if (!this.context.hasFunctions()) {
 			throw Unsupported.of(name() + " in a definition or on this engine", "Calculate it in the application");
 		}
-		return Value.of("dqlite_" + name() + "(" + data + ")", result);
+		return result("dqlite_" + name() + "(" + data + ")");
 	}
 
 	private Value utf8() throws SQLException {
 		if (!literal(1).matches("(?i)UTF-?8")) {
 			throw Unsupported.of("convert_to with the encoding " + literal(1), "Use 'UTF8'");
 		}
-		return Value.of("CAST(" + text(0) + " AS BLOB)", Kind.BYTEA);
+		return result("CAST(" + text(0) + " AS BLOB)");
 	}
 
 	@FunctionalInterface

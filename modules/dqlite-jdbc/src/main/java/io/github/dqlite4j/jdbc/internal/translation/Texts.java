@@ -29,6 +29,13 @@ final class Texts {
 
 	private static final String QUOTED_FIELD = "iif(%1$s = '' OR %1$s GLOB '*[ \",()\\' || char(9, 45, 13) || ']*', '\"' || replace(replace(%1$s, '\\', '\\\\'), '\"', '\"\"') || '\"', %1$s)";
 
+	/**
+	 * The fewest digits that give the same double. The engine writes 1 / 73 with 17,
+	 * where 15 do.
+	 */
+	private static final String SHORTEST = "CASE %1$s WHEN printf('%%!.15g', %1$s) + 0 THEN printf('%%!.15g', %1$s) "
+			+ "WHEN printf('%%!.16g', %1$s) + 0 THEN printf('%%!.16g', %1$s) ELSE %1$s END";
+
 	private Texts() {
 	}
 
@@ -59,7 +66,8 @@ final class Texts {
 			return "iif(" + value.sql() + " IS NULL, NULL, '\\x' || lower(hex(" + value.sql() + ")))";
 		}
 		if (value.is(Kind.DOUBLE) && context.isStrictStatement()) {
-			return "rtrim(replace((" + value.sql() + ") || 'e', '.0e', 'e'), 'e')";
+			return "rtrim(replace((" + (context.isDefinition() ? value.sql() : SHORTEST.formatted(value.sql()))
+					+ ") || 'e', '.0e', 'e'), 'e')";
 		}
 		if (value.is(Kind.BOOLEAN)) {
 			String other = (value.column() != null || value.type().copied()) ? " ELSE " + value.sql() : "";

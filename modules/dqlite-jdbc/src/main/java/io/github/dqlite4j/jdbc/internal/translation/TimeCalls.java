@@ -45,10 +45,13 @@ final class TimeCalls {
 
 	private final List<Value> arguments;
 
-	TimeCalls(Context context, String name, List<Value> arguments) {
+	private final SqlType type;
+
+	TimeCalls(Context context, String name, List<Value> arguments, SqlType type) {
 		this.context = context;
 		this.name = name.toLowerCase(Locale.ROOT);
 		this.arguments = arguments;
+		this.type = type;
 	}
 
 	/**
@@ -135,6 +138,10 @@ final class TimeCalls {
 		return text;
 	}
 
+	private Value result(String sql) {
+		return Value.of(sql, this.type, Form.STORED);
+	}
+
 	private String unit() throws SQLException {
 		return literal(0, "unit").toLowerCase(Locale.ROOT).replaceFirst("s$", "");
 	}
@@ -161,7 +168,7 @@ final class TimeCalls {
 								field),
 				field);
 		if (this.name.equals("date_part")) {
-			return Value.of("CAST(" + sql + " AS REAL)", Kind.DOUBLE);
+			return result("CAST(" + sql + " AS REAL)");
 		}
 		if (!epoch && !field.equals("second") || time.is(Kind.DATE)) {
 			return Value.of("CAST(" + sql + " AS INTEGER)", SqlType.decimal(0), Form.STORED);
@@ -262,7 +269,7 @@ final class TimeCalls {
 			throw Unsupported.of("to_char of this value with the format " + Quoting.literal(format),
 					"Use YYYY, YY, MM, DD, HH24, MI, SS, MS and US with a time, or format the value in the application");
 		}
-		return Value.of(sql, Kind.TEXT);
+		return result(sql);
 	}
 
 	/**

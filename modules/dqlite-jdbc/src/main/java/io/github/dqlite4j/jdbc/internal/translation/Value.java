@@ -13,7 +13,8 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
  * @param sql its SQL, which can stand where the expression stood
  * @param type its type
  * @param form how the engine holds its values
- * @param soft whether no column, parameter or cast has declared it a decimal
+ * @param soft whether no column, parameter or cast has declared it a decimal. For a
+ * double, whether the engine may hold it as an integer
  * @param column the column, if it is just that
  * @param known the parameter or literal, if it is just that
  * @param inner the argument of {@code lower} and {@code upper}, or a part of JSON in its

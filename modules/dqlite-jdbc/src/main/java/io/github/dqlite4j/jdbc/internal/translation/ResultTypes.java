@@ -1,0 +1,65 @@
+package io.github.dqlite4j.jdbc.internal.translation;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.github.dqlite4j.jdbc.internal.functions.Operand;
+import io.github.dqlite4j.jdbc.internal.functions.Signatures;
+import io.github.dqlite4j.jdbc.internal.functions.SqlFunction.Trait;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
+
+/**
+ * Asks the {@link Signatures} for the type that a rule gives its result. The rule only
+ * adds how the engine holds the value, such as the scale of a decimal. A result that
+ * follows the rules of SQLite gets no type, so that no later rule converts it.
+ */
+final class ResultTypes {
+
+	private ResultTypes() {
+	}
+
+	static SqlType ofCall(Context context, String name, List<Value> arguments) {
+		if (Signatures.has(name, Trait.SQLITE)
+				|| context.isDefinition() && Signatures.has(name, Trait.UNTYPED_IN_DDL)) {
+			return SqlType.UNKNOWN;
+		}
+		List<Operand> operands = new ArrayList<>(arguments.size());
+		for (Value argument : arguments) {
+			operands.add(operand(context, argument));
+		}
+		return Signatures.call(name, operands).type();
+	}
+
+	/**
+	 * Return the type of a calculation with numbers that is left to the engine. For that,
+	 * a boolean is an integer, and anything beside a double is a double.
+	 */
+	static SqlType ofArithmetic(Context context, Value left, String operator, Value right) {
+		if (left.is(Kind.DOUBLE) || right.is(Kind.DOUBLE)) {
+			return SqlType.of(Kind.DOUBLE);
+		}
+		SqlType type = Signatures.operator(operator, List.of(number(context, left), number(context, right))).type();
+		return (type.kind() == Kind.INTEGER) ? type : SqlType.UNKNOWN;
+	}
+
+	private static Operand number(Context context, Value value) {
+		return value.is(Kind.BOOLEAN) ? Operand.of(SqlType.of(Kind.INTEGER))
+				: value.isNumber() ? Operand.of(value.type()) : operand(context, value);
+	}
+
+	/**
+	 * A String parameter can hold any number, and programs for SQLite keep texts in a
+	 * BLOB.
+	 */
+	private static Operand operand(Context context, Value value) {
+		if (value.text() != null && !context.isDefinition()) {
+			return Operand.literal(value.type(), value.text());
+		}
+		boolean open = value.is(Form.UNTYPED) || value.is(Kind.BINARY) || value.is(Kind.NULL)
+				|| value.is(Kind.TEXT) && value.known() != null;
+		return Operand.of(open ? SqlType.UNKNOWN : value.type());
+	}
+
+}
