@@ -147,7 +147,7 @@ final class FunctionTable {
 
 	private static void addChoices() {
 		add("COALESCE GREATEST LEAST", "same same* -> same");
-		add("NULLIF", "same same -> first");
+		add("NULLIF", "whole whole -> first | number number -> number | same same -> first", Trait.UNTYPED_IN_DDL);
 		add("IFNULL", "same same -> same", Trait.EXTENSION);
 		add("IIF IF", "any same same? -> same | any any any any any* -> any", Trait.EXTENSION);
 		add("NUM_NONNULLS NUM_NULLS", "any any* -> int");
@@ -191,8 +191,7 @@ final class FunctionTable {
 		add("JSONB_EXISTS_ANY JSONB_EXISTS_ALL", "json array -> bool");
 		add("JSON_EXTRACT_PATH JSONB_EXTRACT_PATH", "json text* -> json");
 		add("JSON_EXTRACT_PATH_TEXT JSONB_EXTRACT_PATH_TEXT", "json text* -> text");
-		// with a path such as '$.a', it is SQLite's function of this name
-		add("JSONB_SET", "any any any any? -> any");
+		add("JSONB_SET", "json any json bool? -> json");
 		add("JSONB_STRIP_NULLS", "json -> json");
 		add("JSONB_PATH_EXISTS", "json any -> bool");
 		add("JSONB_PATH_QUERY_FIRST JSONB_PATH_QUERY_ARRAY", "json any -> json");

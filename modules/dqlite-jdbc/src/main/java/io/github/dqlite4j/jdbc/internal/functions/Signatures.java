@@ -34,7 +34,10 @@ public final class Signatures {
 			return cast(operands.get(0), type);
 		}
 		SqlFunction function = function(name);
-		return (function != null) ? function.resolve(operands) : UNKNOWN;
+		// without a path such as '{a}', it is SQLite's function of this name
+		boolean other = name.equals("JSONB_SET")
+				&& (operands.size() < 2 || !String.valueOf(operands.get(1).literal()).startsWith("{"));
+		return (function != null && !other) ? function.resolve(operands) : UNKNOWN;
 	}
 
 	/**

@@ -76,7 +76,7 @@ final class Calls {
 			case "MOD" -> (this.arguments.size() == 2) ? modulo() : null;
 			case "LOWER", "UPPER" -> (this.arguments.size() == 1)
 					? CaseFolding.of(this.context, name.equals("LOWER"), first(), write(List.of(first().sql()))) : null;
-			case "SQRT", "POW", "POWER", "EXP", "LN", "LOG", "LOG10", "ASIN", "ACOS", "ACOSH" -> finite(name);
+			case "SQRT", "POW", "POWER", "EXP", "LN", "LOG", "LOG10", "ASIN", "ACOS", "ACOSH", "ATANH" -> finite(name);
 			case "DATE", "TIME", "DATETIME", "STRFTIME", "JULIANDAY", "UNIXEPOCH" -> clock(name);
 			default -> null;
 		};
@@ -237,7 +237,10 @@ final class Calls {
 	private Value nullIf() throws SQLException {
 
 		List<String> forms = Comparisons.forms(this.context, this.arguments, false);
-		return first().picked(forms.get(0).equals(first().sql()) ? write(forms)
+		// nullif(qty, 0.0) has the wider type, so a division by it keeps the fraction
+		boolean widens = first().is(Kind.INTEGER)
+				&& (this.type.kind() == Kind.DECIMAL || this.type.kind() == Kind.DOUBLE);
+		return (widens ? heldAsInteger("") : first()).picked(forms.get(0).equals(first().sql()) ? write(forms)
 				: "CASE WHEN (" + forms.get(0) + ") = (" + forms.get(1) + ") THEN NULL ELSE " + first().sql() + " END");
 	}
 
@@ -266,10 +269,12 @@ final class Calls {
 	 */
 	private Value sign() throws SQLException {
 		Value sign = other("SIGN");
-		if (sign.is(Kind.UNKNOWN)) {
-			return sign.withType(Kind.INTEGER);
-		}
-		return (sign.is(Kind.DECIMAL) ? Value.of(sign.sql(), SqlType.decimal(0), Form.STORED) : sign).softIf(true);
+		return sign.is(Kind.UNKNOWN) ? sign.withType(Kind.INTEGER) : heldAsInteger(sign.sql());
+	}
+
+	private Value heldAsInteger(String sql) {
+		return Value.of(sql, (this.type.kind() == Kind.DECIMAL) ? SqlType.decimal(0) : this.type, Form.STORED)
+			.softIf(true);
 	}
 
 	private @Nullable Value round(String name) throws SQLException {
@@ -296,7 +301,7 @@ final class Calls {
 	private Value modulo() throws SQLException {
 		Value divisor = this.arguments.get(1);
 		// SQLite's function calculates with doubles
-		boolean whole = first().is(Kind.INTEGER) && divisor.is(Kind.INTEGER);
+		boolean whole = first().is(Kind.INTEGER) && divisor.is(Kind.INTEGER) || this.type.kind() == Kind.INTEGER;
 		return Arithmetic.of(this.context, first(), "%", divisor,
 				(left, right) -> whole ? "((" + left + ") % (" + right + "))" : "mod(" + left + ", " + right + ")");
 	}

@@ -219,6 +219,9 @@ final class Coercions {
 					"(" + stored(context, textOf(context, value), new SqlType(type.kind(), -1, -1, true), CAST) + ")",
 					type.kind());
 			case BYTEA -> Value.of("CAST(" + stored(context, value, type, CAST) + " AS BLOB)", Kind.BYTEA);
+			// the engine takes any text for a number
+			case DOUBLE -> Value.of(plain.of((value.column() != null && (value.is(Kind.TEXT) || value.is(Kind.JSON)))
+					? checked(context, value.sql(), "double", -1, CAST) : value.sql()), Kind.DOUBLE);
 			default -> Value.of(plain.of(value.sql()), type.kind());
 		};
 	}

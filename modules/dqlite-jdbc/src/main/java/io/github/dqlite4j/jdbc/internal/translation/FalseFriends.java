@@ -272,6 +272,8 @@ final class FalseFriends {
 								? "use json_set or json_insert with a path such as '$.key[0]'" : null;
 			case "JSON_OBJECT", "JSONB_OBJECT" ->
 				String.valueOf(first.text()).startsWith("{") ? "list the keys and values in json_build_object" : null;
+			case "TRIM", "LTRIM", "RTRIM", "BTRIM" ->
+				(first.is(Kind.BYTEA) && arguments.size() == 2) ? "cut bytes with substr" : null;
 			case "STRING_AGG" -> first.is(Kind.BYTEA) ? "aggregate encode(value, 'hex')" : null;
 			default -> null;
 		};

@@ -91,7 +91,8 @@ final class ForeignCalls {
 		add("JSONB_SET", ForeignCalls::jsonSet);
 		add("JSONB_PATH_EXISTS JSONB_PATH_QUERY_FIRST JSONB_PATH_QUERY_ARRAY",
 				(call) -> JsonPaths.call(call.context, call.name(), call.arguments.get(0), call.arguments.get(1)));
-		add("JSONB_STRIP_NULLS", (call) -> call.result(JsonSql.withoutNulls(RepeatedOperands.inSubquery(call.arguments.get(0).at(call.sql(0))))));
+		add("JSONB_STRIP_NULLS", (call) -> call
+			.result(JsonSql.withoutNulls(RepeatedOperands.inSubquery(call.arguments.get(0).at(call.sql(0))))));
 		add("UUID_TO_BIN BIN_TO_UUID", (call) -> Coercions.exactCast(call.context, call.arguments.get(0), "uuid"));
 		add("ENCODE",
 				(call) -> call.hasFlag(1, "hex")
@@ -417,7 +418,8 @@ final class ForeignCalls {
 	 * leaves one of each key, so a comparison tells whether there is any.
 	 */
 	private Value jsonObject() throws SQLException {
-		String key = "coalesce((" + text(0) + ") || '', "
+		boolean time = this.arguments.get(0).kind().isTemporal() && this.context.hasFunctions();
+		String key = "coalesce((" + (time ? jsonValue(this.arguments.get(0)) : text(0)) + ") || '', "
 				+ this.context.failure("22023", "A key of " + name() + " is NULL. Add FILTER (WHERE key IS NOT NULL)")
 				+ ")";
 		if (this.call.distinct()) {
@@ -470,6 +472,9 @@ final class ForeignCalls {
 			}
 			Value time = TimeCalls.precise(context, value);
 			return "replace(" + TimeSql.text(context, Value.of(time.sql(), time.kind()), ":00") + ", ' ', 'T')";
+		}
+		if (value.is(Kind.DOUBLE) && context.isStrict() && !context.isDefinition()) {
+			return "json(" + Texts.text(context, value) + ")";
 		}
 		String sql = value.is(Kind.DOUBLE) ? value.sql() : Texts.text(context, value);
 		return (value.is(Kind.BOOLEAN) || value.is(Kind.DECIMAL) || value.is(Kind.JSON)) ? "json(" + sql + ")" : sql;

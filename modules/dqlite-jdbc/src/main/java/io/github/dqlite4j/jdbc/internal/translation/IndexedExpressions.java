@@ -216,6 +216,11 @@ final class IndexedExpressions {
 			Expression operand = operands.get(0);
 			return isText(operand) || isSame(operand) && (value.is(Kind.DOUBLE) || value(operand).is(Kind.INTEGER));
 		}
+		if (operation.equals("/")
+				&& operands.stream().map(this::value).anyMatch((each) -> each.is(Kind.DOUBLE) && each.soft())) {
+			// an index on floor(qty) / 2 has dropped the fraction
+			return isUnchanged(expression);
+		}
 		boolean alike = operands.stream().allMatch((operand) -> value(operand).is(value.kind()));
 		boolean plain = Set.of("+", "-", "*", "/").contains(operation) || alike && (CONTINUOUS.contains(operation)
 				|| operation.equals("NULLIF") || operation.equals("%") && value.is(Kind.INTEGER));

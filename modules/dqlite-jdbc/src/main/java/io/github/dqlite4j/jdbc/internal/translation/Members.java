@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import io.github.dqlite4j.jdbc.internal.analysis.RowType;
 import io.github.dqlite4j.jdbc.internal.analysis.SetReturningCalls;
 import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
+import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
@@ -100,10 +101,9 @@ final class Members {
 				select.items().stream().map(Query.Item::expression).filter(Objects::nonNull));
 		boolean key = calls(select.groups().stream().map(select::meant)).stream()
 			.anyMatch((each) -> each.place().text().equals(call.place().text()));
-		if (!key && (!select.groups().isEmpty() || select.having() != null
-				|| calls.stream()
-					.anyMatch((each) -> each.window() != null
-							|| each.name().matches("COUNT|SUM|TOTAL|AVG|MIN|MAX|EVERY|BOOL_.*|.*_AGG|.*GROUP_.*")))) {
+		if (!key && (!select.groups().isEmpty() || select.having() != null || calls.stream()
+			.anyMatch(
+					(each) -> each.window() != null || Signatures.isAggregate(each.name(), each.arguments().size())))) {
 			throw misplaced(call);
 		}
 		Members members = new Members(context, call.name(), call.arguments().get(0), scope);
