@@ -22,7 +22,9 @@ import io.github.dqlite4j.testing.RestoresTimeZone;
 import io.github.dqlite4j.testing.SharedNode;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * types. What deviates must be listed in {@code src/test/record/signatures.txt}.
  */
 @RestoresTimeZone
+@TestMethodOrder(MethodOrderer.MethodName.class)
 class SignatureTests {
 
 	private static final Path DEVIATIONS = Path.of("src", "test", "record", "signatures.txt");
