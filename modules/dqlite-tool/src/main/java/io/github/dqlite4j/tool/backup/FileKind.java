@@ -45,8 +45,8 @@ final class FileKind {
 		try (InputStream in = Files.newInputStream(file)) {
 			String head = new String(in.readNBytes(HEAD), StandardCharsets.ISO_8859_1);
 			if (!head.isEmpty() && !head.startsWith(SQLITE)) {
-				throw new CommandFailure(
-						refusal + " is not a database, so it can't be a backup. It seems to be " + describe(head));
+				throw new CommandFailure(refusal + " is not a database, so it can't be a backup. It seems to be "
+						+ describe(file, head));
 			}
 		}
 	}
@@ -57,7 +57,7 @@ final class FileKind {
 		}
 	}
 
-	private static String describe(String head) {
+	private static String describe(Path file, String head) {
 		for (Map.Entry<String, String> compression : COMPRESSIONS.entrySet()) {
 			if (head.startsWith(compression.getKey())) {
 				return "compressed with " + compression.getValue() + ". Unpack it, and name the result.";
@@ -71,7 +71,8 @@ final class FileKind {
 			return "a tar archive. Unpack it, and name the database in it.";
 		}
 		if (head.chars().allMatch((c) -> c >= ' ' || Character.isWhitespace(c))) {
-			return "text. If it is a SQL script, give it a name that ends in .sql.";
+			return file.toString().endsWith(".sql") ? "a SQL script. Name a file that dqlite backup has written."
+					: "text. If it is a SQL script to restore, give it a name that ends in .sql.";
 		}
 		return "encrypted, damaged or of another kind. Check the name, decrypt it, or use another backup.";
 	}

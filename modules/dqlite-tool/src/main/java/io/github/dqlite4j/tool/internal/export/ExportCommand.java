@@ -71,7 +71,7 @@ public final class ExportCommand implements Callable<Integer> {
 	private List<String> excluded = new ArrayList<>();
 
 	@Option(names = "--time-zone", paramLabel = "ZONE",
-			description = "The application's time zone, if columns WITH TIME ZONE have local times.")
+			description = "The application's time zone, if timestamptz columns have local timestamps.")
 	private @Nullable ZoneId zone;
 
 	@Option(names = "--accept-unconfirmed-leader",
@@ -83,6 +83,10 @@ public final class ExportCommand implements Callable<Integer> {
 		if (this.backup != null && this.cluster.isGiven()) {
 			throw new CommandFailure(ExitStatus.USAGE,
 					"--backup can't be combined with --nodes, --url or --database: name one source", null);
+		}
+		if (this.file.toString().equals("-")) {
+			throw new CommandFailure(ExitStatus.USAGE,
+					"an export can't be written to standard output: name a file, such as app.sql", null);
 		}
 		Path target = this.file.toAbsolutePath();
 		requireFree(target);

@@ -136,6 +136,17 @@ class ExportTests {
 	}
 
 	@Test
+	void refusesStandardOutput() {
+		Tool.run("export", "-u", this.url, "-").failed(2, "standard output");
+	}
+
+	@Test
+	void saysThatAScriptIsNoBackup() throws Exception {
+		exportBackup(Files.writeString(this.file.resolveSibling("old.sql"), "select 1;")).failed(1,
+				"a SQL script. Name a file that dqlite backup has written");
+	}
+
+	@Test
 	@Tag("slow")
 	void streamsMoreThanItsHeap() throws Exception {
 		Path backup = this.file.resolveSibling("large.db");
