@@ -145,6 +145,12 @@ BEGIN
 		EXECUTE format('SELECT count(*) FROM %s', relation) INTO present;
 		IF present > 0 THEN
 			filled := filled || format('%s (%s)', relation, present);
+			-- other tables may share them, and deleting many in one transaction runs out of locks
+			FOR step IN SELECT attname FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
+					WHERE replacing AND attrelid = relation AND attnum > 0 AND 'oid'::regtype IN (t.oid, typbasetype) LOOP
+				RAISE WARNING 'The earlier large objects of %.% stay in the database', relation, step.attname
+					USING HINT = 'Load into a new database, or run vacuumlo, which deletes all that no oid column refers to.';
+			END LOOP;
 			EXECUTE format('TRUNCATE %s', relation);
 		END IF;
 	END LOOP;
@@ -193,12 +199,87 @@ BEGIN
 		ELSE '%2$s' END || ' AS %4$s)', field, as_text, as_bytes, format_type(type, -1), modifier);
 END $$;
 
+-- The values v that have another meaning, or lose a part, in a column of these types. A hint gets the table and the column.
+CREATE TEMP TABLE dqlite_assumptions (types regtype[], condition text, assumption text, hint text);
+INSERT INTO dqlite_assumptions VALUES
+	('{interval}', $$v ~ '^-?0*[1-9]\d*$' AND NOT in_array$$, 'a whole number was taken as nanoseconds, as Hibernate stores a Duration',
+		$$If it means seconds, append ' seconds' to it on dqlite, and export again.$$),
+	('{interval}', $$v ~ '^-?0*[1-9]\d*$' AND in_array$$, 'a whole number was taken as seconds', NULL),
+	('{timestamp}', $$v ~ ':[\d.]+ ?Z'$$, 'the offset was dropped, which leaves UTC, as Hibernate expects for an Instant',
+		$$Plain JDBC writes the JVM's local time here. To convert all rows: UPDATE %1$s SET %2$I = %2$I AT TIME ZONE 'UTC' AT TIME ZONE '<zone>'$$),
+	('{timestamp,time}', $$v ~ ':[\d.]+ ?[-+]\d'$$, 'the offset was dropped, and the time was not shifted',
+		'To keep the instant, declare the column WITH TIME ZONE, and load again.'),
+	('{timestamptz}', $$v ~ '\d' AND v !~ ':[\d.]+ ?[-+Z]'$$, 'a time without an offset was taken as UTC',
+		$$If all rows have local times: UPDATE %1$s SET %2$I = %2$I AT TIME ZONE 'UTC' AT TIME ZONE '<zone>'$$),
+	('{timetz}', $$v ~ '^[\d:.]+$'$$, 'a time without an offset was taken as UTC', 'Otherwise add the offset on dqlite, and export again.'),
+	-- Hibernate passes an OffsetTime through java.sql.Time, which shifts it by the JVM's offset of 1970
+	('{timetz,time}', $$v ~ 'Z$'$$, 'the time stays in UTC, which Hibernate reads as the same OffsetTime only if the JVM runs in UTC',
+		$$For Hibernate in another zone: UPDATE %1$s SET %2$I = %2$I - (timestamptz 'epoch' AT TIME ZONE '<zone>' - timestamp 'epoch')$$),
+	('{date}', $$v ~ '[ T](?=\d\d:)[0:.]*[1-9]'$$, 'the time of day was dropped', 'To keep it, declare the column TIMESTAMP, and load again.'),
+	('{numeric}', $$modifier >= 0 AND v::numeric <> pg_catalog.numeric(v::numeric, modifier)$$, 'the number was rounded',
+		'To keep its digits, raise the scale of the column, and load again.'),
+	('{oid}', $$v ~ '^\d+$'$$, 'a number was taken as the content of a large object', 'If it is an ID, declare the column BIGINT, and load again.');
+
+-- Warns of each assumption about a column. The expression field gives its values from dqlite_rows.
+CREATE PROCEDURE pg_temp.dqlite_warn(relation regclass, target name, field text, type regtype, modifier int, in_array boolean)
+	LANGUAGE plpgsql AS $$
+DECLARE
+	base pg_type := (SELECT t FROM pg_type t WHERE oid = type);
+	rule record;
+	met record;
+BEGIN
+	IF base.typtype = 'd' THEN
+		CALL pg_temp.dqlite_warn(relation, target, field, base.typbasetype, base.typtypmod, in_array);
+	ELSIF base.typcategory = 'A' AND NOT in_array AND base.typelem <> 'oid'::regtype THEN
+		CALL pg_temp.dqlite_warn(relation, target, format('unnest(%s)', pg_temp.dqlite_cast(field, 'text[]', -1)), base.typelem, modifier, true);
+	END IF;
+	FOR rule IN SELECT * FROM dqlite_assumptions WHERE type = ANY (types) LOOP
+		EXECUTE format('SELECT count(*), min(left(v, 60)) FROM (SELECT %s, $1, $2 FROM dqlite_rows) f (v, modifier, in_array) '
+			|| $f$WHERE CASE WHEN NOT v ^@ '\x' THEN %s END$f$, field, rule.condition) INTO met USING modifier, in_array;
+		IF met.count > 0 THEN
+			RAISE WARNING 'In %.% (values: %, such as %), %', relation, target, met.count, met.min, rule.assumption USING HINT =
+				CASE WHEN in_array THEN 'If that is wrong, correct the elements on dqlite, and export again.'
+				ELSE format(rule.hint, relation, target) END;
+		END IF;
+	END LOOP;
+END $$;
+
+-- PostgreSQL's error names no column or row. So this tries each column alone, and then the rows of the one that fails.
+CREATE FUNCTION pg_temp.dqlite_misfit(source text, relation regclass) RETURNS text LANGUAGE plpgsql AS $$
+DECLARE
+	key text := (SELECT string_agg(format('%L || left(c%s, 60)', target || ' = ', place), $f$ || ', ' || $f$ ORDER BY place)
+		FROM dqlite_columns JOIN pg_attribute ON attname = target JOIN pg_index ON indrelid = attrelid AND attnum = ANY (indkey)
+		WHERE name = source AND attrelid = relation AND indisprimary);
+	col record;
+	tried record;
+	probe text;
+BEGIN
+	FOR col IN SELECT * FROM dqlite_columns WHERE name = source AND type <> 'oid'::regtype ORDER BY place LOOP
+		EXECUTE format('CREATE TEMP TABLE dqlite_probe (v %s)', format_type(col.type, col.modifier));
+		probe := format('INSERT INTO dqlite_probe SELECT %s FROM dqlite_rows', pg_temp.dqlite_cast('c' || col.place, col.type, col.modifier));
+		BEGIN
+			EXECUTE probe;
+		EXCEPTION WHEN data_exception THEN
+			BEGIN
+				FOR tried IN EXECUTE format('SELECT ctid, %s AS label FROM dqlite_rows', coalesce(key, $f$'row ' || row_number() OVER ()$f$)) LOOP
+					EXECUTE probe || ' WHERE ctid = $1' USING tried.ctid;
+				END LOOP;
+			EXCEPTION WHEN data_exception THEN
+				RETURN format('%s.%s, first at %s: %s', relation, col.target, tried.label, SQLERRM);
+			END;
+		END;
+		DROP TABLE dqlite_probe;
+	END LOOP;
+	RETURN NULL;
+END $$;
+
 -- Moves the rows of one table from dqlite_rows to their place.
 CREATE PROCEDURE pg_temp.dqlite_load(source text, expected bigint) LANGUAGE plpgsql AS $$
 DECLARE
 	relation regclass := (SELECT target FROM dqlite_tables WHERE name = source);
 	loaded bigint;
 	deferred text;
+	col record;
 BEGIN
 	EXECUTE (SELECT format('INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE SELECT %s FROM dqlite_rows', relation,
 			string_agg(quote_ident(target), ', ' ORDER BY place),
@@ -213,11 +294,15 @@ BEGIN
 			WHERE conrelid = relation AND condeferred LOOP
 		EXECUTE format('SET CONSTRAINTS %s IMMEDIATE', deferred);
 	END LOOP;
+	FOR col IN SELECT * FROM dqlite_columns WHERE name = source ORDER BY place LOOP
+		CALL pg_temp.dqlite_warn(relation, col.target, 'c' || col.place, col.type, col.modifier, false);
+	END LOOP;
 	TRUNCATE dqlite_rows;
 	EXECUTE format('ANALYZE %s', relation);
 	RAISE NOTICE '%: % rows', relation, loaded;
 EXCEPTION WHEN data_exception THEN
-	RAISE 'A value does not fit the table %: %', relation, SQLERRM USING ERRCODE = SQLSTATE,
+	RAISE 'A value does not fit %', coalesce(pg_temp.dqlite_misfit(source, relation), format('the table %s: %s', relation, SQLERRM))
+		USING ERRCODE = SQLSTATE,
 		HINT = 'Change the type of its column, or correct it and export again. dqlite check lists rows that do not fit their types.';
 END $$;
 

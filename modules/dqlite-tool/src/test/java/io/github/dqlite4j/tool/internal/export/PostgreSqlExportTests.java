@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -28,6 +30,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.Driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -257,7 +261,7 @@ class PostgreSqlExportTests {
 				{ "has no column n", "alter table t add n int constraint f references a" },
 				{ "The sequence public.s does not exist", "create sequence s increment 2" },
 				{ "another increment", "alter sequence s increment by 1" },
-				{ "does not fit the table t: value too long", "alter table t alter s type text" },
+				{ "does not fit t.s, first at row 1: value too long", "alter table t alter s type text" },
 				{ "Key (n)=(5) is not present", "alter table t drop constraint f" } };
 		for (String[] step : steps) {
 			psql("-vreplace=on").failed(3, step[0]);
@@ -306,6 +310,69 @@ class PostgreSqlExportTests {
 		psql().ok();
 		assertThat(Sql.rows(this.target, "select lo_get(a), b, c, d, e, f, g, h from t")).containsExactly(
 				"\\x3432|123e4567-e89b-12d3-a456-426614174000|192.168.0.1|2001:db8::1|25:00:00.5|{\"a\\\"\",NULL}|t|2026-01-02 03:00:00");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			interval      | 3600                   | 3600 seconds           | as nanoseconds
+			interval[]    | {3600}                 | {0,01:00:00}           | as seconds
+			timestamp     | 2021-07-01 12:00Z      | 2021-07-01 12:00       | offset was dropped
+			timestamp[]   | ["2021-07-01T12:00Z"]  | {2021-07-01}           | offset was dropped
+			moment        | 2021-07-01 12:00-05    | 2021-07-01             | offset was dropped
+			date          | 2021-07-01 23:00Z      | 2021-07-01 00:00:00    | time of day was dropped
+			timestamptz   | 2021-07-01 12:00       | 2021-07-01 12:00 Z     | as UTC
+			timetz        | 05:00                  | 05:00+02               | as UTC
+			timetz        | 05:00:00.000000000Z    | 05:00+02               | OffsetTime
+			time          | 05:00:00 Z             | 05:00                  | OffsetTime
+			time          | 05:00:00 +02:00        | 05:00                  | offset was dropped
+			numeric(5, 1) | 1.25                   | 1.20                   | rounded
+			oid           | 16400                  | text                   | content of a large object
+			""")
+	void namesTheColumnOfEachAssumption(String type, String ambiguous, String clear, String assumption)
+			throws Exception {
+		Sql.execute(this.source, "create table t (a text, b text)",
+				"insert into t values ('%s', null), ('%2$s', '%2$s')".formatted(ambiguous, clear));
+		Sql.execute(this.target, "create domain moment as timestamp; create table t (a %1$s, b %1$s)".formatted(type));
+		export();
+		assertThat(psql().ok().err()).containsOnlyOnce("WARNING").contains("t.a (values: 1, such as ", assumption);
+	}
+
+	@Test
+	void hintsGiveWhatTheApplicationMeant() throws Exception {
+		String migration = "create table t (span interval, at timestamp, clock timetz, instant timestamptz)";
+		Sql.execute(this.source, migration, SqlParser.verbatim(
+				"insert into t values ('3600', '2021-07-01 12:00:00.000000000Z', '05:00:00.000000000Z', '2021-07-01 12:00')"),
+				"update t set span = span || ' seconds'");
+		Sql.execute(this.target, migration);
+		export();
+		Matcher hints = Pattern.compile("UPDATE t .*").matcher(psql().ok().err());
+		while (hints.find()) {
+			Sql.execute(this.target, hints.group().replace("<zone>", "Europe/Berlin"));
+		}
+		// in Berlin, Hibernate writes 05:00Z to PostgreSQL as 04:00Z
+		assertThat(Sql.rows(this.target, "select span, at, clock::text, instant at time zone 'UTC' from t"))
+			.containsExactly("01:00:00|2021-07-01 14:00:00|04:00:00+00|2021-07-01 10:00:00");
+	}
+
+	@Test
+	void namesTheColumnAndKeyOfAValueThatDoesNotFit() throws Exception {
+		Sql.execute(this.source, "create table t (a text, b text, id int primary key)",
+				"insert into t values ('a', '1', 7), ('b', '99999', 8), ('c', 'x', 9)");
+		Sql.execute(this.target, "create table t (a char(1), b smallint, id int primary key)");
+		export();
+		psql().failed(3, "does not fit t.b, first at id = 8: value \"99999\" is out of range");
+		Sql.execute(this.target,
+				"alter table t alter b type text, add g int generated always as (1 / (id - 9)) stored");
+		psql().failed(3, "does not fit the table t: division by zero");
+	}
+
+	@Test
+	void namesTheLargeObjectsOfReplacedRows() throws Exception {
+		Sql.execute(this.source, "create table t as select 'text' content");
+		Sql.execute(this.target, "create table t (content oid)");
+		export();
+		assertThat(psql().ok().err()).doesNotContain("WARNING");
+		assertThat(psql("-vreplace=on").ok().err()).contains("large objects of t.content", "vacuumlo");
 	}
 
 	private void export() {
