@@ -203,10 +203,7 @@ final class Expressions {
 			return Literals.value(literal);
 		}
 		if (expression instanceof Expression.Parameter parameter) {
-			Kind kind = this.context.kindOf(parameter.number());
-			return Value
-				.of(parameter.place().text(), SqlType.of(kind), (kind == Kind.DECIMAL) ? Form.DIGITS : Form.STORED)
-				.knownAs(new Value.Known(parameter.number(), null));
+			return parameter(parameter);
 		}
 		if (expression instanceof Expression.Call call) {
 			return call(call);
@@ -227,6 +224,30 @@ final class Expressions {
 			return subquery(subquery);
 		}
 		return Value.of(new Predicates(this.context, this.scope, this).translate(expression), Kind.BOOLEAN);
+	}
+
+	private Value parameter(Expression.Parameter parameter) {
+		Kind kind = this.context.kindOf(parameter.number());
+		return Value.of(parameter.place().text(), SqlType.of(kind), (kind == Kind.DECIMAL) ? Form.DIGITS : Form.STORED)
+			.knownAs(new Value.Known(parameter.number(), null));
+	}
+
+	/**
+	 * Translate a cast that is written with {@code ::}.
+	 */
+	private Value exactCast(Expression operand, String type) throws SQLException {
+		if (type.equalsIgnoreCase("interval")) {
+			return this.context.foreign(Intervals.cast(this.context, this, operand));
+		}
+		Value given = orArray(operand);
+		if (JsonPaths.isCast(operand, type)) {
+			return given;
+		}
+		if (given.is(Kind.ARRAY) || ArrayType.isWritten(type)) {
+			return ArrayValues.cast(this.context, given, type);
+		}
+		Value value = this.context.foreign(Coercions.exactCast(this.context, fraction(operand, given), type));
+		return (value.known() != null && given.origin().beginsWithMinus()) ? value.at("(" + value.sql() + ")") : value;
 	}
 
 	private Value cast(Expression.Cast cast) throws SQLException {
@@ -311,8 +332,11 @@ final class Expressions {
 	}
 
 	private Value unary(Expression.Unary unary) throws SQLException {
-		Value value = (unary.operator().equals("ISNULL") || ArrayValues.isAsStored(unary)) ? orArray(unary.operand())
-				: of(unary.operand());
+		boolean takesArray = unary.operator().equals("ISNULL") || ArrayValues.isAsStored(unary);
+		return unary(unary, takesArray ? orArray(unary.operand()) : of(unary.operand()));
+	}
+
+	private Value unary(Expression.Unary unary, Value value) throws SQLException {
 		String sql = new Splice(unary.place()).put(unary.operand(), value.sql()).text();
 		return switch (unary.operator()) {
 			case "-" -> Arithmetic.negated(this.context, Intervals.inCalculation(value), sql);
@@ -409,21 +433,7 @@ final class Expressions {
 		}
 		if (call.name().equals("PG_CAST") && call.arguments().size() == 2
 				&& call.arguments().get(1) instanceof Expression.Literal type) {
-			Expression operand = call.arguments().get(0);
-			if (type.value().equalsIgnoreCase("interval")) {
-				return this.context.foreign(Intervals.cast(this.context, this, operand));
-			}
-			Value given = orArray(operand);
-			if (JsonPaths.isCast(operand, type.value())) {
-				return given;
-			}
-			if (given.is(Kind.ARRAY) || ArrayType.isWritten(type.value())) {
-				return ArrayValues.cast(this.context, given, type.value());
-			}
-			Value value = this.context
-				.foreign(Coercions.exactCast(this.context, fraction(operand, given), type.value()));
-			return (value.known() != null && given.origin().beginsWithMinus()) ? value.at("(" + value.sql() + ")")
-					: value;
+			return exactCast(call.arguments().get(0), type.value());
 		}
 		Splice text = new Splice(call.place());
 		putOrder(text, call.order());
@@ -433,7 +443,16 @@ final class Expressions {
 		}
 		List<Value> arguments = WholeRow.isTakenBy(call) ? WholeRow.arguments(this, this.scope, call)
 				: orArrays(call.arguments());
-		SqlType result = ResultTypes.ofCall(this.context, call.name(), arguments);
+		return call(call, arguments, text);
+	}
+
+	/**
+	 * Choose the rule for a call whose arguments are translated. This is apart from the
+	 * recursion, whose frames must be small for 400 levels to fit the stack.
+	 */
+	private Value call(Expression.Call call, List<Value> given, Splice text) throws SQLException {
+		List<Value> arguments = given;
+		SqlType result = ResultTypes.ofCall(this.context, call, arguments);
 		Searches search = searches(call);
 		Value ofArrays = new ArrayCalls(this.context).translate(call, arguments, text, result, search);
 		if (ofArrays != null) {

@@ -8,28 +8,36 @@ import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction.Trait;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
+import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 
 /**
- * Asks the {@link Signatures} for the type that a rule gives its result. The rule only
- * adds how the engine holds the value, such as the scale of a decimal. A result that
- * follows the rules of SQLite gets no type, so that no later rule converts it.
+ * Gives the result of a rule the type that the analysis has found. The rule only adds how
+ * the engine holds the value, such as the scale of a decimal.
+ * <p>
+ * The analysis knows PostgreSQL's types. A value that stays under the rules of SQLite can
+ * have another one, as {@code doc ->> 'n'} can be a number without {@code strict}. Then
+ * the {@link Signatures} are asked again with what the engine holds.
  */
 final class ResultTypes {
 
 	private ResultTypes() {
 	}
 
-	static SqlType ofCall(Context context, String name, List<Value> arguments) {
+	static SqlType ofCall(Context context, Expression.Call call, List<Value> arguments) {
+		String name = call.name();
 		if (Signatures.has(name, Trait.SQLITE)
 				|| context.isDefinition() && Signatures.has(name, Trait.UNTYPED_IN_DDL)) {
 			return SqlType.UNKNOWN;
 		}
 		List<Operand> operands = new ArrayList<>(arguments.size());
-		for (Value argument : arguments) {
-			operands.add(operand(context, argument));
+		boolean asAnalyzed = arguments.size() == call.arguments().size();
+		for (int i = 0; i < arguments.size(); i++) {
+			operands.add(operand(context, arguments.get(i)));
+			asAnalyzed = asAnalyzed
+					&& operands.get(i).type().equals(context.analysis().of(call.arguments().get(i)).type());
 		}
-		return Signatures.call(name, operands).type();
+		return asAnalyzed ? context.analysis().of(call).type() : Signatures.call(name, operands).type();
 	}
 
 	/**
