@@ -148,7 +148,7 @@ class AutoCommitOutcomeTests extends ScriptedTests {
 		server.always("INSERT", Fault.BUSY.answer());
 		assertThatExceptionOfType(SQLTransactionRollbackException.class)
 			.isThrownBy(() -> execute(connection, "INSERT INTO t VALUES (1)"))
-			.withMessage("The database is locked: another writer held the write lock for longer than the "
+			.withMessage("The database is locked: other writers held the write lock for longer than the "
 					+ "busyTimeout of 60 ms; nothing was executed: database is locked")
 			.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("40001"))
 			.satisfies((ex) -> assertThat(ex.getErrorCode()).isEqualTo(5));

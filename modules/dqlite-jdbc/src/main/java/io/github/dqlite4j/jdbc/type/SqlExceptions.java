@@ -284,7 +284,7 @@ public final class SqlExceptions {
 	 */
 	public static SQLException locked(long waitedMillis, Exception cause) {
 		return new SQLTransactionRollbackException(
-				"The database is locked: another writer held the write lock for longer than the busyTimeout of "
+				"The database is locked: other writers held the write lock for longer than the busyTimeout of "
 						+ waitedMillis + " ms; nothing was executed" + detail(cause),
 				RESTART, vendorCode(cause), visible(cause));
 	}
