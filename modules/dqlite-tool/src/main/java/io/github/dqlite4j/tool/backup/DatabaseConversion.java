@@ -261,7 +261,8 @@ final class DatabaseConversion {
 			String type = "TYPE of " + copy.name() + "." + column.name();
 			if (column.type() == Types.ARRAY && !column.isStructured()) {
 				this.omissions
-					.add(type + ": no array here holds such elements or dimensions, so it is a text with JSON");
+					.add(type + ": no array here holds such elements or dimensions, so it is a text with JSON, "
+							+ "which keeps neither lower bounds such as [0:2] nor the BC of a date");
 			}
 			else if (column.type() != original.columns().get(i).type()) {
 				this.omissions.add(type + ": a number would lose digits, so it is a text");

@@ -64,12 +64,14 @@ class PostgreSqlRestoreTests {
 			String target = "jdbc:dqlite://" + node.address() + "/app";
 			Sql.execute(source + "benchmark", SCHEMA);
 			assertThat(restore(source + "reader", target).err()).contains("row-level security");
-			assertThat(restore(source + "benchmark", target).ok().err().lines().map((line) -> line.split(": ")[1]))
-				.containsExactlyInAnyOrder("COLLATE of t.Owner", "CONSTRAINT t_span_excl of t", "DOMAIN amount",
-						"FUNCTION twice(integer)", "GRANT", "MATERIALIZED VIEW total", "PARTITIONS of log",
-						"POLICY mine of t", "PROCEDURE tidy()", "ROW LEVEL SECURITY of t", "RULE keep of t",
-						"SCHEMA audit", "TYPE pair", "TYPE of t.span", "TYPE of post.grid",
-						"GENERATED ALWAYS of post.id", "INCREMENT of post", "OPERATOR public.===(integer,integer)");
+			String report = restore(source + "benchmark", target).ok().err();
+			assertThat(report).containsPattern("post.grid: .* lower bounds .* BC");
+			assertThat(report.lines().map((line) -> line.split(": ")[1])).containsExactlyInAnyOrder(
+					"COLLATE of t.Owner", "CONSTRAINT t_span_excl of t", "DOMAIN amount", "FUNCTION twice(integer)",
+					"GRANT", "MATERIALIZED VIEW total", "PARTITIONS of log", "POLICY mine of t", "PROCEDURE tidy()",
+					"ROW LEVEL SECURITY of t", "RULE keep of t", "SCHEMA audit", "TYPE pair", "TYPE of t.span",
+					"TYPE of post.grid", "GENERATED ALWAYS of post.id", "INCREMENT of post",
+					"OPERATOR public.===(integer,integer)");
 			assertThat(Sql.rows(target,
 					"select tags, prices, grid from post where 'a,b' = any (tags) and times = '{2026-01-02 02:00Z}' and doc @> '{\"a\":2}'"))
 				.containsExactly("{\"a,b\",NULL}|{1.50}|[[1],[2]]");
