@@ -6,6 +6,8 @@ import java.sql.SQLException;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.github.dqlite4j.versions.TestNode.query;
 import static io.github.dqlite4j.versions.TestNode.run;
@@ -47,6 +49,25 @@ class WideDecimalMergeTests {
 			.hasMessageContaining("u = '5.00'");
 		run(main, "UPDATE p SET u = 6", "CALL dolt_commit('-Am', 'apart')", "CALL dolt_merge('other')");
 		assertThat(query(main, "SELECT u FROM p JOIN c USING (k)")).containsExactly("5.0");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "ALTER TABLE c ADD FOREIGN KEY (k) REFERENCES p",
+			"ALTER TABLE c ADD other NUMERIC DEFAULT 1.50 REFERENCES p",
+			"CREATE TABLE d (id BIGINT PRIMARY KEY, k NUMERIC REFERENCES p)" })
+	void aNewForeignKeyRespellsCommittedRows(String sql) throws SQLException {
+		Connection main = node.connect("?strict=true&versions=true");
+		run(main, "CREATE TABLE p (k NUMERIC PRIMARY KEY)", "CREATE TABLE c (id BIGINT PRIMARY KEY, k NUMERIC)",
+				"INSERT INTO p VALUES (1.50)", "INSERT INTO c VALUES (1, 1.500)", "CALL dolt_commit('-Am', 'rows')",
+				"CALL dolt_branch('other')", sql);
+		assertThat(query(main, "SELECT k FROM p AS OF 'HEAD'")).containsExactly("1.50");
+		assertThat(query(main, "SELECT table_name FROM dolt_status")).contains("p");
+		run(main, "CALL dolt_commit('-Am', 'key')");
+		assertThat(query(main, "SELECT k FROM p")).containsExactly("1.5");
+		assertThat(query(main, "SELECT k FROM p AS OF 'HEAD~1'")).containsExactly("1.50");
+		run(main, "CALL dolt_checkout('other')", "INSERT INTO p VALUES (2)", "CALL dolt_commit('-Am', 'row')",
+				"CALL dolt_merge('main')");
+		assertThat(query(main, "SELECT k FROM p ORDER BY k")).containsExactly("1.5", "2");
 	}
 
 	@Test

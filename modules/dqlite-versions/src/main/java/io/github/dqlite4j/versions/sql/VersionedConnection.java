@@ -19,6 +19,7 @@ import io.github.dqlite4j.jdbc.internal.hook.TransactionState;
 import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.versions.Versions;
 import io.github.dqlite4j.versions.history.BranchVersions;
+import io.github.dqlite4j.versions.history.TableChange;
 import io.github.dqlite4j.versions.internal.branches.Branches;
 import io.github.dqlite4j.versions.internal.branches.IdRanges;
 import io.github.dqlite4j.versions.internal.merging.MigrationRecorder;
@@ -160,6 +161,11 @@ final class VersionedConnection implements StatementHook {
 	@Override
 	public boolean returnsRows(SqlStatement statement) {
 		return Interpreter.returnsRows(statement);
+	}
+
+	@Override
+	public void beforeConverting(String table) throws SQLException {
+		TableChange.saveRows(connection(), table);
 	}
 
 	@Override

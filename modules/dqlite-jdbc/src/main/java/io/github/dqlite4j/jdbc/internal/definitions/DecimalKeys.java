@@ -4,6 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 
+import io.github.dqlite4j.internal.catalog.SchemaObject;
 import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
@@ -58,6 +59,10 @@ record DecimalKeys(Catalog catalog) {
 		boolean converts = !this.catalog.session()
 			.rows("SELECT 1 FROM " + table.qualified() + " WHERE NOT (" + check.expression() + ") LIMIT 1")
 			.isEmpty();
+		if (converts && table.triggers().stream().anyMatch(SchemaObject::isOfVersions)) {
+			this.catalog.session().beforeConverting(table.name());
+			table = this.catalog.get(name);
+		}
 		new Rebuild(this.catalog, table, draft, table.indexes(),
 				converts ? Map.of(draft.column(column), Quoting.identifier(column)) : Map.of())
 			.run();

@@ -86,6 +86,12 @@ public interface SchemaSession {
 	void executeForApplication(SqlStatement statement) throws SQLException;
 
 	/**
+	 * Tell the hook that the rows of a table get new values, although the statement may
+	 * not name it.
+	 */
+	void beforeConverting(String table) throws SQLException;
+
+	/**
 	 * Translate and run a query, and return its rows as texts.
 	 */
 	List<List<String>> query(String sql) throws SQLException;

@@ -39,6 +39,13 @@ public interface StatementHook {
 	void execute(Execution execution) throws SQLException;
 
 	/**
+	 * Prepare for a rebuild that gives the rows of a table new values. It is a step of a
+	 * statement about another table, such as a new foreign key.
+	 */
+	default void beforeConverting(String table) throws SQLException {
+	}
+
+	/**
 	 * Note that Flyway or Liquibase begins or ends to run scripts. This must not use the
 	 * connection.
 	 * @return what has to see their statements, or {@code null}

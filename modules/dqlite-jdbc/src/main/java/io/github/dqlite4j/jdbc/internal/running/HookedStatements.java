@@ -71,6 +71,17 @@ public final class HookedStatements {
 		return this.running ? null : this.migrations;
 	}
 
+	void beforeConverting(String table) throws SQLException {
+		boolean before = this.running;
+		this.running = true;
+		try {
+			this.hook.beforeConverting(table);
+		}
+		finally {
+			this.running = before;
+		}
+	}
+
 	boolean concerns(SqlStatement statement) {
 		return !this.running && this.hook.concerns(statement);
 	}

@@ -176,6 +176,14 @@ final class SchemaStatements implements SchemaSession {
 	}
 
 	@Override
+	public void beforeConverting(String table) throws SQLException {
+		HookedStatements hook = this.call.hook();
+		if (hook != null) {
+			hook.beforeConverting(table);
+		}
+	}
+
+	@Override
 	public List<List<String>> query(String sql) throws SQLException {
 		// a query of nothing but a sequence would not be translated
 		SqlStatement parsed = SchemaNames.parse(sql).get(0);
