@@ -84,6 +84,7 @@ class DifferenceTests {
 					true  | select cast(data as text) from tree                                   | tree.data: A BLOB
 					true  | select name ~ '[[:alpha:]]' from item                                 | know only ASCII
 					true  | create table t (a text, b text generated always as (lower(a)) stored) | case of ASCII letters
+					true  | create table t (a numeric, b numeric generated always as (a / 3) stored) | decimals with 15 digits
 					true  | create table t (at timestamp check (at <= now()))                     | local times in UTC
 					true  | create view v as select id::text from tree; alter table tree rename to bush; select * from v | was renamed
 					true  | insert into land (code) values (?[text de])                           | land.code: CHAR(n)

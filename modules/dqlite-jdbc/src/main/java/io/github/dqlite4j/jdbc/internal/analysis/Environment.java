@@ -31,6 +31,13 @@ public interface Environment {
 	@Nullable Table declaredBy(Query query) throws SQLException;
 
 	/**
+	 * Return the columns of the table or view that a statement writes to.
+	 */
+	default RowType written(Query.Source target) throws SQLException {
+		return RowType.of(find(target.schema(), target.name()));
+	}
+
+	/**
 	 * Return the name of a result column that is no star.
 	 */
 	String nameOf(Query.Item item);

@@ -88,7 +88,7 @@ final class QueryAnalyzer {
 	}
 
 	private RowType row(Query.Source target) throws SQLException {
-		return RowType.of(this.analysis.environment().find(target.schema(), target.name()));
+		return this.analysis.environment().written(target);
 	}
 
 	private Analysis.OfWrite write(Statement statement, Query.Source target, RowType row, Namespace outer) {

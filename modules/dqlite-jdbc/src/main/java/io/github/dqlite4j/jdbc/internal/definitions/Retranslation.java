@@ -175,6 +175,9 @@ final class Retranslation {
 		if (!this.triggers.isEmpty()) {
 			this.alteration.afterwards((steps) -> replaceTriggers());
 		}
+		if (this.changesWidth || this.old.isWide()) {
+			this.alteration.afterwards(Views::translateWritable);
+		}
 	}
 
 	/**

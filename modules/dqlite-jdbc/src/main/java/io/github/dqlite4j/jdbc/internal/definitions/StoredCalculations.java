@@ -37,7 +37,8 @@ final class StoredCalculations {
 	private static final List<Shape> OF_WIDE_DECIMALS = Stream
 		.of(DecimalTexts.nearest("#"), DecimalTexts.number("#", "#"), DecimalTexts.ofNumber("#"),
 				DecimalTexts.scientific("#"), DecimalTexts.scaled("#", "#"), DecimalTexts.trimmed("#"),
-				DecimalTexts.key("#"), DecimalTexts.keyOfLiteral("#", "#"))
+				DecimalTexts.key("#"), DecimalTexts.unlessRounded("#", "#", "#", "#"),
+				DecimalTexts.keyOfLiteral("#", "#"))
 		.map((stored) -> new Shape(stored, "%s"))
 		.toList();
 

@@ -103,7 +103,7 @@ final class Triggers {
 	}
 
 	/**
-	 * Return the steps of CREATE TRIGGER, or {@code null} if it is one of SQLite.
+	 * Return the steps of CREATE TRIGGER, or {@code null} if the engine needs none.
 	 */
 	static @Nullable SchemaChange planCreate(Definition.Trigger trigger) throws SQLException {
 		String name = trigger.head().name().text();
@@ -115,7 +115,10 @@ final class Triggers {
 					List.of(CREATE + " " + Quoting.name(new Catalog(session).freeName(name)) + " " + tail.text()));
 		}
 		if (trigger.call() == null) {
-			return null;
+			return !Views.readsRows(trigger) ? null : (session) -> {
+				session.executeWithoutRules(trigger.action().sql());
+				Views.translateWritable(session);
+			};
 		}
 		TriggerOrigin origin = new TriggerOrigin(name, trigger.events().place().text() + " " + trigger.action().text());
 		return (session) -> {

@@ -13,8 +13,11 @@ import io.github.dqlite4j.jdbc.internal.syntax.Definition;
 import io.github.dqlite4j.jdbc.internal.syntax.Identifier;
 import io.github.dqlite4j.jdbc.internal.syntax.Place;
 import io.github.dqlite4j.jdbc.internal.syntax.Statement;
+import io.github.dqlite4j.jdbc.internal.syntax.StatementParser;
+import io.github.dqlite4j.jdbc.internal.syntax.WrittenView;
 import io.github.dqlite4j.jdbc.internal.text.ForeignSql;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
+import io.github.dqlite4j.jdbc.sql.SqlTokens;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -96,6 +99,54 @@ final class Views {
 		session.rows("SELECT 1 FROM pragma_table_info(?)", name);
 		requireRunnable(session, name);
 		session.executeStored(triggers.stream().map(SchemaObject::sql).toList());
+		translateWritable(session);
+	}
+
+	/**
+	 * Return whether a trigger makes the engine run the stored query of a view.
+	 */
+	static boolean readsRows(Definition.Trigger trigger) {
+		return !trigger.events().verbs().contains("INSERT")
+				&& SqlTokens.all(trigger.events().place().text()).stream().anyMatch((word) -> word.is("INSTEAD"));
+	}
+
+	/**
+	 * Store the views with such triggers so that they compare wide decimals by value.
+	 */
+	static void translateWritable(SchemaSession session) throws SQLException {
+		Catalog catalog = new Catalog(session);
+		for (SchemaObject trigger : catalog.objects("type = 'trigger' AND instr(upper(sql), 'INSTEAD')")) {
+			SchemaObject view = (!trigger.isOfVersions()
+					&& StatementParser.read(trigger.sql()).tree() instanceof Definition.Trigger tree && readsRows(tree))
+							? catalog.named(new Name("", trigger.table())) : null;
+			if (view == null || !view.type().equals("view") || view.name().startsWith("dolt_")) {
+				continue;
+			}
+			String written = written(view.sql());
+			String sql = session.translate(written.replaceFirst("CREATE VIEW ", WrittenView.WRITABLE));
+			if (sql.startsWith(WrittenView.WRITABLE)) {
+				// it compares no wide decimals, or no longer
+				sql = written.equals(view.sql()) ? written : session.translate(written);
+			}
+			if (!sql.equals(view.sql())) {
+				List<SchemaObject> triggers = catalog.get(new Name(view.schema(), view.name())).triggers();
+				session.executeStored(List.of(view.drop(), view.withSql(sql).create()));
+				session.executeStored(triggers.stream().map(SchemaObject::create).toList());
+			}
+		}
+	}
+
+	/**
+	 * Undo {@link #translateWritable}. After a rename, only the stored query has the new
+	 * names.
+	 */
+	private static String written(String sql) throws SQLException {
+		if (!sql.contains(WrittenView.FOR_TRIGGERS)
+				|| !(StatementParser.parse(sql) instanceof Statement.Derived stored)) {
+			return sql;
+		}
+		return WrittenView.head(sql, stored)
+				+ StoredCalculations.withoutDecimalTexts(WrittenView.restore(sql, stored).query().place().text());
 	}
 
 	/**
@@ -167,6 +218,7 @@ final class Views {
 		SchemaSession session = catalog.session();
 		try {
 			session.executeStored(List.of("ALTER TABLE " + table.qualified() + " " + action));
+			translateWritable(session);
 		}
 		catch (SQLSyntaxErrorException ex) {
 			String message = String.valueOf(ex.getMessage());

@@ -39,6 +39,16 @@ public final class DecimalTexts {
 	}
 
 	/**
+	 * Return the text of a number, or a failure if the number reaches a limit and differs
+	 * from its first 15 digits.
+	 */
+	public static String unlessRounded(String text, String number, String limit, String failure) {
+		return ("coalesce((%1$s) || iif(abs(%2$s) >= (%3$s) AND typeof(%2$s) = 'real' "
+				+ "AND printf('%%.14e', (%2$s)) + 0 <> (%2$s), %4$s, ''), NULL)")
+			.formatted(text, number, limit, failure);
+	}
+
+	/**
 	 * Like {@link #ofNumber}, but shorter, for a sort key, which takes any spelling.
 	 */
 	public static String scientific(String number) {

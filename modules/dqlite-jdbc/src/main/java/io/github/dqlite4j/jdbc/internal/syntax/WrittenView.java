@@ -13,6 +13,15 @@ import java.util.zip.CRC32;
  */
 public final class WrittenView {
 
+	/**
+	 * The beginning of a definition that is to be translated for triggers with INSTEAD
+	 * OF. It is never stored.
+	 */
+	public static final String WRITABLE = "CREATE VIEW /* writable */ ";
+
+	/** Stands before the comment of a query that was translated for such triggers. */
+	public static final String FOR_TRIGGERS = "/* for its triggers */ ";
+
 	private static final Pattern COMMENT = Pattern.compile("/\\* means \\((\\p{XDigit}{1,8})\\) (.*?) \\*/ $",
 			Pattern.DOTALL);
 
@@ -36,6 +45,15 @@ public final class WrittenView {
 		boolean applies = comment.find() && comment.group(1).equals(checksum(stored.text()));
 		return (applies && StatementParser.parse(comment.group(2).replaceAll("\\\\(.)", "$1")) instanceof Query meant)
 				? new Statement.Derived(true, view.columns(), meant, view.written()) : view;
+	}
+
+	/**
+	 * Return the part of a definition before its query and the comment.
+	 */
+	public static String head(String definition, Statement.Derived view) {
+		return COMMENT.matcher(definition.substring(0, view.query().place().start()))
+			.replaceFirst("")
+			.replace(FOR_TRIGGERS, "");
 	}
 
 	private static String checksum(String sql) {

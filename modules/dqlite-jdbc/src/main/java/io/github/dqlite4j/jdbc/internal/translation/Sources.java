@@ -238,6 +238,7 @@ final class Sources {
 			this.text.put(source.place(), "(SELECT NULL AS dqlite_dual)");
 			return new Relation(List.of(), true);
 		}
+		WritableView.requireWrittenQuery(source, table);
 		Statement.Derived view = (table != null) ? table.view() : null;
 		Relation relation = (view != null) ? view(source, view, scope) : null;
 		if (relation == null && source.schema() == null && !this.context.isStored() && scope.hides(source.name())) {

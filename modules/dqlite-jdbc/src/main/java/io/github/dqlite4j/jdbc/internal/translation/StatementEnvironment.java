@@ -43,6 +43,11 @@ record StatementEnvironment(Context context, Translator.Catalog catalog, Kind[] 
 	}
 
 	@Override
+	public RowType written(Query.Source target) throws SQLException {
+		return WritableView.row(this::find, find(target.schema(), target.name()));
+	}
+
+	@Override
 	public String nameOf(Query.Item item) {
 		return Results.name(item, Objects.requireNonNull(item.expression()));
 	}

@@ -144,7 +144,8 @@ final class Statements {
 		Table table = this.context.table(insert.target().schema(), insert.target().name());
 		Statement.Upsert checked = changes.checkedKey(insert);
 		Query query = insert.query();
-		Inserts inserts = new Inserts(this.context, this.text, insert, table, outer);
+		Inserts inserts = new Inserts(this.context, this.text, insert, WritableView.typed(this.context::table, table),
+				outer);
 		inserts.translate();
 		if (table != null) {
 			for (Statement.Upsert upsert : insert.upserts()) {
@@ -173,7 +174,7 @@ final class Statements {
 		Scope outer = sources.with(change.with(), names.outer(), this.outermost);
 		OwnChanges changes = new OwnChanges(this.context, this.text, change.target());
 		Table table = this.context.table(change.target().schema(), change.target().name());
-		StoredDecimals.doubtChangedView(this.context, change.target(), table);
+		WritableView.check(this.context, change.target(), table);
 		String name = change.target().aliasOrName();
 		Scope scope = outer.enter(names.target());
 		sources.from(change.from(), scope);
@@ -181,7 +182,8 @@ final class Statements {
 				&& table.hasRowid() && table.view() == null;
 		this.context.sequences().number(plain ? () -> "dqlite_numbers.dqlite_number" : null);
 		int mark = changes.mark();
-		new Assignments(this.context, table).put(this.text, change.assignments(), name, scope);
+		new Assignments(this.context, WritableView.typed(this.context::table, table)).put(this.text,
+				change.assignments(), name, scope);
 		changes.inSet(change, mark);
 		this.context.sequences().number(null);
 		Expressions expressions = new Expressions(this.context, scope);

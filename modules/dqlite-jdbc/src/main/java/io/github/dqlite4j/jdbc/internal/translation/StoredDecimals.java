@@ -2,14 +2,11 @@ package io.github.dqlite4j.jdbc.internal.translation;
 
 import java.math.BigDecimal;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
-import java.sql.SQLSyntaxErrorException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 import io.github.dqlite4j.jdbc.internal.SqlState;
-import io.github.dqlite4j.jdbc.internal.analysis.Namespace;
 import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SortKeys;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
@@ -17,11 +14,10 @@ import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
-import io.github.dqlite4j.jdbc.internal.syntax.Query;
-import io.github.dqlite4j.jdbc.internal.syntax.Statement;
 import io.github.dqlite4j.jdbc.internal.text.Quoting;
 import io.github.dqlite4j.jdbc.internal.translation.Value.Form;
 import io.github.dqlite4j.jdbc.internal.values.Decimals;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * calculates with doubles, and then refuses an operand that no double holds.
  */
 final class StoredDecimals {
+
+	private static final int SCALE_OF_MONEY = 4;
 
 	private StoredDecimals() {
 	}
@@ -143,7 +141,26 @@ final class StoredDecimals {
 		Value value = rounds ? DecimalSql.round(context, given, Integer.toString(type.scale()), type.scale(), "nearest")
 				: given;
 		int digits = (type.scale() >= 0) ? type.scale() : scale;
-		return (digits > 0) ? scaled(text(value), digits) : text(value);
+		String text = text(value);
+		if (context.target().runsOnWrites() && value.is(Kind.DECIMAL) && !value.is(Form.DIGITS)
+				&& given.column() == null && literal(given) == null) {
+			Difference.STORED_DIGITS
+				.appliesTo((context.target().use() == Target.Use.TRIGGER) ? "A trigger" : "A generated column");
+			text = unlessRounded(context, value, text);
+		}
+		return (digits > 0) ? scaled(text, digits) : text;
+	}
+
+	/**
+	 * Refuse an amount that visibly loses digits, such as {@code 9999999999999.99 * 7}.
+	 * With a larger scale, the 16th digit of a double may be mere noise.
+	 */
+	private static String unlessRounded(Context context, Value value, String text) {
+		int scale = DecimalSql.scale(value);
+		return (scale < 0 || scale > SCALE_OF_MONEY) ? text : DecimalTexts
+			.unlessRounded(text, value.sql(), "1e" + (Decimals.DOUBLE_DIGITS - scale), context.failure(
+					SqlState.NUMERIC_VALUE_OUT_OF_RANGE,
+					"A result has more than the 15 digits with which a generated column or trigger calculates: calculate in the statement"));
 	}
 
 	private static String scaled(String text, int scale) {
@@ -171,30 +188,6 @@ final class StoredDecimals {
 		String stored = conditions.isEmpty() ? null : StoredSql.asInIndex(written, scope);
 		return (stored != null && conditions.contains(Table.signature(stored))) ? "(" + test + " AND " + stored + ")"
 				: test;
-	}
-
-	/**
-	 * For a trigger with INSTEAD OF, the engine runs the view as it is stored, and the
-	 * trigger knows no types. Both would take wide decimals for texts.
-	 */
-	static void doubtChangedView(Context context, Query.Source target, @Nullable Table table) throws SQLException {
-		Statement.Derived view = (table != null) ? table.view() : null;
-		if (view == null) {
-			return;
-		}
-		Context stored = new Context(Translator.forStoredSql(context::table, Target.Use.TRIGGER, false));
-		boolean selects = false;
-		try {
-			stored.analysis().add(view.query(), Namespace.empty());
-			selects = Rows.of(stored, view.query(), new Scope()).firstValues().stream().anyMatch(Value::isWide);
-		}
-		catch (SQLSyntaxErrorException | SQLFeatureNotSupportedException ex) {
-			// the view is not translated, so the engine judges it
-		}
-		if (selects || stored.wideDecimals() > 0) {
-			context.doubt("Changing the view " + target.name() + " would compare its long decimals as texts",
-					target.place(), "change its table, or give those columns at most 15 digits");
-		}
 	}
 
 }

@@ -237,7 +237,7 @@ final class StoredSql {
 	 */
 	static boolean needsTables(Parsed<Statement> parsed) {
 		Statement tree = parsed.tree();
-		return tree instanceof Definition.Trigger
+		return tree instanceof Definition.Trigger || parsed.sql().startsWith(WrittenView.WRITABLE)
 				|| tree instanceof Statement.Index index && (index.unique() || index.where() != null
 						|| index.terms().stream().anyMatch((term) -> IndexedExpressions.target(term) != null))
 				|| (tree instanceof Statement.Derived || tree instanceof Statement.Index) && isForeign(parsed)
@@ -258,6 +258,9 @@ final class StoredSql {
 		}
 		if (parsed.tree() instanceof Definition.Trigger trigger) {
 			return trigger(sql, trigger);
+		}
+		if (parsed.tree() instanceof Statement.Derived view && sql.startsWith(WrittenView.WRITABLE)) {
+			return WritableView.definition(this.catalog, sql, view);
 		}
 		Parsed<Statement> respelled = Respelling.of(parsed, this.catalog);
 		Splice text = new Splice(new Place(respelled.sql(), 0, respelled.sql().length()));
@@ -444,7 +447,7 @@ final class StoredSql {
 
 	private String trigger(String sql, Definition.Trigger trigger) throws SQLException {
 		Splice text = new Splice(new Place(sql, 0, sql.length()));
-		RowType row = RowType.of(this.catalog.table(null, trigger.table().text()));
+		RowType row = WritableView.row(this.catalog, this.catalog.table(null, trigger.table().text()));
 		Scope scope = new Scope(Namespace.of(row, "new", "old"));
 		Expression when = trigger.when();
 		if (when != null) {

@@ -89,6 +89,10 @@ public enum Difference {
 	STORED_CASE("A CHECK, a generated column, and without strict a trigger, can only change the case of ASCII letters. "
 			+ "With strict, a row that needs more is refused. Change the case in the statement"),
 
+	STORED_DIGITS(
+			"What a schema stores calculates decimals with 15 digits, and sums and products without a fixed scale with nine places. "
+					+ "A longer result is rounded or refused, although its column could hold it. Calculate such values in the statement"),
+
 	RENAMED_VIEW(
 			"Since a table or column of this view was renamed, it takes local times in UTC and decimals as doubles. Create it again"),
 
