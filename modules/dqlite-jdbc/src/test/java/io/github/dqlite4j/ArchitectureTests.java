@@ -108,7 +108,7 @@ class ArchitectureTests {
 							+ "jdbc.internal.text jdbc.execution jdbc.internal.nesting"),
 			Map.entry("jdbc.internal.running",
 					"jdbc.internal.session protocol client.net client jdbc.type jdbc.sql jdbc.internal.text jdbc.metadata jdbc.execution "
-							+ "jdbc.internal.nesting jdbc.internal.identity jdbc.internal.hook jdbc.internal.schema "
+							+ "jdbc.internal.nesting jdbc.internal.identity jdbc.internal.hook jdbc.internal.schema jdbc.internal.functions "
 							+ "jdbc.internal.syntax jdbc.internal.translation jdbc.internal.definitions jdbc.internal.values"),
 			Map.entry("jdbc",
 					"jdbc.internal.functions protocol client.tls client.net client client.internal jdbc.type "
