@@ -21,7 +21,6 @@ import io.github.dqlite4j.jdbc.internal.functions.Signatures;
 import io.github.dqlite4j.jdbc.internal.functions.SqlFunction;
 import io.github.dqlite4j.jdbc.internal.functions.SystemValue;
 import io.github.dqlite4j.jdbc.internal.functions.TextSql;
-import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.TypedText;
@@ -450,34 +449,7 @@ final class ForeignCalls {
 	}
 
 	private String jsonValue(Value value) throws SQLException {
-		return jsonValue(this.context, value, name());
-	}
-
-	/**
-	 * Return a value as an argument of SQLite's functions that build JSON.
-	 * @param user what a refusal calls the expression around it
-	 */
-	static String jsonValue(Context context, Value value, String user) throws SQLException {
-		if (value.is(Kind.ARRAY)) {
-			ArrayType type = ArrayValues.type(value);
-			return "json(" + (ArrayOperations.isPlain(type) ? value.sql()
-					: ArrayOperations.overElements(value, "NULL",
-							"SELECT json_group_array(" + jsonValue(context, ArrayValues.element(type, "atom"), user)
-									+ ") FROM json_each(dqlite_left)"))
-					+ ")";
-		}
-		if (value.kind().isTemporal() && !value.is(Kind.DATE)) {
-			if (!context.hasFunctions()) {
-				throw Unsupported.of(user + " with a time in a definition or on this engine", "Format it with to_char");
-			}
-			Value time = TimeCalls.precise(context, value);
-			return "replace(" + TimeSql.text(context, Value.of(time.sql(), time.kind()), ":00") + ", ' ', 'T')";
-		}
-		if (value.is(Kind.DOUBLE) && context.isStrict() && !context.isDefinition()) {
-			return "json(" + Texts.text(context, value) + ")";
-		}
-		String sql = value.is(Kind.DOUBLE) ? value.sql() : Texts.text(context, value);
-		return (value.is(Kind.BOOLEAN) || value.is(Kind.DECIMAL) || value.is(Kind.JSON)) ? "json(" + sql + ")" : sql;
+		return Documents.jsonValue(this.context, value, name());
 	}
 
 	/**

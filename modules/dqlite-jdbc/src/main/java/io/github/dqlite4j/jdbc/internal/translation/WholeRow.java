@@ -213,8 +213,7 @@ final class WholeRow {
 		}
 		StringJoiner object = new StringJoiner(", ", "json_object(", ")");
 		for (Relation.Output member : members) {
-			object.add(Quoting.literal(member.name()))
-				.add(ForeignCalls.jsonValue(this.context, member.value(), "A row"));
+			object.add(Quoting.literal(member.name())).add(Documents.jsonValue(this.context, member.value(), "A row"));
 		}
 		return object.toString();
 	}
