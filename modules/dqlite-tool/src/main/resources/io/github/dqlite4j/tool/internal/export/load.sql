@@ -82,6 +82,7 @@ DECLARE
 	applied text[];
 	newest numeric[];
 	expected numeric[];
+	gap record;
 BEGIN
 	IF relation IS NULL THEN
 		RAISE WARNING 'There is no table %.%, so % would run its migrations again', space, source, tool;
@@ -97,6 +98,20 @@ BEGIN
 				array_to_string(newest, '.') USING HINT = 'Migrate both to the same version. If they have different scripts, '
 				'export again with --exclude for this table.';
 		END IF;
+		-- a history that begins with a baseline does not list the versions before it
+		FOR gap IN WITH versions AS (
+				SELECT string_to_array(v, '.')::numeric[] AS version, 'here' AS side FROM unnest(applied) v
+				UNION SELECT string_to_array(v, '.')::numeric[], 'on dqlite' FROM unnest(exported) v)
+			SELECT version < ANY (SELECT min(version) FROM versions GROUP BY side) AS early,
+				string_agg(array_to_string(version, '.') || ' only ' || side, ', ' ORDER BY version) AS list
+			FROM (SELECT version, min(side) AS side FROM versions GROUP BY version HAVING count(*) = 1) lone GROUP BY 1
+		LOOP
+			IF NOT gap.early THEN
+				RAISE 'The migrations in % differ: %', relation, gap.list USING HINT = 'Apply the missing ones with Flyway''s '
+					'outOfOrder. If the databases have different scripts, export again with --exclude for this table.';
+			END IF;
+			RAISE WARNING 'A baseline in % is assumed to cover these migrations: %', relation, gap.list;
+		END LOOP;
 	ELSIF NOT (applied @> exported AND exported @> applied) THEN
 		RAISE WARNING 'The change sets differ. Only on dqlite: %. Only here, and not applied to the loaded rows: %',
 			ARRAY(SELECT unnest(exported) EXCEPT SELECT unnest(applied)), ARRAY(SELECT unnest(applied) EXCEPT SELECT unnest(exported));

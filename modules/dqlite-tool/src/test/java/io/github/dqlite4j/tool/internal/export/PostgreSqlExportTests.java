@@ -295,6 +295,24 @@ class PostgreSqlExportTests {
 		assertThat(Sql.rows(this.target, "select installed_by from history")).containsExactly("app", "app");
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			1,3   | 1,2,3  | 3 | ERROR:  The migrations in history differ: 2 only here
+			1,2,3 | 01,3   | 3 | ERROR:  The migrations in history differ: 2 only on dqlite
+			2,3   | 1,2,3  | 0 | WARNING:  A baseline in history is assumed to cover these migrations: 1 only here
+			""")
+	void comparesEveryVersionOfFlyway(String exported, String applied, int status, String message) throws Exception {
+		String migration = """
+				create table t (n int); create table history (installed_rank int, installed_by text, version text, success boolean);
+				insert into history select 1, 'app', v, true from unnest('{%s}'::text[]) v""";
+		Sql.execute(this.source, migration.formatted(exported));
+		Sql.execute(this.target, migration.formatted(applied));
+		export();
+		Tool load = psql();
+		assertThat(load.err()).contains(message);
+		assertThat(load.status()).isEqualTo(status);
+	}
+
 	@Test
 	void convertsWhatHibernateStoresInOtherTypes() throws Exception {
 		Sql.execute(this.source,
