@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.github.dqlite4j.versions.TestNode.query;
@@ -35,6 +36,61 @@ class WideDecimalMergeTests {
 		assertThat(query(main, "/* verbatim */ SELECT concat_ws(' ', quote(a), quote(b), quote(c)) FROM t ORDER BY id"))
 			.containsExactly("'1.50' 1.5 '1.50'", "'12345678901234567890.10' 2 '2'", "'9.00' 3 '1.50'");
 		assertThat(query(main, "SELECT id FROM t AS OF 'HEAD' ORDER BY a")).containsExactly("1", "3", "2");
+	}
+
+	@Test
+	void historyComparesRowsFromBeforeAndAfterWidening() throws SQLException {
+		Connection main = retyped("NUMERIC(10,2)", "NUMERIC(30,2)");
+		run(main, "UPDATE s SET p = 12345678901234567890.12 WHERE id = 1");
+		assertThat(query(main, "SELECT p FROM dolt_history_s WHERE p > 50")).containsExactly("100.00", "100.00");
+		assertThat(query(main, "SELECT p::text FROM dolt_history_s h ORDER BY h.p")).containsExactly("9.25", "9.25",
+				"100.00", "100.00");
+		assertThat(
+				query(main, "SELECT jsonb_build_array(min(p), max(p), count(DISTINCT p), sum(p)) FROM dolt_history_s"))
+			.containsExactly("[9.25,100.00,2,218.50]");
+		assertThat(query(main, "SELECT to_p - from_p FROM dolt_diff_s WHERE to_p > from_p"))
+			.containsExactly("12345678901234567880.87");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', value = { "NUMERIC(10,2)|NUMERIC(30,0)", "FLOAT8|NUMERIC(30,0)",
+			"NUMERIC|NUMERIC(30,0)", "NUMERIC|NUMERIC(10,0)", "NUMERIC(30,2)|BIGINT" })
+	void historyKeepsTheDigitsOfEachType(String before, String after) throws SQLException {
+		Connection main = retyped(before, after);
+		assertThat(query(main, "SELECT p FROM dolt_history_s WHERE p < 50 ORDER BY p")).containsExactly("9", "9.25");
+		assertThat(query(main, "SELECT jsonb_build_array(from_p, to_p) FROM dolt_diff_s WHERE to_p <> from_p"))
+			.containsExactly("[9.25,9]");
+		run(main, "ALTER TABLE s RENAME p TO q", "CALL dolt_commit('-Am', 'rename')");
+		assertThat(query(main, "SELECT max(q) FROM dolt_history_s WHERE q < 50")).containsExactly("9.25");
+	}
+
+	@Test
+	void historyStillShowsAnEarlierText() throws SQLException {
+		Connection main = node.connect("?strict=true&versions=true");
+		run(main, "CREATE TABLE s (id INT PRIMARY KEY, p TEXT)", "INSERT INTO s VALUES (1, 'none')",
+				"CALL dolt_commit('-Am', 'text')", "ALTER TABLE s ALTER p TYPE INT USING 1",
+				"CALL dolt_commit('-Am', 'int')", "ALTER TABLE s ALTER p TYPE NUMERIC",
+				"CALL dolt_commit('-Am', 'wide')");
+		assertThat(query(main, "SELECT p FROM dolt_history_s")).containsExactlyInAnyOrder("none", "1", "1");
+	}
+
+	@Test
+	void twoSpellingsOfANewKeyMergeOnceOneIsDeleted() throws SQLException {
+		Connection main = node.connect("?strict=true&versions=true");
+		run(main, "CREATE TABLE p (k NUMERIC PRIMARY KEY)", "CALL dolt_commit('-Am', 'table')",
+				"CALL dolt_checkout('-b', 'other')", "INSERT INTO p VALUES (5.0)", "CALL dolt_commit('-Am', 'one')",
+				"CALL dolt_checkout('main')", "INSERT INTO p VALUES (5.00)", "CALL dolt_commit('-Am', 'two')");
+		assertThatThrownBy(() -> run(main, "CALL dolt_merge('other')")).hasMessageContainingAll("'5.0'", "'5.00'");
+		run(main, "DELETE FROM p", "CALL dolt_commit('-Am', 'none')", "CALL dolt_merge('other')");
+		assertThat(query(main, "SELECT k FROM p")).containsExactly("5.0");
+	}
+
+	private static Connection retyped(String before, String after) throws SQLException {
+		Connection main = node.connect("?strict=true&versions=true");
+		run(main, "CREATE TABLE s (id INT PRIMARY KEY, p " + before + ")", "INSERT INTO s VALUES (1, 9.25), (2, 100)",
+				"CALL dolt_commit('-Am', 'before')", "ALTER TABLE s ALTER p TYPE " + after,
+				"CALL dolt_commit('-Am', 'after')");
+		return main;
 	}
 
 	@Test

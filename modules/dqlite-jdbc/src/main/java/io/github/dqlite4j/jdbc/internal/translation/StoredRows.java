@@ -1,7 +1,9 @@
 package io.github.dqlite4j.jdbc.internal.translation;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -11,10 +13,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.schema.DecimalTexts;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType;
 import io.github.dqlite4j.jdbc.internal.schema.SqlType.Kind;
 import io.github.dqlite4j.jdbc.internal.schema.StoredType;
 import io.github.dqlite4j.jdbc.internal.schema.Table;
+import io.github.dqlite4j.jdbc.internal.schema.WideDecimals;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Splice;
@@ -34,7 +38,23 @@ public final class StoredRows {
 
 	private static final Pattern HISTORY = Pattern.compile(" vc_m_(\\d+) ");
 
+	private static final Pattern DECIMALS = Pattern.compile("SELECT /\\* decimals ([0-9a-f ]*+)\\*/");
+
 	private StoredRows() {
+	}
+
+	/**
+	 * Return a comment for the first SELECT of a history view. It names the columns that
+	 * have always been numbers, and were at some time stored as texts. Their present type
+	 * does not tell that.
+	 */
+	public static String markDecimals(List<String> columns) {
+		return columns.isEmpty() ? ""
+				: columns.stream().map(StoredRows::hex).collect(Collectors.joining(" ", " /* decimals ", " */"));
+	}
+
+	private static String hex(String column) {
+		return HexFormat.of().formatHex(column.getBytes(StandardCharsets.UTF_8));
 	}
 
 	/**
@@ -92,7 +112,7 @@ public final class StoredRows {
 	static void putHistory(Context context, Splice text, Query.Source source) throws SQLException {
 		String cells = Objects.requireNonNull(historyColumns(context, source))
 			.stream()
-			.map(HistoryColumn::sql)
+			.map((column) -> column.sql(context))
 			.collect(Collectors.joining(", "));
 		text.put(source.place(), "(SELECT " + cells + " FROM main." + Quoting.name(source.name()) + " v)"
 				+ ((source.alias() == null) ? " AS " + Quoting.name(source.name()) : ""));
@@ -115,6 +135,8 @@ public final class StoredRows {
 		if (table == null || images == null) {
 			return null;
 		}
+		Matcher mark = DECIMALS.matcher(view.query().place().text());
+		List<String> decimals = mark.lookingAt() ? List.of(mark.group(1).split(" ")) : List.of();
 		Map<String, StoredType> types = table.storedTypes();
 		Set<String> seen = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 		List<HistoryColumn> columns = new ArrayList<>();
@@ -126,11 +148,25 @@ public final class StoredRows {
 			}
 			boolean prefixed = name.group(1).equalsIgnoreCase("diff") && item.name() == null;
 			String column = prefixed ? label.substring(label.indexOf('_') + 1) : label;
+			Table.Column now = table.column(column);
+			if (now != null
+					&& (decimals.contains(hex(column)) || becameDecimalText(now.type(), images.column(column)))) {
+				columns.add(new HistoryColumn(label, StoredType.of(SqlType.COPIED + WideDecimals.TYPE), null,
+						now.type().leastScale()));
+				continue;
+			}
 			StoredType type = commonType(types.get(column), images, column);
 			boolean untyped = prefixed && types.containsKey(column) && !type.declared().isEmpty();
-			columns.add(new HistoryColumn(label, type, untyped ? table.column(column) : null));
+			columns.add(new HistoryColumn(label, type, untyped ? now : null, null));
 		}
 		return columns;
+	}
+
+	/**
+	 * The history drops the type of a column that changes between numbers and texts.
+	 */
+	private static boolean becameDecimalText(SqlType now, Table.@Nullable Column image) {
+		return now.kind() == Kind.DECIMAL && now.keepsText() && image != null && image.type().kind() == Kind.UNKNOWN;
 	}
 
 	private static StoredType commonType(@Nullable StoredType present, Table images, String column) {
@@ -147,18 +183,28 @@ public final class StoredRows {
 			return present;
 		}
 		boolean numbers = Set.of(Kind.INTEGER, Kind.DECIMAL).containsAll(List.of(now.kind(), then.kind()));
-		return StoredType.of(!numbers ? "" : now.keepsText() ? "DECIMAL_TEXT" : "NUMERIC");
+		return StoredType
+			.of(!numbers ? "" : now.isWide() ? WideDecimals.TYPE : now.keepsText() ? "DECIMAL_TEXT" : "NUMERIC");
 	}
 
 	/**
 	 * A column of such a view.
 	 *
 	 * @param model the column from which the engine must take its type, if it has none
+	 * @param leastScale the digits after the point, if it mixes numbers and decimal texts
 	 */
-	private record HistoryColumn(String label, StoredType type, Table.@Nullable Column model) {
+	private record HistoryColumn(String label, StoredType type, Table.@Nullable Column model,
+			@Nullable Integer leastScale) {
 
-		String sql() {
+		String sql(Context context) {
 			String name = Quoting.name(this.label);
+			if (this.leastScale != null) {
+				// 9 and '9.00' both become '9.00', and an earlier text such as 'none'
+				// stays
+				String digits = context.hasFunctions() ? "dqlite_decimal(" + name + ", " + this.leastScale + ")"
+						: DecimalTexts.ofNumber(name);
+				return "iif(%1$s = CAST(%1$s AS NUMERIC), %2$s, %1$s) AS %1$s".formatted(name, digits);
+			}
 			// the engine takes the type from the last part of a union
 			String value = (this.model == null) ? name : "(SELECT v.%s UNION ALL SELECT m.%s FROM main.%s m)"
 				.formatted(name, Quoting.name(this.model.name()), Quoting.name(this.model.table()));

@@ -149,7 +149,7 @@ record Attachments(Database database) {
 		disconnect(columns.number());
 		columns.loosen(shape);
 		HistoryTable history = columns.sql(table, shape);
-		this.database.define(history.attach());
+		this.database.define(history.attach(columns.mixedDecimals(history)));
 		return history;
 	}
 
@@ -183,7 +183,7 @@ record Attachments(Database database) {
 		untyped.removeIf((column) -> !shape.definition(column).endsWith(" "));
 		HistoryTable history = new HistoryTable(number, table.name(), shape, shape.columns(), point, untyped);
 		this.database.define(history.create());
-		this.database.define(history.attach());
+		this.database.define(history.attach(List.of()));
 		return history;
 	}
 

@@ -1,6 +1,7 @@
 package io.github.dqlite4j.versions.internal.storage;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,6 +13,8 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.schema.SqlType;
+import io.github.dqlite4j.jdbc.internal.syntax.Constraint;
 import io.github.dqlite4j.jdbc.internal.syntax.TableDefinition;
 
 /**
@@ -173,6 +176,40 @@ record HistoryColumns(Database database, int number) {
 			this.database.define(definitions);
 			this.database.run("INSERT INTO " + table + " SELECT * FROM vc_copy", "DROP TABLE vc_copy");
 		}
+	}
+
+	/**
+	 * Return the columns that have always been numbers, but were stored as decimal texts
+	 * in some commits and as numbers in others.
+	 */
+	List<String> mixedDecimals(HistoryTable history) throws SQLException {
+		List<String> mixed = new ArrayList<>();
+		for (String column : history.untyped()) {
+			SqlType present = SqlType.declared(history.shape().types().getOrDefault(column, ""));
+			List<SqlType> earlier = present.kind().isNumber() ? committedTypes(column, history.shape()) : List.of();
+			if (earlier.stream().allMatch((type) -> type.kind().isNumber())
+					&& earlier.stream().anyMatch(SqlType::keepsText)) {
+				mixed.add(column);
+			}
+		}
+		return mixed;
+	}
+
+	/**
+	 * A column is found by its position, because it may have had another name.
+	 */
+	private List<SqlType> committedTypes(String column, TableShape shape) throws SQLException {
+		return this.database.query(
+				(row) -> TableDefinition.parse(row.getString(1))
+					.columns()
+					.stream()
+					.filter((each) -> !each.has(Constraint.Kind.GENERATED))
+					.skip(row.getInt(2) - (shape.isKeyless() ? 1 : 0))
+					.findFirst()
+					.map((each) -> SqlType.declared(each.declaredType()))
+					.orElse(SqlType.UNKNOWN),
+				"SELECT s.sql, j.key FROM vc_schema s JOIN json_each(s.columns) j WHERE s.history = ? AND j.value = ?",
+				this.number, column);
 	}
 
 	private static String withoutTypes(String sql, List<String> columns) {

@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.dqlite4j.jdbc.internal.translation.StoredRows;
+
 /**
  * The SQL that records and shows the history of a table. When a row changes for the first
  * time after a commit, a trigger stores its old image in {@code vc_d}, or {@code vc_old =
@@ -217,11 +219,13 @@ record HistoryTable(int number, String name, TableShape shape, Collection<String
 	/**
 	 * Return the statements that start to record the current table and include it in the
 	 * views.
+	 * @param decimals the result of {@link HistoryColumns#mixedDecimals}
 	 */
-	List<String> attach() {
+	List<String> attach(List<String> decimals) {
 		List<String> templates = new ArrayList<>(TRIGGERS);
 		templates.addAll(List.of(WORKING, UNCOMMITTED, IMAGES, PAST_STATES + UNTOUCHED, CHANGES + CURRENT));
-		templates.addAll(SHOWN);
+		SHOWN.forEach(
+				(view) -> templates.add(view.replaceFirst("SELECT", "SELECT" + StoredRows.markDecimals(decimals))));
 		return templates.stream().map(this::fill).toList();
 	}
 
