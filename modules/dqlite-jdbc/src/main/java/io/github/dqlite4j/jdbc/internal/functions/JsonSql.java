@@ -132,27 +132,34 @@ public final class JsonSql {
 	 * Return whether a document contains another one. Only at the top, an array contains
 	 * a value that is in no array.
 	 * @param failure the SQL that refuses a part that is nested too deeply
+	 * @param functions whether the node can compare all digits of numbers
 	 */
-	public static String contains(String whole, String part, String failure) {
+	public static String contains(String whole, String part, String failure, boolean functions) {
 		String sought = "iif(json_type(dqlite_left) = 'array' AND json_type(dqlite_right) NOT IN ('array', 'object'), "
 				+ "'[[' || dqlite_right || ']]', '[' || dqlite_right || ']')";
 		return test("json(" + whole + ")", "json(" + part + ")",
-				hasAll("'[' || dqlite_left || ']'", sought, 0, failure));
+				hasAll("'[' || dqlite_left || ']'", sought, 0, failure, functions));
 	}
 
 	/**
 	 * Each member of the part needs a match. The keys of an array are numbers, which do
 	 * not matter.
 	 */
-	private static String hasAll(String whole, String part, int depth, String failure) {
+	private static String hasAll(String whole, String part, int depth, String failure, boolean functions) {
 		String found = "dqlite_found" + depth;
 		String sought = "dqlite_sought" + depth;
-		String inner = (depth < DEEPEST) ? hasAll(found + ".value", sought + ".value", depth + 1, failure) : failure;
+		String inner = (depth < DEEPEST) ? hasAll(found + ".value", sought + ".value", depth + 1, failure, functions)
+				: failure;
+		// only numbers that are equal as doubles are read again, if their path finds them
+		String digits = !functions ? ""
+				: ("WHEN 'real' IN (typeof(%1$s.atom), typeof(%2$s.atom)) THEN iif(abs(%1$s.atom + 0.0 - %2$s.atom) > abs(%2$s.atom / 1e14), 0, "
+						+ "ifnull((%1$s.json -> %1$s.fullkey) COLLATE dqlite_decimal = (%2$s.json -> %2$s.fullkey), %1$s.atom = %2$s.atom)) ")
+					.formatted(found, sought);
 		return ("NOT EXISTS (SELECT 1 FROM json_each(%2$s) AS %4$s WHERE NOT EXISTS (SELECT 1 FROM json_each(%1$s) AS %3$s "
 				+ "WHERE CASE WHEN typeof(%4$s.key) = 'text' AND %3$s.key <> %4$s.key "
 				+ "OR replace(%3$s.type, 'real', 'integer') <> replace(%4$s.type, 'real', 'integer') THEN 0 "
-				+ "WHEN %4$s.type IN ('array', 'object') THEN %5$s ELSE %3$s.atom IS %4$s.atom END))")
-			.formatted(whole, part, found, sought, inner);
+				+ "WHEN %4$s.type IN ('array', 'object') THEN %5$s %6$sELSE %3$s.atom IS %4$s.atom END))")
+			.formatted(whole, part, found, sought, inner, digits);
 	}
 
 	/**

@@ -240,7 +240,7 @@ final class Documents {
 		}
 		String failure = context.failure("54001", "The operator @> looks for at most " + JsonSql.DEEPEST
 				+ " levels of objects and arrays. Select a part with -> first");
-		return Value.of(JsonSql.contains(operand(whole), operand(part), failure), Kind.BOOLEAN);
+		return Value.of(JsonSql.contains(operand(whole), operand(part), failure, context.hasFunctions()), Kind.BOOLEAN);
 	}
 
 	/**
