@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -154,6 +155,42 @@ class WideDecimalTests {
 			assertThatExceptionOfType(SQLException.class).isThrownBy(insert::executeBatch)
 				.withMessageContaining("ALTER TABLE \"u\" ALTER COLUMN \"a\" TYPE NUMERIC");
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "numeric", "numeric(38,2)", "numeric(38,18)", "numeric(9,2)" })
+	void aRangeFrameIncludesItsBounds(String type) throws SQLException {
+		run("create table t (a " + type + ")");
+		run("insert into t values (0.7), (0.8), (10), (null)");
+		assertThat(run("select count(*) over (order by a range 0.1 preceding) from t order by a"))
+			.isEqualTo("1; 2; 1; 1");
+		assertThat(run("select count(*) over (order by a range ?[decimal 0.1] preceding) from t order by a"))
+			.isEqualTo("1; 2; 1; 1");
+		assertThat(run("select count(*) over (w range 1 preceding) from t window w as (order by a) order by a"))
+			.isEqualTo("1; 2; 1; 1");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "a", "sum(a)" })
+	void aRangeFrameRefusesToLoseDigits(String key) throws SQLException {
+		run("create table t (a numeric(38,2))");
+		run("insert into t values (1234567890123456.12), (1234567890123456.13)");
+		String query = "select count(*) over (order by %s range 1 preceding) from t group by a order by a";
+		assertThat(run(query.formatted(key))).isEqualTo("1; 2");
+		run("update t set a = a + 10000000000000000000");
+		assertThat(run(query.formatted(key + "::float8"))).isEqualTo("2; 2");
+		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> run(query.formatted(key)))
+			.withMessageContaining("RANGE");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "12345678901234567890.120, 1", "12345678901234567890, 3", "1e1, 4", "9007199254740993, 5" })
+	void containmentComparesAllDigits(String sought, String id) throws SQLException {
+		run("create table t (id int, a numeric(38,2))");
+		run("insert into t values (1, 12345678901234567890.12), (2, 12345678901234567890.13), "
+				+ "(3, 12345678901234567890), (4, 10), (5, 9007199254740993)");
+		assertThat(run("select id from t where to_jsonb(t) @> '{\"a\":" + sought + "}'")).isEqualTo(id);
+		assertThat(run("select id from t where '" + sought + "' <@ jsonb_build_array(a)")).isEqualTo(id);
 	}
 
 	/**

@@ -211,7 +211,7 @@ public sealed interface Expression permits Expression.Literal, Expression.Parame
 	/**
 	 * The definition of a window. A frame with an offset calculates with its order.
 	 */
-	record Window(List<Expression> partition, List<Expression> order, boolean hasRangeOffset) {
+	record Window(List<Expression> partition, List<Expression> order, List<Expression> rangeOffsets) {
 	}
 
 }

@@ -480,7 +480,7 @@ final class ExpressionParser {
 	Expression.Window window() throws SQLException {
 		if (!this.cursor.skip('(')) {
 			this.cursor.name();
-			return new Expression.Window(List.of(), List.of(), false);
+			return new Expression.Window(List.of(), List.of(), List.of());
 		}
 		if (this.cursor.isAtName() && !this.cursor.is(0, "PARTITION") && !this.cursor.is(0, "RANGE")) {
 			this.cursor.name();
@@ -488,20 +488,21 @@ final class ExpressionParser {
 		List<Expression> partition = this.cursor.skip("PARTITION", "BY") ? expressions() : List.of();
 		List<Expression> order = order();
 		boolean range = this.cursor.is(0, "RANGE");
-		boolean hasOffset = false;
+		List<Expression> offsets = new ArrayList<>();
 		while (!this.cursor.skip(')')) {
 			if (FRAME.contains(this.cursor.operator())) {
 				this.cursor.take();
 			}
 			else {
-				if (this.cursor.hasForeign(above(NOT).place())) {
+				Expression offset = above(NOT);
+				if (this.cursor.hasForeign(offset.place())) {
 					throw this.cursor.unsupported("An interval or a cast with :: in the frame of a window",
 							"Order by extract(epoch FROM time), and give the distance as a number");
 				}
-				hasOffset = true;
+				offsets.add(offset);
 			}
 		}
-		return new Expression.Window(partition, order, range && hasOffset);
+		return new Expression.Window(partition, order, range ? offsets : List.of());
 	}
 
 }

@@ -180,14 +180,15 @@ final class Expressions {
 		}
 	}
 
-	void put(Splice text, Expression.Window window) throws SQLException {
+	void put(Splice text, Expression.Window window, boolean framedElsewhere) throws SQLException {
 		for (Expression term : window.partition()) {
 			text.put(term, Comparisons.group(this.context, of(term)));
 		}
 		for (Expression term : window.order()) {
 			Value value = of(term);
 			this.context.falseFriends().ordered(term, value);
-			text.put(term, window.hasRangeOffset() ? DecimalSql.number(this.context, value)
+			text.put(term, (!window.rangeOffsets().isEmpty() || framedElsewhere && value.is(Form.DIGITS))
+					? new RangeFrame(this.context, this, window.rangeOffsets()).key(text, term, value)
 					: (EnumOrder.forSorting(value) != null || !this.context.textOrder().ofTerm(term, value).isEmpty())
 							? Comparisons.order(this.context, term, value, false)
 							: Comparisons.group(this.context, value));
@@ -439,7 +440,7 @@ final class Expressions {
 		putOrder(text, call.order());
 		put(text, call.filter());
 		if (call.window() != null) {
-			put(text, call.window());
+			put(text, call.window(), false);
 		}
 		List<Value> arguments = WholeRow.isTakenBy(call) ? WholeRow.arguments(this, this.scope, call)
 				: orArrays(call.arguments());

@@ -161,7 +161,7 @@ final class Rows {
 		}
 		expressions.putFilter(this.text, select.having());
 		for (Expression.Window window : select.windows()) {
-			expressions.put(this.text, window);
+			expressions.put(this.text, window, RangeFrame.mayExtend(window, select, this.query));
 		}
 		boolean indexed = false;
 		for (Expression term : (this.query.parts().size() == 1) ? this.query.order() : List.<Expression>of()) {
