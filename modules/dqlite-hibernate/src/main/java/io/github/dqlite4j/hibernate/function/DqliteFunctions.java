@@ -94,7 +94,9 @@ public final class DqliteFunctions {
 		this.factory.substr();
 		this.factory.trim2();
 		this.factory.soundex();
-		this.factory.hex("hex(?1)");
+		this.factory.hex("encode(?1,'hex')");
+		this.factory.md5("unhex(md5(?1))");
+		this.factory.sha("sha256(convert_to(?1,'UTF8'))");
 		this.registry.namedDescriptorBuilder("chr")
 			.setInvariantType(this.types.getBasicTypeRegistry().resolve(StandardBasicTypes.CHARACTER))
 			.setExactArgumentCount(1)
