@@ -68,6 +68,7 @@ class DifferenceTests {
 					true  | select rank() over (order by sum(price)) from item group by qty       |
 					true  | select name, (select max(up) from tree) from item                     |
 					false | select qty, name, sum(price) from item group by qty                   |
+					true  | select qty from item, lateral unnest(array[item.id]) qty              | qty: Several tables
 					true  | select sqrt(price) from item                                          | sqrt: Roots
 					true  | delete from tree where id > 1                                         | tree: DELETE neither
 					true  | select id from tree order by coalesce(ip, '::1')                      | : Values of this type

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Compares LATERAL with its definition, which is to run the query once for each row, and
@@ -65,6 +66,33 @@ class LateralTests {
 					+ query + ") x on true order by t.id limit 20");
 			assertThat(plan).containsOnlyOnce("SEARCH u USING INDEX newest (t_id=?)")
 				.doesNotContain("SCAN u", "TEMP B-TREE");
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "md5(doc::text) from d", "sha256(convert_to(cast(doc as text), 'UTF8')) from d",
+			"md5(concat(id, doc)) from d", "md5(row_to_json(d)::text) from d", "md5(to_jsonb(t)::text) from t",
+			"md5(x.s) from d, lateral (select doc::text s) x" })
+	void digestOfJsonInAnotherSpellingIsRefused(String query) throws SQLException {
+		try (Connection connection = connect()) {
+			Sql.execute(connection, "create table d (id int, doc jsonb)", "insert into d values (1, '{\"k\": \"a\"}')");
+			assertThat(AnswerTests.run(connection,
+					"select md5(doc ->> 'k') = md5('a'), "
+							+ "md5(row_to_json(t)::text) = md5('{\"id\":1}') from d join t using (id)"))
+				.isEqualTo("true,true");
+			assertThatThrownBy(() -> AnswerTests.run(connection, "select " + query))
+				.hasMessageContaining("of the text of JSON");
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "(array_agg(code))[1] from c group by code",
+			"x from (select array_agg(code) a from c) s, unnest(a) x" })
+	void arrayKeepsTheCollationOfItsElements(String query) throws SQLException {
+		try (Connection connection = DriverManager
+			.getConnection(SharedNode.createDatabase() + "?strict=true&unicodeOrder=true")) {
+			Sql.execute(connection, "create table c (code text collate \"C\")", "insert into c values ('a'), ('B')");
+			assertThat(AnswerTests.run(connection, "select " + query + " order by 1")).isEqualTo("B; a");
 		}
 	}
 

@@ -3,6 +3,7 @@ package io.github.dqlite4j.jdbc.internal.analysis;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 import io.github.dqlite4j.jdbc.internal.analysis.Facts.Trait;
 import io.github.dqlite4j.jdbc.internal.functions.Operand;
@@ -144,6 +145,9 @@ final class ExpressionAnalyzer {
 		for (Facts operand : operands) {
 			facts = facts.over(operand);
 		}
+		if (facts.type().kind() == Kind.TEXT && printsJson(expression, names)) {
+			facts = facts.with(Trait.JSON_TEXT);
+		}
 		List<Facts> sources = (expression instanceof Expression.Case choice)
 				? choice.results().stream().map(this.analysis::of).toList() : operands;
 		for (Facts source : sources) {
@@ -154,6 +158,26 @@ final class ExpressionAnalyzer {
 		}
 		return (expression instanceof Expression.In in && in.query() != null)
 				? facts.with(this.queries.query(in.query(), names).traits()) : facts;
+	}
+
+	private boolean printsJson(Expression expression, Namespace names) {
+		boolean prints = expression instanceof Expression.Cast
+				|| expression instanceof Expression.Binary binary && binary.operator().equals("||")
+				|| expression instanceof Expression.Call call && !call.name().startsWith("JSON");
+		return prints && Expression.operands(expression)
+			.stream()
+			.anyMatch((operand) -> this.analysis.of(operand).type().kind() == Kind.JSON && !isPlainRow(operand, names));
+	}
+
+	/**
+	 * PostgreSQL too writes {@code row_to_json(t)} without blanks, unless a column is
+	 * JSON.
+	 */
+	private static boolean isPlainRow(Expression json, Namespace names) {
+		FromItem table = (json.bare() instanceof Expression.Call call && call.name().equals("ROW_TO_JSON")
+				&& call.arguments().size() == 1 && call.arguments().get(0) instanceof Expression.Name row)
+						? names.table(Objects.requireNonNullElse(row.qualifier(), row.name())) : null;
+		return table != null && table.row().only((type) -> type.kind() == Kind.JSON).fields().isEmpty();
 	}
 
 	/**

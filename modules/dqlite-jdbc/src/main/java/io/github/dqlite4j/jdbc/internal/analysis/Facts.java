@@ -74,11 +74,13 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 	 * Return whether a collation sorts by code point.
 	 */
 	public static boolean isByCodePoint(@Nullable String collation) {
-		return "C".equals(collation) || "POSIX".equals(collation) || "BINARY".equalsIgnoreCase(collation);
+		return "C".equals(collation) || "POSIX".equals(collation) || "ucs_basic".equalsIgnoreCase(collation)
+				|| "BINARY".equalsIgnoreCase(collation);
 	}
 
 	Facts byCodePointIf(boolean condition) {
-		boolean text = type().kind() == SqlType.Kind.TEXT || type().kind() == SqlType.Kind.UNKNOWN;
+		boolean text = type().kind() == SqlType.Kind.TEXT || type().kind() == SqlType.Kind.UNKNOWN
+				|| type().kind() == SqlType.Kind.ARRAY;
 		return (condition && text) ? new Facts(this.operand, this.column, this.collation, this.traits, true) : this;
 	}
 
@@ -95,7 +97,8 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 	 * already.
 	 */
 	Facts fromOutside() {
-		return new Facts(Operand.of(type()), this.column, this.collation, Set.of(), this.byCodePoint);
+		return new Facts(Operand.of(type()), this.column, this.collation,
+				has(Trait.JSON_TEXT) ? Set.of(Trait.JSON_TEXT) : Set.of(), this.byCodePoint);
 	}
 
 	/**
@@ -128,6 +131,12 @@ public record Facts(Operand operand, Table.@Nullable Column column, @Nullable St
 		 * A written COLLATE, also in a subquery or in a view that it reads.
 		 */
 		COLLATE,
+
+		/**
+		 * JSON as a text, which has other blanks and another order of keys than in
+		 * PostgreSQL.
+		 */
+		JSON_TEXT,
 
 		/**
 		 * The alias of a result column, also in a subquery.

@@ -16,6 +16,7 @@ import io.github.dqlite4j.jdbc.internal.schema.Table;
 import io.github.dqlite4j.jdbc.internal.syntax.Expression;
 import io.github.dqlite4j.jdbc.internal.syntax.Query;
 import io.github.dqlite4j.jdbc.internal.syntax.Unsupported;
+import io.github.dqlite4j.jdbc.internal.values.Difference;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 
@@ -288,19 +289,52 @@ public final class JoinedTables {
 	 * Like {@link #find}, for a name that must get its table before it.
 	 */
 	@Nullable Binding findQualified(Expression.Name name) throws SQLException {
-		List<Column> found = this.columns.stream()
-			.filter((column) -> column.name().equalsIgnoreCase(name.name()))
-			.toList();
+		List<Column> found = candidates(name);
 		if (found.isEmpty()) {
 			return find(name);
 		}
 		Column column = found.get(0);
 		if (found.size() > 1 || column.table().name().isEmpty() || this.merged.contains(column.name())) {
-			throw SqlExceptions.syntax(
-					"The column " + name.name() + " is ambiguous. Write the name or alias of its table before it",
-					SqlState.AMBIGUOUS_COLUMN);
+			throw ambiguous(name);
 		}
 		return column.withTable(true);
+	}
+
+	/**
+	 * Return all columns that a name may mean.
+	 */
+	List<Column> candidates(Expression.Name name) {
+		return ((name.qualifier() != null) ? star(name.qualifier()).columns : this.columns).stream()
+			.filter((column) -> column.name().equalsIgnoreCase(name.name()))
+			.toList();
+	}
+
+	/**
+	 * Report an ambiguous name that the engine would miss, because it does not see the
+	 * columns of LATERAL and {@code unnest}. Releases have run the latter, so it only
+	 * warns.
+	 */
+	void checkAmbiguity(Expression.Name name) throws SQLException {
+		List<Column> found = this.withJsonEach ? candidates(name) : List.of();
+		if (found.size() < 2) {
+			return;
+		}
+		for (Column column : found) {
+			Query.Source source = column.table().source();
+			if (source != null && SetReturningCalls.lateralQuery(source) != null) {
+				throw ambiguous(name);
+			}
+			if (column.table().isSetReturning()) {
+				Difference.AMBIGUOUS.appliesTo(name.name());
+			}
+		}
+	}
+
+	private static SQLException ambiguous(Expression.Name name) {
+		return SqlExceptions.syntax(
+				"The column " + name.name() + " is ambiguous. " + ((name.qualifier() != null)
+						? "Give the columns different aliases" : "Write the name or alias of its table before it"),
+				SqlState.AMBIGUOUS_COLUMN);
 	}
 
 	/**

@@ -159,6 +159,7 @@ public final class Namespace {
 		Binding missing = Binding.Unresolved.MISSING;
 		boolean shadowed = false;
 		for (Namespace level = this; level != null && found == null; level = level.outer) {
+			level.tables.checkAmbiguity(name);
 			shadowed |= level.tables.hides(name);
 			lateral |= level.tables.hasLateralQuery(name.qualifier());
 			found = shadowed ? level.tables.findQualified(name) : level.tables.find(name);

@@ -181,7 +181,9 @@ final class QueryAnalyzer {
 			this.expressions.analyze(window.order(), names);
 		}
 		for (Expression term : order) {
-			term(term, row, names, true);
+			if (!bindToSelected(term, select, names)) {
+				term(term, row, names, true);
+			}
 		}
 		List<Expression> visited = this.expressions.visited();
 		if (this.analysis.isChecked()) {
@@ -234,6 +236,36 @@ final class QueryAnalyzer {
 		}
 		this.analysis.bind(term, result);
 		this.analysis.put(term, names.result(result.index()));
+	}
+
+	/**
+	 * Bind a name in ORDER BY that several tables have to the one that is selected.
+	 * {@code SELECT b.id FROM a, b ORDER BY id} becomes {@code … ORDER BY b.id}.
+	 * @return whether the term is such a name
+	 */
+	private boolean bindToSelected(Expression term, Query.Select select, Namespace names) {
+		if (!(term instanceof Expression.Name name) || name.qualifier() != null || names.alias(name.name()) != null
+				|| names.tables().candidates(name).size() < 2) {
+			return false;
+		}
+		List<Binding.Column> selected = new ArrayList<>();
+		for (Query.Item item : select.items()) {
+			if (item.expression() == null) {
+				selected.addAll(names.star(item.name()).columns());
+			}
+			else if (item.name() == null
+					&& this.analysis.binding(item.expression().bare()) instanceof Binding.Column column) {
+				selected.add(column);
+			}
+		}
+		selected.removeIf((column) -> !column.name().equalsIgnoreCase(name.name()));
+		if (selected.isEmpty() || selected.get(0).table().name().isEmpty()
+				|| !selected.stream().allMatch(selected.get(0)::isSame)) {
+			return false;
+		}
+		this.analysis.bind(term, selected.get(0).withTable(true));
+		this.analysis.put(term, selected.get(0).facts());
+		return true;
 	}
 
 	/**

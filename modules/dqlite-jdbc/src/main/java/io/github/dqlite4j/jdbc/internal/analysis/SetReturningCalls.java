@@ -31,7 +31,7 @@ public final class SetReturningCalls {
 	public static final String LATERAL = "lateral";
 
 	/**
-	 * Like {@link #LATERAL}, for the query of a {@code generate_series}.
+	 * Like {@link #LATERAL}, for the query of a function such as {@code generate_series}.
 	 */
 	public static final String SERIES = "series";
 
@@ -133,7 +133,8 @@ public final class SetReturningCalls {
 	static Facts member(String function, Facts value) {
 		if (function.equals("UNNEST")) {
 			ArrayType array = value.type().array();
-			return (array != null) ? Facts.of(array.unlimited().elements()) : Facts.UNKNOWN;
+			return (array != null) ? Facts.of(array.unlimited().elements()).byCodePointIf(value.byCodePoint())
+					: Facts.UNKNOWN;
 		}
 		return Facts.of(SqlType.of((function.endsWith("KEYS") || function.endsWith("TEXT")) ? Kind.TEXT : Kind.JSON));
 	}

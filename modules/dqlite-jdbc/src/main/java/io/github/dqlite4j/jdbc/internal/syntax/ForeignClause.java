@@ -70,9 +70,10 @@ public sealed interface ForeignClause extends Spelling {
 
 	/**
 	 * A query or series in FROM that can use the tables before it. The rows are the query
-	 * in its parentheses, or the series with its alias.
+	 * in its parentheses, the series with its alias, or a scalar call, which is a series
+	 * of one row.
 	 */
-	record Lateral(Place place, Place rows, boolean series, String alias,
+	record Lateral(Place place, Place rows, boolean series, boolean scalar, String alias,
 			List<String> columns) implements ForeignClause {
 	}
 

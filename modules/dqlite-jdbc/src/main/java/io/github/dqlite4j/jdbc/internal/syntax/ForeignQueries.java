@@ -14,6 +14,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ForeignQueries {
 
+	/**
+	 * The functions with one value that can stand in FROM.
+	 */
+	private static final Set<String> SCALARS = Set.of("REGEXP_MATCH", "REGEXP_SPLIT_TO_ARRAY", "STRING_TO_ARRAY",
+			"PG_ADVISORY_XACT_LOCK", "PG_ADVISORY_XACT_LOCK_SHARED");
+
 	private final Cursor cursor;
 
 	ForeignQueries(Cursor cursor) {
@@ -152,22 +158,30 @@ final class ForeignQueries {
 	}
 
 	/**
-	 * Read a LATERAL query or series, if one follows.
+	 * Read a LATERAL query, series or scalar call, if one follows.
 	 * @param before the tables before it
 	 * @param join the words of its join
 	 */
-	Query.@Nullable Source lateral(QueryParser parser, Query.From before, Set<String> join) throws SQLException {
+	Query.@Nullable Source lateral(QueryParser parser, ExpressionParser expressions, Query.From before,
+			Set<String> join) throws SQLException {
 		int word = this.cursor.is(0, "LATERAL") ? 1 : 0;
 		boolean series = this.cursor.is(word, "GENERATE_SERIES") && this.cursor.is(word + 1, '(');
 		boolean lateral = (word == 1) ? series || this.cursor.is(1, '(') : series && argumentsName(before);
-		if (!lateral || !this.cursor.readsForeign()) {
+		boolean scalar = this.cursor.is(word + 1, '(')
+				&& SCALARS.stream().anyMatch((name) -> this.cursor.is(word, name));
+		if (!lateral && !scalar || !this.cursor.readsForeign()) {
 			return null;
 		}
 		int start = this.cursor.start();
 		this.cursor.skip("LATERAL");
 		int startOfRows = this.cursor.start();
 		String alias = null;
-		if (series) {
+		String unnamed = "dqlite_lateral" + start;
+		if (scalar) {
+			unnamed = this.cursor.name().toLowerCase(Locale.ROOT);
+			expressions.group();
+		}
+		else if (series) {
 			alias = Objects.requireNonNullElse(parser.table(true).alias(), "generate_series");
 		}
 		else {
@@ -176,14 +190,15 @@ final class ForeignQueries {
 			this.cursor.expect(')');
 		}
 		Place rows = this.cursor.since(startOfRows);
-		alias = (alias != null) ? alias : Objects.requireNonNullElse(this.cursor.alias(), "dqlite_lateral" + start);
+		alias = (alias != null) ? alias : Objects.requireNonNullElse(this.cursor.alias(), unnamed);
 		List<String> columns = this.cursor.names();
 		if (join.contains("RIGHT") || join.contains("FULL")) {
 			throw Unsupported.of("LATERAL behind RIGHT JOIN or FULL JOIN",
 					"Write LEFT JOIN, or remove LATERAL if the query uses no earlier table");
 		}
 		Place place = this.cursor.since(start);
-		this.cursor.foreign(new ForeignClause.Lateral(place, rows, series, alias, columns));
+		this.cursor.foreign(new ForeignClause.Lateral(place, rows, series || scalar, scalar, alias,
+				(scalar && columns.isEmpty()) ? List.of(alias) : columns));
 		return new Query.Source(place, null, alias, null, null, null, null, Query.Join.NONE);
 	}
 

@@ -25,7 +25,7 @@ final class MissingSyntax {
 			"""
 					§ SET NEW \\. \\S+ => An assignment to NEW => declare the column with ON UPDATE CURRENT_TIMESTAMP or a DEFAULT, or write AFTER UPDATE … BEGIN UPDATE … ; END
 					SET (NULL|DEFAULT) § \\( => A list of columns behind ON DELETE SET => remove it, or set the column in a trigger BEFORE DELETE
-					§ LATERAL => This use of LATERAL => remove the word before a function, or join LATERAL (SELECT …) in a query
+					§ LATERAL => This use of LATERAL => write LATERAL (SELECT f(…) AS name) for a function with one value, and remove the word before one with rows
 					§ (LISTEN|UNLISTEN|NOTIFY) => LISTEN or NOTIFY => events take the place of notifications: see docs/events.md
 					§ ONLY|ONLY (\\S+ )?§ => ONLY => remove it: no table inherits from another
 					TABLESAMPLE §|§ TABLESAMPLE => TABLESAMPLE => use ORDER BY random() with LIMIT

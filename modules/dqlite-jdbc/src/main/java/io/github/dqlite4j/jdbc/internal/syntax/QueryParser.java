@@ -236,7 +236,7 @@ final class QueryParser {
 		Query.From from = new Query.From(new ArrayList<>(), new ArrayList<>());
 		Set<String> words = Set.of();
 		do {
-			Source lateral = this.foreign.lateral(this, from, words);
+			Source lateral = this.foreign.lateral(this, this.expressions, from, words);
 			Source source = (lateral != null) ? lateral : source();
 			if (!isAtConflict() && this.cursor.skip("ON")) {
 				from.conditions().add(this.expressions.expression());

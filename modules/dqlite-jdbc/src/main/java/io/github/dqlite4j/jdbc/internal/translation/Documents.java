@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
 import io.github.dqlite4j.jdbc.internal.schema.ArrayType;
@@ -198,6 +200,35 @@ final class Documents {
 		return asText ? Value
 			.of("CASE json_type(%1$s) WHEN 'text' THEN %1$s ->> '$' WHEN 'null' THEN NULL ELSE %1$s || '' END"
 				.formatted(sql), Kind.TEXT) : Value.of(sql, Kind.JSON);
+	}
+
+	/**
+	 * Return whether the keys and values of an object need {@link #withLastKeys}. A
+	 * random key can't be calculated twice.
+	 */
+	static boolean mayRepeatKey(List<Value> pairs) {
+		List<Value> keys = IntStream.range(0, pairs.size() / 2).mapToObj((i) -> pairs.get(2 * i)).toList();
+		return keys.size() > 1 && keys.stream().allMatch((key) -> key.origin().isRepeatable())
+				&& keys.stream().map(Value::text).filter(Objects::nonNull).distinct().count() < keys.size();
+	}
+
+	/**
+	 * Build an object in which a repeated key has its last value. In outline,
+	 * {@code jsonb_build_object(a, 1, b, 2)} becomes
+	 * {@code json_remove(json_object(iif(a IN (b), 'x', a), 1, b, 2), '$.x')}.
+	 */
+	static String withLastKeys(List<String> pairs) {
+		List<String> marked = new ArrayList<>(pairs);
+		List<String> later = new ArrayList<>();
+		for (int i = pairs.size() / 2 * 2 - 2; i >= 0; i -= 2) {
+			if (!later.isEmpty()) {
+				marked.set(i, "iif((%1$s) || '' IN (%2$s), 'dqlite_repeated', %1$s)".formatted(pairs.get(i),
+						String.join(", ", later)));
+			}
+			later.add(pairs.get(i));
+		}
+		return "json_remove(json_object(" + String.join(", ", marked) + ")"
+				+ ", '$.dqlite_repeated'".repeat(later.size() - 1) + ")";
 	}
 
 	static Value exists(Value document, Value key) throws SQLException {

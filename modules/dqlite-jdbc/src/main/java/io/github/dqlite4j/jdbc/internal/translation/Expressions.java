@@ -359,8 +359,9 @@ final class Expressions {
 		Splice text = new Splice(place).put(unary.operand(), value.sql());
 		String name = unary.collation();
 		boolean quoted = !place.text().endsWith(name);
-		return (quoted && Set.of("C", "POSIX").contains(name))
-				? text.text(place.part(place.start(), place.end() - name.length() - 2)) + " BINARY" : text.text();
+		return (quoted && Set.of("C", "POSIX").contains(name) || name.equalsIgnoreCase("ucs_basic"))
+				? text.text(place.part(place.start(), place.end() - name.length() - (quoted ? 2 : 0))) + " BINARY"
+				: text.text();
 	}
 
 	private Value binary(Expression.Binary binary, Value left) throws SQLException {

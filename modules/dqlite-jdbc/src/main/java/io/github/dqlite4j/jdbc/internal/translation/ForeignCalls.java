@@ -15,6 +15,7 @@ import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.github.dqlite4j.jdbc.internal.analysis.Facts;
 import io.github.dqlite4j.jdbc.internal.functions.JsonSql;
 import io.github.dqlite4j.jdbc.internal.functions.RegexSql;
 import io.github.dqlite4j.jdbc.internal.functions.Signatures;
@@ -385,7 +386,8 @@ final class ForeignCalls {
 		for (Value value : this.arguments) {
 			values.add(jsonValue(value));
 		}
-		return result(renamed(function, values));
+		return result((function.equals("json_object") && Documents.mayRepeatKey(this.arguments))
+				? Documents.withLastKeys(values) : renamed(function, values));
 	}
 
 	private static boolean isForeign(String name) {
@@ -534,6 +536,10 @@ final class ForeignCalls {
 	private Value digest(String data) throws SQLException {
 		if (!this.context.hasFunctions()) {
 			throw Unsupported.of(name() + " in a definition or on this engine", "Calculate it in the application");
+		}
+		if (this.context.analysis().of(this.call).has(Facts.Trait.JSON_TEXT)) {
+			throw Unsupported.of(name() + " of the text of JSON, which PostgreSQL spells differently,",
+					"Take the digest of its values, as in md5(document ->> 'a')");
 		}
 		return result("dqlite_" + name() + "(" + data + ")");
 	}

@@ -73,7 +73,8 @@ final class RespelledQueries {
 		}
 		if (spelling instanceof ForeignClause.Lateral lateral) {
 			String rows = this.text.of(lateral.rows());
-			return Members.respelled(lateral, lateral.series() ? "(SELECT * FROM " + rows + ")" : rows);
+			return Members.respelled(lateral, lateral.scalar() ? "(SELECT " + rows + ")"
+					: lateral.series() ? "(SELECT * FROM " + rows + ")" : rows);
 		}
 		if (spelling instanceof ForeignClause.DistinctOn select) {
 			return new DistinctOn(this.text, select).sql();

@@ -19,6 +19,9 @@ public enum Difference {
 	UNGROUPED("This column is neither in GROUP BY nor in an aggregate, so it has the value of any row of its group. "
 			+ "PostgreSQL refuses that. Add it to GROUP BY, or use an aggregate such as min"),
 
+	AMBIGUOUS("Several tables or functions in FROM have this column, and the first one counts. "
+			+ "PostgreSQL refuses that. Write the alias of its table before it"),
+
 	OPERAND_TYPES("PostgreSQL refuses these types. Here the rules of SQLite apply, by which a boolean is 1 or 0, "
 			+ "and a text is not compared like a number. Cast an operand, or write true and false"),
 
