@@ -57,6 +57,26 @@ class AdvisoryLockTests extends NestedConnections {
 	}
 
 	@Test
+	void innerTransactionDoesNotShareTheLock() throws SQLException {
+		this.inner.setAutoCommit(false);
+		execute(this.outer, LOCK);
+		assertThatThrownBy(() -> execute(this.inner, LOCK)).hasMessageContaining("already holds one");
+		audit();
+		assertThatThrownBy(() -> execute(this.inner, LOCK)).hasMessageContaining("already holds one");
+		this.inner.commit();
+		execute(this.outer, LOCK, "COMMIT", "UPDATE t SET a = 1");
+		execute(this.inner, LOCK, "COMMIT");
+		this.outer.commit();
+		assertThat(number(this.stranger, READ)).isOne();
+	}
+
+	@Test
+	void lockInFromIsHeld() throws SQLException {
+		execute(this.outer, "SELECT 1 FROM pg_advisory_xact_lock(1, 2)");
+		assertRestart(this::lockAtOnce);
+	}
+
+	@Test
 	void outdatedSnapshotDoesNotGetTheLock() throws SQLException {
 		this.outer.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
 		execute(this.outer, READ);

@@ -5,17 +5,20 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.Lock;
+import java.util.stream.Stream;
 
 import io.github.dqlite4j.client.Session;
 import io.github.dqlite4j.client.internal.FailoverCounts.Refusal;
 import io.github.dqlite4j.client.net.Deadline;
 import io.github.dqlite4j.client.net.EngineException;
 import io.github.dqlite4j.client.net.FailureKind;
+import io.github.dqlite4j.jdbc.internal.SqlState;
 import io.github.dqlite4j.jdbc.internal.nesting.Aside;
 import io.github.dqlite4j.jdbc.internal.nesting.Exchanges;
 import io.github.dqlite4j.jdbc.internal.nesting.NotRepeatableException;
 import io.github.dqlite4j.jdbc.internal.nesting.ReservedKeys;
 import io.github.dqlite4j.jdbc.internal.session.Writers;
+import io.github.dqlite4j.jdbc.sql.SqlStatement;
 import io.github.dqlite4j.jdbc.type.SqlExceptions;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,6 +56,8 @@ final class Nesting {
 	private volatile @Nullable Aside aside;
 
 	private boolean forbidden;
+
+	private volatile boolean advisoryLock;
 
 	/**
 	 * Why the transaction was lost while it was aside. Its next use reports that.
@@ -94,6 +99,28 @@ final class Nesting {
 	boolean isInner() {
 		Transaction writer = this.sessions.writers().permitted();
 		return writer != null && writer != this.transaction || !outerOnes().isEmpty();
+	}
+
+	void setAdvisoryLock(boolean held) {
+		this.advisoryLock = held;
+	}
+
+	/**
+	 * Refuse an advisory lock while another transaction of the thread has one. That one
+	 * would step aside, and both would hold what may be the same key.
+	 */
+	void checkAdvisoryLock(SqlStatement statement) throws SQLException {
+		if (this.forbidden || !statement.has(SqlStatement.Trait.ADVISORY_LOCK)) {
+			return;
+		}
+		Stream<Transaction> others = Stream.concat(Stream.ofNullable(this.sessions.writers().permitted()),
+				this.sessions.writers().suspended().stream());
+		if (others.anyMatch((other) -> other != this.transaction && other.isUsable() && other.nesting().advisoryLock)) {
+			throw SqlExceptions
+				.state("Can't take an advisory lock: this thread already holds one on another connection, "
+						+ "whose transaction is suspended (REQUIRES_NEW) or was not ended. That lock covers all keys, "
+						+ "so remove this call, or end that transaction first", SqlState.ACTIVE_SQL_TRANSACTION);
+		}
 	}
 
 	void forbid() {

@@ -213,6 +213,9 @@ public final class StatementExecutor {
 		if (this.transaction.isBegun() && statement.pragma() == null) {
 			this.recording.add(statement, statement.sql(), parameters);
 			this.recording.told(rows);
+			if (statement.has(SqlStatement.Trait.ADVISORY_LOCK)) {
+				this.transaction.nesting().setAdvisoryLock(true);
+			}
 		}
 		return rows;
 	}
@@ -460,6 +463,7 @@ public final class StatementExecutor {
 		this.transaction.requireUsable();
 		StatementGuard.check(statement);
 		requireWritable(statement);
+		this.transaction.nesting().checkAdvisoryLock(statement);
 		if (this.transaction.isAside()) {
 			resume(deadline);
 		}

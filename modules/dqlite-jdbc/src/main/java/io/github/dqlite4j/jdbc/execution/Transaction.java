@@ -573,6 +573,7 @@ public final class Transaction {
 		this.untold = false;
 		this.unconfirmed = null;
 		this.savepoints.clear();
+		this.nesting.setAdvisoryLock(false);
 		this.recording.end();
 		this.sessions.state().transactionEnded();
 		this.nesting.ended();
